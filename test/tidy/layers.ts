@@ -20,14 +20,28 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   structures: ["data", "option-error"],
   protocols: [...bottom, "structures"],
   trace: bottom,
+  lines: [...bottom, "trace"],
   sim: [...bottom, "trace"],
   verify: [...bottom, "nearest", "trace"],
   net: [...bottom, "trace"],
   seeds: [...bottom, "trace", "sim", "verify"],
   draw: [...bottom, "trace"],
-  "what-if": [...bottom, "trace", "sim", "verify", "seeds", "draw"],
+  "what-if": [...bottom, "trace", "sim", "verify", "seeds", "draw", "lines"],
   real: [...bottom, "structures", "protocols", "trace", "sim", "net"],
-  grade: [...bottom, "structures", "protocols", "trace", "sim", "verify", "net", "seeds", "draw", "real", "what-if"],
+  grade: [
+    ...bottom,
+    "structures",
+    "protocols",
+    "trace",
+    "sim",
+    "verify",
+    "net",
+    "seeds",
+    "draw",
+    "real",
+    "what-if",
+    "lines",
+  ],
 };
 
 /** The folders of app/, from the bottom up: each may import those that it names. */
@@ -55,6 +69,7 @@ const packages: readonly { readonly path: string; readonly names: readonly strin
   { path: "draw/show.ts", names: ["node:module"], why: "finds the kernel among the modules that are loaded" },
   { path: "draw/player/html.ts", names: ["node:module", "node:path"], why: "bundles the player's view with esbuild" },
   { path: "verify/explore/limits.ts", names: ["node:os", "node:v8"], why: "how much memory a search may take" },
+  { path: "lines/counters.ts", names: ["@tslab/typescript-for-tslab"], why: "types of the parser that it is given" },
   { path: "net/", names: ["node:"], why: "sockets, files and processes" },
   { path: "seeds/", names: ["node:os", "node:path", "node:worker_threads"], why: "many seeds on all cores" },
   { path: "grade/", names: ["node:"], why: "finds an exercise's file and runs it aside" },
@@ -121,7 +136,7 @@ export function appLayers(file: TextFile): Problem[] {
 }
 
 function libraryByPath(file: TextFile, to: string, page: boolean): string | undefined {
-  if (to === "lib/nearest" || to === "lib/net/rename") return undefined;
+  if (to === "lib/nearest" || to === "lib/net/rename" || to.startsWith("lib/lines/")) return undefined;
   if (file.path.startsWith("app/notebook/") && (to === "lib/draw/units" || to === "lib/grade/shown-result"))
     return undefined;
   if (/^app\/(?:grade|browser-kernel)\//.test(file.path) && to.startsWith("lib/grade/")) return undefined;

@@ -1,0 +1,69 @@
+/** What is noted of one step: the sites that ran, and the fields that changed. */
+import type { FieldChange, Hit } from "./model";
+
+/** Takes the calls of `__ran`. A loop adds nothing after its first rounds. */
+export class Hits {
+  private readonly noted = new Map<number, Hit>();
+
+  add(file: number, site: number, outcome?: 0 | 1): void {
+    const key = (file * 1_000_000 + site) * 2 + (outcome ?? 0);
+    if (outcome === undefined) return void this.noted.set(key, [file, site]);
+    this.noted.delete(key);
+    this.noted.set(key, [file, site, outcome]);
+  }
+
+  /** Those since the last call. */
+  take(): readonly Hit[] {
+    const hits = [...this.noted.values()];
+    this.noted.clear();
+    return hits;
+  }
+}
+
+const changesMost = 12;
+const lettersMost = 120;
+
+const isObject = (value: unknown): value is { readonly [field: string]: unknown } =>
+  typeof value === "object" && value !== null;
+
+function inWords(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.slice(0, lettersMost).map(inWords).join(", ")}]`;
+  if (!isObject(value)) return typeof value === "string" ? JSON.stringify(value) : String(value);
+  const fields = Object.entries(value).map(([name, field]) => `${name}: ${inWords(field)}`);
+  return fields.length === 0 ? "{}" : `{ ${fields.join(", ")} }`;
+}
+
+function briefly(value: unknown): string | null {
+  if (value === undefined) return null;
+  const words = inWords(value);
+  return words.length > lettersMost ? `${words.slice(0, lettersMost)} …` : words;
+}
+
+function isSame(one: unknown, other: unknown): boolean {
+  if (Object.is(one, other)) return true;
+  if (!isObject(one) || !isObject(other) || Array.isArray(one) !== Array.isArray(other)) return false;
+  const names = Object.keys(one);
+  return names.length === Object.keys(other).length && names.every((name) => isSame(one[name], other[name]));
+}
+
+function differences(before: unknown, after: unknown, field: string): FieldChange[] {
+  if (isSame(before, after)) return [];
+  const isList = Array.isArray(after);
+  // A short list of names or numbers reads best as a whole.
+  const isShort = (value: unknown): boolean => Array.isArray(value) && value.length <= 8 && !value.some(isObject);
+  if (!isObject(before) || !isObject(after) || Array.isArray(before) !== isList || (isShort(before) && isShort(after)))
+    return [{ field: field || "state", before: briefly(before), after: briefly(after) }];
+  return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((name) =>
+    differences(before[name], after[name], isList ? `${field}[${name}]` : field ? `${field}.${name}` : name),
+  );
+}
+
+/** The fields in which two states of plain data differ. Before a node's first step, its state is null. */
+export function changesBetween(before: unknown, after: unknown): readonly FieldChange[] {
+  const found = differences(before === null && isObject(after) && !Array.isArray(after) ? {} : before, after, "");
+  if (found.length <= changesMost) return found;
+  return [
+    ...found.slice(0, changesMost - 1),
+    { field: "…", before: null, after: `${found.length - changesMost + 1} more` },
+  ];
+}

@@ -135,6 +135,7 @@ function writeTypes() {
 
 /** All exercises' modules at once, as the library makes each of them: by their ids. */
 async function exerciseModules(loader) {
+  const { exerciseModule } = require(join(root, "lib/dist/grade/modules.js"));
   const exercises = {
     name: "exercises",
     setup({ onLoad, onResolve }) {
@@ -142,7 +143,7 @@ async function exerciseModules(loader) {
         kind === "entry-point" ? { path, namespace: "exercise" } : undefined,
       );
       onLoad({ filter: /./, namespace: "exercise" }, ({ path: id }) => ({
-        contents: loader.exerciseModule(loader.exerciseFiles(root, id).checks),
+        contents: exerciseModule(loader.exerciseFiles(root, id).checks),
         resolveDir: root,
         loader: "ts",
       }));
@@ -166,15 +167,17 @@ async function exerciseModules(loader) {
   return outputFiles.map(({ path, text }) => ({ id: idOf(path), text }));
 }
 
-/** What a tab needs of the exercises: their checks as modules, their stubs, and what answers may import. */
+/** What a tab needs of the exercises: their checks as modules, their stubs, their outlines, and what answers may import. */
 async function writeExercises() {
   const loader = require(join(root, "lib/dist/grade/loader.js"));
   const { libraryValues } = require(join(root, "lib/dist/grade/bundle.js"));
   const entries = (await exerciseModules(loader)).map(async ({ id, text }) => {
     const { checks: path, stub } = loader.exerciseFiles(root, id);
-    const { imports = [] } = loader.exerciseOf({ id, path, text });
+    const { hints: _hints, checks, ...about } = loader.exerciseOf({ id, path, text });
+    const outline = { ...about, checks: checks.map(({ name, kind, points }) => ({ name, kind, points })) };
+    const { imports = [] } = outline;
     const values = imports.length === 0 ? null : await libraryValues(root, imports);
-    return [id, { checks: text, stub: textOf(stub), imports, values }];
+    return [id, { checks: text, stub: textOf(stub), outline, values }];
   });
   writeFileSync(join(output, "exercises.json"), JSON.stringify(Object.fromEntries(await Promise.all(entries))));
 }

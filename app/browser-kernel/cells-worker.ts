@@ -3,7 +3,7 @@ import seedrandom from "seedrandom";
 import { answerTo } from "../kernel/asked";
 import { CellHost } from "./cell-host";
 import { prepareGlobals } from "./globals";
-import { checkAnswer, judge, prepareGrader, writeAnswer } from "./grade";
+import { judge, writeAnswer } from "./grade";
 import { completeLibrary, loadLibrary, needsLaterFiles, provideLibrary } from "./library";
 import { provideNode } from "./node/provided";
 import { addPart } from "./parts";
@@ -12,25 +12,11 @@ import { provide } from "./node/require";
 import { takeReply } from "./page";
 import { hear, tell } from "./scope";
 
-/** The player's view as one script; the build puts it in. */
-declare const PLAYER_VIEW: string;
-
 prepareGlobals();
 provideNode();
 provide("seedrandom", () => seedrandom);
-// First: what it has in place of the library's files stays.
-prepareGrader(PLAYER_VIEW);
 provideLibrary();
 const host = new CellHost(tell);
-async function checked({ number, id, content }: Extract<ToCells, { readonly kind: "check" }>): Promise<FromCells> {
-  try {
-    await completeLibrary();
-    return { kind: "answered", number, answer: await checkAnswer(id, content) };
-  } catch (error) {
-    const failure = error instanceof Error ? error.message : String(error);
-    return { kind: "answered", number, answer: null, failure };
-  }
-}
 
 async function answered({ number, target, question }: AskMessage): Promise<FromCells> {
   let answer: unknown = null;
@@ -62,8 +48,6 @@ hear((data) => {
       return void answered(message).then(tell);
     case "file":
       return writeAnswer(message.path, message.content);
-    case "check":
-      return void checked(message).then(tell);
     case "judge":
       return judge(message.task);
     case "reply":

@@ -1,5 +1,6 @@
 /** The worker that compiles cells and answers what an editor asks. Its first message holds the types that cells see. */
 import { answerText } from "../../lib/grade/answer-text";
+import type { BundleOptions } from "../../lib/grade/check-answer";
 import { compileAnswer } from "../../lib/grade/compile";
 import type { Bundled } from "../../lib/grade/compile";
 import { faultsBy } from "../../lib/grade/type-service";
@@ -8,7 +9,7 @@ import { completeReply, inspectReply } from "../kernel/language";
 import { Preparation } from "../kernel/preparation";
 import { setCompilerFiles } from "./compiler-system";
 import { prepareGlobals } from "./globals";
-import type { AnswerOptions, FromCompiler, Question, ToCompiler } from "./messages";
+import type { FromCompiler, Question, ToCompiler } from "./messages";
 import { courseRoot, hear, tell } from "./scope";
 import { partsInTab } from "./tslab";
 
@@ -37,7 +38,7 @@ function answerTo(known: Preparation, question: Question): unknown {
 }
 
 /** An exercise's answer as a script that counts its steps. */
-function compiled({ compiler }: Preparation, answer: AnswerOptions, library: string | null): Bundled {
+function compiled({ compiler }: Preparation, answer: BundleOptions, library: string | null): Bundled {
   const source = answerText(answer);
   if (typeof source !== "string") return source;
   const { name, exports = [], imports = [] } = answer;

@@ -3,12 +3,15 @@
  * when a cell first mentions what they export: by then they must be there, because nothing can wait inside a cell.
  */
 import { evaluate } from "./evaluate";
+import { prepareGrader } from "./grade";
 import type { RunMessage } from "./messages";
 import { provide, provideFiles, requireFrom, type ProvidedFiles } from "./node/require";
 import { askPage } from "./page";
 
 /** The build puts these before the program. */
 declare const distlabLibrary: ProvidedFiles;
+/** The player's view as one script. */
+declare const PLAYER_VIEW: string;
 declare const distlabLaterExports: readonly string[];
 /** Only in a program that begins with them. */
 declare const distlabLaterFiles: ProvidedFiles | undefined;
@@ -20,14 +23,18 @@ let complete: Promise<unknown> | undefined;
 export function provideLibrary(): void {
   provideFiles(distlabLibrary);
   provide("distlab", () => load("./index"));
+  (load("./draw/player/html") as { setViewScript(script: string): void }).setViewScript(PLAYER_VIEW);
   if (typeof distlabLaterFiles === "undefined") return;
   provideFiles(distlabLaterFiles);
+  prepareGrader();
   complete = Promise.resolve();
 }
 
 /** Adds the files that come later. */
-export const addLaterFiles = (script: string): void =>
+export function addLaterFiles(script: string): void {
   provideFiles(evaluate(`(() => {${script};return distlabLaterFiles;})()`, "library.js") as ProvidedFiles);
+  prepareGrader();
+}
 
 /** Resolves when all of the library is there. */
 export function completeLibrary(): Promise<unknown> {

@@ -1,7 +1,8 @@
 /** What the page and its two workers say to each other: one worker compiles cells, the other runs them. */
+import type { BundleOptions, TypedFile, TypeFault } from "../../lib/grade/check-answer";
 import type { Bundled } from "../../lib/grade/compile";
+import type { Outline } from "../../lib/grade/score";
 import type { Found, JudgeLimits, Task, Told } from "../../lib/grade/told";
-import type { TypeFault } from "../course/contract";
 import type { PreparedCell } from "../kernel/prepared";
 
 /** A part that is large and rarely needed, and therefore sent when a cell asks for it. */
@@ -43,33 +44,13 @@ export interface PublishedExercise {
   /** The module with its checks, with everything that it imports but the library. */
   readonly checks: string;
   readonly stub: string;
-  /** The values that an answer may import, and an expression that makes an object of them. */
-  readonly imports: readonly string[];
+  readonly outline: Outline;
+  /** An expression that makes an object of the values that an answer may import. */
   readonly values: string | null;
 }
 
 /** By their ids. */
 export type PublishedExercises = { readonly [id: string]: PublishedExercise };
-
-export type { Bundled };
-
-/** An answer that is to be compiled. */
-export interface AnswerOptions {
-  readonly source: string | Uint8Array;
-  readonly name: string;
-  readonly exports?: readonly string[] | undefined;
-  readonly imports?: readonly string[] | undefined;
-}
-
-/** An answer that TypeScript shall look at, as if it were this file. */
-export interface AnswerFile {
-  /** Absolute; the course is in `/course`. */
-  readonly path: string;
-  readonly content: string;
-}
-
-/** An answer that is to be judged, and how long that may take. */
-export type JudgeTask = Task & JudgeLimits;
 
 export type ToCells =
   | RunMessage
@@ -77,8 +58,6 @@ export type ToCells =
   | AskMessage
   /** Writes a file where cells find it, such as the reader's answer to an exercise. */
   | { readonly kind: "file"; readonly path: string; readonly content: string }
-  /** Checks an answer; `answered` tells the result. */
-  | { readonly kind: "check"; readonly number: number; readonly id: string; readonly content: string }
   | { readonly kind: "judge"; readonly task: Task }
   | { readonly kind: "reply"; readonly number: number; readonly reply: PageReply }
   /** The page could not do what it was asked for. */
@@ -86,9 +65,9 @@ export type ToCells =
 
 /** What only the page can do: it has the compiler, starts workers and loads files. */
 export type PageRequest =
-  | { readonly bundle: AnswerOptions }
-  | { readonly types: AnswerFile }
-  | { readonly judge: JudgeTask }
+  | { readonly compile: BundleOptions }
+  | { readonly types: TypedFile }
+  | { readonly judge: Task; readonly limits: JudgeLimits }
   | { readonly part: PartName };
 
 export type PageReply = Bundled | readonly TypeFault[] | Found | null;
@@ -101,13 +80,13 @@ export type FromCells =
   | { readonly kind: "told"; readonly told: Told }
   /** An answer runs, and may take so long; null when it has ended. */
   | { readonly kind: "limit"; readonly limitMs: number | null }
-  /** The answer is null where nobody knows one; `failure` says why a check has no result. */
-  | { readonly kind: "answered"; readonly number: number; readonly answer: unknown; readonly failure?: string };
+  /** The answer is null where nobody knows one. */
+  | { readonly kind: "answered"; readonly number: number; readonly answer: unknown };
 
 /** What the compiler is asked; each question has a number, and so has its answer. */
 export type Question =
-  | { readonly kind: "answer"; readonly answer: AnswerOptions; readonly library: string | null }
-  | ({ readonly kind: "types" } & AnswerFile)
+  | { readonly kind: "answer"; readonly answer: BundleOptions; readonly library: string | null }
+  | ({ readonly kind: "types" } & Omit<TypedFile, "root">)
   | { readonly kind: "prepare"; readonly code: string; readonly declarations: string; readonly repeats: boolean }
   | { readonly kind: "forget"; readonly names: readonly string[]; readonly declarations: string }
   | {

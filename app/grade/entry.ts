@@ -9,7 +9,7 @@ import { build } from "esbuild";
 import type { Plugin } from "esbuild";
 import { onlyWhatIsUsed } from "../../lib/grade/bundle";
 import type { Exercise } from "../../lib/grade/exercise";
-import { exerciseModule } from "../../lib/grade/loader";
+import { exerciseModule } from "../../lib/grade/modules";
 import { digest } from "../work/disk/files";
 
 /** An exercise that can be judged. */

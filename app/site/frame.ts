@@ -19,7 +19,7 @@ addEventListener("message", (event) => {
  * Starts a worker with the address that comes first, and passes on what the page and the worker say to each other. It
  * answers "ping" itself, however busy the worker is: who gets no answer knows that the browser has ended both.
  */
-const workerScript = `
+export const workerScript = `
 let worker = null;
 addEventListener("message", ({ data, source }) => {
   if (source !== parent) return;

@@ -4,24 +4,9 @@ import { createRequire } from "node:module";
 import { join, sep, win32 } from "node:path";
 import type { Plugin } from "esbuild";
 import { answerText } from "./answer-text";
+import type { BundleOptions } from "./check-answer";
 import { compileAnswer } from "./compile";
 import type { Bundled, Compiler } from "./compile";
-
-export type { Bundled } from "./compile";
-
-/** What is bundled. */
-export interface BundleOptions {
-  /** The answer's text, or the bytes of its file. */
-  readonly source: string | Uint8Array;
-  /** How problems name the file: `idempotent-receiver.ts`. */
-  readonly name: string;
-  /** The course's folder. */
-  readonly root: string;
-  /** What the exercise asks for: declared at the top, it counts as exported. Default: nothing. */
-  readonly exports?: readonly string[];
-  /** The values that may be imported from `distlab`. Types may always be. Default: none. */
-  readonly imports?: readonly string[];
-}
 
 /** Makes a script of an answer. It never throws for what the answer is. */
 export async function bundleAnswer(options: BundleOptions): Promise<Bundled> {

@@ -6,11 +6,11 @@ import { existsSync } from "node:fs";
 import { bankMap, shardedBankWith } from "../protocols/sharded-bank";
 import type { ReplacedBankRules, ShardedBank, ShardedBankOptions } from "../protocols/sharded-bank";
 import type { RoutingTable } from "../protocols/sharded-bank/routing";
-import { answerModule } from "./answer-module";
 import type { Answers } from "./answers";
 import { appendWith, commitWith, voteWith } from "./capstone-raft";
 import { checkFile } from "./check-file";
 import { courseRoot, exerciseFiles, learnersAnswer } from "./loader";
+import { graderParts } from "./parts";
 
 /** The exercises whose answers become parts of the bank. */
 const partIds = [
@@ -52,7 +52,8 @@ export async function capstone(): Promise<Capstone> {
   const parts = chosen.map(({ part }) => part);
   const found: { [Id in PartId]?: Answers[Id] } = {};
   for (const { part, path } of chosen) {
-    if (path !== null) Object.assign(found, { [part.exercise]: await answerModule({ root, id: part.exercise, path }) });
+    if (path !== null)
+      Object.assign(found, { [part.exercise]: await graderParts().answerModule(root, path, part.exercise) });
   }
   const { replaced, ownerOf } = built(found);
   const withParts = shardedBankWith(replaced);

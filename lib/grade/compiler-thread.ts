@@ -6,14 +6,14 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { bundleAnswer } from "./bundle";
-import type { BundleOptions, Bundled } from "./bundle";
+import type { BundleOptions, TypedFile, TypeFault } from "./check-answer";
 import { refused } from "./compile";
+import type { Bundled } from "./compile";
 
 /** What it is asked. */
 export type CompilerQuestion =
   | { readonly kind: "bundle"; readonly options: BundleOptions }
-  /** The type errors in a file. `content` stands for what it holds. */
-  | { readonly kind: "types"; readonly root: string; readonly path: string; readonly content?: string };
+  | ({ readonly kind: "types" } & TypedFile);
 
 /** What it answers. Without an answer, it has failed. */
 export interface CompilerReply {
@@ -72,7 +72,7 @@ function settle(reply: CompilerReply): void {
  * @param otherwise gives the answer where the thread has none
  * @param lost gives it where the question has ended the thread, and would end this one, too. Default: as `otherwise`
  */
-export function askCompiler<Answer>(
+function askCompiler<Answer>(
   root: string,
   question: CompilerQuestion,
   otherwise: () => Promise<Answer>,
@@ -110,3 +110,7 @@ export function bundledInThread(options: BundleOptions): Promise<Bundled> {
     async () => refused(problem),
   );
 }
+
+/** What TypeScript says about an answer: worth telling, but it costs no points. */
+export const typeFaultsInThread = (file: TypedFile): Promise<readonly TypeFault[]> =>
+  askCompiler(file.root, { kind: "types", ...file }, async () => []);

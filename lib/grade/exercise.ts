@@ -2,7 +2,7 @@
  * What an exercise is, for those who write and those who judge one. A file `test/exercises/NN-slug/<name>.checks.ts`
  * exports one by default: `export default grading.exercise({ … })`.
  */
-import type { SimulateOptions } from "../sim";
+import type { SimulateOptions } from "../sim/options";
 import type { Traced } from "../trace/replay";
 import type { Answer } from "./answer";
 import type { CheckKind } from "./result";

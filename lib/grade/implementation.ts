@@ -3,6 +3,7 @@ import { performance } from "node:perf_hooks";
 import { directAnswer } from "./direct";
 import type { Exercise } from "./exercise";
 import { withLimits } from "./limited-checks";
+import { graderParts } from "./parts";
 import type { ExerciseResult } from "./result";
 import { runChecks } from "./run-checks";
 import type { RunOptions } from "./run-checks";
@@ -27,7 +28,11 @@ export function judgeImplementation(
   const unfinished = new Map<string, string>();
   // Nobody counts a cell's steps. Who loops for ever in one check takes the time of all.
   const left = (): number => Math.max(1, Math.ceil(end - performance.now()));
-  const limited = withLimits(exercise, left, (name, why) => unfinished.set(name, why));
+  const limited = withLimits(
+    exercise,
+    (run) => graderParts().withTimeLimit(left(), run),
+    (name, why) => unfinished.set(name, why),
+  );
   const results = runChecks(limited, answer, { ...how, place: "cell" });
   const judged = results.filter(({ name }) => !unfinished.has(name));
   const [first] = unfinished;

@@ -5,28 +5,43 @@
  */
 import { AnswerError } from "./answer";
 import type { Exercise } from "./exercise";
+import type { JudgedAnswer } from "./guest-answer";
 import { withLimits } from "./limited-checks";
-import { realmAnswer } from "./realm-answer";
-import { TakesTooLong, withTimeLimit } from "./realm";
+import { TakesTooLong, withTimeLimit, realmAnswer } from "./realm";
 import { runChecks } from "./run-checks";
 import type { Judgement, Told } from "./told";
 
 export type { Judgement, Told } from "./told";
 
+/** Where an answer runs while it is judged, and what stops it there. */
+export interface Confinement {
+  load(script: string, options: { readonly millisecondsMax: number }): JudgedAnswer;
+  readonly withTimeLimit: typeof withTimeLimit;
+}
+
+const inRealm: Confinement = { load: realmAnswer, withTimeLimit };
+
 /** Judges, and tells what comes of it. Never throws for what the answer does. */
-export function judgeScript(exercise: Exercise, judgement: Judgement, tell: (told: Told) => void): void {
+export function judgeScript(
+  exercise: Exercise,
+  judgement: Judgement,
+  tell: (told: Told) => void,
+  confinement: Confinement = inRealm,
+): void {
   const { script, seedOffset, drawings, only, checkMsMax } = judgement;
   const unfinished = new Set<string>();
   const limited = withLimits(
     exercise,
-    () => checkMsMax,
+    (run) => confinement.withTimeLimit(checkMsMax, run),
     (name, why) => {
       unfinished.add(name);
       tell({ kind: "unfinished", what: `"${name}" ${why}` });
     },
   );
   try {
-    const answer = withTimeLimit(checkMsMax, () => realmAnswer(script, { millisecondsMax: checkMsMax }));
+    const answer = confinement.withTimeLimit(checkMsMax, () =>
+      confinement.load(script, { millisecondsMax: checkMsMax }),
+    );
     runChecks(limited, answer, {
       seedOffset,
       drawings,

@@ -1,23 +1,23 @@
 /** Checks that are given up when they take too long, or more memory than there is. */
 import { OutOfMemory } from "../verify/counted";
-import type { Exercise } from "./exercise";
-import { TakesTooLong, withTimeLimit } from "./realm";
+import type { Exercise, Outcome } from "./exercise";
+import { TakesTooLong } from "./realm";
 
 /**
  * The same exercise, with a time limit on each of its checks.
- * @param limitMs what the next check may take, in milliseconds
+ * @param limited runs one check under its limit
  * @param onUnfinished is told which check was given up, and why: "took longer than 10 s". What comes of it is no result
  */
 export function withLimits(
   exercise: Exercise,
-  limitMs: () => number,
+  limited: (run: () => Outcome) => Outcome,
   onUnfinished: (name: string, why: string) => void,
 ): Exercise {
   const checks = exercise.checks.map((check): Exercise["checks"][number] => ({
     ...check,
     run(answer, setting) {
       try {
-        return withTimeLimit(limitMs(), () => check.run(answer, setting));
+        return limited(() => check.run(answer, setting));
       } catch (error) {
         if (error instanceof TakesTooLong || error instanceof OutOfMemory) onUnfinished(check.name, error.message);
         throw error;

@@ -1,15 +1,13 @@
 /**
  * The one place in the library that knows where a course keeps its files: it finds the course, the learner's file of an
- * exercise and its checks, and makes modules of them.
+ * exercise and its checks.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { basename, dirname, join, resolve } from "node:path";
-import { runInThisContext } from "node:vm";
+import { existsSync, readdirSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import type { Exercise } from "./exercise";
+import { runModule } from "./modules";
+import { graderParts } from "./parts";
 import type { ChecksModule } from "./told";
-
-export type { ChecksModule } from "./told";
 
 /** Where the parts of an exercise are. */
 export interface ExerciseFiles {
@@ -70,71 +68,11 @@ function checksIn(folder: string): readonly string[] {
   return files.map((name) => name.slice(0, -ending.length)).toSorted();
 }
 
-/** The part of esbuild that is used. */
-interface Bundler {
-  buildSync(options: { readonly [option: string]: unknown }): {
-    readonly outputFiles: readonly { readonly text: string }[];
-  };
-}
-
-/**
- * The text of a module that loads a file with checks, and exports its exercise. The file's place is the exercise's id,
- * and the first line of the stub beside it the title: neither need be said again in the checks.
- */
-export function exerciseModule(path: string): string {
-  const place = path.replace(/\.checks\.ts$/, "");
-  const about = JSON.stringify({ id: `${basename(dirname(place))}/${basename(place)}`, title: titleOf(`${place}.ts`) });
-  return (
-    `import * as checks from ${JSON.stringify(path)};\n` +
-    `const { id, title } = ${about};\n` +
-    `const given = checks["default"];\n` +
-    `const exercise = given && { ...given, id: given.id || id, title: given.title || title };\n` +
-    `export default exercise;\n`
-  );
-}
-
-/** What a stub's comment begins with, without its full stop. */
-function titleOf(stub: string): string {
-  const text = textOf(stub) ?? "";
-  return /^\/\*\*\s*(?:\* )?(.*?)\.?\s*(?:\*\/)?$/m.exec(text)?.[1] ?? "";
-}
-
-/** A module's text: everything that it imports is in it, but for the library itself. @param contents of the module */
-export function bundled(root: string, contents: string): string {
-  const { buildSync } = createRequire(join(root, "package.json"))("esbuild") as Bundler;
-  const { outputFiles } = buildSync({
-    stdin: { contents, resolveDir: root, loader: "ts" },
-    bundle: true,
-    write: false,
-    platform: "node",
-    format: "cjs",
-    target: "node20.19",
-    external: ["distlab"],
-    // The paths of the course's own configuration would lead to the library's sources.
-    tsconfigRaw: {},
-    logLevel: "silent",
-  });
-  return outputFiles[0]!.text;
-}
-
-/** Runs the text of a module that `bundled` made. @param file how it is called in stack traces */
-export function runModule(text: string, file: string): { readonly [name: string]: unknown } {
-  const wrapped = `(function (exports, require, module) {${text}\n})`;
-  const make = runInThisContext(wrapped, { filename: file }) as (...given: unknown[]) => void;
-  const module = { exports: {} as { [name: string]: unknown } };
-  const own = createRequire(__filename);
-  make(module.exports, (name: string): unknown => (name === "distlab" ? library() : own(name)), module);
-  return module.exports;
-}
-
-/** The library that runs here: a second one would have other classes of the same names. */
-export const library = (): unknown => createRequire(__filename)("../index");
-
 /** @throws Error where there is no exercise of this id */
 export function checksOf(root: string, id: string): ChecksModule {
   const { checks: path } = exerciseFiles(root, id);
   if (!existsSync(path)) throw unknownExercise(root, id);
-  return { id, path, text: bundled(root, exerciseModule(path)) };
+  return { id, path, text: graderParts().checksText(root, path) };
 }
 
 /** Runs the module. @throws Error when it is of another exercise */
@@ -160,9 +98,4 @@ export function unknownExercise(root: string, id: string): Error {
   const near = ids.filter((other) => other.startsWith(`${chapter}/`) || other.endsWith(`/${id}`));
   const told = (near.length > 0 ? near : ids).join(", ");
   return new Error(`there is no exercise ${JSON.stringify(id)}; the exercises are: ${told || "none"}`);
-}
-
-/** The text of a file, or null where there is none. */
-export function textOf(path: string): string | null {
-  return existsSync(path) ? readFileSync(path, "utf8") : null;
 }

@@ -28,7 +28,7 @@ export function prepareJudge(root: string, memoryMbMax: number): void {
 }
 
 /** Judges an answer in a process of its own. @param root the course's folder, with the built library */
-export function judgedApart(root: string, task: Task, { timeMsMax, memoryMbMax }: JudgeLimits): Promise<Found> {
+export function judgedApart(task: Task, { timeMsMax, memoryMbMax }: JudgeLimits, root: string): Promise<Found> {
   const kind = kindOf(root, memoryMbMax);
   const judge = takeIdle(kind) ?? started(kind);
   const { child } = judge;

@@ -15,15 +15,15 @@ import { createContext, Script } from "node:vm";
 import type { Context } from "node:vm";
 import { AnswerError } from "./answer";
 import { reasons, unsteadyFunctions, watchFormats } from "./clocks";
-import type { Place } from "./guest-answer";
+import { guestSource } from "./guest";
+import { guestAnswer } from "./guest-answer";
+import type { JudgedAnswer, Place } from "./guest-answer";
 import { tookLonger } from "./told";
 
-/** What is set up in a realm. */
+/** How an answer is shut up. */
 export interface RealmOptions {
-  /** The answer: an expression that makes a `Program`. Only the compiler may make it. */
-  readonly script: string;
-  /** The source text of a function `(program, codes) => (request) => reply`. It never throws. */
-  readonly guest: string;
+  /** How many steps the answer may take in one check. */
+  readonly steps?: number;
   /** How long one request may take, in milliseconds, where no `withTimeLimit` is around it. Default 20,000. */
   readonly millisecondsMax?: number;
   /** How long a reply may be, in characters. Default 8,000,000. */
@@ -66,8 +66,7 @@ const lockSource = `"use strict"; (() => {
 })();`;
 
 /** Where a body of code runs that is under a time limit. It has nothing in it but that body, for as long as it runs. */
-const bench = createContext(Object.assign(Object.create(null) as object, { body: undefined as unknown }));
-const runBody = new Script("body()");
+let bench: { readonly place: Context; readonly runBody: Script } | undefined;
 let limited = false;
 
 /**
@@ -86,11 +85,12 @@ export class TakesTooLong extends Error {
  */
 export function withTimeLimit<Result>(millisecondsMax: number, body: () => Result): Result {
   if (limited) return body();
-  const place = bench as { body: unknown };
+  bench ??= { place: createContext(Object.create(null) as object), runBody: new Script("body()") };
+  const { place, runBody } = bench;
   let result: { readonly value: Result } | undefined;
   // A body that throws is told apart from one that is stopped by what is left in these two.
   let thrown: { readonly error: unknown } | undefined;
-  place.body = (): void => {
+  place["body"] = (): void => {
     try {
       result = { value: body() };
     } catch (error) {
@@ -99,22 +99,31 @@ export function withTimeLimit<Result>(millisecondsMax: number, body: () => Resul
   };
   limited = true;
   try {
-    runBody.runInContext(bench, { timeout: millisecondsMax, displayErrors: false });
+    runBody.runInContext(place, { timeout: millisecondsMax, displayErrors: false });
   } catch {
     throw new TakesTooLong(tookLonger(millisecondsMax));
   } finally {
     limited = false;
-    place.body = undefined;
+    place["body"] = undefined;
   }
   if (thrown) throw thrown.error;
   return result!.value;
 }
 
 /**
+ * Loads an answer into a realm of its own.
+ * @param script an expression that makes a `Program`. Only the compiler may make it
+ * @throws AnswerError when it fails or does not end while it is loaded
+ */
+export function realmAnswer(script: string, options: RealmOptions = {}): JudgedAnswer {
+  return guestAnswer(openRealm(script, options), options.steps);
+}
+
+/**
  * Opens a realm. The answer does not run yet: the guest's first request that needs it runs it.
  * @throws AnswerError with the fault `does not load` when the script is none
  */
-export function openRealm({ script, guest, millisecondsMax = 20_000, replyMax = 8e6 }: RealmOptions): Place {
+function openRealm(script: string, { millisecondsMax = 20_000, replyMax = 8e6 }: RealmOptions): Place {
   const context = createContext(Object.create(null) as object, {
     name: "answer",
     codeGeneration: { strings: false, wasm: false },
@@ -123,7 +132,7 @@ export function openRealm({ script, guest, millisecondsMax = 20_000, replyMax = 
   evaluate(lockSource, context);
   const codes = evaluate("[]", context);
   const program = evaluate(`(${script}\n)`, context);
-  const make = evaluate(`(${guest})`, context) as (...given: unknown[]) => unknown;
+  const make = evaluate(`(${guestSource})`, context) as (...given: unknown[]) => unknown;
   // Both are made inside: nothing of ours is handed over.
   const request = make(program, codes) as (text: string) => unknown;
   let defined = 0;

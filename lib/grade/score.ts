@@ -2,16 +2,20 @@
  * Adds up. The score is reckoned from outside: against the checks that are expected, whatever an answer's own process
  * has reported; a check that is missing has failed.
  */
-import { pointsOf } from "./exercise";
-import type { Exercise } from "./exercise";
+import type { Check, Exercise } from "./exercise";
 import type { CheckResult, ExerciseResult } from "./result";
+
+/** An exercise without the code of its checks: plain data, and all that is needed outside the judge. */
+export interface Outline extends Omit<Exercise, "checks" | "hints"> {
+  readonly checks: readonly Pick<Check, "name" | "kind" | "points">[];
+}
 
 /** What is known besides the checks' results. */
 export type Circumstances = Partial<Pick<ExerciseResult, "typeErrors" | "problems" | "printed" | "milliseconds">>;
 
 /** The result of an exercise, from whatever results there are of its checks. */
 export function exerciseResult(
-  exercise: Exercise,
+  exercise: Outline,
   reported: readonly CheckResult[],
   circumstances: Circumstances = {},
 ): ExerciseResult {
@@ -27,7 +31,7 @@ export function exerciseResult(
     return { ...result, name, kind, maxPoints, passed, points };
   });
   const score = checks.reduce((sum, { points }) => sum + points, 0);
-  const maxScore = pointsOf(exercise);
+  const maxScore = checks.reduce((sum, { maxPoints }) => sum + maxPoints, 0);
   const passed = checks.every((check) => check.passed);
   const [chosen, right] = [checks[0]?.happened, exercise.right];
   return {

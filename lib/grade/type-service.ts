@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import type ts from "@tslab/typescript-for-tslab";
 import type { Compiler } from "./compile";
 import { importedNames, importedTypes, wholeLibrary } from "./imported-types";
-import type { TypeFault } from "./type-errors";
+import type { TypeFault } from "./check-answer";
 
 /** By the compiler's version and the course's folder. */
 const services = new Map<string, Service>();

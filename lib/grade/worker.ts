@@ -1,10 +1,9 @@
-/** What runs in a thread of threads.ts: it judges one answer after the other. */
+/** What runs in a thread of judge-process.ts: it judges one answer after the other. */
 import { parentPort } from "node:worker_threads";
 import { judgeScript } from "./judge";
-import { exerciseOf, library } from "./loader";
+import { exerciseOf } from "./loader";
+import { library } from "./modules";
 import type { Task } from "./told";
-
-export type { Task } from "./told";
 
 if (parentPort !== null) {
   const port = parentPort;

@@ -31,7 +31,7 @@ describe("a host with the policy that the manual names", () => {
   });
   afterAll(() => server?.close());
 
-  test("shows all kinds of outputs, draws charts, searches, and has the page for missing pages", async () => {
+  test("shows all kinds of outputs, draws charts, checks an answer, searches, and has the page for missing pages", async () => {
     const refused: string[] = [];
     page.on("console", (message) => {
       if (/Content Security Policy/i.test(message.text())) refused.push(message.text());
@@ -49,6 +49,9 @@ describe("a host with the policy that the manual names", () => {
     );
     await run(page, "quiet-day");
     await cellOf(page, "quiet-day").locator(".chart-place svg").waitFor();
+    const exercise = page.locator('[data-exercise="05-two-generals/idempotent-receiver"]');
+    await exercise.getByRole("button", { name: "Check", exact: true }).click();
+    await exercise.getByText(/\d of \d+ checks passed/).waitFor();
     await page.getByRole("button", { name: /^Search/ }).click();
     await page.getByRole("combobox", { name: /^Search/ }).waitFor();
     await page.goto(`${server.address}nowhere/at/all.html`);

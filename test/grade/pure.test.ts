@@ -4,7 +4,7 @@ import { grading } from "distlab";
 import type { Data } from "distlab";
 import { expect, test } from "vitest";
 import { bundleAnswer } from "../../lib/grade/bundle";
-import { realmAnswer } from "../../lib/grade/realm-answer";
+import { realmAnswer } from "../../lib/grade/realm";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 

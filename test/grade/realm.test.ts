@@ -4,8 +4,7 @@ import { describe, expect, it } from "vitest";
 import { randomFrom } from "../../lib/grade/answer";
 import { bundleAnswer } from "../../lib/grade/bundle";
 import type { JudgedAnswer } from "../../lib/grade/guest-answer";
-import { TakesTooLong, withTimeLimit } from "../../lib/grade/realm";
-import { realmAnswer } from "../../lib/grade/realm-answer";
+import { TakesTooLong, withTimeLimit, realmAnswer } from "../../lib/grade/realm";
 
 const root = join(import.meta.dirname, "../..");
 

@@ -146,7 +146,7 @@ function libraryByPath(file: TextFile, to: string, page: boolean): string | unde
   if (file.path === "app/page/model/first-run.ts" && /^lib\/(?:sim|protocols)\//.test(to)) return undefined;
   if (
     page &&
-    /^lib\/(?:draw|trace|data|protocol|grade\/(?:explain|shown-result|told)$|what-if\/(?:choices|messages|intervention)$)(?:\/|$)/.test(
+    /^lib\/(?:draw|trace|data|protocol|grade\/(?:check-answer|compile|explain|shown-result|told)$|what-if\/(?:choices|messages|intervention)$)(?:\/|$)/.test(
       to,
     )
   )

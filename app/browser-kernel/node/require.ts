@@ -32,9 +32,9 @@ export interface ProvidedFiles {
   readonly [path: string]: FileFunction;
 }
 
-/** Makes files known, by absolute path. Those that are known already stay as they are. */
+/** Makes files known, by absolute path. */
 export function provideFiles(given: ProvidedFiles): void {
-  for (const [path, file] of Object.entries(given)) if (!files.has(path)) files.set(path, file);
+  for (const [path, file] of Object.entries(given)) files.set(path, file);
 }
 
 function notFound(id: string): never {

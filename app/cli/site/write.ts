@@ -8,6 +8,7 @@ import { counted } from "../terminal";
 import { failureName, galleryId, isNumbered } from "../../course/numbered";
 import { courseId, type SiteList } from "../../site/contents";
 import { readFailures, writeFailurePages } from "../../site/failure-pages";
+import { workerScript } from "../../site/frame";
 import { serviceWorker } from "../../site/offline";
 import { withChapters, writePages } from "../../site/pages";
 import { addParts, siteFrame, type Parts } from "../../site/parts";
@@ -103,6 +104,9 @@ export async function removeSolutions(folder: string, present: readonly string[]
   }
 }
 
+/** The frame in which answers are judged has no address, so the page's own policy must allow its script. */
+const workerHash = `sha256-${createHash("sha256").update(workerScript).digest("base64")}`;
+
 /**
  * The page's index for a site: its parts lie in their folder, cells run in a worker that the page may start, and nothing
  * is loaded that speaks with a server.
@@ -112,7 +116,7 @@ export function siteIndex(index: string, list: string, name: string | undefined)
   return index
     .replaceAll(/\s*<link [^>]*data-for="server"[^>]*>/g, "")
     .replaceAll(/<!--site | site-->/g, "")
-    .replace("script-src 'self';", "script-src 'self' 'unsafe-eval'; worker-src 'self' data:;")
+    .replace("script-src 'self';", `script-src 'self' 'unsafe-eval' '${workerHash}'; worker-src 'self' data:;`)
     .replaceAll(/(href|src)="([\w-]+\.(?:js|css|svg|woff2))"/g, `$1="${partsFolder}/$2"`)
     .replace('<meta name="referrer"', `<meta ${mark} content="${list}"${own} />\n    <meta name="referrer"`);
 }

@@ -1,5 +1,6 @@
 /** Which exercise a program answers, by its functions, where no name tells. */
-import { exerciseFiles, textOf } from "../../../lib/grade/loader";
+import { exerciseFiles } from "../../../lib/grade/loader";
+import { textOf } from "../../../lib/grade/modules";
 
 /** By exercise: the names that an answer exports. */
 export type ExportsOf = ReadonlyMap<string, readonly string[]>;

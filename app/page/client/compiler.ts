@@ -1,16 +1,9 @@
 /** The worker that compiles cells. It outlives the kernel: an interrupt ends only the worker that runs them. */
-import type {
-  AnswerFile,
-  AnswerOptions,
-  Bundled,
-  FromCompiler,
-  PublishedExercises,
-  Question,
-} from "../../browser-kernel/messages";
-import type { TypeFault } from "../../course/contract";
+import type { TypedFile, TypeFault } from "../../../lib/grade/check-answer";
+import type { FromCompiler, Question } from "../../browser-kernel/messages";
 import type { Completions } from "./kernel";
-import type { KernelFiles } from "./tab-kernel";
-import { startWorker, type RunningWorker } from "./worker";
+import { startWorker } from "./worker";
+import type { KernelFiles, RunningWorker } from "./worker";
 
 interface Waiting {
   resolve(answer: unknown): void;
@@ -87,17 +80,8 @@ export class TabCompiler {
     });
   }
 
-  /** An exercise's answer as a script that counts its steps. */
-  async compileAnswer(answer: AnswerOptions): Promise<Bundled> {
-    const { imports = [] } = answer;
-    const exercises = JSON.parse(await this.#files.text("exercises.json")) as PublishedExercises;
-    const same = Object.values(exercises).find((one) => one.imports.join() === imports.join());
-    const library = same?.values ?? null;
-    return (await this.ask({ kind: "answer", answer, library })) as Bundled;
-  }
-
   /** What TypeScript objects to in an answer, which costs no points. */
-  async typeFaults(file: AnswerFile): Promise<readonly TypeFault[]> {
+  async typeFaults(file: Omit<TypedFile, "root">): Promise<readonly TypeFault[]> {
     return (await this.ask({ kind: "types", ...file })) as readonly TypeFault[];
   }
 

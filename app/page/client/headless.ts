@@ -1,7 +1,8 @@
 /** The tab's kernel for a program that drives the browser: `distlab run --kernel browser`. */
 import { startApart } from "./frame-worker";
 import type { Message } from "./kernel";
-import { TabKernel, type KernelFiles } from "./tab-kernel";
+import { TabKernel } from "./tab-kernel";
+import { type KernelFiles } from "./worker";
 
 /** What one run has said so far. */
 interface Heard {

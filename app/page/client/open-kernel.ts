@@ -5,7 +5,8 @@ import { base, theServer } from "./settings";
 import { chapterCompiler } from "./site/compiler";
 import { compiledCells, isSite, siteFiles } from "./site/site";
 import { early } from "../state/early-events";
-import { TabKernel, type KernelFiles } from "./tab-kernel";
+import { TabKernel } from "./tab-kernel";
+import { type KernelFiles } from "./worker";
 
 /** The open chapter's, where that is in this tab. */
 let newest: TabKernel | null = null;

@@ -5,25 +5,15 @@
 import { signal, type ReadonlySignal } from "@preact/signals";
 import { tookLonger } from "../../../lib/grade/told";
 import type { FromCells, PageReply, PageRequest, PartName, RunMessage, ToCells } from "../../browser-kernel/messages";
+import { courseRoot } from "../../browser-kernel/scope";
 import { namesToForget } from "../../kernel/asked";
 import type { PreparedCell } from "../../kernel/prepared";
 import type { PublishedCells, RecordedOutput } from "../../site/contents";
-import type { ExerciseResult } from "../../course/contract";
 import { TabCompiler } from "./compiler";
 import type { ChapterKernel, Completions, Given, KernelState, Message, RunOutcome, Said } from "./kernel";
-import { judged } from "./judge";
+import { checkParts } from "./grader";
 import { partNames, parts, plainImport, usesAnswers, usesSolutions } from "./kernel-parts";
-import { startWorker, type RunningWorker, type StartWorker } from "./worker";
-
-/** Where the kernel's programs come from. */
-export interface KernelFiles {
-  text(name: string): Promise<string>;
-  bytes(name: string): Promise<ArrayBuffer>;
-  /** How workers start, if the page may not do it itself. */
-  readonly start?: StartWorker;
-  /** How those start that judge answers, which may use up the memory. Default: as all others. */
-  readonly startJudge?: StartWorker;
-}
+import { startWorker, type KernelFiles, type RunningWorker } from "./worker";
 
 /** Texts by their paths in the course. */
 interface Files {
@@ -118,8 +108,7 @@ export class TabKernel implements ChapterKernel {
 
   #take(message: FromCells): void {
     if (message.kind === "answered") {
-      const { answer, failure } = message;
-      this.#questions.get(message.number)?.(failure === undefined ? answer : Promise.reject(new Error(failure)));
+      this.#questions.get(message.number)?.(message.answer);
       this.#questions.delete(message.number);
       return;
     }
@@ -145,14 +134,12 @@ export class TabKernel implements ChapterKernel {
   }
 
   async #replyTo(request: PageRequest, worker: RunningWorker | null): Promise<PageReply> {
-    if ("bundle" in request) return this.#compiler.compileAnswer(request.bundle);
-    if ("types" in request) return this.#compiler.typeFaults(request.types);
-    if ("part" in request) {
-      if (worker !== null) await this.#sendPart(worker, request.part);
-      return null;
-    }
-    const program = await Promise.all(["library.js", "cells.js"].map((name) => this.#files.text(name)));
-    return judged(program.join(""), request.judge, this.#files.startJudge ?? this.#files.start);
+    const grader = checkParts(this.#files, this.#compiler);
+    if ("compile" in request) return grader.compile(request.compile);
+    if ("types" in request) return grader.typeFaults(request.types);
+    if ("judge" in request) return grader.judge(request.judge, request.limits, courseRoot);
+    if (worker !== null) await this.#sendPart(worker, request.part);
+    return null;
   }
 
   #fail(why: string): void {
@@ -303,17 +290,6 @@ export class TabKernel implements ChapterKernel {
     worker.send(part);
   }
 
-  /** Checks an answer to an exercise, by the same checks as everywhere. */
-  async checkAnswer(id: string, content: string): Promise<ExerciseResult> {
-    await this.start();
-    const worker = this.#worker;
-    if (worker === null) throw new Error("this browser cannot run the checks");
-    await this.#sendPart(worker, "exercises");
-    const result = await this.#question((number) => ({ kind: "check", number, id, content }));
-    if (result === null) throw new Error("the checks did not finish");
-    return result as ExerciseResult;
-  }
-
   /** Nobody else runs anything here. */
   async listen(_onSaid: (said: Said) => void): Promise<void> {}
 
@@ -366,18 +342,13 @@ export class TabKernel implements ChapterKernel {
       return null;
     }
     if (target === "distlab.begin-exercise" && this.#worker !== null) await this.#sendPart(this.#worker, "exercises");
-    return this.#question((number) => ({ kind: "ask", number, target, question }));
-  }
-
-  /** Sends a question with a number of its own. The answer is null when the worker is gone. */
-  #question(messageOf: (number: number) => ToCells): Promise<unknown> {
     const worker = this.#worker;
-    if (worker === null) return Promise.resolve(null);
+    if (worker === null) return null;
     this.#questionCount += 1;
     const number = this.#questionCount;
     return new Promise((resolve) => {
       this.#questions.set(number, resolve);
-      worker.send(messageOf(number));
+      worker.send({ kind: "ask", number, target, question } satisfies ToCells);
     });
   }
 

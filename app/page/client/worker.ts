@@ -49,3 +49,13 @@ export function startWorker(
 }
 
 export type StartWorker = typeof startWorker;
+
+/** Where the kernel's programs come from. */
+export interface KernelFiles {
+  text(name: string): Promise<string>;
+  bytes(name: string): Promise<ArrayBuffer>;
+  /** How workers start, if the page may not do it itself. */
+  readonly start?: StartWorker;
+  /** How those start that judge answers, which may use up the memory. Default: as all others. */
+  readonly startJudge?: StartWorker;
+}

@@ -19,6 +19,11 @@ const viewFolder = __dirname.replace(/([\\/])dist([\\/]draw[\\/]player)$/, "$2")
 
 let bundled: string | undefined;
 
+/** For a host that has no bundler, and brings the view along. */
+export function setViewScript(script: string): void {
+  bundled = script;
+}
+
 /** The view as one script that defines `distlabPlayer`. */
 export function viewScript(): string {
   if (bundled === undefined) {

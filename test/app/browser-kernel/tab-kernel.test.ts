@@ -4,12 +4,17 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import type { Message } from "../../../app/page/client/kernel";
 import { TabCompiler } from "../../../app/page/client/compiler";
+import { checkInTab } from "../../../app/page/client/grader";
 import { TabKernel } from "../../../app/page/client/tab-kernel";
 import { readMutant } from "../../../app/grade/mutants/read";
 import { builtFiles } from "./workers";
 
-const kernel = new TabKernel(builtFiles);
-afterAll(() => kernel.close());
+const compiler = new TabCompiler(builtFiles);
+const kernel = new TabKernel(builtFiles, { compiler });
+afterAll(() => {
+  kernel.close();
+  compiler.close();
+});
 
 async function run(code: string, controls: readonly unknown[] = []) {
   const messages: Message[] = [];
@@ -97,11 +102,22 @@ test("a stopped cell has failed, and the kernel is a new one", async () => {
 test("an exercise gives the points that it gives everywhere", async () => {
   const [root, id] = [join(import.meta.dirname, "../../.."), "05-two-generals/idempotent-receiver"];
   const solution = readFileSync(join(root, `solutions/${id}.ts`), "utf8");
-  expect(await kernel.checkAnswer(id, solution)).toMatchObject({ score: 11, maxScore: 11, passed: true });
+  expect(await checkInTab(builtFiles, compiler, id, solution)).toMatchObject({ score: 11, maxScore: 11, passed: true });
   const wrong = readMutant(root, id, "id-alone").source;
-  const result = await kernel.checkAnswer(id, wrong);
+  const result = await checkInTab(builtFiles, compiler, id, wrong);
   expect(result).toMatchObject({ maxScore: 11, passed: false });
   expect(result.score).toBeLessThan(11);
+});
+
+test("a cell checks the reader's answer, and functions of its own", async () => {
+  const id = "05-two-generals/idempotent-receiver";
+  const solution = readFileSync(join(import.meta.dirname, `../../../solutions/${id}.ts`), "utf8");
+  const fresh = new TabKernel(builtFiles, { compiler, answers: async () => ({ [`exercises/${id}.ts`]: solution }) });
+  const said: string[] = [];
+  const code = `import { check } from "distlab";\nawait check("${id}");\nawait check("${id}", {} as never);`;
+  await fresh.execute(code, code, ({ content }) => said.push(JSON.stringify(content)), { controls: [], repeats: null });
+  fresh.close();
+  expect(said).toEqual([expect.stringContaining("11 of 11"), expect.stringContaining("0 of 11")]);
 });
 
 test("a cell builds the capstone from the solutions where the reader has no answers", async () => {
@@ -147,18 +163,18 @@ test.each(["exercises.json", "compile.js"])(
       if (name === lost && isLost) throw new Error(`${name} could not be loaded`);
       return builtFiles.text(name);
     };
-    const fresh = new TabKernel({ ...builtFiles, text });
+    const files = { ...builtFiles, text };
+    const fresh = new TabCompiler(files);
     const [root, id] = [join(import.meta.dirname, "../../.."), "05-two-generals/idempotent-receiver"];
     const solution = readFileSync(join(root, `solutions/${id}.ts`), "utf8");
-    await expect(fresh.checkAnswer(id, solution)).rejects.toThrow(`${lost} could not be loaded`);
+    await expect(checkInTab(files, fresh, id, solution)).rejects.toThrow(`${lost} could not be loaded`);
     isLost = false;
-    expect(await fresh.checkAnswer(id, solution)).toMatchObject({ passed: true });
+    expect(await checkInTab(files, fresh, id, solution)).toMatchObject({ passed: true });
     fresh.close();
   },
 );
 
 test("TypeScript's objections to an answer are told, but not those that a newer compiler would not have", async () => {
-  const compiler = new TabCompiler(builtFiles);
   const faultsIn = async (content: string) => {
     const faults = await compiler.typeFaults({ path: "/course/exercises/05-two-generals/mine.ts", content });
     return faults.map(({ line, message }) => `${line} ${message}`);
@@ -169,5 +185,4 @@ test("TypeScript's objections to an answer are told, but not those that a newer 
     expect.stringMatching(/^4 Cannot find name 'texd'/),
   ]);
   expect(await faultsIn("[1, null].filter((one) => one !== null).map((one) => one.toFixed());")).toEqual([]);
-  compiler.close();
 });

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createContext, runInContext } from "node:vm";
-import type { KernelFiles } from "../../../app/page/client/tab-kernel";
+import type { KernelFiles } from "../../../app/page/client/worker";
 
 type Listener = (event: { readonly data?: unknown; readonly message?: string }) => void;
 type Scope = { onmessage?: (event: { readonly data: unknown }) => void };

@@ -10,7 +10,7 @@ import { keepText } from "../../../work/kept";
 import { Records } from "../../../work/records";
 import { Missing, type StoredFile } from "../../../work/store";
 import { hasUnsavedRecords } from "../../state/unsaved-records";
-import { TabKernel } from "../tab-kernel";
+import { checkInTab } from "../grader";
 import { chapterCompiler } from "./compiler";
 import { keepNotebook, notebookIn, ownNotebooks, titleOf } from "./kept-notebooks";
 import { askToKeep, once, readersStore, siteCourse, siteExercise, siteFiles, siteFindables, siteText } from "./site";
@@ -21,13 +21,10 @@ async function exercise(id: string): Promise<SiteExercise> {
   return found;
 }
 
-/** Checks answers. It runs none itself: each is judged in a worker of its own. */
-const grader = new TabKernel(siteFiles, { compiler: chapterCompiler });
-
 const checks = {
   about: exercise,
   solution: async (id: string): Promise<string | null> => (await exercise(id)).solution,
-  check: (id: string, answer: string): Promise<ExerciseResult> => grader.checkAnswer(id, answer),
+  check: (id: string, answer: string): Promise<ExerciseResult> => checkInTab(siteFiles, chapterCompiler, id, answer),
 };
 
 const theWork = once(async () => {

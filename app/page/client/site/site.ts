@@ -10,7 +10,7 @@ import {
   type SiteList,
 } from "../../../site/contents";
 import { startApart } from "../frame-worker";
-import type { KernelFiles } from "../tab-kernel";
+import type { KernelFiles } from "../worker";
 import type { Fields } from "../../../work/fields";
 import { moveKeptAnswers } from "../../../work/kept-answers";
 import { fieldsIn } from "../../../work/record";

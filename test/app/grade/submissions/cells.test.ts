@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { bundleAnswer } from "../../../../lib/grade/bundle";
 import { fileOfCells } from "../../../../app/grade/submissions/cells";
-import { realmAnswer } from "../../../../lib/grade/realm-answer";
+import { realmAnswer } from "../../../../lib/grade/realm";
 
 const root = join(import.meta.dirname, "../../../..");
 

@@ -1,0 +1,77 @@
+/** Checks answers in this tab, by the same steps and the same checks as everywhere. */
+import { checkAnswer, type CheckParts } from "../../../lib/grade/check-answer";
+import type { Bundled } from "../../../lib/grade/compile";
+import { note, nothingYet, tookLonger, type Found, type Task } from "../../../lib/grade/told";
+import type { FromCells, PublishedExercises, ToCells } from "../../browser-kernel/messages";
+import { courseRoot as root } from "../../browser-kernel/scope";
+import type { ExerciseResult } from "../../course/contract";
+import type { TabCompiler } from "./compiler";
+import { outOfMemory, startWorker, type KernelFiles, type StartWorker } from "./worker";
+
+const exercisesIn = async (files: KernelFiles): Promise<PublishedExercises> =>
+  JSON.parse(await files.text("exercises.json")) as PublishedExercises;
+
+/** @param source the answer to the exercise `id` */
+export async function checkInTab(
+  files: KernelFiles,
+  compiler: TabCompiler,
+  id: string,
+  source: string,
+): Promise<ExerciseResult> {
+  const published = (await exercisesIn(files))[id];
+  if (published === undefined) throw new Error(`there is no exercise "${id}" here`);
+  const checks = { id, path: `${root}/test/exercises/${id}.checks.ts`, text: published.checks };
+  const path = `${root}/exercises/${id}.ts`;
+  return checkAnswer(checkParts(files, compiler), { root, path, source, exercise: published.outline, checks });
+}
+
+/** A cell that calls `check` asks the page for these, too. */
+export const checkParts = (files: KernelFiles, compiler: TabCompiler): CheckParts => ({
+  async compile(answer) {
+    const wanted = String(answer.imports ?? []);
+    const same = Object.values(await exercisesIn(files)).find(
+      ({ outline }) => String(outline.imports ?? []) === wanted,
+    );
+    return (await compiler.ask({ kind: "answer", answer, library: same?.values ?? null })) as Bundled;
+  },
+  typeFaults: (file) => compiler.typeFaults(file).catch(() => []),
+  async judge(task, { timeMsMax }) {
+    const program = await Promise.all(["library.js", "cells.js"].map((name) => files.text(name)));
+    return judged(program.join(""), task, timeMsMax, files.startJudge ?? files.start);
+  },
+});
+
+/**
+ * Judges an answer in a worker of its own, which can be ended whatever the answer does.
+ * @param program of the worker that cells run in, which has the library
+ */
+function judged(program: string, task: Task, timeMsMax: number, start: StartWorker = startWorker): Promise<Found> {
+  const found = nothingYet();
+  return new Promise((resolve) => {
+    const settle = (): void => {
+      clearTimeout(timer);
+      worker.end();
+      resolve(found);
+    };
+    const timer = setTimeout(() => {
+      found.unfinished.push(`the answer ${tookLonger(timeMsMax)}`);
+      settle();
+    }, timeMsMax);
+    const worker = start(
+      program,
+      (data) => {
+        const message = data as FromCells;
+        if (message.kind !== "told") return;
+        if (message.told.kind === "done") settle();
+        else note(found, message.told);
+      },
+      (why) => {
+        if (why === outOfMemory) found.unfinished.push(`the answer was stopped, because ${why}`);
+        else found.problems.push(`the answer could not be checked: ${why}`);
+        settle();
+      },
+    );
+    const message: ToCells = { kind: "judge", task };
+    worker.send(message);
+  });
+}

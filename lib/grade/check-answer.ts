@@ -1,0 +1,122 @@
+/**
+ * The steps of a check: compile the answer, judge it, add up the points. It needs nothing of Node, so the page of a site
+ * takes the same steps as the terminal. What compiles and what judges is handed in.
+ */
+import type { Bundled } from "./compile";
+import type { ExerciseResult } from "./result";
+import { exerciseResult, notJudged } from "./score";
+import type { Outline } from "./score";
+import { nothingYet } from "./told";
+import type { ChecksModule, Found, JudgeLimits, Task } from "./told";
+
+/** An answer that is to be compiled. */
+export interface BundleOptions {
+  /** The answer's text, or the bytes of its file. */
+  readonly source: string | Uint8Array;
+  /** How problems name the file: `idempotent-receiver.ts`. */
+  readonly name: string;
+  /** The course's folder. */
+  readonly root: string;
+  /** What the exercise asks for: declared at the top, it counts as exported. Default: nothing. */
+  readonly exports?: readonly string[];
+  /** The values that may be imported from `distlab`. Types may always be. Default: none. */
+  readonly imports?: readonly string[];
+}
+
+/** A file whose types are to be checked. */
+export interface TypedFile {
+  readonly root: string;
+  /** Absolute. */
+  readonly path: string;
+  /** Stands for what is in the file, which need not exist then. */
+  readonly content?: string | undefined;
+}
+
+/** Where TypeScript objects, and why. */
+export interface TypeFault {
+  /** UTF-16 units from the start of the text, from 0. */
+  readonly from: number;
+  readonly to: number;
+  /** From 1; 0 where the error belongs to no place. */
+  readonly line: number;
+  readonly message: string;
+}
+
+/** What a check needs: with Node a thread and a process (parts.ts), in a browser two workers. */
+export interface CheckParts {
+  /** Makes a script of an answer that counts its own steps. */
+  compile(answer: BundleOptions): Promise<Bundled>;
+  /** Nothing where the compiler cannot be asked. */
+  typeFaults(file: TypedFile): Promise<readonly TypeFault[]>;
+  /** Runs the checks in a place that can be ended, whatever the answer does. */
+  judge(task: Task, limits: JudgeLimits, root: string): Promise<Found>;
+}
+
+/** An answer, and the exercise that it belongs to. */
+export interface AnswerToCheck {
+  readonly root: string;
+  /** Of the answer's file. */
+  readonly path: string;
+  /** A text stands for what is in the file; bytes are what is in it. */
+  readonly source: string | Uint8Array;
+  readonly exercise: Outline;
+  readonly checks: ChecksModule;
+}
+
+/** How an answer is checked. */
+export interface HowToCheck {
+  /** Added to all seeds. Default 0. */
+  readonly seedOffset?: number;
+  /** Which failing runs are drawn. Default: the smallest. */
+  readonly drawings?: "none" | "smallest" | "all";
+  /** The name of the one check that is to be run; of the others nothing is known then. Default: all of them. */
+  readonly only?: string;
+  /** Milliseconds for all checks together, after which the answer counts as not judged. Default 30,000. */
+  readonly timeMsMax?: number;
+  /** Megabytes, likewise. Default 512. */
+  readonly memoryMbMax?: number;
+  /** Whether TypeScript's errors are looked for too. Default true. */
+  readonly types?: boolean;
+}
+
+export const defaultLimits: JudgeLimits = { timeMsMax: 30_000, memoryMbMax: 512 };
+
+/** What the answer does is never thrown; it is in the result. */
+export async function checkAnswer(
+  parts: CheckParts,
+  answer: AnswerToCheck,
+  how: HowToCheck = {},
+): Promise<ExerciseResult> {
+  const begin = performance.now();
+  const { root, path, source, exercise, checks } = answer;
+  const { seedOffset = 0, drawings = "smallest", only, types = true } = how;
+  const { timeMsMax = defaultLimits.timeMsMax, memoryMbMax = defaultLimits.memoryMbMax } = how;
+  const wanted = { imports: exercise.imports ?? [], exports: exercise.exports };
+  const compiling = parts.compile({ source, name: path.split(/[\\/]/).at(-1)!, root, ...wanted });
+  const faults = types
+    ? parts.typeFaults({ root, path, content: typeof source === "string" ? source : undefined })
+    : [];
+  const compiled = await compiling;
+  const judgement = {
+    seedOffset,
+    drawings,
+    checkMsMax: Math.ceil(timeMsMax / 3),
+    ...(only === undefined ? {} : { only }),
+  };
+  const { results, printed, problems, unfinished } =
+    compiled.kind === "refused"
+      ? { ...nothingYet(), problems: [...compiled.problems] }
+      : await parts.judge(
+          { checks, judgement: { script: compiled.script, ...judgement } },
+          { timeMsMax, memoryMbMax },
+          root,
+        );
+  if (unfinished.length > 0) {
+    const known = new Set(results.map(({ name }) => name));
+    const during = exercise.checks.find(({ name }) => !known.has(name) && (only ?? name) === name);
+    problems.push(notJudged(unfinished, during?.name));
+  }
+  const typeErrors = (await faults).map(({ line, message }) => `line ${line}: ${message}`);
+  const milliseconds = Math.round(performance.now() - begin);
+  return exerciseResult(exercise, results, { problems, printed, typeErrors, milliseconds });
+}

@@ -1,0 +1,70 @@
+/** Makes modules of a course's files, such as an exercise's checks, and runs them with the library that is loaded here. */
+import { existsSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { basename, dirname, join } from "node:path";
+import { runInThisContext } from "node:vm";
+
+/** The part of esbuild that is used. */
+interface Bundler {
+  buildSync(options: { readonly [option: string]: unknown }): {
+    readonly outputFiles: readonly { readonly text: string }[];
+  };
+}
+
+/**
+ * The text of a module that loads a file with checks, and exports its exercise. The file's place is the exercise's id,
+ * and the first line of the stub beside it the title: neither need be said again in the checks.
+ */
+export function exerciseModule(path: string): string {
+  const place = path.replace(/\.checks\.ts$/, "");
+  const about = JSON.stringify({ id: `${basename(dirname(place))}/${basename(place)}`, title: titleOf(`${place}.ts`) });
+  return (
+    `import * as checks from ${JSON.stringify(path)};\n` +
+    `const { id, title } = ${about};\n` +
+    `const given = checks["default"];\n` +
+    `const exercise = given && { ...given, id: given.id || id, title: given.title || title };\n` +
+    `export default exercise;\n`
+  );
+}
+
+/** What a stub's comment begins with, without its full stop. */
+function titleOf(stub: string): string {
+  const text = textOf(stub) ?? "";
+  return /^\/\*\*\s*(?:\* )?(.*?)\.?\s*(?:\*\/)?$/m.exec(text)?.[1] ?? "";
+}
+
+/** A module's text: everything that it imports is in it, but for the library itself. @param contents of the module */
+export function bundled(root: string, contents: string): string {
+  const { buildSync } = createRequire(join(root, "package.json"))("esbuild") as Bundler;
+  const { outputFiles } = buildSync({
+    stdin: { contents, resolveDir: root, loader: "ts" },
+    bundle: true,
+    write: false,
+    platform: "node",
+    format: "cjs",
+    target: "node20.19",
+    external: ["distlab"],
+    // The paths of the course's own configuration would lead to the library's sources.
+    tsconfigRaw: {},
+    logLevel: "silent",
+  });
+  return outputFiles[0]!.text;
+}
+
+/** Runs the text of a module that `bundled` made. @param file how it is called in stack traces */
+export function runModule(text: string, file: string): { readonly [name: string]: unknown } {
+  const wrapped = `(function (exports, require, module) {${text}\n})`;
+  const make = runInThisContext(wrapped, { filename: file }) as (...given: unknown[]) => void;
+  const module = { exports: {} as { [name: string]: unknown } };
+  const own = createRequire(__filename);
+  make(module.exports, (name: string): unknown => (name === "distlab" ? library() : own(name)), module);
+  return module.exports;
+}
+
+/** The library that runs here: a second one would have other classes of the same names. */
+export const library = (): unknown => createRequire(__filename)("../index");
+
+/** The text of a file, or null where there is none. */
+export function textOf(path: string): string | null {
+  return existsSync(path) ? readFileSync(path, "utf8") : null;
+}

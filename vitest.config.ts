@@ -24,9 +24,34 @@ const starting = ["cli", "kernel", "server", "cluster", "browser-kernel", "etcd"
 );
 starting.push("test/net/**/*.test.ts");
 
-/** Tests of the page that take minutes, and run with `full`. */
-const longInBrowser = ["any-cell", "both-places", "newer-site", "real-chapters"].map(
-  (name) => `test/browser/${name}.test.ts`,
+/** Tests of the page that take a minute or more, and run with `full`. The others have a quick case of each part. */
+const longInBrowser = [
+  "access",
+  "any-cell",
+  "both-places",
+  "chapter",
+  "controls",
+  "cost",
+  "links",
+  "missing-parts",
+  "needs",
+  "newer-site",
+  "one-file",
+  "opening",
+  "phone",
+  "readers",
+  "real-chapters",
+  "search-and-restore",
+  "site",
+  "site-places",
+  "solving",
+  "two-places",
+  "what-if",
+].map((name) => `test/browser/${name}.test.ts`);
+
+/** The same among those that start programs. */
+const longStarting = ["cli/real", "cli/update", "grade/killed", "grade/load", "grade/nbgrader", "server/lifecycle"].map(
+  (name) => `test/app/${name}.test.ts`,
 );
 
 /** Makes the folder for what several test files need, so that it is made once. */
@@ -58,7 +83,7 @@ export default defineConfig({
           ...unit,
         },
       },
-      { resolve: { alias }, test: { name: "processes", include: starting, ...unit } },
+      { resolve: { alias }, test: { name: "processes", include: starting, exclude: longStarting, ...unit } },
       {
         resolve: { alias },
         test: {
@@ -90,9 +115,10 @@ export default defineConfig({
         },
       },
       {
+        resolve: { alias },
         test: {
           name: "full",
-          include: ["test/full/**/*.test.ts", ...longInBrowser],
+          include: ["test/full/**/*.test.ts", ...longInBrowser, ...longStarting],
           globalSetup: shared,
           ...installing,
         },

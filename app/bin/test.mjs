@@ -9,7 +9,8 @@ import { root, setUp } from "./setup.mjs";
 setUp();
 const args = process.argv.slice(2);
 // Who names a file wants that file, whichever set it belongs to.
-const sets = args.length === 0 ? ["library", "unit"] : ["library", "unit", "processes"];
+const named = args.some((word) => word.endsWith(".test.ts")) ? ["processes", "browser", "full"] : ["processes"];
+const sets = ["library", "unit", ...(args.length === 0 ? [] : named)];
 const project = args.includes("--project") ? [] : sets.flatMap((name) => ["--project", name]);
 
 /** The script behind a package's program. What stands in node_modules/.bin is for a shell, and differs on Windows. */

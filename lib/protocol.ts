@@ -57,6 +57,8 @@ export interface Protocol<
   start(self: NodeId, saved: Saved | null, out: Out<Message, Timer, Saved>): State;
   onMessage(state: State, message: Message, from: NodeId, out: Out<Message, Timer, Saved>): void;
   onTimer?(state: State, timer: Timer, out: Out<Message, Timer, Saved>): void;
+  /** The timer at which this node makes new work for the others, such as its next request: `scaleLoad` acts on it. */
+  readonly workTimer?: string;
   /** How the node is drawn and printed; never part of the protocol's behaviour. */
   view?(state: State): NodeView;
   /** What the protocol assumes and what it promises under these assumptions. */

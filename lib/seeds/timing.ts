@@ -79,13 +79,14 @@ export function timingOf({ network = {}, faults = [] }: PlannedOptions, nodes: r
 /** Whether the fault may change how long messages take on this link. A name that is no node's is a role: anybody's. */
 function delays(fault: Fault, from: NodeId, to: NodeId, nodes: readonly NodeId[]): boolean {
   if (fault.kind === "delay") return fault.from === from && fault.to === to;
-  if (fault.kind !== "link") return false;
+  if (fault.kind !== "link") return fault.kind === "scaleLatency";
   const touches = (named: readonly NodeId[], node: NodeId): boolean =>
     named.some((name) => name === node || !nodes.includes(name));
   return touches(fault.from, from) && touches(fault.to, to);
 }
 
 function holdsUp(fault: Fault, node: NodeId, nodes: readonly NodeId[]): boolean {
+  if (fault.kind === "scaleLoad") return true;
   if (fault.kind !== "pause" && fault.kind !== "slow" && fault.kind !== "clock") return false;
   return fault.node === node || !nodes.includes(fault.node);
 }

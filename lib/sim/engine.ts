@@ -247,7 +247,8 @@ export class Engine implements Scheduler<TimedNode> {
 
   setTimer(node: TimedNode, timer: string, minMs: Millis, maxMs: Millis): void {
     const { queue } = this;
-    const localMs = minMs === maxMs ? minMs : node.durations.between(minMs, maxMs);
+    let localMs = minMs === maxMs ? minMs : node.durations.between(minMs, maxMs);
+    if (node.load !== 1 && timer === node.protocol?.workTimer) localMs /= node.load;
     const before = node.timers.get(timer);
     if (before !== undefined) queue.cancel(before);
     const firesMs = queue.nowMs + node.clock.trueDuration(localMs);

@@ -16,6 +16,7 @@ import type {
   LinkFault,
   MessageFault,
   PartitionFault,
+  ScaleFault,
 } from "./faults";
 import { resume } from "./gate";
 import type { Network, Link } from "./network";
@@ -33,7 +34,7 @@ export class FaultDriver {
   constructor(
     private readonly faults: readonly Fault[],
     private readonly cluster: Cluster<TimedNode>,
-    network: Network,
+    private readonly network: Network,
     private readonly queue: EventQueue,
   ) {
     this.links = new LinkFaults(faults, cluster, network, queue);
@@ -57,6 +58,10 @@ export class FaultDriver {
         return begins ? this.links.cut(fault) : this.links.heal(fault);
       case "link":
         return begins ? this.links.change(fault) : this.links.restore(fault);
+      case "scaleLatency":
+        return this.network.scaleLatency(fault.factor, this.cluster.nodes);
+      case "scaleLoad":
+        return this.scaleLoad(fault);
       case "restart":
         return this.restart(this.cluster.node(fault.node));
       case "crash":
@@ -95,6 +100,13 @@ export class FaultDriver {
     const { from, to, message } = fault;
     const messages = counted(sent, message === undefined ? "message" : `${message} message`);
     return sent < fault.nth ? `${from} sent only ${messages} to ${to}` : undefined;
+  }
+
+  private scaleLoad(fault: ScaleFault): void {
+    const sources = this.cluster.nodes.filter(({ protocol }) => protocol?.workTimer !== undefined);
+    for (const node of sources) node.load = fault.factor;
+    if (sources.length === 0)
+      this.cluster.recording.notes.push(`${faultText(fault)} had no effect: no protocol has a workTimer`);
   }
 
   private begin(fault: NodeFault): void {

@@ -97,6 +97,13 @@ export type LinkFault = {
   readonly options: LinkOptions;
 } & Window;
 
+/** The load or the latency of the whole run is a multiple of what it would be: see `scaleLoad` and `scaleLatency`. */
+export type ScaleFault = {
+  readonly kind: "scaleLoad" | "scaleLatency";
+  readonly atMs: Millis;
+  readonly factor: number;
+};
+
 /** The `nth` message (from 1) that is sent on a link, or the `nth` of this kind. */
 export type Nth = { readonly from: NodeId; readonly to: NodeId; readonly nth: number; readonly message?: string };
 
@@ -118,6 +125,7 @@ export type Fault =
   | ClockFault
   | DiskFault
   | LinkFault
+  | ScaleFault
   | MessageFault;
 
 /** The roles that a fault may name instead of a node. */
@@ -206,6 +214,22 @@ export function linkFault(
 ): LinkFault {
   const { atMs, untilMs, ...options } = how;
   return { kind: "link", from: listed(from), to: listed(to), atMs, untilMs, options };
+}
+
+/**
+ * From `atMs` on, nodes make `factor` times as much work: the `workTimer` of a protocol, when it is next set, takes that
+ * much less time. A later `scaleLoad` replaces this one, so a factor of 1 ends it.
+ */
+export function scaleLoad(how: But<ScaleFault, never>): ScaleFault {
+  return { kind: "scaleLoad", ...how };
+}
+
+/**
+ * Every message that is sent from `atMs` on has `factor` times its latency. A later `scaleLatency` replaces this one, so
+ * a factor of 1 ends it.
+ */
+export function scaleLatency(how: But<ScaleFault, never>): ScaleFault {
+  return { kind: "scaleLatency", ...how };
 }
 
 function listed(nodes: NodeId | readonly NodeId[]): readonly NodeId[] {

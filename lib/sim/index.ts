@@ -15,6 +15,8 @@ export {
   partition,
   pause,
   restart,
+  scaleLatency,
+  scaleLoad,
   slow,
   tearSaves,
 } from "./faults";

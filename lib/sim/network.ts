@@ -5,6 +5,7 @@ import type { CheckedOptions, LinkOptions } from "./options";
 import type { TimedNode } from "./node";
 import { kindOf } from "../step";
 import { distributionOf, samplerOf } from "./latency";
+import type { Distribution } from "./latency";
 import { createRandom } from "./random";
 import type { Random } from "./random";
 
@@ -25,6 +26,13 @@ export class Network {
   }
 
   private readonly seed: number | string;
+  private latencyFactor = 1;
+
+  /** From now on every link of these nodes has so many times its latency, also one that has not been used yet. */
+  scaleLatency(factor: number, nodes: readonly TimedNode[]): void {
+    this.latencyFactor = factor;
+    for (const { links } of nodes) for (const link of links.values()) link.scaleLatency(factor);
+  }
 
   /** The link from a node to the one of that name; undefined where there is no such node. */
   link(from: TimedNode, to: NodeId): Link | undefined {
@@ -39,6 +47,7 @@ export class Network {
     const own = this.ofLinks[`${from.id}->${to.id}`];
     const faults = this.faults.filter((fault) => fault.from === from.id && fault.to === to.id);
     const link = new Link(from, to, this.seed, { ...everywhere, ...own }, faults);
+    if (this.latencyFactor !== 1) link.scaleLatency(this.latencyFactor);
     from.links.set(name, link);
     return link;
   }
@@ -104,6 +113,7 @@ export class Link {
   /** Whether nothing but latency needs to be looked at. */
   private simple = true;
   private current!: Required<Omit<LinkOptions, "latencyMs">>;
+  private latencyFactor = 1;
   private sent = 0;
   private readonly sentOfKind = new Map<string, number>();
   private lastArrivalMs = 0;
@@ -136,10 +146,21 @@ export class Link {
     this.compile();
   }
 
+  scaleLatency(factor: number): void {
+    this.latencyFactor = factor;
+    this.compile();
+  }
+
+  private samplerOf(latency: Distribution, concern: Concern): () => number {
+    const { latencyFactor } = this;
+    const sample = samplerOf(latency, this.stream(concern));
+    return latencyFactor === 1 ? sample : () => latencyFactor * sample();
+  }
+
   private compile(): void {
     const merged: LinkOptions = Object.assign({}, this.options, ...this.overrides);
     const latency = distributionOf(merged.latencyMs ?? [5, 15]);
-    this.sample = samplerOf(latency, this.stream("latency"));
+    this.sample = this.samplerOf(latency, "latency");
     this.current = {
       loss: merged.loss ?? 0,
       duplication: merged.duplication ?? 0,
@@ -153,7 +174,7 @@ export class Link {
     if (loss > 0) this.drawLoss = this.stream("loss").next;
     if (duplication > 0) {
       this.drawDuplication = this.stream("duplication").next;
-      this.sampleCopy = samplerOf(latency, this.stream("copies"));
+      this.sampleCopy = this.samplerOf(latency, "copies");
     }
     this.hasBandwidth = bandwidthBytesPerMs < Infinity;
     this.simple =

@@ -47,6 +47,9 @@ export class TimedNode extends SimulatedNode {
   /** How often each kind of message has been compared before and after its handler: see `isWatched`. */
   readonly seen: { readonly kind: unknown; count: number }[] = [];
 
+  /** How many times as often as its protocol says it makes new work. */
+  load = 1;
+
   /** Whether what comes may have to wait: while it is paused or slow, and until it has caught up. */
   gated = false;
   readonly pausedBy = new Set<Fault>();

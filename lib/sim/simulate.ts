@@ -2,11 +2,12 @@
 import type { Nodes, StatesOf } from "../node-states";
 import type { AnyProtocol, Data, Millis, NodeId, NodeStates, Operation } from "../protocol";
 import { watchingMachine } from "../step/machine";
-import type { Traced } from "../trace/replay";
+import type { Scalings, Traced } from "../trace/replay";
 import type { Trace } from "../trace/trace";
 import { Engine } from "./engine";
 import type { Ending, Violation } from "./engine";
 import { SimulationFailure } from "./failure";
+import type { ScaleFault } from "./faults";
 import type { PlannedOptions, SimulateOptions } from "./options";
 import type { Counts } from "./recording";
 import { describeRun } from "./run-text";
@@ -116,6 +117,16 @@ class FinishedRun implements Run {
     this.trace = engine.trace;
     if (engine.violation) this.violation = engine.violation;
     if (engine.failure) this.failure = new SimulationFailure(engine.failure, this);
+  }
+
+  get scalings(): Scalings {
+    const of = (kind: ScaleFault["kind"]): NonNullable<Scalings["load"]> =>
+      (this.options.faults ?? [])
+        .filter((fault): fault is ScaleFault => fault.kind === kind)
+        .map(({ atMs, factor }) => [atMs, factor] as const)
+        .toSorted(([one], [other]) => one - other);
+    const makesWork = Object.values(this.protocols).some(({ workTimer }) => workTimer !== undefined);
+    return { ...(makesWork ? { load: of("scaleLoad") } : {}), latency: of("scaleLatency") };
   }
 
   toString(): string {

@@ -79,6 +79,12 @@ const text: Check = (option, value) => {
 const fromOne: Check = (option, value) => checkCount(option, value, 1);
 const fromZero: Check = (option, value) => checkCount(option, value, 0);
 
+/** Far more would fill a run with events, or let it stand still. */
+const factor: Check = (option, value) => {
+  if (typeof value !== "number" || !(value >= 0.01 && value <= 100))
+    throw new OptionError(option, value, "a number from 0.01 to 100");
+};
+
 const window = { atMs: checkTime, untilMs: checkTime };
 const cut = { atMs: checkTime, "healAtMs?": checkTime };
 const nth = { from: end, to: end, nth: fromOne, "message?": text };
@@ -102,6 +108,8 @@ const fields: { readonly [Kind in Fault["kind"]]: { readonly [field: string]: Ch
   loseSaves: { node, ...window },
   tearSaves: { node, ...window },
   link: { from: someEnds, to: someEnds, options: link, ...window },
+  scaleLoad: { atMs: checkTime, factor },
+  scaleLatency: { atMs: checkTime, factor },
   drop: { ...nth, "atMs?": checkTime },
   delay: { ...nth, byMs: checkTime, "atMs?": checkTime },
   duplicate: { ...nth, afterMs: checkTime, "atMs?": checkTime },

@@ -14,7 +14,12 @@ export interface Traced {
   readonly watched?: readonly Property[];
   /** Whether messages of one link arrive in the order in which they were sent. Default false. */
   readonly isOrdered?: boolean;
+  /** Of a simulation: what can be scaled in it, and how it has been. */
+  readonly scalings?: Scalings;
 }
+
+/** From when on the load and the latency are so many times their own, in order. Missing where a run has no such thing. */
+export type Scalings = { readonly [what in "load" | "latency"]?: readonly (readonly [atMs: number, factor: number])[] };
 
 /** A node's state after an event of the trace; null while the node is down. */
 export interface Snapshot {

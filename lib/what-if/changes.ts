@@ -57,7 +57,10 @@ export function withOneMore(before: Changed, change: RunChange): Changed {
     const other = changedAt(run, change.at, change);
     replayFrom(run, other, eventFrom(other, change.at));
     const words = changeText(change, possibilitiesAt(run, change.at), ` at ${timeText("ms", change.at)}`);
-    return { run: other, changes: [...changes, change], story: [...story, words] };
+    // Of a slider that is moved again at the same moment, only the last position counts.
+    const last = changes.at(-1);
+    const stay = "factor" in change && last?.kind === change.kind && last.at === change.at ? -1 : changes.length;
+    return { run: other, changes: [...changes.slice(0, stay), change], story: [...story.slice(0, stay), words] };
   }
   if (!isPlayable(run)) throw new RangeError("This run is a recording, so you cannot change it.");
   if (!isHandMove(change)) throw new RangeError("In a run that counts steps, choose what happens next.");
@@ -91,11 +94,12 @@ const moveKinds = ["deliver", "timer", "restart", "crash", "drop", "duplicate", 
 /** Nodes, messages and cuts are checked against the run, when the change is made. */
 function check(change: RunChange, name: string): void {
   if (typeof change !== "object" || change === null) throw new OptionError(name, change, "an object");
-  checkOneOf(`${name}.kind`, change.kind, [...kinds, "play", "onward"]);
+  checkOneOf(`${name}.kind`, change.kind, [...kinds, "load", "latency", "play", "onward"]);
   checkTime(`${name}.at`, change.at);
   if ("forMs" in change) checkPositive(`${name}.forMs`, change.forMs);
   if (change.kind === "clock") checkFinite(`${name}.byMs`, change.byMs);
   if (change.kind === "delay") checkPositive(`${name}.byMs`, change.byMs);
+  if (change.kind === "load" || change.kind === "latency") checkPositive(`${name}.factor`, change.factor);
   if (change.kind === "play") checkOneOf(`${name}.move.kind`, change.move?.kind, moveKinds);
   if (change.kind !== "cut") return;
   checkList(`${name}.from`, change.from);

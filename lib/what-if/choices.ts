@@ -1,5 +1,5 @@
 /** What a reader is offered at a moment of a simulation, and each change in words. The page uses this file too. */
-import { list } from "../draw/words";
+import { list, number } from "../draw/words";
 import type { NodeId } from "../protocol";
 import type { Intervention } from "./intervention";
 import type { Possibilities } from "./messages";
@@ -81,12 +81,20 @@ export function changeText(change: Intervention, possible: Possibilities, when =
       return `${cutText(change, possible)}${during}${when}`;
     case "heal":
       return `the cut ${possible.cuts.find(({ ids }) => ids.includes(change.cut))?.words} is repaired${when}`;
+    case "load":
+    case "latency":
+      return `the ${change.kind} ${scaledText(change.factor)}${when.replace(/^ at (.*)/, " from $1 on")}`;
     default: {
       const { name, from, to } = possible.messages.find(({ id }) => id === change.message)!;
       const fate = change.kind === "delay" ? `is delayed by ${change.byMs} ms` : fates[change.kind];
       return `${name} from ${from} to ${to} ${fate}${when}`;
     }
   }
+}
+
+function scaledText(factor: number): string {
+  if (factor === 1) return "is back to normal";
+  return factor > 1 ? `is ${factor} times as high` : `is only ${number(100 * factor)}% as high`;
 }
 
 const fates = { drop: "is lost", duplicate: "is duplicated" } as const;

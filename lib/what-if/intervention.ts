@@ -27,8 +27,11 @@ export type MessageIntervention =
   | { readonly kind: "drop" | "duplicate"; readonly message: number }
   | { readonly kind: "delay"; readonly message: number; readonly byMs: Millis };
 
+/** From now on the load or the latency is `factor` times what the run began with. */
+export type ScaleIntervention = { readonly kind: "load" | "latency"; readonly factor: number };
+
 /** One change to a run. */
-export type Intervention = NodeIntervention | LinkIntervention | MessageIntervention;
+export type Intervention = NodeIntervention | LinkIntervention | MessageIntervention | ScaleIntervention;
 
 /** In a run that is played by hand: what comes next, or what a network without faults would do for a while. */
 export type HandMove = { readonly kind: "play"; readonly move: Move } | { readonly kind: "onward" };

@@ -8,7 +8,13 @@ import type { Millis } from "../protocol";
 import { simulate } from "../sim";
 import { defaultUntilMs } from "../sim/options";
 import type { Fault, Run } from "../sim";
-import type { Intervention, LinkIntervention, MessageIntervention, NodeIntervention } from "./intervention";
+import type {
+  Intervention,
+  LinkIntervention,
+  MessageIntervention,
+  NodeIntervention,
+  ScaleIntervention,
+} from "./intervention";
 import { momentAt, timeAfter } from "./moment";
 import type { Moment } from "./moment";
 
@@ -63,9 +69,21 @@ function withChange(run: Run, atMs: Millis, change: Intervention): readonly Faul
     case "delay":
     case "duplicate":
       return withMessageChange(faults, atMs, change, moment);
+    case "load":
+    case "latency":
+      return withScaling(run, atMs, change);
     default:
       return withNodeChange(run, atMs, change, moment);
   }
+}
+
+/** It lasts to the end: what was planned for later does not take it back. */
+function withScaling({ options, scalings }: Run, atMs: Millis, change: ScaleIntervention): readonly Fault[] {
+  if (scalings?.[change.kind] === undefined)
+    throw new RangeError("This run has no load to change, because none of its protocols has a workTimer.");
+  const kind = change.kind === "load" ? "scaleLoad" : "scaleLatency";
+  const others = (options.faults ?? []).filter((fault) => fault.kind !== kind || fault.atMs < atMs);
+  return [...others, { kind, atMs, factor: change.factor }];
 }
 
 const needed = {

@@ -39,7 +39,7 @@ export function preferred(bundle: MimeBundle): DisplayMime | null {
 export function playerNameIn(bundle: MimeBundle): string | undefined {
   const run = bundle[runMime];
   if (isObject(run) && typeof run["name"] === "string") return run["name"];
-  return /data-distlab-player="(\w+)"/.exec(joined(bundle["text/html"]).slice(0, 200))?.[1];
+  return /data-distlab-(?:player|machines)="(\w+)"/.exec(joined(bundle["text/html"]).slice(0, 200))?.[1];
 }
 
 /** The text that stands for a bundle where it cannot be seen. */

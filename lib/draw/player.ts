@@ -1,9 +1,12 @@
 /** `player`: a run that can be played, stepped through and scrubbed, with each node's state and log beside it. */
+import { checkOneOf } from "../option-error";
 import type { Traced } from "../trace/replay";
 import type { MimeBundle, Picture } from "./drawing";
 import { picture } from "./drawing";
 import type { Shape } from "./element";
 import { markup } from "./element";
+import type { Still } from "./machines/still";
+import { stillOf } from "./machines/still";
 import { modelOf } from "./player/build";
 import { playerHtml, viewScript } from "./player/html";
 import type { FutureVerdict, PlayerModel } from "./player/model";
@@ -25,6 +28,11 @@ export interface PlayerOptions extends SpaceTimeOptions {
    * that time, too.
    */
   readonly begin?: "start" | "end" | number;
+  /**
+   * What it shows at first: the space-time `diagram` (default), or the `machines` with the messages between them. In the
+   * course's page, the reader can switch between the two.
+   */
+  readonly picture?: "diagram" | "machines";
   /** Judges each future that a reader makes of the run in the course's page. `changes` are the reader's, as plain data. */
   verdict?(
     changed: Traced,
@@ -47,7 +55,8 @@ const diagramWidth = 600;
  * player(run, { begin: "start" }).toSvg().startsWith("<svg"); // → true
  */
 export function player(run: Traced, options: PlayerOptions = {}): Picture {
-  const { begin, verdict, ...diagram } = options;
+  const { begin, verdict, picture: opening = "diagram", ...diagram } = options;
+  checkOneOf("picture", opening, ["diagram", "machines"]);
   if (verdict !== undefined && typeof verdict !== "function")
     throw new TypeError(`verdict is ${String(verdict)}; it must be a function`);
   if (begin !== undefined && begin !== "start" && begin !== "end" && !Number.isFinite(begin))
@@ -55,7 +64,14 @@ export function player(run: Traced, options: PlayerOptions = {}): Picture {
   const plan = planOf(run, { ...diagram, ...until(begin, options), maxEvents: options.maxEvents ?? eventsMost });
   // Where the picture stands in for the player, it is an image, and images have no tooltips.
   const svg = (): string => markup(withoutTooltips(paint(layoutOf(plan))));
-  return picture({ svg, text: () => textOf(plan), richer: () => forms(run, options, svg()) });
+  if (opening === "diagram")
+    return picture({ svg, text: () => textOf(plan), richer: () => forms(run, options, svg()) });
+  const machines = (): Still => stillOf(playerModel(run, options), begin !== undefined && begin !== "start");
+  return picture({
+    svg: () => machines().svg,
+    text: () => `${machines().words}\n\n${textOf(plan)}`,
+    richer: () => forms(run, options, svg(), machines()),
+  });
 }
 
 function withoutTooltips(diagram: Shape): Shape {
@@ -68,9 +84,9 @@ function withoutTooltips(diagram: Shape): Shape {
   return { ...diagram, children: diagram.children.map((child) => (typeof child === "string" ? child : bare(child))) };
 }
 
-function forms(run: Traced, options: PlayerOptions, svg: string): MimeBundle {
+function forms(run: Traced, options: PlayerOptions, svg: string, machines?: Still): MimeBundle {
   const model = playerModel(run, options);
-  const { name, html } = playerHtml(model, svg, viewScript());
+  const { name, html } = playerHtml(model, svg, viewScript(), machines);
   rememberRun(name, { run, options });
   return { [playerMimeType]: model, "text/html": html };
 }
@@ -79,7 +95,7 @@ function forms(run: Traced, options: PlayerOptions, svg: string): MimeBundle {
 export function playerPlan(run: Traced, options: PlayerOptions): Plan {
   const nodes = options.nodes?.length ?? run.trace?.nodes.length ?? 0;
   const width = options.width ?? Math.min(2000, Math.max(diagramWidth, nodes * 46));
-  const { begin: _, verdict: __, maxEvents = eventsMost, ...others } = options;
+  const { begin: _, verdict: __, picture: ___, maxEvents = eventsMost, ...others } = options;
   return planOf(run, { ...others, width, maxEvents });
 }
 
@@ -113,7 +129,10 @@ export function playerModel(run: Traced, options: PlayerOptions = {}): PlayerMod
   const { begin } = options;
   const plan = playerPlan(run, options);
   const first = options.highlight ?? firstEvent(run, begin);
-  const model = modelOf(run, plan, first);
+  const model = {
+    ...modelOf(run, plan, first),
+    ...(options.picture === "machines" ? { picture: options.picture } : {}),
+  };
   if (options.highlight !== undefined || begin === "start" || begin === "end") return model;
   if (begin === undefined) return { ...model, whole: true };
   // The reader is to guess: what goes wrong later is not told before it happens.

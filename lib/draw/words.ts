@@ -99,7 +99,8 @@ const isRecord = (value: Data): value is { readonly [field: string]: Data } =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** `votedFor` as `voted for`. */
-const spaced = (name: string): string => name.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+export const spaced = (name: string): string =>
+  name.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 
 /** A message's kind, with the little that a reader tells it by: `Store (lamp)`, `Vote (term 2, not granted)`. */
 export function gist(message: Data): string {

@@ -151,6 +151,7 @@ function readerFrom(atMs: Millis): Node<PriceReaderState> {
         out.send("cache", state.lease === 0 ? { kind: "Fill", price } : { kind: "Fill", price, lease: state.lease });
       }
     },
+    view: ({ price, lease }) => ({ role: "reader", fields: lease === 0 ? { price } : { price, lease } }),
   };
 }
 

@@ -12,6 +12,7 @@ const files = {
   "first chapter": () => import("./first-chapter.test"),
   "first evening": () => import("./first-evening.test"),
   hostile: () => import("./hostile.test"),
+  machines: () => import("./machines.test"),
   needs: () => import("./needs.test"),
   opening: () => import("./opening.test"),
   phone: () => import("./phone.test"),

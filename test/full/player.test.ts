@@ -49,8 +49,9 @@ describe.each([
 ])("at %i × %i, the answer is in view without scrolling", (width, height) => {
   test("chapter 05: the reply is lost, and Bob is inserted twice", async () => {
     const cell = cellOf(await pageOf("05-two-generals", width, height), "quiet-day");
-    await scrollTo(cell.locator(".still-run"));
-    await cell.locator(".halo").getByText("Reply", { exact: true }).click();
+    await scrollTo(cell.locator(".outputs"));
+    await cell.getByRole("button", { name: "Step forward" }).click();
+    await cell.getByRole("button", { name: "Reply is on its way from replica to primary" }).click();
     await chooseFromMenu(cell, "is lost");
     expect(await cell.locator(".future-first").innerText()).toContain(
       "now returns 2 at 140 ms. Before the change, it returned 1 at 40 ms.",

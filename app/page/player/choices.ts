@@ -2,7 +2,14 @@
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { statesAt } from "../../../lib/draw/player/playback";
 import type { Arrow, PlacedWall } from "../../../lib/draw/space/layout";
-import { choicesOfLinks, choicesOfMessage, choicesOfNode, othersThan, type Choice } from "../../../lib/what-if/choices";
+import {
+  choicesOfLinks,
+  choicesOfMessage,
+  choicesOfNode,
+  cutOf,
+  othersThan,
+  type Choice,
+} from "../../../lib/what-if/choices";
 import type { Intervention } from "../../../lib/what-if/intervention";
 import type { NextStep, Possibilities } from "../../../lib/what-if/messages";
 import { kindOfArrow, type Thing, type ThingAt } from "./things";
@@ -15,6 +22,7 @@ export function nameOf({ layout: { lanes } }: PlayerModel, thing: Thing): string
     return `${kindOfArrow(arrow)} · ${lanes[arrow.from]!.name} → ${lanes[arrow.to]!.name}`;
   }
   const names = lanes.map(({ name }) => name);
+  if (thing.kind === "link") return `Link ${names[thing.ends[0]]} – ${names[thing.ends[1]]}`;
   return `Links ${names.slice(0, thing.lane + 1).join(" ")} – ${names.slice(thing.lane + 1).join(" ")}`;
 }
 
@@ -34,17 +42,24 @@ function repairsOf({ layout: { lanes, walls }, steps }: PlayerModel, lane: numbe
   });
 }
 
+function choicesOfLink({ ends, cut }: Extract<Thing, { kind: "link" }>, names: readonly string[]): readonly Choice[] {
+  if (cut !== undefined) return [{ verb: "is repaired", change: { kind: "heal", cut } }];
+  return [{ verb: "is cut", change: cutOf([names[ends[0]]!], [names[ends[1]]!], true) }];
+}
+
 /** What a menu offers before the kernel has been asked: the diagram shows who is up, and what is cut. */
 export function verbsOf(model: PlayerModel, { thing, index }: ThingAt): readonly string[] {
   const verbs = (choices: readonly Choice[]): readonly string[] => choices.map(({ verb }) => verb);
   if (thing.kind === "message") return thing.arrow.end === "lost" ? [] : verbs(choicesOfMessage(0));
   if (thing.kind === "links") return verbs([...repairsOf(model, thing.lane, index), ...choicesOfLinks([], [])]);
+  if (thing.kind === "link") return verbs(choicesOfLink(thing, []));
   const { condition } = statesAt(model, index)[thing.lane]!;
   return verbs(choicesOfNode("", condition, model.layout.lanes.length > 1 ? [""] : []));
 }
 
 /** The link that a click is nearest to, as places among the run's nodes. */
 export function linkOf({ layout: { lanes } }: PlayerModel, thing: Thing): readonly [number, number] {
+  if (thing.kind === "link") return [lanes[thing.ends[0]]!.colour, lanes[thing.ends[1]]!.colour];
   const [from, to] = thing.kind === "message" ? [thing.arrow.from, thing.arrow.to] : [thing.lane, thing.lane + 1];
   return [lanes[from]!.colour, (lanes[to] ?? lanes[0]!).colour];
 }
@@ -57,13 +72,15 @@ export function changeFor(
   possible: Possibilities,
 ): Intervention | undefined {
   // A diagram has shortened names, and not always all nodes.
-  const names = model.layout.lanes.map(({ colour }) => possible.nodes[colour]!.name);
+  const names = model.machines?.names ?? model.layout.lanes.map(({ colour }) => possible.nodes[colour]!.name);
   const find = (choices: readonly Choice[]): Intervention | undefined =>
     choices.find((choice) => choice.verb === verb)?.change;
   if (thing.kind === "node") {
-    const { name, condition } = possible.nodes.find((node) => node.name === names[thing.lane])!;
-    return find(choicesOfNode(name, condition, othersThan(name, possible)));
+    // A scripted client is not among them.
+    const node = possible.nodes.find(({ name }) => name === names[thing.lane]);
+    return node && find(choicesOfNode(node.name, node.condition, othersThan(node.name, possible)));
   }
+  if (thing.kind === "link") return find(choicesOfLink(thing, names));
   if (thing.kind === "message") {
     const message = messageOf(model, thing.arrow, possible, names);
     return message && find(choicesOfMessage(message.id));
@@ -97,6 +114,7 @@ export function movesOf({ layout: { lanes } }: PlayerModel, { thing }: ThingAt, 
     const [from, to] = "node" in move ? [laneOf(move.node), laneOf(move.node)] : [laneOf(move.from), laneOf(move.to)];
     if (thing.kind === "node") return to === thing.lane;
     if (thing.kind === "message") return !("node" in move) && from === thing.arrow.from && to === thing.arrow.to;
+    if (thing.kind === "link") return from !== to && thing.ends.includes(from) && thing.ends.includes(to);
     return Math.min(from, to) <= thing.lane && Math.max(from, to) > thing.lane;
   });
 }

@@ -18,6 +18,7 @@ import { WhatIfOffer } from "./what-if";
 
 /** How high a run's diagram is, in pixels. */
 function heightOf(model: unknown): number {
+  if (isObject(model) && model["picture"] === "machines") return 260;
   const { bottom } = isObject(model) && isObject(model["layout"]) ? model["layout"] : {};
   return typeof bottom === "number" ? bottom + 14 : 400;
 }
@@ -50,6 +51,7 @@ function additionsFor({ time }: PlayerModel, whatIf: WhatIf): PageAdditions {
   return {
     control,
     onEvent: (event, at) => whatIf.noteMoment(event, at),
+    onScale: (scaled) => whatIf.scale(scaled),
     onSide: (side) => (whatIf.side.value = side),
   };
 }
@@ -89,9 +91,10 @@ function usePlayer(
         import("./page-player"),
         import("../../../lib/draw/player/model"),
       ]);
+      const model = readModel(value);
+      if (typeof model !== "string" && model.picture === "machines") await page.loadMachines();
       const element = host.current;
       if (cancelled || element === null) return;
-      const model = readModel(value);
       if (typeof model === "string") return setShown("failed");
       const place = document.createElement("div");
       (element.shadowRoot ?? element.attachShadow({ mode: "open" })).replaceChildren(place);
@@ -164,6 +167,10 @@ function reveal(whole: HTMLElement, player: PagePlayer, prefers: "top" | "bottom
 
 function perform(errand: Errand, whole: HTMLElement, player: PagePlayer, whatIf: WhatIf): void {
   if (errand.kind === "go") return player.go(errand.to);
+  if (errand.kind === "scaled") {
+    player.goOn(errand);
+    return announce(spokenOf(whatIf.future.peek()!));
+  }
   if (errand.kind === "touch")
     return player.touchPicture(errand.x, errand.y, errand.byFinger, () => reveal(whole, player, "bottom"));
   reveal(whole, player, errand.kind === "answer" ? "top" : "bottom");

@@ -3,6 +3,7 @@
  * room that it has; of a long run it has only the part in view, and asks for the others. Notebooks elsewhere carry the
  * library's own player, so that what only the page can do is here.
  */
+import type { MachinesModel } from "../../../lib/draw/machines/moment";
 import { find, searchedOf, type Finds } from "../../../lib/draw/player/find";
 import type { PlayerModel, Step } from "../../../lib/draw/player/model";
 import { stepAtHeight, timeOf } from "../../../lib/draw/player/playback";
@@ -10,14 +11,17 @@ import { html } from "../../../lib/draw/player/view/dom";
 import { notesOf, Player } from "../../../lib/draw/player/view/mount";
 import { Panel } from "../../../lib/draw/player/view/panel";
 import type { OtherPart } from "../../../lib/what-if/messages";
-import type { Destination, Place, Side } from "../state/what-if";
+import type { Destination, Place, Scaled, Side } from "../state/what-if";
 import { without, withWidth } from "./fit";
-import { folded, type Band } from "./folding";
+import { folded, type Band, type Folded } from "./folding";
 import { Legend } from "./legend";
 import { PageControls } from "./page-controls";
 import { PageDiagram } from "./page-diagram";
 import { pageStyle } from "./page-style";
+import { PictureSwitch } from "./picture-switch";
 import { thingAt, type ThingAt } from "./things";
+
+export { loadMachines } from "./picture-switch";
 
 /** What the player tells the page. */
 export interface PageAdditions {
@@ -27,6 +31,8 @@ export interface PageAdditions {
   readonly onEvent?: (event: number, at: number) => void;
   /** The reader has clicked on something, and the player shows when it was there. */
   readonly onThing?: (thing: ThingAt, model: PlayerModel, point: { clientX: number; clientY: number }) => void;
+  /** The reader has moved a slider of the machines. */
+  readonly onScale?: (scaled: Scaled) => Promise<void>;
   /** The player has turned to the other run. */
   readonly onSide?: (side: Side) => void;
 }
@@ -105,6 +111,7 @@ export class PagePlayer extends Player {
   private readonly offer = html("div", { class: "dlp-offer" }, html("slot"));
   private readonly taller = html("button", { type: "button" });
   private readonly legend: Legend;
+  private readonly pictures: PictureSwitch;
   private readonly sizes = new ResizeObserver(() => requestAnimationFrame(() => this.refit()));
 
   /** @param before where its reader was in the same run */
@@ -131,6 +138,13 @@ export class PagePlayer extends Player {
       },
       page.control,
     );
+    this.pictures = new PictureSwitch(original, before?.showsMachines ?? original.picture === "machines", {
+      pause: () => this.pause(),
+      redraw: () => this.redraw(true),
+      onThing: page.onThing && ((found, point) => this.touchMachines(found, point)),
+      onScale: page.onScale && ((change, top) => this.scale(change, top)),
+    });
+    this.controls.element.querySelector(".dlp-ways")!.append(this.pictures.element);
     const save = async (type: "svg" | "png"): Promise<void> =>
       (await import("./picture")).savePicture(this.unfolded.layout, type);
     this.legend = new Legend(
@@ -290,8 +304,12 @@ export class PagePlayer extends Player {
     const { models, compared } = this.runs;
     const hadFocus = this.body.matches(":focus-within") && !this.offer.matches(":focus-within");
     if (!this.panes.isConnected) this.body.append(this.panes, this.offer);
+    const { machines } = this.pictures;
+    this.root.toggleAttribute("data-machines", machines !== undefined);
     const other = models[otherThan(side)];
-    const short = folded(this.unfolded, { opened: this.opened, kept: this.kept, other });
+    const short: Folded = machines
+      ? { model: this.unfolded, bands: [] }
+      : folded(this.unfolded, { opened: this.opened, kept: this.kept, other });
     const width = this.panes.clientWidth;
     const isTwin = short.other && width / zoom >= 2 * Math.max(300, 70 + short.model.layout.lanes.length * 56);
     // A player that is not in the window yet has no width. A scroll bar takes some of it.
@@ -307,7 +325,15 @@ export class PagePlayer extends Player {
     this.twin = isTwin ? diagramOf(short.other) : undefined;
     [this.model, this.bands, this.room] = [this.diagram.drawn, short.bands, `${width} ${zoom}`];
     const panes = [this.paneOf(this.diagram, side), ...(this.twin ? [this.paneOf(this.twin, otherThan(side))] : [])];
-    this.panes.replaceChildren(...(side === "before" ? panes : panes.toReversed()));
+    if (!machines) this.panes.replaceChildren(...(side === "before" ? panes : panes.toReversed()));
+    // Its sliders keep the focus, and the finger that drags them.
+    else if (!machines.element.isConnected) this.panes.replaceChildren(machines.element);
+    machines?.draw(
+      this.unfolded as MachinesModel,
+      without(this.unfolded, this.controls.hidden).layout.arrows,
+      room,
+      zoom,
+    );
     this.body.querySelector(".dlp-side")?.remove();
     this.panel = new Panel(this.model, () => this.panel.show(this.index));
     this.body.append(this.panel.element);
@@ -319,7 +345,7 @@ export class PagePlayer extends Player {
     this.showLandmarks();
     this.showTaller();
     this.shownIndex = undefined;
-    if (hadFocus) this.focus();
+    if (hadFocus && !this.body.matches(":focus-within")) this.focus();
   }
 
   private paneOf(diagram: PageDiagram, side: Side): HTMLElement {
@@ -351,6 +377,34 @@ export class PagePlayer extends Player {
     this.untouched &&= found !== undefined && this.page.onThing !== undefined;
     this.arrive(found?.index ?? Math.max(0, stepAtHeight(this.model, y + 4)), false);
     if (found) this.page.onThing?.(found, this.model, this.diagram.inWindow(x, y));
+  }
+
+  private touchMachines(found: ThingAt, point: { clientX: number; clientY: number }): void {
+    this.pause();
+    if (found.index !== this.index) this.arrive(found.index, false);
+    this.page.onThing!(found, this.unfolded, point);
+  }
+
+  /** After its end nothing is left to change: then the run is changed from its beginning, and plays again. */
+  private scale(change: Scaled["change"], top: number): Promise<void> {
+    const hasEnded = this.index === this.model.steps.length - 1 && !this.model.beyond?.later;
+    const plays =
+      this.frame !== undefined ||
+      ((hasEnded || this.untouched) && !matchMedia("(prefers-reduced-motion: reduce)").matches);
+    const moment = hasEnded ? { event: 0, at: 0 } : { event: this.event, at: this.pictures.machines!.at };
+    this.pause();
+    return this.page.onScale!({ change, ...moment, plays, top });
+  }
+
+  /** The changed run goes on from where the reader has moved a slider. */
+  goOn({ change, at, plays, top }: Scaled): void {
+    const { machines } = this.pictures;
+    if (!machines) return;
+    ({ index: this.index, y: this.y } = machines.standingAt(at));
+    this.untouched = false;
+    this.show(false);
+    machines.sliders.keep(change.kind, top);
+    if (plays) this.play();
   }
 
   /** Repeats a click on the still picture of the same run. @param reveal brings the player into the window */
@@ -413,6 +467,7 @@ export class PagePlayer extends Player {
     const isNew = this.shownIndex !== this.index;
     super.show(follow);
     const { twin, y, model, index } = this;
+    this.pictures.machines?.show({ index, y });
     if (twin) {
       twin.show(
         { index: stepAtHeight(twin.drawn, y), y, whole: this.untouched || index === model.steps.length - 1 },
@@ -444,7 +499,16 @@ export class PagePlayer extends Player {
     const { event, y, untouched, speed, opened } = this;
     const { activeElement } = this.root.getRootNode() as ShadowRoot;
     const focused = activeElement === null ? -1 : this.focusable().indexOf(activeElement as HTMLElement);
-    return { event, y, untouched, speed, plays: this.frame !== undefined, focused, opened };
+    return {
+      event,
+      y,
+      untouched,
+      speed,
+      plays: this.frame !== undefined,
+      focused,
+      opened,
+      showsMachines: !!this.pictures.machines,
+    };
   }
 
   private focusable(): HTMLElement[] {
@@ -556,6 +620,15 @@ export class PagePlayer extends Player {
     if (this.length === undefined || this.index < steps.length - 1) return super.play();
     const onward = beyond?.later ? { event: steps.at(-1)!.event, by: 1 as const } : { event: 0, by: 0 as const };
     this.want({ side: this.side, ...onward, plays: true });
+  }
+
+  /** The machines have a pace of their own: the diagram's is that of its height. */
+  protected override tickMoving(seconds: number, atMs: number): boolean {
+    const { machines } = this.pictures;
+    if (!machines) return super.tickMoving(seconds, atMs);
+    this.lastFrameMs = atMs;
+    ({ index: this.index, y: this.y } = machines.advance({ index: this.index, y: this.y }, seconds * this.speed));
+    return this.index >= this.model.steps.length - 1;
   }
 
   protected override tick(atMs: number): void {

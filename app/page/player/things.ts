@@ -9,7 +9,9 @@ export type Thing =
   | { readonly kind: "node"; readonly lane: number }
   | { readonly kind: "message"; readonly arrow: Arrow }
   /** The links between the nodes up to this lane and those after it. */
-  | { readonly kind: "links"; readonly lane: number };
+  | { readonly kind: "links"; readonly lane: number }
+  /** The link between two lanes, with the id of a cut that lies across it. */
+  | { readonly kind: "link"; readonly ends: readonly [number, number]; readonly cut: number | undefined };
 
 /** Something that happens at the step with this index. */
 export interface ThingAt {

@@ -5,7 +5,7 @@
 import { batch, signal, type ReadonlySignal } from "@preact/signals";
 import type { Finds } from "../../../lib/draw/player/find";
 import type { PlayerModel } from "../../../lib/draw/player/model";
-import type { HandMove, Intervention, RunChange } from "../../../lib/what-if/intervention";
+import type { HandMove, Intervention, RunChange, ScaleIntervention } from "../../../lib/what-if/intervention";
 import type {
   ChangedRun,
   Difference,
@@ -39,6 +39,7 @@ export interface Place {
   readonly focused: number;
   /** Times within the bands that the reader has opened. */
   readonly opened: ReadonlySet<number>;
+  readonly showsMachines: boolean;
 }
 
 /** Asks the kernel; runs the cell first where the kernel does not know its run, unless it only `peeks`. */
@@ -64,11 +65,22 @@ export interface Offer {
   readonly outlook?: Outlook;
 }
 
+/** A slider has been moved: the player goes on from this time, and the slider stays at this height of the window. */
+export interface Scaled {
+  readonly change: ScaleIntervention;
+  /** The change comes after this event. */
+  readonly event: number;
+  readonly at: number;
+  readonly plays: boolean;
+  readonly top: number;
+}
+
 /** What the player's place in the page does once, as soon as it can. */
 export type Errand =
   /** Brings the answer or the choices into the window, and the focus to them. */
   | { readonly kind: "answer" | "offer" }
   | { readonly kind: "go"; readonly to: Destination }
+  | ({ readonly kind: "scaled" } & Scaled)
   /** A click on the still picture, in its own pixels. */
   | { readonly kind: "touch"; readonly x: number; readonly y: number; readonly byFinger: boolean };
 
@@ -228,6 +240,16 @@ export class WhatIf {
     if (moment === undefined) return;
     const answer = await this.#request({ ...moment, player: this.#shown.player, change }, true);
     if (answer?.kind === "changed") this.#become([...this.#history.peek(), answer], true);
+  }
+
+  /** Changes the load or the latency. The reader is watching the run, and stays with it. */
+  async scale(scaled: Scaled): Promise<void> {
+    const answer = await this.#request({ ...this.momentAt(scaled.event), change: scaled.change }, true);
+    if (answer?.kind !== "changed") return;
+    batch(() => {
+      this.#become([...this.#history.peek(), answer]);
+      this.#send({ kind: "scaled", ...scaled });
+    });
   }
 
   /** Takes back what was done last. */

@@ -2,6 +2,7 @@
 import type { Data, NodeId, NodeView } from "../../protocol";
 import type { Traced } from "../../trace/replay";
 import type { TraceEvent } from "../../trace/trace";
+import { sceneOf } from "../machines/scene";
 import type { Layout } from "../space/layout";
 import type { Plan } from "../space/plan";
 import { layoutOf, scaledHeights } from "../space/plan";
@@ -56,6 +57,7 @@ export function modelOf(run: Traced, plan: Plan, first: number): PlayerModel {
     ...(beyond.earlier || beyond.later ? { beyond } : {}),
     ...(landmarks.length > 0 ? { landmarks } : {}),
     layout: withSteps(layout, stepOf),
+    machines: sceneOf(run, plan, stepOf),
     states: maker.before,
     steps,
   };

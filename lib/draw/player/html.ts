@@ -5,6 +5,7 @@
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { escaped } from "../element";
+import type { Still } from "../machines/still";
 import type { PlayerModel } from "./model";
 
 /** The part of esbuild that is used. */
@@ -66,13 +67,24 @@ export function playerName(model: PlayerModel): string {
   return fingerprint(scripted(model));
 }
 
-/** @param script the view, as `viewScript` gives it */
-export function playerHtml(model: PlayerModel, svg: string, script: string): NamedHtml {
+function imageOf(svg: string, words: string): string {
+  const picture = `data:image/svg+xml,${svg.replace(/[%#"<>]/g, (character) => encodeURIComponent(character)).replace(/\s+/g, " ")}`;
+  return `<img alt="${escaped(words)}" src="${picture}" style="max-width:100%">`;
+}
+
+/**
+ * @param script the view, as `viewScript` gives it
+ * @param machines a still picture that stands above the player: the machines move only in the course's page
+ */
+export function playerHtml(model: PlayerModel, svg: string, script: string, machines?: Still): NamedHtml {
   const json = scripted(model);
   const name = fingerprint(json);
-  const picture = `data:image/svg+xml,${svg.replace(/[%#"<>]/g, (character) => encodeURIComponent(character)).replace(/\s+/g, " ")}`;
-  const image = `<img alt="${escaped(`${model.title}. ${model.layout.description}`)}" src="${picture}" style="max-width:100%">`;
-  const html = `<div data-distlab-player="${name}">${image}</div><script>(()=>{${script.replaceAll("</", "<\\/")};distlabPlayer.mountAll(${JSON.stringify(name)},${json})})()</script>`;
+  const place = `<div data-distlab-player="${name}">${imageOf(svg, `${model.title}. ${model.layout.description}`)}</div>`;
+  // The page looks for the name at the beginning.
+  const shown = machines
+    ? `<div data-distlab-machines="${name}">${imageOf(machines.svg, machines.words)}${place}</div>`
+    : place;
+  const html = `${shown}<script>(()=>{${script.replaceAll("</", "<\\/")};distlabPlayer.mountAll(${JSON.stringify(name)},${json})})()</script>`;
   return { name, html };
 }
 

@@ -2,6 +2,7 @@
  * What a player is given: a run as moments that one steps through, with what each changed, and the diagram's places.
  * Plain JSON, and all that the view needs; `version` grows when an older view could not show it.
  */
+import type { Scene } from "../machines/scene";
 import type { Layout } from "../space/layout";
 
 /** The MIME type of a model. */
@@ -76,7 +77,11 @@ export interface PlayerModel {
   readonly beyond?: { readonly earlier: boolean; readonly later: boolean };
   /** Of the whole run, in order. */
   readonly landmarks?: readonly Landmark[];
+  /** The picture that it opens with, where that is not the diagram. */
+  readonly picture?: "machines";
   readonly layout: Layout;
+  /** What the picture of the machines needs besides; missing in what an earlier version has saved. */
+  readonly machines?: Scene;
   /** At the beginning, before the first step. */
   readonly states: readonly NodeState[];
   readonly steps: readonly Step[];

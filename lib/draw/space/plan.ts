@@ -204,19 +204,30 @@ function barsOf({ story, laneOf, lanes, scale, from, to }: Shown): readonly Plac
 }
 
 function arrowsOf(shown: Shown): readonly Arrow[] {
-  const { story, laneOf, from, to } = shown;
-  const arrows: Arrow[] = [];
+  return drawnCopies(shown).map(({ message, copy, isCopy }) => arrowOf(shown, message, copy, isCopy));
+}
+
+/** One way that a message takes; `copy` is undefined while it is still on its way at the end of the trace. */
+interface DrawnCopy {
+  readonly message: Message;
+  readonly copy: Copy | undefined;
+  readonly isCopy: boolean;
+}
+
+/** What the layout of the same plan has an arrow for, in the order of its arrows. */
+export function drawnCopies({ story, nodes, from, to }: Plan): readonly DrawnCopy[] {
+  const shown = new Set(nodes);
+  const drawn: DrawnCopy[] = [];
   for (const message of story.messages) {
-    if (!laneOf.has(message.from) || !laneOf.has(message.to) || message.sentAt > to) continue;
+    if (!shown.has(message.from) || !shown.has(message.to) || message.sentAt > to) continue;
     const copies: readonly (Copy | undefined)[] = message.copies.length > 0 ? message.copies : [undefined];
     for (const [index, copy] of copies.entries()) {
       // What a node tells itself at once is no traffic; its log says it.
       if (message.from === message.to && copy?.at === message.sentAt) continue;
-      if ((copy === undefined ? message.sentAt : copy.at) >= from)
-        arrows.push(arrowOf(shown, message, copy, index > 0));
+      if ((copy === undefined ? message.sentAt : copy.at) >= from) drawn.push({ message, copy, isCopy: index > 0 });
     }
   }
-  return arrows;
+  return drawn;
 }
 
 /** How far from its lifeline's middle a message begins and ends: the line may be thick there. */

@@ -88,7 +88,7 @@ export interface Story {
 
 const thickRoles = new Set(["leader", "coordinator", "primary", "master", "sequencer"]);
 
-function weightOf(role: string | undefined): Weight {
+export function weightOf(role: string | undefined): Weight {
   if (role === undefined) return "thin";
   if (thickRoles.has(role)) return "thick";
   return role === "candidate" ? "dashed" : "thin";

@@ -1,0 +1,42 @@
+/** Which of its two pictures a player shows. The machines are loaded when they are first wanted. */
+import type { MachinesModel } from "../../../lib/draw/machines/moment";
+import type { PlayerModel } from "../../../lib/draw/player/model";
+import { html } from "../../../lib/draw/player/view/dom";
+import type { Machines, MachinesWishes } from "./machines";
+
+let loaded: typeof Machines | undefined;
+
+export async function loadMachines(): Promise<void> {
+  loaded = (await import("./machines")).Machines;
+}
+
+export class PictureSwitch {
+  readonly element = html("button", { type: "button" });
+  /** Undefined while the diagram is shown. */
+  machines: Machines | undefined;
+
+  /** @param isOn whether it begins with the machines, which have been loaded then */
+  constructor(
+    private readonly original: PlayerModel,
+    isOn: boolean,
+    private readonly wishes: MachinesWishes & { redraw(): void },
+  ) {
+    this.element.hidden = original.machines === undefined;
+    this.element.addEventListener("click", () => void this.#toggle());
+    this.#turn(isOn);
+  }
+
+  async #toggle(): Promise<void> {
+    const isOn = this.machines === undefined;
+    await loadMachines();
+    this.#turn(isOn);
+    this.wishes.redraw();
+  }
+
+  #turn(isOn: boolean): void {
+    const View = isOn && this.original.machines ? loaded : undefined;
+    this.machines = View && new View(this.original as MachinesModel, this.wishes);
+    this.element.textContent = View ? "Diagram" : "Machines";
+    this.element.title = View ? "Show the run as a space-time diagram" : "Show the machines and their messages";
+  }
+}

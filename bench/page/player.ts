@@ -1,6 +1,7 @@
 /**
  * From the click on "crashes" to the new future: in a run as a chapter has it, and in one of 10,000 events; beside each,
- * the same by the button Run, with the crash written into the cell. How long a frame takes while the reader moves along
+ * the same by the button Run, with the crash written into the cell. The pointer is on the button for a quarter of a
+ * second first, as a person's is; a sudden click comes without that. How long a frame takes while the reader moves along
  * the long run; beside it, the same in a run that is drawn whole.
  */
 import { rmSync } from "node:fs";
@@ -60,8 +61,11 @@ async function run(page: Page, cell: string): Promise<Locator> {
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
-/** A crashes at a later step each time. */
-async function futureRow(name: string, place: Locator, cell: string): Promise<BenchmarkRow> {
+/**
+ * A crashes at a later step each time.
+ * @param pointsMs how long the pointer is on the button before the click
+ */
+async function futureRow(name: string, place: Locator, cell: string, pointsMs: number): Promise<BenchmarkRow> {
   const page = place.page();
   const [futures, runs]: [number[], number[]] = [[], []];
   await run(page, `${cell}-crash`);
@@ -70,6 +74,10 @@ async function futureRow(name: string, place: Locator, cell: string): Promise<Be
     await place.getByRole("button", { name: "Step forward" }).click();
     await place.getByRole("button", { name: "What if …" }).click();
     await place.getByRole("region", { name: "What if" }).waitFor();
+    if (pointsMs > 0) {
+      await place.getByRole("button", { name: "A crashes", exact: true }).hover();
+      await page.waitForTimeout(pointsMs);
+    }
     futures.push(await page.evaluate<number>(untilPlayed(cell, "crashes")));
     await place.getByRole("button", { name: "Undo" }).click();
     runs.push(await page.evaluate<number>(untilPlayed(`${cell}-crash`, "Run")));
@@ -95,8 +103,9 @@ export async function playerRows(): Promise<readonly BenchmarkRow[]> {
       await run(page, "short");
       const alongShort = await page.evaluate<number[]>(scrubbed("short"));
       return [
-        await futureRow("future-after-click", await run(page, "chapter"), "chapter"),
-        await futureRow("future-after-click-long-run", long, "long"),
+        await futureRow("future-after-click", await run(page, "chapter"), "chapter", 250),
+        await futureRow("future-after-sudden-click", await run(page, "chapter"), "chapter", 0),
+        await futureRow("future-after-click-long-run", long, "long", 250),
         row("frame-while-scrubbing", mean(alongLong), "ms", mean(alongShort)),
       ];
     });

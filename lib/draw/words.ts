@@ -6,6 +6,7 @@ import { kindOf } from "../step";
 export function number(value: number, digits = 4): string {
   if (!Number.isFinite(value)) return Number.isNaN(value) ? "–" : value > 0 ? "∞" : "−∞";
   if (value === 0) return "0";
+  if (value > 0 && value < 1e4 && Number.isInteger(value)) return String(value);
   const size = Math.abs(value);
   if (Number.isInteger(value) && size < 1e15) return grouped(String(value));
   if (size >= 1e15 || size < 1e-4)

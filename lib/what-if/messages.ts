@@ -17,6 +17,8 @@ export interface WhatIfRequest {
   /** An index into the trace's events: the change comes after it. */
   readonly event: number;
   readonly change?: Intervention | HandMove;
+  /** The reader has not made this change yet: its future takes the place of no run that is remembered. */
+  readonly tentative?: boolean;
   readonly outlook?: boolean;
   /** Asks for the part of a long run in which the event is: a page has only what is in view. `before`: an event of the original. */
   readonly part?: boolean | "before";

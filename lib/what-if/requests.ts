@@ -62,7 +62,8 @@ function kept(subject: Subject): Subject {
   return subject;
 }
 
-function answerAbout(subject: Subject, { event, change, outlook, part, show, query }: WhatIfRequest): WhatIfAnswer {
+function answerAbout(subject: Subject, request: WhatIfRequest): WhatIfAnswer {
+  const { event, change, tentative, outlook, part, show, query } = request;
   const { run, original, options } = subject;
   if (query !== undefined) return { kind: "found", ...find(stepsOf(run, options.nodes), query) };
   if (show)
@@ -73,9 +74,9 @@ function answerAbout(subject: Subject, { event, change, outlook, part, show, que
   if (isSimulation(run)) {
     if (outlook) throw new RangeError("This run is simulated: you can change its faults, but not choose its steps.");
     const at = timeAfter(run.trace, event);
-    return change
-      ? futureOf(kept({ ...subject, ...withOneMore(subject, { at, ...change }) }))
-      : possibilitiesAt(run, at);
+    if (!change) return possibilitiesAt(run, at);
+    const changed = { ...subject, ...withOneMore(subject, { at, ...change }) };
+    return futureOf(tentative ? changed : kept(changed));
   }
   if (!isPlayable(run)) throw new RangeError("This run is a recording, so you cannot change it.");
   const prefix = prefixOf(run, event);

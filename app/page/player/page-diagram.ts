@@ -88,6 +88,11 @@ export class PageDiagram extends Diagram {
     }
   }
 
+  /** Keeps only its size: what is about to be replaced need not be laid out for another width. */
+  empty(): void {
+    this.main.replaceChildren();
+  }
+
   /** A point of the window in the diagram's own pixels. */
   pointAt(event: MouseEvent): { readonly x: number; readonly y: number } {
     const { left, width } = this.main.getBoundingClientRect();

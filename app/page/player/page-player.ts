@@ -300,6 +300,8 @@ export class PagePlayer extends Player {
 
   /** Makes the diagrams, the states and the slider of the part in view. */
   protected override draw(): void {
+    // The first drawing has none before it.
+    for (const old of [this.diagram as PageDiagram | undefined, this.twin]) old?.empty();
     const { side, zoom } = this;
     const { models, compared } = this.runs;
     const hadFocus = this.body.matches(":focus-within") && !this.offer.matches(":focus-within");
@@ -342,7 +344,7 @@ export class PagePlayer extends Player {
     this.notes.replaceChildren(...notes);
     this.controls.showRun(this.unfolded, this.length ?? this.model.steps.length);
     this.legend.refresh();
-    this.showLandmarks();
+    this.showLandmarks(zoom);
     this.showTaller();
     this.shownIndex = undefined;
     if (hadFocus && !this.body.matches(":focus-within")) this.focus();
@@ -442,7 +444,7 @@ export class PagePlayer extends Player {
     return !this.runs.compared && this.original.whole !== true && this.original.first > 0;
   }
 
-  private showLandmarks(): void {
+  private showLandmarks(zoom = this.zoom): void {
     const { length, model } = this;
     const { steps, beyond } = model;
     this.controls.showLandmarks(
@@ -452,7 +454,7 @@ export class PagePlayer extends Player {
         const isBeyond = (beyond?.earlier && event < steps[0]!.event) || (beyond?.later && event > steps.at(-1)!.event);
         return isBeyond ? undefined : stepOf(model, event) / Math.max(1, steps.length - 1);
       },
-      0.56 * 11 * this.zoom,
+      0.56 * 11 * zoom,
     );
   }
 

@@ -9,7 +9,14 @@ import { NextSteps } from "./next-steps";
 
 type Choose = (change: Intervention) => void;
 
-function Row({ name, choices, choose }: { name: string; choices: readonly Choice[]; choose: Choose }): JSX.Element {
+interface RowProperties {
+  readonly name: string;
+  readonly choices: readonly Choice[];
+  readonly choose: Choose;
+  readonly prepare: Choose;
+}
+
+function Row({ name, choices, choose, prepare }: RowProperties): JSX.Element {
   return (
     <li>
       <span class="what-if-name">{name}</span>
@@ -19,6 +26,8 @@ function Row({ name, choices, choose }: { name: string; choices: readonly Choice
           class="small"
           key={change.kind}
           aria-label={`${name} ${verb}`}
+          onPointerEnter={() => prepare(change)}
+          onFocus={() => prepare(change)}
           onClick={() => choose(change)}
         >
           {verb}
@@ -82,8 +91,8 @@ function CutLink({ possible, link, forMs, choose }: Chosen & { readonly forMs: n
   );
 }
 
-function Choices(chosen: Chosen & { readonly refuse: (reason: string) => void }): JSX.Element {
-  const { possible, link } = chosen;
+function Choices(chosen: Chosen & { readonly refuse: (reason: string) => void; readonly prepare: Choose }): JSX.Element {
+  const { possible, link, prepare } = chosen;
   const { nodes, messages, cuts } = possible;
   const [duration, setDuration] = useState("");
   const forMs = duration.trim() === "" ? undefined : Number(duration);
@@ -114,6 +123,7 @@ function Choices(chosen: Chosen & { readonly refuse: (reason: string) => void })
             key={`cut ${id}`}
             name={text}
             choices={[{ verb: "is repaired", change: { kind: "heal", cut: id } }]}
+            prepare={prepare}
             choose={choose}
           />
         ))}
@@ -122,11 +132,12 @@ function Choices(chosen: Chosen & { readonly refuse: (reason: string) => void })
             key={name}
             name={name}
             choices={choicesOfNode(name, condition, othersThan(name, possible), lasts)}
+            prepare={prepare}
             choose={choose}
           />
         ))}
         {messages.map(({ id, text }) => (
-          <Row key={id} name={text} choices={choicesOfMessage(id, lasts)} choose={choose} />
+          <Row key={id} name={text} choices={choicesOfMessage(id, lasts)} prepare={prepare} choose={choose} />
         ))}
       </ul>
     </>
@@ -172,6 +183,7 @@ export function WhatIfOffer({ offer: { possible, link, outlook }, whatIf, onClos
           possible={possible}
           link={link}
           choose={(change) => void whatIf.change(change)}
+          prepare={(change) => whatIf.prepare(change)}
           refuse={(reason) => whatIf.refuse(reason)}
         />
       ) : (

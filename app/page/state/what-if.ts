@@ -84,6 +84,9 @@ export type Errand =
   /** A click on the still picture, in its own pixels. */
   | { readonly kind: "touch"; readonly x: number; readonly y: number; readonly byFinger: boolean };
 
+/** A pointer that leaves a choice sooner has only passed over it. */
+const restsMs = 40;
+
 export class WhatIf {
   readonly #offer = signal<Offer | null>(null);
   readonly offer: ReadonlySignal<Offer | null> = this.#offer;
@@ -102,6 +105,9 @@ export class WhatIf {
   /** What the player shows. */
   #shown = { player: "", event: 0, at: 0 };
   #asked = 0;
+  /** The future of the change that the reader has pointed at last. */
+  #prepared: { readonly request: string; readonly answer: Promise<WhatIfAnswer> } | undefined;
+  #preparing: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
     readonly ask: Ask,
@@ -235,6 +241,27 @@ export class WhatIf {
     this.#problem.value = null;
   }
 
+  /** The reader points at a change: the kernel works out its future now, so that the click finds it ready. */
+  prepare(change: Intervention, moment = this.#offer.peek()?.moment): void {
+    if (moment === undefined) return;
+    const wanted = { ...moment, player: this.#shown.player, change };
+    const request = JSON.stringify(wanted);
+    clearTimeout(this.#preparing);
+    if (request === this.#prepared?.request) return;
+    this.#preparing = setTimeout(() => {
+      const answer = this.ask({ ...wanted, tentative: true }, true).catch((): WhatIfAnswer => ({ kind: "unknown" }));
+      this.#prepared = { request, answer };
+    }, restsMs);
+  }
+
+  async #answerTo(request: WhatIfRequest): Promise<WhatIfAnswer> {
+    clearTimeout(this.#preparing);
+    const prepared = this.#prepared;
+    this.#prepared = undefined;
+    const answer = prepared?.request === JSON.stringify(request) ? await prepared.answer : undefined;
+    return answer?.kind === "changed" ? answer : this.ask(request);
+  }
+
   /** Takes the run another way. @param moment default: the one that is offered */
   async change(change: Intervention | HandMove, moment = this.#offer.peek()?.moment): Promise<void> {
     if (moment === undefined) return;
@@ -287,7 +314,7 @@ export class WhatIf {
     const number = this.#asked;
     this.#waiting.value += 1;
     this.#problem.value = null;
-    const answer = await this.ask(request).finally(() => (this.#waiting.value -= 1));
+    const answer = await this.#answerTo(request).finally(() => (this.#waiting.value -= 1));
     if (number !== this.#asked && !isWanted) return null;
     if (answer.kind === "refused") this.#problem.value = answer.reason;
     if (answer.kind === "unknown") this.#problem.value = "The kernel no longer has this run. Run the cell again.";

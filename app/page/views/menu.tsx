@@ -7,6 +7,8 @@ export interface MenuItem {
   readonly label: string;
   readonly keys?: string;
   readonly act: () => void;
+  /** The reader points at it. */
+  readonly prepare?: () => void;
   readonly disabled?: boolean;
   /** A line above it begins a group. */
   readonly parted?: boolean;
@@ -57,6 +59,8 @@ export function MenuList({ id, label, items, onChoose }: ListProperties): JSX.El
           key={item.label}
           class={item.parted === true ? "is-parted" : undefined}
           disabled={item.disabled === true}
+          onPointerEnter={item.prepare}
+          onFocus={item.prepare}
           onClick={() => onChoose(item)}
         >
           <span>{item.label}</span>

@@ -1,0 +1,49 @@
+/** The future of a change is worked out while the reader points at it. */
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { WhatIf } from "../../../app/page/state/what-if";
+import { player } from "../../../lib/draw/player";
+import { recentRun } from "../../../lib/draw/player/recent";
+import { raftElection } from "../../../lib/protocols";
+import { simulate } from "../../../lib/sim";
+import { answerRequest, type WhatIfRequest } from "../../../lib/what-if";
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const crashOf = (node: string) => ({ kind: "crash", node }) as const;
+
+async function offered(seed: number) {
+  const bundle = player(simulate({ protocol: raftElection({ members: 3 }), untilMs: 400, seed })).toMimeBundle();
+  const changes: WhatIfRequest[] = [];
+  const whatIf = new WhatIf((request) => {
+    if (request.change) changes.push(request);
+    return Promise.resolve(answerRequest(request));
+  });
+  whatIf.noteRun(/data-distlab-player="(\w+)"/.exec(bundle["text/html"] as string)![1]!);
+  whatIf.noteMoment(12, 0);
+  await whatIf.offerNow();
+  return { whatIf, changes };
+}
+
+test("a click on what was pointed at asks nothing more, and its future can be changed again", async () => {
+  const { whatIf, changes } = await offered(1);
+  whatIf.prepare(crashOf("C"));
+  whatIf.prepare(crashOf("A"));
+  await vi.runAllTimersAsync();
+  expect(whatIf.future.value).toBeNull();
+  await whatIf.change(crashOf("A"));
+  expect(changes.map(({ change }) => change)).toEqual([crashOf("A")]);
+  const future = whatIf.future.value!;
+  expect(recentRun(future.player)).toBeUndefined();
+  expect(future).toEqual(answerRequest({ ...changes[0]!, tentative: false }));
+  await whatIf.change(crashOf("B"), whatIf.momentAt(14));
+  expect(whatIf.future.value!.changes).toMatchObject([crashOf("A"), crashOf("B")]);
+});
+
+test("a click on something else gets its own future", async () => {
+  const { whatIf } = await offered(2);
+  whatIf.prepare(crashOf("A"));
+  await vi.runAllTimersAsync();
+  await whatIf.change(crashOf("B"));
+  expect(whatIf.future.value!.changes).toMatchObject([crashOf("B")]);
+});

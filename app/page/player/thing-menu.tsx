@@ -56,7 +56,11 @@ function itemsFor({ clicked: { at, model }, whatIf }: Properties, known: Possibl
       const chosen = known ? changeFor(model, at, verb, known) : undefined;
       if (chosen) whatIf.prepare(chosen, moment);
     };
-    const items = verbsOf(model, at).map((verb) => ({ label: verb, act: () => void change(verb), prepare: () => prepare(verb) }));
+    const items = verbsOf(model, at).map((verb) => ({
+      label: verb,
+      act: () => void change(verb),
+      prepare: () => prepare(verb),
+    }));
     const cut = { label: "Cut one link …", act: () => void whatIf.offerNow(linkOf(model, at.thing)) };
     return [...items, ...(at.thing.kind === "node" ? [] : [cut]), { label: "More …", act: open }];
   }

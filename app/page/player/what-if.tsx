@@ -91,7 +91,9 @@ function CutLink({ possible, link, forMs, choose }: Chosen & { readonly forMs: n
   );
 }
 
-function Choices(chosen: Chosen & { readonly refuse: (reason: string) => void; readonly prepare: Choose }): JSX.Element {
+function Choices(
+  chosen: Chosen & { readonly refuse: (reason: string) => void; readonly prepare: Choose },
+): JSX.Element {
   const { possible, link, prepare } = chosen;
   const { nodes, messages, cuts } = possible;
   const [duration, setDuration] = useState("");

@@ -32,7 +32,9 @@ export async function twoTapsTellAll(page: Page, { id, title }: Failure): Promis
   await page.getByRole("group", { name: /^Player/ }).waitFor({ timeout: 60_000 });
   await tap(page, "What goes wrong?");
   await tap(page, "What prevents it?");
-  const answers = ["What goes wrong.", "What prevents it."].map((words) => page.locator(`p:has-text("${words}")`));
+  const answers = ["What goes wrong.", "What prevents it this time.", /(?:permanent|only) solution/].map((hasText) =>
+    page.locator(".stage-answers p", { hasText }),
+  );
   // No change to the run helps against the traitor.
   const verdict = id === "traitor" ? [] : [page.locator(".future-verdict", { hasText: "Prevented, with one change" })];
   for (const one of [...verdict, ...answers]) {

@@ -43,6 +43,7 @@ function Questions({ stage, failure }: { stage: Stage; failure: Failure }): JSX.
   const [answers, setAnswers] = useState<{ readonly wrong?: true; readonly rescue?: true }>({});
   // What was sent stays in the player.
   const isSent = stage.code.linked.run !== undefined;
+  const [once = "", ...always] = failure.rescue;
   const showWrong = (): void => {
     setAnswers({ ...answers, wrong: true });
     if (isSent) return;
@@ -65,7 +66,7 @@ function Questions({ stage, failure }: { stage: Stage; failure: Failure }): JSX.
     <div class="stage-turn">
       <div class="stage-answers" aria-live="polite">
         {answers.wrong ? <Text paragraphs={[`**What goes wrong.** ${failure.wrong}`]} /> : null}
-        {answers.rescue ? <Text paragraphs={[`**What prevents it.** ${failure.rescue[0] ?? ""}`]} /> : null}
+        {answers.rescue ? <Text paragraphs={[`**What prevents it this time.** ${once}`, ...always]} /> : null}
       </div>
       <div class="stage-buttons">
         <button type="button" onClick={showWrong}>

@@ -18,7 +18,7 @@ export const createBalancer: TwoChoicesAnswer["createBalancer"] = (random) => {
   void random;
   return {
     pick(servers, loadOf) {
-      void [servers, loadOf]; // Replace this line with your code.
+      void [servers, loadOf]; // Replace this line and the next with your code.
       return -1;
     },
   };

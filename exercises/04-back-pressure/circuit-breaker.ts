@@ -23,7 +23,7 @@ export const createBreaker: CircuitBreakerAnswer["createBreaker"] = ({ failuresM
   void [failuresMax, restMs];
   return {
     ask(atMs) {
-      void atMs; // Replace this line with your code.
+      void atMs; // Replace this line and the next with your code.
       return -1;
     },
     report(ticket, worked, atMs) {

@@ -26,7 +26,7 @@ export const createRing: HashRingAnswer["createRing"] = (nodes) => {
   void nodes;
   return {
     find(keys, copies) {
-      void [keys, copies]; // Your answer goes here, instead of this line.
+      void [keys, copies]; // Your answer goes here, instead of this line and the next.
       return [];
     },
   };

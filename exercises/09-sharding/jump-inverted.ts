@@ -21,7 +21,7 @@
 import type { JumpInverted } from "distlab";
 
 export const shards: JumpInverted["shards"] = (keys, machines, place) => {
-  void [keys, machines, place]; // Your answer goes here, instead of this line.
+  void [keys, machines, place]; // Your answer goes here, instead of this line and the next.
   return [];
 };
 

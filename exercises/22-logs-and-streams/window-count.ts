@@ -26,7 +26,7 @@ export function createCounter(length: number, delay: number): WindowCounter {
   void [length, delay];
   return {
     receive(happened) {
-      void happened; // Replace this line with your code.
+      void happened; // Replace this line and the next with your code.
       return [{ from: -1, count: 0 }];
     },
   };

@@ -12,6 +12,6 @@
  * Try it: `npx distlab check 23-testing/shrink`, or the Check button on the page.
  */
 export function shrink(steps: string[], fails: (steps: string[]) => boolean): string[] {
-  void [steps, fails]; // Replace this line with your code.
+  void [steps, fails]; // Replace this line and the next with your code.
   return [];
 }

@@ -122,7 +122,7 @@ export const argumentsOf = ({ asked }: Pick<Call, "asked">): readonly Data[] =>
   (JSON.parse(asked) as { readonly args?: readonly Data[] }).args ?? [];
 
 /** The calls that the check's latest expectation is about, and all that these depend on, in their order. */
-export function failingCalls({ calls = [], from }: CallLog, most: number): readonly Call[] {
+export function failingCalls({ calls = [], from }: Pick<CallLog, "calls" | "from">, most: number): readonly Call[] {
   const needed = new Set(calls.slice(from));
   const objects = new Set<number>();
   /** The requests of the calls that are needed, in which the results of earlier calls may stand. */

@@ -19,7 +19,8 @@ import type { Answer } from "./answer";
 import { callLog } from "./call-log";
 import { dataText, differenceOf } from "./difference";
 import { otherForm, Wrong } from "./exercise";
-import type { Check, FailingRun, Outcome, Setting } from "./exercise";
+import type { Check, FailingRun, Outcome, Setting, SmallCase } from "./exercise";
+import { endingOf, goneOn, statesNote } from "./run-ending";
 
 /** What every check says of itself. */
 export interface CheckOptions {
@@ -28,6 +29,8 @@ export interface CheckOptions {
   readonly points: number;
   /** Where to look when it fails. */
   readonly hint?: string;
+  /** What is shown instead of a total or a long run, if the answer fails there too. */
+  readonly smallCase?: SmallCase;
 }
 
 /** A check by example. */
@@ -132,7 +135,10 @@ function seedsOutcome(
   if (!first) return { passed: true, coverage, message: coverage };
   const run = failingSeed(report, first.sentence, check, wrongAtMs);
   const said = bare(run?.sentence ?? first.sentence);
-  return { passed: false, coverage, message: said, ...(run ? { run } : {}) };
+  const { smallest, fewestFaults } = report;
+  const isWhole = fewestFaults !== undefined && run?.traced === fewestFaults;
+  const ending = smallest ? endingOf(smallest) : isWhole ? statesNote(fewestFaults, fewestFaults.states) : {};
+  return { passed: false, coverage, message: said, ...(run ? { run } : {}), ...ending };
 }
 
 function failingSeed(
@@ -178,7 +184,7 @@ function asMistake({ property, sentence }: ScheduledRun | Counterexample): strin
   const stuck = /^from here this can (no longer|only) be reached/.exec(sentence)?.[1];
   if (stuck === undefined) return sentence;
   const way = stuck === "only" ? "only another fault could still lead" : "nothing that can still happen leads";
-  return `the run below is stuck: after its last event, ${way} to the goal "${property}"`;
+  return `the run below is stuck: ${afterLastEvent}, ${way} to the goal "${property}"`;
 }
 
 /** The name of our own error says nothing to a learner, nor does where a check failed on what the answer returned. */
@@ -199,9 +205,25 @@ export function exhaustive({ explore: options, ...check }: ExhaustiveOptions): C
   return {
     ...check,
     kind: "exhaustive",
-    run: (answer) =>
-      explorationOutcome(explore({ ...options(answer), onFailure: "report", onProgress: () => undefined })),
+    run(answer) {
+      const given = options(answer);
+      const found = explore({ ...given, onFailure: "report", onProgress: () => undefined });
+      return withEnding(explorationOutcome(found), Boolean(given.faults?.restarts));
+    },
   };
+}
+
+const afterLastEvent = "after its last event";
+
+/** A failure with the states at the end of its run. A run that is stuck goes on first, so that this can be seen. */
+function withEnding(outcome: Outcome, mayRestart: boolean): Outcome {
+  const { run, message } = outcome;
+  if (run === undefined) return outcome;
+  const longer = message.includes(afterLastEvent) ? goneOn(run.traced, mayRestart) : undefined;
+  if (longer === undefined) return { ...outcome, ...endingOf(run.traced) };
+  const when = longer.stuckAfter === 0 ? "from the start" : `after event ${longer.stuckAfter}`;
+  const sentence = `${message.replace(afterLastEvent, when)}; the events that follow are one way to go on`;
+  return { ...outcome, message: sentence, run: { ...shown(longer.run), sentence }, ...endingOf(longer.run) };
 }
 
 /** @throws OutOfMemory where it was this machine that ended the search */

@@ -55,8 +55,18 @@ export interface Check {
   readonly hint?: string;
   /** What the answer's moves are to break, where it is a schedule: the reader can play it by hand. */
   readonly schedule?: { readonly wrong: SimulateOptions };
+  /** What is shown instead of a total or a long run, if the answer fails there too. */
+  readonly smallCase?: SmallCase;
   /** Judges. What it throws, an AnswerError or a Wrong among them, has failed the check. */
   run(answer: Answer, setting: Setting): Outcome;
+}
+
+/** Calls that can be followed by hand. They are tried only after their check has failed, and decide no points. */
+export interface SmallCase {
+  /** Where to look when it fails. Default: the check's own hint. */
+  readonly hint?: string;
+  /** As `run` of an example. */
+  readonly run: (answer: Answer) => void;
 }
 
 /** What a check found. */

@@ -11,6 +11,7 @@ import type { Mark } from "./call-text";
 import { simulated } from "./checks";
 import { firstDifferent, isRecord, sameResult } from "./difference";
 import type { Outcome } from "./exercise";
+import { statesNote } from "./run-ending";
 
 /** Nobody follows more calls than these by hand. */
 const callsMost = 50;
@@ -29,7 +30,7 @@ export function withCase(outcome: Outcome, log: CallLog, memory: Memory): Outcom
   // More calls would change what the judged copy remembers, and with it the verdicts of later checks.
   const which = memory === "not seen" ? "any" : "fresh";
   if (outcome.run !== undefined || outcome.calls !== undefined) return outcome;
-  if (log.run !== undefined) return { ...outcome, run: simulated(log.run, outcome.message) };
+  if (log.run !== undefined) return { ...statesNote(log.run, log.run.states), ...outcome, run: simulated(log.run, outcome.message) };
   const all = failingCalls(log, callsMost);
   if (all.length === 0 || !all.every((call) => canBeFollowed(call))) return withFailingCall(outcome, log);
   const mark = markOf(all, log);
@@ -48,6 +49,16 @@ export function withCase(outcome: Outcome, log: CallLog, memory: Memory): Outcom
     calls.length === 1 && outcome.message.includes(`${calls[0]!.request.name}(`) && !outcome.message.includes("…");
   const saysAll = isSaid || calls.every((call) => hasOnlyCode(call));
   return withPlainNames(saysAll ? outcome : { ...outcome, calls: lines }, calls, which);
+}
+
+/** The call in which an answer ran out of steps, after those on which it depends. None of them is made again. */
+export function withStoppedCall(outcome: Outcome, log: CallLog): Outcome {
+  const last = log.calls?.at(-1);
+  if (last === undefined || replyOf(last).kind !== "fault" || outcome.calls !== undefined) return outcome;
+  const needed = failingCalls({ calls: log.calls, from: log.calls!.length - 1 }, callsMost);
+  const calls = needed.length > 0 && needed.every((call) => canBeFollowed(call)) ? needed : [last];
+  const lines = callLines(calls, { at: calls.length - 1, text: "stopped here" });
+  return { ...outcome, calls: lines.filter((line) => line.trim() !== "") };
 }
 
 /** Of a case that is too long to follow, the call that threw or changed an argument still shows its input. */

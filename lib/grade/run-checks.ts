@@ -6,9 +6,10 @@ import { countedOnly, OutOfMemory } from "../verify/counted";
 import type { Answer } from "./answer";
 import { AnswerError } from "./answer";
 import { CallLog, logged } from "./call-log";
+import { example } from "./checks";
 import { isOtherForm, otherForm, ownFault, Wrong } from "./exercise";
 import type { Check, Exercise, FailingRun, Outcome, Setting } from "./exercise";
-import { memoryNote, remembering, withCase } from "./failing-case";
+import { memoryNote, remembering, withCase, withStoppedCall } from "./failing-case";
 import type { Memory } from "./failing-case";
 import { watched } from "./pure";
 import { replayText } from "./replay-text";
@@ -40,10 +41,15 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
   const found = wanted.map((check) => {
     let isCalled = false;
     const seen = watched(answer, pure, { onCall: () => (isCalled = true), onFault: () => (pure = []) });
-    const log = new CallLog();
-    const first = logged(log, () => judged(check, seen, { seedOffset, exports }, () => isCalled, log));
-    const [outcome, known] = reviewed(check, first, log, answer, memory);
-    memory = known;
+    const tried = (one: Check): { readonly outcome: Outcome; readonly isCutOff: boolean } => {
+      const log = new CallLog();
+      const first = logged(log, () => judged(one, seen, { seedOffset, exports }, () => isCalled, log));
+      const [outcome, known] = reviewed(one, first, log, answer, memory);
+      memory = known;
+      return { outcome, isCutOff: log.isCutOff };
+    };
+    const whole = tried(check);
+    const outcome = whole.isCutOff ? whole.outcome : orSmaller(check, whole.outcome, (small) => tried(small).outcome);
     const number = checks.indexOf(check) + 1;
     const replay = replayText({ id, exports, number, seedOffset, place: options.place ?? "file" });
     options.onResult?.(resultOf(check, outcome, replay));
@@ -57,6 +63,20 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
     if (result.run?.bundle) options.onResult?.(result);
     return result;
   });
+}
+
+/** A failure as the check's small case shows it, if the answer fails there too. */
+function orSmaller({ name, points, smallCase }: Check, outcome: Outcome, tried: (small: Check) => Outcome): Outcome {
+  if (outcome.passed || smallCase === undefined) return outcome;
+  const small = tried(example({ name, points, run: (answer) => void smallCase.run(answer) }));
+  if (small.passed) return outcome;
+  const { hint } = smallCase;
+  return {
+    ...(hint === undefined ? {} : { hint }),
+    ...small,
+    ...(outcome.coverage === undefined ? {} : { coverage: outcome.coverage }),
+    ...(outcome.points === undefined ? {} : { points: outcome.points }),
+  };
 }
 
 /** With a budget in steps, for the answer and for whatever searches its runs. */
@@ -75,8 +95,9 @@ function reviewed(
   answer: Answer,
   before: Memory,
 ): readonly [Outcome, Memory] {
-  if (log.first.length === 0 || log.isCutOff) return [outcome, before];
-  try {
+  if (log.first.length === 0) return [outcome, before];
+ try {
+ if (log.isCutOff) return [withStoppedCall(outcome, log), before];
     return inOneCheck(answer, () => {
       const found = before === "not seen" ? remembering(log) : undefined;
       const memory = found === undefined ? before : "seen";

@@ -9,11 +9,12 @@ import type { Move, ScheduledRun } from "../seeds";
 import type { SimulateOptions } from "../sim";
 import { dataText as shortText } from "../trace/text";
 import type { Answer } from "./answer";
-import { example, expectBetween, expectTrue, shown } from "./checks";
+import { example, expectTrue, shown } from "./checks";
 import type { CheckOptions } from "./checks";
 import { dataText } from "./difference";
 import { Wrong } from "./exercise";
 import type { Check, Outcome } from "./exercise";
+import { impossibleCase, longCase, onTheirWay, withoutLongSaves } from "./schedule-text";
 
 /** The check of an answer that is a schedule. */
 export interface ScheduleOptions extends CheckOptions {
@@ -76,10 +77,11 @@ function harmless(
     const parts = Object.entries(fields).map(([name, value]) => `${name} ${fieldText(value)}`);
     return parts.length === 0 ? [] : [`${node}${role === undefined ? "" : ` (${role})`}: ${parts.join(", ")}`];
   });
-  const why = missed?.({ states, operations: operationsIn(played) });
+  const ends = nodes.length === 0 ? "" : `After your last move: ${nodes.join("; ")}. `;
+const why = missed?.({ states, operations: operationsIn(played) });
   return {
     message: `all moves are possible, but ${why ?? `nothing goes wrong${answersIn(played)}`}`,
-    ...(nodes.length === 0 ? {} : { note: `After your last move: ${nodes.join("; ")}.` }),
+    note: `${ends}Messages still on their way: ${onTheirWay(wrong, moves)}.`,
     run: { ...shown(played), lines: withoutLongSaves(played.lines) },
   };
 }
@@ -87,14 +89,6 @@ function harmless(
 /** A text that has quotes of its own gets no more. */
 const fieldText = (value: Data): string =>
   typeof value === "string" && value.includes('"') ? value : shortText(value);
-
-/** A save of a whole log hides what is sent in the same move. */
-const withoutLongSaves = (lines: readonly string[]): readonly string[] =>
-  lines.map((line) =>
-    line.replaceAll(/, saves \{.*?\}(?=, (?:saves|sends|calls|gets|and crashes) |$)/g, (save) =>
-      save.length > 130 ? "" : save,
-    ),
-  );
 
 function operationsIn({ trace: { events: all } }: ScheduledRun): ScheduleEnd["operations"] {
   return all.flatMap((event) => {
@@ -155,8 +149,7 @@ export function short({ exported = "schedule", wrong, most, ...check }: ShortOpt
     ...check,
     name: `the schedule has at most ${most} moves`,
     run(answer) {
-      expectBroken(answer, wrong, exported);
-      expectBetween(movesOf(answer, exported).length, 1, most, "the number of moves");
+      expectShort(answer, wrong, most, exported);
     },
   });
 }
@@ -177,6 +170,20 @@ export function expectBroken(answer: Answer, wrong: SimulateOptions, exported = 
     throw new Wrong({ message, happened: "some of its moves are not possible" });
   }
   expectTrue(played.property !== undefined, message, { happened: "nothing goes wrong" });
+}
+
+/**
+ * As `expectBroken`, with at most so many moves.
+ * @throws Wrong that shows a longer schedule move by move
+ */
+export function expectShort(answer: Answer, wrong: SimulateOptions, most: number, exported = "schedule"): void {
+  expectBroken(answer, wrong, exported);
+  const moves = movesOf(answer, exported);
+  if (moves.length <= most) return;
+  const texts = { expected: `from 1 to ${most}`, happened: String(moves.length) };
+  const what = `the number of moves${exported === "schedule" ? "" : ` in ${exported}`}`;
+  const message = `${what}: expected ${texts.expected}, got ${texts.happened}`;
+  throw new Wrong({ message, ...texts, ...longCase(wrong, moves) });
 }
 
 /** The moves that an answer exports. @throws Wrong that names what is no move */
@@ -215,7 +222,8 @@ function play(options: SimulateOptions, moves: readonly Move[], exported: string
     return playSchedule(options, { moves });
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
-    throw new Wrong({ message: message.replace("schedule.moves", exported) });
+    const shownCase = message.startsWith("schedule.moves[") ? impossibleCase(options, moves) : {};
+    throw new Wrong({ message: message.replace("schedule.moves", exported), ...shownCase });
   }
 }
 

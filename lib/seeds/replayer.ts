@@ -35,6 +35,8 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   readonly world: World;
   /** What is known of the time between two moves, where it is kept. */
   readonly bounds: Bound[] = [];
+  /** A timer that was set again or cancelled had not been due by then. */
+  private readonly notDue: Bound[] = [];
   private readonly cluster: Cluster<ReplayedNode>;
   private readonly recording: Recording;
   private readonly properties: Properties;
@@ -196,6 +198,11 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     return [...(this.cluster.find(node)?.timers.keys() ?? [])];
   }
 
+  /** In which move a timer was set, and its range. */
+  timerOf(node: NodeId, timer: string): { readonly since: number; readonly range: Range } | undefined {
+    return this.cluster.find(node)?.timers.get(timer);
+  }
+
   /** Since which move a script has been waiting, and how long it will. */
   timeoutOf(node: NodeId): ReplayedNode["timeout"] {
     return this.cluster.find(node)?.timeout;
@@ -227,7 +234,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   }
 
   private allBounds(): readonly Bound[] {
-    return [...this.bounds, ...this.overdue()];
+    return [...this.bounds, ...this.notDue, ...this.overdue()];
   }
 
   /** What has not happened may not be late: messages on their way, timers that are set, scripts that wait. */
@@ -276,11 +283,15 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     if (recording.on) recording.columns.send(this.now, index, receiver.index, id, message);
   }
 
-  setTimer({ timers }: ReplayedNode, timer: string, minMs: Millis, maxMs: Millis): void {
-    timers.set(timer, { since: this.now, range: [minMs, maxMs] });
+  setTimer(node: ReplayedNode, timer: string, minMs: Millis, maxMs: Millis): void {
+    this.cancelTimer(node, timer);
+    node.timers.set(timer, { since: this.now, range: [minMs, maxMs] });
   }
 
-  cancelTimer({ timers }: ReplayedNode, timer: string): void {
+  cancelTimer({ id, timers }: ReplayedNode, timer: string): void {
+    const set = timers.get(timer);
+    if (set && this.participants.timing?.isPunctual(id))
+      this.notDue.push({ from: set.since, to: this.now, minMs: 0, maxMs: set.range[1] });
     timers.delete(timer);
   }
 

@@ -5,6 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { grading } from "distlab";
+import { newNames } from "./new-names";
 import { readMutants } from "./read";
 import type { Mutant } from "./read";
 
@@ -102,12 +103,6 @@ export const isKilled = ({ mutant, result }: Judged): boolean =>
 
 const failedIn = ({ checks }: grading.ExerciseResult): readonly string[] =>
   checks.filter(({ passed }) => !passed).map(({ name }) => name);
-
-/** Checks of predictions that had another name, which a teacher's own wrong answers may still use. */
-const newNames: ReadonlyMap<string, string> = new Map([
-  ["it is said how sure you are", "a confidence is given"],
-  ["there is a reason", "a reason is given"],
-]);
 
 export const isCaughtBy = (check: string, failed: readonly string[]): boolean =>
   failed.includes(check) || failed.includes(newNames.get(check) ?? check);

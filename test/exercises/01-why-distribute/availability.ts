@@ -17,7 +17,7 @@
 import type { AvailabilityAnswer } from "distlab";
 
 export const series: AvailabilityAnswer["series"] = (parts) => {
-  void parts; // All parts are needed. Replace this line with your code.
+  void parts; // All parts are needed. Replace this line and the next with your code.
   return -1;
 };
 

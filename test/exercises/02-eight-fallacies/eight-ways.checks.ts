@@ -1,6 +1,6 @@
 /** Judges `02-eight-fallacies/eight-ways`: eight programs, each with a twin that does not believe its fallacy. */
 import { always, grading } from "distlab";
-import type { AnyProtocol, Data, Move, NodeId, Out, Property, SimulateOptions, World } from "distlab";
+import type { AnyProtocol, Data,  NodeId, Out, Property, SimulateOptions, World } from "distlab";
 
 /** One message for all eight: what it says, and a number. */
 type Note = { kind: string; count?: number };
@@ -318,10 +318,7 @@ export default grading.exercise({
       hint: "Leave out one move at a time. Is the program still broken?",
       run(answer) {
         for (const way of ways) {
-          const { exported, par } = way;
-          grading.expectBroken(answer, played(way, true), exported);
-          const moves = answer.value(exported) as unknown as readonly Move[];
-          grading.expectBetween(moves.length, 1, par + 1, `the number of moves in ${exported}`);
+          grading.expectShort(answer, played(way, true), way.par + 1, way.exported);
         }
       },
     }),

@@ -159,7 +159,7 @@ export default grading.exercise({
         ...storm(answer, { timeoutMs: 100, attempts: 5 }, { network: { latencyMs: 20 } }),
         check: (run) =>
           allOutcomes(run).filter((outcome) => outcome !== null).length < 4
-            ? `the outcomes of four sales are ${JSON.stringify(allOutcomes(run))}`
+            ? `the outcomes of ann's and ben's sales are ${JSON.stringify(allOutcomes(run))}; expected four numbers`
             : grading.messageBudget(8)(run),
       }),
     }),

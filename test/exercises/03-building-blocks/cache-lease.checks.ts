@@ -124,8 +124,10 @@ function repliesOf(answer: grading.Answer, events: readonly Event[]): string[] {
   grading.beginCase();
   const given: { lease: number; reader: NodeId }[] = [];
   const holders = new Map<string, number>();
+  const { play } = modelOf();
+  const expected = events.map((event) => play(event));
   let state = empty;
-  return events.map((event) => {
+  return events.map((event, at) => {
     const key = event.key === inMemory ? name : event.key;
     if (event.kind === "evict") {
       state = grading.attempt(evict, state, () => [key]).state;
@@ -143,7 +145,8 @@ function repliesOf(answer: grading.Answer, events: readonly Event[]): string[] {
     if (reply.kind === "Hit") return `Hit ${reply.value}`;
     if (reply.kind === "Wait") return isOpen && held.reader === from ? "the same Miss, or Wait" : "Wait";
     if (reply.kind !== "Miss") return reply.kind;
-    if (isOpen && held.reader === from && held.lease === reply.lease) return "the same Miss, or Wait";
+    if (isOpen && held.reader === from && held.lease === reply.lease)
+      return expected[at] === "Miss" ? `Miss with the number of an earlier lease, ${reply.lease}` : "the same Miss, or Wait";
     holders.set(key, given.push({ lease: reply.lease, reader: from }) - 1);
     return "Miss";
   });

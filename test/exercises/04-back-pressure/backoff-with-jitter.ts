@@ -19,6 +19,6 @@
 import type { BackoffWithJitter } from "distlab";
 
 export const nextWait: BackoffWithJitter["nextWait"] = (failures, options, retryAfterMs, random) => {
-  void [failures, options, retryAfterMs, random]; // Replace this line with your code.
+  void [failures, options, retryAfterMs, random]; // Replace this line and the next with your code.
   return -1;
 };

@@ -163,6 +163,24 @@ function allAnswered({ states }: { readonly states: { readonly [node: string]: u
 /** Of an empty queue with three places, in characters: ten times what the reference takes. */
 const memoryMost = 400;
 
+/** Twice three uploads, of which one waits and one is refused. The state is compared whenever the queue is empty. */
+function expectNoGrowth(answer: grading.Answer): void {
+  const round = (video: number): readonly Arrival[] => [
+    ["ann", "upload", video],
+    ["ann", "upload", video + 1],
+    ["bob", "upload", video + 2],
+    ["studio", "done", video],
+    ["studio", "done", video + 1],
+  ];
+  const first = play(answer, 1, round(1)).state;
+  const second = play(answer, 1, round(4), first).state;
+  const [before, after] = [first, second].map((state) => grading.sizeOf(state)) as [number, number];
+  grading.expectTrue(
+    after <= before,
+    `the queue is empty after calls 5 and 10, but its state grows from ${before} to ${after} characters: ${grading.codeText(second)}`,
+  );
+}
+
 export default grading.exercise({
   kind: "write",
   stateless: true,
@@ -279,6 +297,7 @@ export default grading.exercise({
       name: "the state does not grow with the number of finished jobs",
       points: 1,
       hint: "What is still in your state about jobs that are over?",
+smallCase: { run: expectNoGrowth },
       run(answer) {
         const story = Array.from({ length: 300 }, (_, index): readonly Arrival[] => {
           const video = 1000 + index;

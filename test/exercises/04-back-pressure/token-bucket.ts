@@ -19,7 +19,7 @@ export const createBucket: TokenBucketAnswer["createBucket"] = ({ capacity, perS
   void [capacity, perSecond];
   return {
     take(atMs) {
-      void atMs; // Replace this line with your code.
+      void atMs; // Replace this line and the next with your code.
       return { taken: false, retryAfterMs: -1 };
     },
   };

@@ -8,11 +8,13 @@ type PlanOptions = {
   messengers: number;
   seed: number;
   playsMax: number;
+  /** This call of `play` throws the nights so far: only an error can bring them back from where the answer runs. */
+  tellsAt?: number;
 };
 
 /** The plan itself. It crosses to the answer as text, so it needs nothing from around it. */
-function planOf({ kind, messengers, seed, playsMax }: PlanOptions): Plan {
-  let plays = 0;
+function planOf({ kind, messengers, seed, playsMax, tellsAt }: PlanOptions): Plan {
+  const played: (readonly number[])[] = [];
   /** A coin that always falls alike for the same view. */
   const coin = (text: string): boolean => {
     let mixed = seed;
@@ -45,8 +47,8 @@ function planOf({ kind, messengers, seed, playsMax }: PlanOptions): Plan {
   return {
     messengers,
     play(lost) {
-      plays += 1;
-      if (plays > playsMax) throw new Error(`plan.play was called more than ${playsMax} times`);
+      if (played.push([...lost]) === tellsAt) throw new Error(`played ${JSON.stringify(played)}`);
+      if (played.length > playsMax) throw new Error(`plan.play was called more than ${playsMax} times`);
       const delivered = night(new Set(lost));
       return { delivered, A: decide(delivered, "A"), B: decide(delivered, "B") };
     },
@@ -60,18 +62,41 @@ const kindsInWords = {
   chance: "in which the generals send and decide by rules of their own",
 };
 
-/** All nights of a plan with up to three messengers; of a longer one, the night with the fewest caught that would do. */
-function nightsOf(options: PlanOptions): string {
-  if (options.messengers > 14) return "";
+const nightsShown = 16;
+
+function nightText(options: PlanOptions, lost: readonly number[]): string {
+  const { delivered, A, B } = planOf({ ...options, playsMax: Infinity }).play([...lost]);
+  const list = (numbers: readonly number[]): string =>
+    numbers.length > 16 ? `[${numbers.slice(0, 4).join(", ")}, …, ${numbers.at(-1)}]` : grading.codeText([...numbers]);
+  return `play(${list(lost)}) delivers ${list(delivered)}: A will ${A}, B will ${B}`;
+}
+
+/** The first nights that the answer plays, one in a line. */
+function nightsPlayed(answer: grading.Answer, options: PlanOptions): readonly string[] {
+  let nights: number[][] = [];
+  for (let tellsAt = 1; tellsAt === nights.length + 1 && tellsAt <= nightsShown + 1; tellsAt++) {
+    try {
+      answer.call("findDisagreement", grading.code(planOf, { ...options, tellsAt }));
+    } catch (error) {
+      const [, told] = /played (\[.*\])$/.exec(String(error)) ?? [];
+      if (told !== undefined) nights = JSON.parse(told) as number[][];
+    }
+  }
+  const lines = nights.slice(0, nightsShown).map((lost) => `your code tries ${nightText(options, lost)}`);
+  if (nights.length === 0) return ["your code plays no night"];
+  return nights.length > nightsShown ? [...lines, "… and more nights"] : lines;
+}
+
+/** Of a short plan, the night with the fewest caught that would do. */
+function missedNight(options: PlanOptions): Pick<grading.Outcome, "note"> {
+  if (options.messengers > 14) return {};
   const plan = planOf({ ...options, playsMax: Infinity });
-  const nights = Array.from({ length: 1 << options.messengers }, (_, bits) => {
-    const lost = upTo(options.messengers, 1).filter((number) => (bits >> (number - 1)) & 1);
-    const { delivered, A, B } = plan.play(lost);
-    const text = `play(${JSON.stringify(lost)}) delivers ${JSON.stringify(delivered)}, A will ${A}, B will ${B}`;
-    return { caught: lost.length, differs: A !== B, text };
-  }).toSorted((one, other) => one.caught - other.caught);
-  if (options.messengers <= 3) return `. The plan's nights: ${nights.map(({ text }) => text).join("; ")}`;
-  return `. For example, ${nights.find(({ differs }) => differs)!.text}`;
+  const [lost] = Array.from({ length: 1 << options.messengers }, (_, bits) =>
+    upTo(options.messengers, 1).filter((number) => (bits >> (number - 1)) & 1),
+  )
+    .toSorted((one, other) => one.length - other.length)
+    .filter((caught) => plan.play(caught).A !== plan.play(caught).B);
+  return { note: `This plan does have such a night: ${nightText(options, lost!)}.` };
 }
 
 function judge(answer: grading.Answer, options: PlanOptions): void {
@@ -81,15 +106,20 @@ function judge(answer: grading.Answer, options: PlanOptions): void {
     lost = answer.call("findDisagreement", grading.code(planOf, options));
   } catch (error) {
     if (!(error instanceof grading.AnswerError) || error.fault !== "threw") throw error;
-    throw new grading.Wrong({ message: `${named}: ${error.message}` });
+    const calls = grading.numberedSteps(nightsPlayed(answer, options));
+    throw new grading.Wrong({ message: `${named}: ${error.message}`, calls });
   }
   const numbers = Array.isArray(lost) && lost.every((number) => Number.isInteger(number));
   grading.expectTrue(numbers, `${named}: expected a list of messengers' numbers, got ${JSON.stringify(lost)}`);
   const night = planOf({ ...options, playsMax: 10 }).play(lost as Parameters<Plan["play"]>[0]);
   if (night.A !== night.B) return;
   grading.expectTrue(false, `${named}: when messengers ${JSON.stringify(lost)} are caught, both generals ${night.A}`, {
-    expected: `one general attacks and the other holds${nightsOf(options)}`,
-    happened: `delivered ${JSON.stringify(night.delivered)}: A will ${night.A}, B will ${night.B}`,
+    expected: "one general attacks and the other holds",
+...missedNight(options),
+calls: grading.numberedSteps([
+  ...nightsPlayed(answer, options),
+  `your code returns the night ${nightText(options, lost as number[])}   ✗ wrong`,
+]),
   });
 }
 

@@ -16,6 +16,6 @@ import type { Plan } from "distlab";
 
 export function findDisagreement(plan: Plan): number[] {
   // plan.play([2, 3]) is the night on which messengers 2 and 3 are caught: { delivered, A, B }.
-  void plan; // Replace this line with your code.
+  void plan; // Replace this line and the next with your code.
   return [];
 }

@@ -40,6 +40,29 @@ const fewMistakes = (world: World): boolean =>
 /** Five minutes on a network whose bound nobody knows: a silence lasts 500 ms at most. */
 const restless = { network: { latencyMs: [0, 400], ordered: true }, untilMs: 300_000, trace: false } as const;
 
+/** The same node is suspected by mistake again and again, with a punctual heartbeat after each mistake. */
+function expectEachAlarm(answer: grading.Answer): void {
+  let state: HeartbeatState = { ...given(), timeoutsMs: { B: 250, C: 250, D: 250 }, falseAlarms: 0 };
+  for (let alarms = 1; alarms <= 12; alarms++) {
+    const limit = 250 + alarms * config.growthMs;
+    state = silent(answer, state, "B").state;
+    grading.expectEqual(state.suspected, ["B"], `the nodes that A suspects after B's silence number ${alarms}`);
+    for (const after of [`after false alarm ${alarms}`, `after the heartbeat that follows false alarm ${alarms}`]) {
+      const tried = heard(answer, state, "B");
+      state = tried.state;
+      grading.expectEqual(state.suspected, [], `the nodes that A suspects ${after}`);
+      grading.expectEqual(state.falseAlarms, alarms, `state.falseAlarms ${after}`);
+      grading.expectEqual(state.timeoutsMs["B"] ?? null, limit, `B's limit ${after}`);
+      grading.expectEqual([...(tried.timers["silence of B"] ?? [])], [limit, limit], `B's timer ${after}`);
+    }
+  }
+}
+
+const eachAlarm: grading.SmallCase = {
+  hint: "Compare the state before and after the marked call with what the task says about it.",
+  run: expectEachAlarm,
+};
+
 export default grading.exercise({
   kind: "write",
   stateless: true,
@@ -131,6 +154,7 @@ export default grading.exercise({
       name: "in every run of two nodes, crashes are detected and false suspicions end",
       points: 3,
       hint: "At the end of the run: whom does each node suspect, and which of its timers are running?",
+smallCase: eachAlarm,
       explore: (answer) => ({
         protocol: detector(answer)({ members: 2, timeoutMs: 150, growthMs: 100 }),
         time: "synchronous",
@@ -142,6 +166,7 @@ export default grading.exercise({
       name: "if delays have a bound, false alarms stop",
       points: 2,
       hint: "What happens to the limit, and to the count, at each false alarm?",
+smallCase: eachAlarm,
       seeds: 3,
       simulate: (answer) => ({
         run: (seed) => ({
@@ -152,7 +177,8 @@ export default grading.exercise({
         }),
         check(run) {
           const alarms = (run.states["A"] as HeartbeatState).falseAlarms;
-          grading.expectBetween(alarms, 2, 10, "false alarms at A in five minutes");
+          const what = "a heartbeat takes up to 400 ms, the limit begins at 120 ms and growthMs is 50: false alarms at A in five minutes";
+grading.expectBetween(alarms, 2, 10, what);
           return true;
         },
       }),

@@ -17,10 +17,11 @@ function received(answer: grading.Answer, state: ProberState, message: ProbeMess
   return grading.attempt(rule, state, (out) => [message, from, out]);
 }
 
-function isLate(answer: grading.Answer, state: ProberState, helpers = 2) {
-  // Each choice is another one: an answer may draw until it has enough different members.
+/** @param repeats how often in a row `choose` takes the same place of a list */
+function isLate(answer: grading.Answer, state: ProberState, helpers = 2, repeats = 1) {
+  // Sooner or later a choice is another one: an answer may draw until it has enough different members.
   let drawn = 0;
-  const choose = <Option>(options: readonly Option[]): Option => options[drawn++ % options.length]!;
+  const choose = <Option>(options: readonly Option[]): Option => options[Math.floor(drawn++ / repeats) % options.length]!;
   return grading.attempt(answer.handler<SwimProbe["late"]>("late"), state, (out) => [
     { ...out, send: (to: NodeId, message: Data) => out.send(to, message), choose },
     { ...config, helpers },
@@ -79,6 +80,26 @@ const onlyTheDead: Property = always<ProberState>("only crashed members are susp
   }
   return true;
 });
+
+/** Situations that a long run meets: draws that repeat, any target, and targets that are suspected already. */
+function expectEachRound(answer: grading.Answer): void {
+  const probe = answer.handler<SwimProbe["probe"]>("probe");
+  for (const target of given().others) {
+    for (const suspected of [[], [target]]) {
+      const begun = grading.attempt(probe, given({ probing: null, suspected }), (out) => [target, out, config]);
+      const ping = { to: target, message: { kind: "Ping", asker: "A", round: 7 } };
+      grading.expectEqual([...begun.sent], [ping], `the messages that A sends to probe ${target}`);
+      grading.expectEqual(begun.state.probing, target, "state.probing");
+      for (const repeats of [1, 2]) {
+        const asked = isLate(answer, begun.state, 2, repeats).sent.map(({ to }) => to);
+        const helpers = new Set(asked.filter((node) => node !== target && node !== "A"));
+        const draws = repeats === 1 ? "" : ", where out.choose takes the first of its list twice in a row";
+        const what = `A probes ${target}${draws}, and asks ${asked.join(" and ") || "nobody"}: the number of different helpers`;
+        grading.expectEqual(helpers.size, 2, what);
+      }
+    }
+  }
+}
 
 export default grading.exercise({
   kind: "write",
@@ -231,7 +252,8 @@ export default grading.exercise({
     grading.seeds({
       name: "with five members, a broken link and a crash, only the crashed member is suspected",
       points: 3,
-      hint: "A and B cannot reach each other, so their pings need a helper. Look at the last round of the run: which message was not answered or not forwarded?",
+      hint: "A and B cannot reach each other, so their pings need a helper. Look at the last round of the run: which message was not sent, not answered or not forwarded?",
+smallCase: { hint: "Compare what the marked call does with what the task says about it.", run: expectEachRound },
       seeds: 30,
       simulate: (answer) => ({
         run: (seed) => ({

@@ -44,19 +44,39 @@ function stampsOf(answer: grading.Answer, events: readonly ClockedEvent[], physi
 
 const seeds = Array.from({ length: 60 }, (_, index) => index + 1);
 
+type Look = (answer: grading.Answer, told: (last: number) => string, past: number[][], physical: number[], stamps: Data[]) => void;
+
 function eachHistory(
   answer: grading.Answer,
-  look: (told: (last: number) => string, past: number[][], physical: number[], stamps: Data[]) => void,
+  look: Look,
+ length = 12,
 ): string {
   for (const seed of seeds) {
-    const events = historyOf(seed, 12);
+    const events = historyOf(seed, length);
+ grading.beginCase();
     const physical = physicalTimes(events, seed);
     const told = (last: number): string =>
       `${tell(events.slice(0, last + 1))}, with physical clocks at ${physical.slice(0, last + 1).join(", ")}`;
-    look(told, pastOf(events), physical, stampsOf(answer, events, physical));
+    look(answer, told, pastOf(events), physical, stampsOf(answer, events, physical));
   }
   return `${seeds.length} histories`;
 }
+
+/** The same histories, cut off after one event, then after two, and so on: the first that fails ends with its mistake. */
+function eachBeginning(answer: grading.Answer, look: Look): void {
+  for (let length = 1; length <= 12; length++) eachHistory(answer, look, length);
+}
+
+const expectRead: Look = (answer, told, past, physical, stamps) => {
+          const walls = past.map((causes, index) => Math.max(...[...causes, index].map((known) => physical[known]!)));
+          stamps.forEach((stamp, index) => {
+            const what = `event ${index + 1} of: ${told(index)}`;
+            const { wallMs, counter } = read(answer, stamp);
+            grading.expectEqual(wallMs, walls[index]!, `wallMs of ${what}`);
+            const sharing = past[index]!.filter((cause) => walls[cause] === walls[index]).length;
+            grading.expectBetween(counter, 0, sharing, `the counter of ${what}`);
+          });
+};
 
 export default grading.exercise({
   kind: "write",
@@ -131,7 +151,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "times are compared before counters, and as numbers",
+      name: "stamps stay in order when many events share a time",
       points: 1,
       hint: "Which of the two stamps was made first, and what does your `compare` make of them?",
       run(answer) {
@@ -158,7 +178,7 @@ export default grading.exercise({
       points: 3,
       hint: "The first of the two events happened before the second. Where did the second one get its stamp?",
       run: (answer) =>
-        eachHistory(answer, (told, past, _physical, stamps) => {
+        eachHistory(answer, (_answer, told, past, _physical, stamps) => {
           past.forEach((causes, index) => {
             for (const cause of causes)
               expectEarlier(
@@ -174,22 +194,23 @@ export default grading.exercise({
       name: "wallMs and counter are right in any history",
       points: 3,
       hint: "Which times does the node know of at this event, and how many earlier events share the highest?",
+smallCase: { run: (answer) => eachBeginning(answer, expectRead) },
       run: (answer) =>
-        eachHistory(answer, (told, past, physical, stamps) => {
-          const walls = past.map((causes, index) => Math.max(...[...causes, index].map((known) => physical[known]!)));
-          stamps.forEach((stamp, index) => {
-            const what = `event ${index + 1} of: ${told(index)}`;
-            const { wallMs, counter } = read(answer, stamp);
-            grading.expectEqual(wallMs, walls[index]!, `wallMs of ${what}`);
-            const sharing = past[index]!.filter((cause) => walls[cause] === walls[index]).length;
-            grading.expectBetween(counter, 0, sharing, `the counter of ${what}`);
-          });
-        }),
+        eachHistory(answer, expectRead),
     }),
     grading.example({
       name: "a stamp stays small",
       points: 1,
       hint: "What in your stamp grows with each message?",
+smallCase: {
+  run(answer) {
+    const [here, there] = [answer.create("createClock"), answer.create("createClock")];
+    let stamp = here.call("tick", 1);
+    for (let index = 1; index <= 24 && JSON.stringify(stamp).length <= 60; index++)
+      stamp = (index % 2 === 0 ? here : there).call("receive", stamp, index);
+    grading.expectBetween(JSON.stringify(stamp).length, 1, 60, "the length of the last stamp in characters");
+  },
+},
       run(answer) {
         const [here, there] = [answer.create("createClock"), answer.create("createClock")];
         let stamp = here.call("tick", 1);
@@ -199,7 +220,7 @@ export default grading.exercise({
           JSON.stringify(stamp).length,
           1,
           60,
-          "the length of a stamp in characters after 200 messages",
+          `after 200 messages a stamp is ${grading.codeText(stamp)}; its length in characters`,
         );
       },
     }),

@@ -44,7 +44,7 @@ export default grading.exercise({
         expectStamps(answer, [local("A"), local("B"), local("A"), send("A", "m"), local("B")], [1, 1, 2, 3, 2]),
     }),
     grading.example({
-      name: "a receiver continues from the larger number",
+      name: "an arrival comes after its sending, and after the receiver's earlier events",
       points: 2,
       hint: "Look at the first number that differs. Which events happened before this one?",
       run(answer) {
@@ -57,7 +57,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "a message carries the number that it was sent with",
+      name: "what a sender does later does not affect the arrival",
       points: 2,
       hint: "Look at the first number that differs. Which events happened before this one, and which did not?",
       run(answer) {
@@ -91,7 +91,7 @@ export default grading.exercise({
             const what = `compare(${JSON.stringify(left)}, ${JSON.stringify(right)})`;
             const [found, back] = [sign(answer, left, right), sign(answer, right, left)];
             grading.expectTrue(found !== 0 && !Number.isNaN(found), `${what} is neither negative nor positive`);
-            grading.expectEqual(found, -back, `the sign of ${what}, which must be the opposite with the two exchanged`);
+            grading.expectTrue(found === -back, `${what} has the same sign with the two events exchanged, or is 0 then`);
             if (left.clock < right.clock) grading.expectEqual(found, -1, `the sign of ${what}`);
           }
         }

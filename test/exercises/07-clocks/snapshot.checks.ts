@@ -83,7 +83,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "a payment between the recording and the sender's marker was in transit",
+      name: "payments in transit are recorded",
       points: 2,
       hint: "Which of these payments were in transit when A recorded? Follow each of them through your state.",
       run(answer) {
@@ -103,7 +103,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "a marker closes only its sender's link",
+      name: "after one marker, each payment is still counted exactly once",
       points: 1,
       hint: "Which links are still open after B's marker, and over which link does each payment come?",
       run(answer) {

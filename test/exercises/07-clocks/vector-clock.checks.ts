@@ -48,6 +48,22 @@ function relation(past: readonly number[][], left: number, right: number): strin
   return past[left]!.includes(right) ? "after" : "concurrent";
 }
 
+/** Histories of growing length: the last clock of each must count the events that lead to it. */
+function expectCounts(answer: grading.Answer): void {
+  for (let length = 1; length <= 9; length++) {
+    for (let seed = 1; seed <= 40; seed++) {
+      const events = historyOf(seed, length, seed > 20 ? fiveNodes : undefined);
+      const counts: { [node: string]: number } = {};
+      for (const known of [...pastOf(events).at(-1)!, length - 1]) {
+        const { node } = events[known]!;
+        counts[node] = (counts[node] ?? 0) + 1;
+      }
+      grading.beginCase();
+      grading.expectEqual(bare(clocksOf(answer, events).at(-1)!), bare(counts), `${tell(events)}: the last clock`);
+    }
+  }
+}
+
 export default grading.exercise({
   kind: "write",
   stateless: true,
@@ -145,6 +161,10 @@ export default grading.exercise({
       name: "in any history, compare agrees with happened-before",
       points: 2,
       hint: "These clocks were made by your own `tick` and `receive`, starting from `{}`. Find out which of the two clocks shown is wrong.",
+smallCase: {
+  hint: "For each node: how many of its events happened before the marked one, or are this event?",
+  run: expectCounts,
+},
       run(answer) {
         let pairs = 0;
         for (let seed = 1; seed <= 40; seed++) {

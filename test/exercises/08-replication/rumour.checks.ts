@@ -44,6 +44,27 @@ function played(k: number, events: readonly Event[]): { possible: Event[]; inter
   return { possible, interested };
 }
 
+/** Two nodes, and every short story of the first. Nothing is asked before its end, as in a group. */
+function expectEachStory(answer: grading.Answer): void {
+  const kinds: readonly Event[] = ["useless call", "useful call", "hears"];
+  let stories: Event[][] = [["hears"]];
+  for (let length = 1; length <= 6; length++) {
+    for (const story of stories) {
+      grading.beginCase();
+      const [made, other] = [answer.create("createSpreader", 2), answer.create("createSpreader", 2)];
+      for (const event of story) {
+        if (event === "hears") made.call("hears");
+        else made.call("called", event === "useless call");
+      }
+      const what = `k = 2: isInterested() after ${story.join(", ")}`;
+      grading.expectEqual(isInterested(made), played(2, story).interested.at(-1)!, what);
+      grading.expectEqual(isInterested(other), false, "isInterested() of another node, which has heard nothing");
+    }
+    const longer = stories.flatMap((story) => kinds.map((event) => [...story, event]));
+    stories = longer.filter((story) => played(2, story).possible.length === story.length);
+  }
+}
+
 export default grading.exercise({
   kind: "write",
   stateless: true,
@@ -123,6 +144,7 @@ export default grading.exercise({
       name: "as in the paper: with k = 2, about 4% of 400 nodes never hear the rumour, after about 3.3 calls per node",
       points: 3,
       hint: "If too few nodes hear the rumour, your nodes stop too early. If there are too many calls, they stop too late.",
+smallCase: { hint: "Go through the calls one by one. What does each of them change in your node?", run: expectEachStory },
       run(answer) {
         const found = [1, 2, 3, 4, 5].map((seed) => spread(answer, 400, 2, seed));
         const mean = (of: "residue" | "traffic"): number => found.reduce((sum, one) => sum + one[of], 0) / found.length;

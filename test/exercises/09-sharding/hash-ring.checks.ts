@@ -1,10 +1,15 @@
 /** Judges `09-sharding/hash-ring`: balance, and which keys move; never which machine has a key. */
-import { grading } from "distlab";
+import { grading, hashUnit } from "distlab";
 
 const keysOf = (count: number, offset: number): string[] =>
   Array.from({ length: count }, (_, index) => `customer ${index + offset}`);
 const machinesOf = (count: number, ring: number): string[] =>
   Array.from({ length: count }, (_, index) => `machine ${ring}-${index}`);
+
+const callText = (nodes: readonly string[], key: string, copies: number, machines: readonly string[]): string =>
+  `createRing(${grading.codeText([...nodes])}).find(["${key}"], ${copies}) → [${grading.codeText(machines as string[])}]`;
+
+const hashNote = (key: string): string => `hashUnit("${key}") is ${hashUnit(key).toFixed(4)}.`;
 
 /** The machines of each key. */
 function find(
@@ -25,10 +30,10 @@ function find(
   found.forEach((machines, index) => {
     const fine =
       Array.isArray(machines) && machines.length === wanted && machines.every((name) => nodes.includes(name));
-    grading.expectTrue(
-      fine && new Set(machines).size === wanted,
-      `find(["${keys[index]}"], ${copies}) with ${grading.counted(nodes.length, "machine")}: expected ${wanted} different ones of them, got ${JSON.stringify(machines)}`,
-    );
+    if (fine && new Set(machines).size === wanted) return;
+const key = keys[index]!;
+grading.expectTrue(false, `find(["${key}"], ${copies}) with ${grading.counted(nodes.length, "machine")}: expected ${wanted === 1 ? "one" : `${wanted} different ones`} of them, got ${JSON.stringify(machines)}`,
+{ calls: grading.numberedSteps([`${callText(nodes, key, copies, machines)}   ✗ wrong`]), note: hashNote(key) });
   });
   return found;
 }
@@ -42,15 +47,82 @@ function countBy(names: readonly string[]): Map<string, number> {
   return counts;
 }
 
-/** As `expectBetween`, with the first keys of those that were counted. */
+/** As `expectBetween`, with lines about the keys that were counted. */
 function expectTotal(
   total: number,
   [least, most]: readonly [number, number],
   what: string,
-  keys: readonly string[],
+  lines: readonly string[],
 ): void {
-  const message = `${what}: expected from ${Math.ceil(least)} to ${most > 2 ? Math.floor(most) : most}, got ${total}`;
-  grading.expectTrue(total >= least && total <= most, message, { calls: grading.numberedSteps(keys.slice(0, 12)) });
+ const message = `${what}: expected from ${Math.ceil(least)} to ${most > 2 ? Math.floor(most) : most}, got ${total}`;
+  grading.expectTrue(total >= least && total <= most, message, { calls: grading.numberedSteps(lines) });
+}
+
+/**
+ * The circle as it shows from outside: the keys in the order of their hashes, and one line for each stretch of them with
+ * the same owner. Nothing, if the answer has too many stretches to read, or places its keys in another way.
+ */
+function stretches(keys: readonly string[], found: readonly string[], marked: string): readonly string[] | undefined {
+  for (const seed of [undefined, 1]) {
+    const points = keys.map((key, index) => ({ at: hashUnit(key, seed), owner: found[index]! }));
+    const parts: { from: number; to: number; owner: string; count: number }[] = [];
+    for (const { at, owner } of points.toSorted((one, other) => one.at - other.at)) {
+      const last = parts.at(-1);
+      if (last?.owner === owner) Object.assign(last, { to: at, count: last.count + 1 });
+      else parts.push({ from: at, to: at, owner, count: 1 });
+    }
+    if (parts.length > keys.length / 3) continue;
+    const own = parts.filter(({ owner }) => owner === marked).length;
+    const lines = parts.map(
+      ({ from, to, owner, count }) =>
+        `hashes from ${from.toFixed(3)} to ${to.toFixed(3)}: ${grading.counted(count, "key")} on "${owner}"${owner === marked ? "   ←" : ""}`,
+    );
+    const head = `in the order of their hashes, the keys form ${parts.length} stretches with one owner each; "${marked}" has ${own} of them`;
+    return [head, ...lines.slice(0, 24), ...(lines.length > 24 ? ["… and so on"] : [])];
+  }
+  return undefined;
+}
+
+/** A ring of a few machines with short names, and the machines of one key in it: a call that is shown if the case fails. */
+const ask = (answer: grading.Answer, nodes: readonly string[], key: string, copies: number): readonly string[] =>
+  (answer.create("createRing", nodes).call("find", [key], copies) as string[][])[0] ?? [];
+
+/**
+ * Two rings, and the first key whose machines in the second do not fit those in the first.
+ * @param fault what is wrong with them, if anything is
+ */
+function expectFitting(
+  answer: grading.Answer,
+  [one, other]: readonly [readonly string[], readonly string[]],
+  copies: number,
+  fault: (before: readonly string[], after: readonly string[]) => string | undefined,
+): void {
+  const keys = keysOf(600, 0);
+  const [before, after] = [find(answer, one, keys, copies), find(answer, other, keys, copies)];
+  const key = keys.find((_, index) => fault(before[index]!, after[index]!) !== undefined);
+  if (key === undefined) return;
+  grading.beginCase();
+  const wrong = fault(ask(answer, one, key, copies), ask(answer, other, key, copies));
+  grading.expectTrue(wrong === undefined, `"${key}" ${wrong}`);
+}
+
+const abcd = ["A", "B", "C", "D"];
+
+function expectAnyOrder(answer: grading.Answer, copies: number): void {
+  for (const nodes of [["A", "B"], abcd, ["n1", "n11"], ["n1", "n11", "n111", "n2", "n21", "n211"]]) {
+    expectFitting(answer, [nodes, nodes.toReversed()], copies, (there, back) =>
+      there.join() === back.join() ? undefined : `is on ${there.join(", ")}, but on ${back.join(", ")} if the same machines are listed in the opposite order`,
+    );
+  }
+}
+
+function expectOthersStay(answer: grading.Answer, copies: number): void {
+  expectFitting(answer, [abcd, abcd.toSpliced(1, 1)], copies, (before, after) => {
+    const left = before.filter((node) => node !== "B");
+    return left.every((node, at) => after[at] === node)
+      ? undefined
+      : `is on ${before.join(", ")}. Without B, its list must begin with ${left.join(", ")}, but it is ${after.join(", ")}`;
+  });
 }
 
 const balanceMost = 1.45;
@@ -106,6 +178,7 @@ export default grading.exercise({
       name: "the order of `nodes` does not matter",
       points: 1,
       hint: "What does the owner of this key depend on, besides the key and the names of the machines?",
+smallCase: { run: (answer) => expectAnyOrder(answer, 1) },
       run(answer, { seedOffset }) {
         const keys = keysOf(600, seedOffset);
         const names = ["n1", "n11", "n111", "n2", "n21", "n211"];
@@ -124,7 +197,7 @@ export default grading.exercise({
       run(answer, { seedOffset }) {
         const keys = keysOf(1000, seedOffset);
         let sum = 0;
-        let worst = { most: 0, shares: "", found: [] as readonly string[] };
+        let worst = { most: 0, shares: "", fullest: "", found: [] as readonly string[] };
         for (let ring = 1; ring <= rings; ring++) {
           const nodes = machinesOf(10, ring + seedOffset);
           const found = owners(answer, nodes, keys);
@@ -132,14 +205,15 @@ export default grading.exercise({
           const most = Math.max(...counts.values());
           sum += (most * 10) / keys.length;
           const shares = nodes.map((node) => `"${node}" ${counts.get(node) ?? 0}`).join(", ");
-          if (most > worst.most) worst = { most, shares, found };
+          if (most > worst.most) worst = { most, shares, found, fullest: nodes.find((node) => counts.get(node) === most)! };
         }
         const fullest = Number((sum / rings).toFixed(2));
         expectTotal(
           fullest,
           [1, balanceMost],
           `1,000 keys on 10 machines are divided like this: ${worst.shares}. The keys on the fullest machine, divided by the average (mean of ${rings} rings)`,
-          keys.map((key, index) => `find(["${key}"], 1) → [["${worst.found[index]}"]]`),
+          stretches(keys, worst.found, worst.fullest) ??
+ keys.slice(0, 20).map((key, index) => `find(["${key}"], 1) → [["${worst.found[index]}"]]${worst.found[index] === worst.fullest ? "   ←" : ""}`),
         );
         return `${fullest} times the average`;
       },
@@ -148,6 +222,11 @@ export default grading.exercise({
       name: "a new machine takes its share, and no other key moves",
       points: 2,
       hint: "Print the places of one old machine, before and after the new one has come.",
+smallCase: {
+ run: (answer) =>
+  expectFitting(answer, [["A", "B", "C"], ["A", "D", "B", "C"]], 1, ([before], [after]) =>
+   after === before || after === "D" ? undefined : `moves from ${before} to ${after} when D is added; it may only stay, or move to D`),
+},
       run(answer, { seedOffset }) {
         const keys = keysOf(1200, seedOffset);
         const nodes = machinesOf(8, seedOffset);
@@ -164,7 +243,7 @@ export default grading.exercise({
           moved.length,
           [1200 / 9 / 2, (1200 / 9) * 2],
           "keys that the new machine (one of 9) got, of 1,200",
-          keys.map((key, index) => `"${key}" was on "${before[index]}", and is now on "${after[index]}"`),
+          stretches(keys, after, "the new one") ?? keys.slice(0, 12).map((key, index) => `"${key}" was on "${before[index]}", and is now on "${after[index]}"`),
         );
         return `${moved.length} of 1200 keys moved`;
       },
@@ -173,6 +252,7 @@ export default grading.exercise({
       name: "the keys of a removed machine are spread over many others",
       points: 2,
       hint: "Print the places on your circle. Which machines follow those of the removed one, and do the others stay?",
+smallCase: { run: (answer) => expectOthersStay(answer, 1) },
       run(answer, { seedOffset }) {
         const keys = keysOf(1200, seedOffset);
         const nodes = machinesOf(10, seedOffset + 7);
@@ -190,10 +270,11 @@ export default grading.exercise({
         );
         const orphans = after.filter((_, index) => before[index] === dead);
         const heirs = countBy(orphans);
-        const moves = keys.flatMap((key, index) =>
+        const moved = keys.flatMap((key, index) =>
           before[index] === dead ? [`"${key}" moves from "${dead}" to "${after[index]}"`] : [],
         );
-        const shares = [...heirs].map(([heir, count]) => `${count} to "${heir}"`).join(", ");
+        const moves = [...moved.slice(0, 6), ...(stretches(keys, before, dead) ?? moved.slice(6, 12))];
+const shares = [...heirs].map(([heir, count]) => `${count} to "${heir}"`).join(", ");
         const what = `"${dead}" is removed, and of its ${grading.counted(orphans.length, "key")}, ${shares || "none moves"}`;
         expectTotal(heirs.size, [7, 9], `${what}. Machines that get some, of 9`, moves);
         const most = Math.round((100 * Math.max(...heirs.values())) / orphans.length);
@@ -205,6 +286,12 @@ export default grading.exercise({
       name: "copies are on different machines, which stay in order when one is removed",
       points: 2,
       hint: "Follow `find` by hand for the key in the message. Which places does it visit, and where does it stop?",
+smallCase: {
+ run(answer) {
+  for (const copies of [2, 3]) expectOthersStay(answer, copies);
+  expectAnyOrder(answer, 2);
+ },
+},
       run(answer, { seedOffset }) {
         const keys = keysOf(500, seedOffset);
         const nodes = machinesOf(6, seedOffset + 3);

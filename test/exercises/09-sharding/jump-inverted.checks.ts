@@ -10,10 +10,12 @@ type PlaceOptions = { seed: number; asksMax: number; because?: string };
  * It crosses to the answer as text, so it needs nothing from around it.
  */
 function placement({ seed, asksMax, because = "" }: PlaceOptions): Place {
-  let asks = 0;
+  const asked: string[] = [];
   return (key, machines) => {
-    asks += 1;
-    if (asks > asksMax) throw new Error(`place was called more than ${asksMax} times${because}`);
+    if (asked.push(`place("${key}", ${machines})`) > asksMax) {
+      const calls = asked.length > 12 ? "" : `: ${asked.join(", ")}`;
+      throw new Error(`place was called more than ${asksMax} time${asksMax === 1 ? "" : "s"}${because}${calls}`);
+    }
     if (!(Number.isInteger(machines) && machines >= 1)) throw new Error(`place was called for ${machines} machines`);
     let found = 0;
     for (let newest = 1; newest < machines; newest++) {
@@ -87,8 +89,8 @@ function judgedMoves(
 }
 
 /** `place` may be called only as often as necessary. */
-function judgeCalls(answer: grading.Answer, from: number, to: number, seed: number): void {
-  const change: Change = { keys: keysOf(120), from, to, seed };
+function judgeCalls(answer: grading.Answer, from: number, to: number, seed: number, count = 120): void {
+ const change: Change = { keys: keysOf(count), from, to, seed };
   const { found, asks } = expectedMove(change);
   const why =
     to > from ? "once for each key" : to < from ? "once for each key of the removed machines" : "no key moves";
@@ -98,7 +100,7 @@ function judgeCalls(answer: grading.Answer, from: number, to: number, seed: numb
   grading.expectEqual(
     sorted(moved),
     sorted(found),
-    `arrivals of 120 keys, from ${grading.counted(from, "machine")} to ${to}`,
+    `arrivals of ${count} keys, from ${grading.counted(from, "machine")} to ${to}`,
   );
 }
 
@@ -118,6 +120,15 @@ export default grading.exercise({
       name: "shards returns the keys of each machine, in their order",
       points: 1,
       hint: "Compare the two results list by list. Which key is in another list, or in another place?",
+smallCase: {
+ run(answer) {
+  const keys = ["lamp", "bell", "tyre", "bike"];
+  const place = placement({ seed: 2, asksMax: Infinity });
+  const where = keys.map((key) => `place("${key}", 2) = ${place(key, 2)}`).join(", ");
+  const found = answer.call("shards", keys, 2, grading.code(placement, { seed: 2, asksMax: 1e6 }));
+  grading.expectEqual(found, shardsOf(keys, 2, 2), `the lists, where ${where}`);
+ },
+},
       run(answer, { seedOffset }) {
         for (const machines of [1, 2, 3, 8]) {
           const keys = keysOf(5 * machines);
@@ -151,6 +162,7 @@ export default grading.exercise({
       name: "shards calls place only once for each key",
       points: 1,
       hint: "How often does your code ask about one key?",
+smallCase: { run: (answer) => void answer.call("shards", keysOf(3), 2, grading.code(placement, { seed: 6, asksMax: 3 })) },
       run(answer) {
         const place = grading.code(placement, { seed: 6, asksMax: 300 });
         grading.expectEqual(
@@ -177,12 +189,18 @@ export default grading.exercise({
       name: "when the number of machines stays the same, arrivals never calls place",
       points: 1,
       hint: "Which keys can move in this case?",
+smallCase: { run: (answer) => judgeCalls(answer, 2, 2, 13, 3) },
       run: (answer) => judgeCalls(answer, 6, 6, 13),
     }),
     grading.example({
       name: "arrivals calls place only for keys that may move",
       points: 2,
       hint: "Which keys can move in this case, and how often does your code ask about each key?",
+smallCase: {
+  run(answer) {
+    for (const [from, to] of [[3, 2], [3, 1], [2, 3], [1, 3]] as const) judgeCalls(answer, from, to, 14, 5);
+  },
+},
       run(answer, { seedOffset }) {
         for (const [from, to] of [
           [10, 9],

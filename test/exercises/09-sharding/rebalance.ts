@@ -17,6 +17,6 @@
 import type { Rebalance } from "distlab";
 
 export const rebalance: Rebalance["rebalance"] = (owners, machines) => {
-  void [owners, machines]; // Your answer goes here, instead of this line.
+  void [owners, machines]; // Your answer goes here, instead of this line and the next.
   return [];
 };

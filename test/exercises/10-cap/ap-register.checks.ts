@@ -81,6 +81,39 @@ function play(answer: grading.Answer, steps: readonly Step[], isDirect: boolean,
   return allRead(texts.includes(found[0] as string | null) ? texts : found.slice(0, 1));
 }
 
+/** The same, with a line for each step: what its replica reads and tells afterwards. */
+function storyOf(answer: grading.Answer, steps: readonly Step[], isDirect: boolean, names: readonly string[]): string[] {
+  const last = Math.max(...steps.map((step) => ("writes" in step ? step.replica : Math.max(step.replica, step.from))));
+  const replicas = group(answer, names.slice(0, last + 1));
+  const told = replicas.map((replica) => [replica.call("tell")]);
+  const lines: string[] = [];
+  const note = (at: number, what: string): void => {
+    told[at]!.push(replicas[at]!.call("tell"));
+    const [text, tells] = [replicas[at]!.call("read"), told[at]!.at(-1)].map((one) => grading.codeText(one));
+    lines.push(`${what} → it reads ${text}, and would tell ${tells}`);
+  };
+  const hear = (at: number, from: number, news: Data): void => {
+    replicas[at]!.call("hear", news);
+    note(at, `${names[at]} hears ${grading.codeText(news)} from ${names[from]}`);
+  };
+  for (const step of steps) {
+    if ("from" in step) hear(step.replica, step.from, toldBefore(told[step.from]!, step.age));
+    else {
+      replicas[step.replica]!.call("write", step.writes);
+      note(step.replica, inWords(step, names));
+    }
+  }
+  const others = (at: number): number[] => [...replicas.keys()].map((step) => (at + step) % replicas.length).slice(1);
+  const atOnce = told.map((history) => history.at(-1)!);
+  if (isDirect) for (const at of replicas.keys()) for (const from of others(at)) hear(at, from, atOnce[from]!);
+  else {
+    for (const from of others(0)) hear(0, from, atOnce[from]!);
+    for (const at of others(0)) hear(at, 0, told[0]!.at(-1)!);
+  }
+  const found = replicas.map((replica, at) => `${names[at]} reads ${grading.codeText(replica.call("read"))}`);
+  return [...lines, `all have heard from all: ${found.join(", ")}`];
+}
+
 const inWords = (step: Step, names: readonly string[]): string => {
   const replica = names[step.replica]!;
   if ("writes" in step) return `${replica} writes ${JSON.stringify(step.writes)}`;
@@ -202,6 +235,7 @@ export default grading.exercise({
       },
       expected: (steps, _isDirect, _names) => allRead(allowed(steps)),
       call: (answer, [steps, isDirect, names]) => play(answer, steps, isDirect, names),
+steps: (answer, [steps, isDirect, names]) => storyOf(answer, steps, isDirect, names),
       describe: ([steps, isDirect, names]) =>
         `${steps.map((step) => inWords(step, names)).join("; ")}; then ${isDirect ? "all tell at once, and each hears the others in turn, beginning with the one after it" : "A hears from all others, and then all others hear from A"}`,
     }),

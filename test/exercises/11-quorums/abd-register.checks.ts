@@ -138,7 +138,7 @@ export default grading.exercise({
       describe: ([held, offered]) => `keeps(${tagText(held)}, ${tagText(offered)})`,
     }),
     grading.example({
-      name: "a write asks first, and then stores its value under a new tag above all that it knows",
+      name: "a write comes after all earlier writes, with a tag of its own",
       points: 2,
       hint: "Compare the new tag with every tag that may be in use: those in the answers, and the client's own from before a crash.",
       run(answer, { seedOffset }) {
@@ -168,7 +168,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "a read asks first, and then stores the newest value that it found, with its tag",
+      name: "a read returns the newest value, and no later read returns an older one",
       points: 2,
       hint: "Which of these answers belongs to the latest write, and how many replicas are known to hold it?",
       run(answer, { seedOffset }) {

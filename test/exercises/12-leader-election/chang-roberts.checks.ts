@@ -19,8 +19,9 @@ type Election = { leaders: Data; sent: number; wrong?: string };
 /**
  * Runs a ring until no message is on its way. Messages arrive in the order that `seed` gives, but those about the
  * number `late` are overtaken by all others.
+ * @param story gets a line for each call
  */
-function elect(answer: grading.Answer, numbers: readonly number[], seed: number, late: number | null): Election {
+function elect(answer: grading.Answer, numbers: readonly number[], seed: number, late: number | null, story: string[] = []): Election {
   const random = createRandom(seed, "ring");
   const highest = Math.max(...numbers);
   const nodes = numbers.map((number) => answer.create("createNode", number));
@@ -29,19 +30,21 @@ function elect(answer: grading.Answer, numbers: readonly number[], seed: number,
   /** The nodes that have seen proof: their own Candidate, or an Elected message. */
   const told = new Set<number>();
   let sent = 0;
-  const send = (from: number, messages: readonly RingMessage[]): void => {
+  const send = (from: number, messages: readonly RingMessage[], cause: string): void => {
+const said = messages.map(({ kind, number }) => `${kind} ${number}`).join(" and ") || "nothing";
+story.push(`node ${numbers[from]} ${cause}, and sends ${said}`);
     for (const message of messages) pending.push({ to: (from + 1) % nodes.length, message });
     sent += messages.length;
   };
   const leaders = (): Data => nodes.map((node) => node.call("leader"));
-  for (const [index, node] of nodes.entries()) send(index, sentBy(node, "begin"));
-  while (pending.length > 0) {
+  for (const [index, node] of nodes.entries()) send(index, sentBy(node, "begin"), "begins");
+ while (pending.length > 0) {
     if (sent > most) return { leaders: null, sent, wrong: `after ${sent} messages, there are still more` };
     const others = pending.filter(({ message }) => message.number !== late);
     const next = random.pick(others.length > 0 ? others : pending);
     pending.splice(pending.indexOf(next), 1);
     const { to, message } = next;
-    send(to, sentBy(nodes[to]!, "receive", message));
+    send(to, sentBy(nodes[to]!, "receive", message), `receives ${message.kind} ${message.number}`);
     if (message.kind === "Elected" || message.number === numbers[to]) told.add(to);
     // Also of a node that has heard nothing at this moment: each has a memory of its own.
     for (const node of [to, random.index(nodes.length)]) {
@@ -77,7 +80,7 @@ export default grading.exercise({
     "The reference solution remembers only the leader. If a node also remembers the highest number that it has passed on, it needs fewer messages.",
   checks: [
     grading.example({
-      name: "higher numbers are passed on, lower ones are not",
+      name: "a node passes on only the candidates that can still win",
       points: 2,
       hint: "Can the number that arrives still win?",
       run(answer) {
@@ -91,7 +94,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "a node whose own number comes back is the leader, and announces it once",
+      name: "the winner finds out that it has won, and the others learn it",
       points: 2,
       hint: "What does this message prove to the node, and who has yet to learn it?",
       run(answer) {
@@ -130,11 +133,29 @@ export default grading.exercise({
       },
       describe: ([numbers, , late]) =>
         `the leader that each node of the ring ${numbers.join(" → ")} has learned in the end${overtaken(late)}`,
+steps(answer, [numbers, seed, late]) {
+ const story: string[] = [];
+ const { leaders, wrong, sent } = elect(answer, numbers, seed, late, story);
+ const end = wrong ?? `after ${grading.counted(sent, "message")}, leader() returns ${grading.codeText(leaders)} at the nodes ${numbers.join(", ")}`;
+ return [...story.slice(0, 30), ...(story.length > 30 ? ["… and so on"] : []), end];
+},
     }),
     grading.example({
       name: "no more messages than necessary",
       points: 2,
       hint: "A ring in falling order needs the most messages. Which of yours cannot change the result?",
+smallCase: {
+  run(answer) {
+    for (const size of [2, 3, 4, 5]) {
+      
+      const ring = upTo(size).toReversed();
+      const [story, most]: [string[], number] = [[], (size * (size + 1)) / 2 + size];
+const { sent } = elect(answer, ring, 1, null, story);
+const message = `the ring ${ring.join(" → ")} takes ${sent} messages; ${most} are enough`;
+grading.expectTrue(sent <= most, message, { calls: grading.numberedSteps(story.slice(0, 40)) });
+    }
+  },
+},
       run(answer) {
         const size = 24;
         let worst = 0;

@@ -180,7 +180,7 @@ export default grading.exercise({
     "When it refuses a write, the reference solution says so. The client then knows that it has lost the lock, and can stop.",
   checks: [
     grading.example({
-      name: "each grant has a higher token, which is saved before it is sent",
+      name: "each grant has a higher token, even after a crash",
       points: 2,
       hint: "Suppose the service crashes right after it has sent this token. Which token does the next client get?",
       run(answer) {
@@ -220,7 +220,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "an accepted write is saved with its token before the reply",
+      name: "an accepted write survives a crash",
       points: 2,
       hint: "Suppose the storage crashes right after its reply. What does it know after the restart?",
       run(answer) {

@@ -107,7 +107,7 @@ export default grading.exercise({
         ),
     }),
     grading.example({
-      name: "it proposes the value that was accepted under the highest ballot",
+      name: "it never proposes against a value that may have been chosen",
       points: 3,
       hint: "Which of these values may have been chosen already?",
       run(answer) {

@@ -93,7 +93,7 @@ export default grading.exercise({
       run: (answer) => expectIndex(answer, leader([4, 4], [2, 2, 0, 0]), 0),
     }),
     grading.example({
-      name: "an entry from an older term is not committed by counting",
+      name: "an entry that a later leader could replace is not committed",
       points: 2,
       hint: "Could another leader still replace this entry? Figure 8 shows such a case.",
       run: (answer) => expectIndex(answer, leader([1, 2], [2, 2, 2, 0, 0]), 0),

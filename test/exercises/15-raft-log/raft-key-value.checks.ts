@@ -10,6 +10,7 @@ import {
   raftHandlers,
   raftWith,
   readValue,
+ simulate,
 } from "distlab";
 import type {
   Command,
@@ -198,6 +199,26 @@ function deposed(answer: grading.Answer, seed: number) {
   };
 }
 
+/** What the clients see of a leader that was replaced, without the messages between the servers. */
+function expectFreshReads(answer: grading.Answer): void {
+  const run = simulate(deposed(answer, 1));
+  const endMs = wrongAtMs(run);
+  if (endMs === undefined) return;
+  const lines = ["0 ms: A leads term 1"];
+  let ledTerm = 1;
+  for (const event of run.trace.events.filter(({ at }) => at <= endMs)) {
+    const say = (what: string): number => lines.push(`${Math.round(event.at)} ms: ${what}`);
+    if (event.kind === "cut") say(`the network is cut: ${event.groups?.map((group) => group.join(", ")).join(" | ")}`);
+    if (event.kind === "invoke") say(`${event.node} asks for ${grading.codeText(event.operation)}`);
+    if (event.kind !== "send") continue;
+    const { kind, term = 0, done, result } = event.message as { kind?: string; term?: number; done?: boolean; result?: Data };
+    if (kind === "AppendEntries" && term > ledTerm) say(`${event.node} leads term ${(ledTerm = term)}; A does not hear of it`);
+    if (kind === "ClientReply" && done === true) say(`${event.node} answers ${event.to} with ${grading.codeText(result)}`);
+  }
+  const calls = grading.numberedSteps(lines.with(-1, `${lines.at(-1)}   ✗ wrong`));
+  throw new grading.Wrong({ message: `with reads "${answer.value("reads")}": ${linearizable(run)}`, calls });
+}
+
 export default grading.exercise({
   kind: "write",
   stateless: true,
@@ -278,6 +299,7 @@ export default grading.exercise({
       name: "a leader that was replaced does not answer reads with old values",
       points: 2,
       hint: "Which server answers the read that does not fit, and what have the others done by then?",
+smallCase: { run: expectFreshReads },
       seeds: 5,
       simulate: (answer) => ({ run: (seed) => deposed(answer, seed), properties: [], check: linearizable }),
       wrongAtMs,

@@ -7,8 +7,11 @@ type Letter = ReturnType<OralMessagesAnswer["relay"]>[number] & { from: string }
 type Lies = (path: readonly string[], to: string) => Order | null;
 type Council = { size: number; tolerated: number; traitors: readonly string[]; order: Order; lies: Lies };
 
-/** The commander is "C". Some names begin alike, and written without a space, A1 and B look like A and 1B. */
-const names = ["C", "A", "B", "A1", "1B", "D", "B10", "E", "F", "G"];
+/** Some of these begin alike, and written without a space, A1 and B look like A and 1B. */
+const oddNames = ["C", "A", "B", "A1", "1B", "D", "B10", "E", "F", "G"];
+const plainNames = ["C", "A", "B", "D", "E", "F", "G", "H", "I", "J"];
+/** The generals of the councils that are being held. The commander is "C". */
+let names = oddNames;
 const commander = names[0]!;
 
 /** Level by level every letter is delivered; then the loyal decide. */
@@ -53,8 +56,8 @@ function reportLines(self: string, reports: readonly Hearsay[], decision: Data):
     reports.flatMap(({ path, order }) => (path[1] === first ? [`${path.join(" → ")}: ${order}`] : [])).join(";  "),
   );
   return [
-    `decide, for ${self} with these reports, returns ${JSON.stringify(decision)}:`,
-    ...lines.map((line) => `    ${line}`),
+    `decide, for ${self} with ${reports.length === 0 ? "no report" : "these reports (in the opposite order)"}, returns ${JSON.stringify(decision)}:`,
+    ...lines.map((line) => `    ${line.length > 600 ? `${line.slice(0, 600)} …` : line}`),
   ];
 }
 
@@ -68,8 +71,8 @@ function expectConsistent(answer: grading.Answer, council: Council, told: string
   grading.expectTrue(fine, `${what}: expected "attack" or "retreat" from everybody, got ${JSON.stringify(decisions)}`);
   const same = new Set(values).size <= 1;
   const isObeyed = council.traitors.includes(commander) || values[0] === council.order;
-  // With two levels of reports there are too many calls of `relay` to follow: the case begins with what they brought.
-  if (council.tolerated === 2 && !(same && isObeyed)) {
+  // There are too many calls of `relay` to follow: the case begins with what they brought.
+  if ( !(same && isObeyed)) {
     const deciders = [...new Set(values)].map((value) => Object.keys(decisions)[values.indexOf(value)]!);
     const calls = deciders.flatMap((self) => reportLines(self, heard.get(self)!, decisions[self]!));
     const wrong = same ? `all loyal lieutenants disobey` : `the loyal lieutenants decide differently`;
@@ -78,6 +81,34 @@ function expectConsistent(answer: grading.Answer, council: Council, told: string
   grading.expectTrue(same, `${what}: the loyal lieutenants decide differently: ${JSON.stringify(decisions)}`);
   if (!council.traitors.includes(commander))
     grading.expectEqual(values[0] as Data, council.order, `${what}: the decision of the loyal lieutenants`);
+}
+
+/** Where a loyal council fails, the first call of `relay` that differs from the task is shown, if there is one. */
+function expectRelayed(answer: grading.Answer, generals: string[], tolerated: number, order: Order, expect: () => void): void {
+  try {
+    expect();
+  } catch (error) {
+    if (!(error instanceof grading.Wrong)) throw error;
+    
+    for (let length = 1; length <= tolerated + 1; length++) {
+      const path = generals.slice(0, length);
+      for (const self of generals.slice(length)) {
+        const lieutenant = { self, generals, traitorsTolerated: tolerated };
+        const others = length > tolerated ? [] : generals.filter((name) => name !== self && !path.includes(name));
+        grading.beginCase();
+        const letters = answer.call("relay", lieutenant, { path, order }) as Omit<Letter, "from">[];
+        grading.expectEqual(
+          letters.map(({ to, report }) => `${report.order} via ${report.path.join(" → ")} to ${to}`).toSorted(),
+          others.map((to) => `${order} via ${[...path, self].join(" → ")} to ${to}`).toSorted(),
+          `what ${self} passes on of a report via ${path.join(" → ")}, with traitorsTolerated ${tolerated}`,
+        );
+      }
+    }
+    grading.beginCase();
+    const { heard, decisions } = hold(answer, { size: generals.length, tolerated, traitors: [], order, lies: honest });
+    const wrong = Object.keys(decisions).find((self) => decisions[self] !== order) ?? generals[1]!;
+    throw new grading.Wrong({ ...error.found, calls: reportLines(wrong, heard.get(wrong)!, decisions[wrong]!) });
+  }
 }
 
 /** Every answer that a traitor can give to so many listeners: attack, retreat, or silence. */
@@ -119,6 +150,19 @@ function anyCouncil(seed: number, size: number): Council {
 const opposite = (order: Order): Order => (order === "attack" ? "retreat" : "attack");
 const honest: Lies = () => null;
 
+/** Judges with the odd names. A failure is shown with plain ones, unless it needs the odd ones. */
+function withBothNames(check: grading.ExampleOptions): grading.Check {
+  const run = (answer: grading.Answer): void => {
+    names = plainNames;
+    try {
+      check.run(answer, { seedOffset: 0, exports: [] });
+    } finally {
+      names = oddNames;
+    }
+  };
+  return grading.example({ ...check, smallCase: { run } });
+}
+
 export default grading.exercise({
   kind: "write",
   stateless: true,
@@ -131,7 +175,7 @@ export default grading.exercise({
   difference:
     "The reference solution retreats if the votes are equal. Any other rule is right too, if all lieutenants have the same one.",
   checks: [
-    grading.example({
+    withBothNames({
       name: "loyal generals obey the order, and send no more messages than OM(m) needs",
       points: 2,
       hint: "Follow one report through `relay`. Who is told, and how often is it passed on?",
@@ -143,16 +187,18 @@ export default grading.exercise({
         ] as const) {
           for (const order of ["attack", "retreat"] as const) {
             const council = { size, tolerated, traitors: [], order, lies: honest };
-            const { sent } = hold(answer, council);
+            expectRelayed(answer, names.slice(0, size), tolerated, order, () => {
+const { sent } = hold(answer, council);
             const takes = oralMessageCount(size, tolerated);
             const few = sent < takes ? `, and only ${sent} of the ${takes} messages of OM(${tolerated}) are sent` : "";
             expectConsistent(answer, council, `the order is ${order}${few}`);
             grading.expectBudget(sent, takes, `messages among ${size} generals with traitorsTolerated ${tolerated}`);
+});
           }
         }
       },
     }),
-    grading.example({
+    withBothNames({
       name: "a report that never arrived counts as retreat",
       points: 1,
       hint: "Which reports should this lieutenant have received, and which did he?",
@@ -177,28 +223,28 @@ export default grading.exercise({
         );
       },
     }),
-    grading.example({
+    withBothNames({
       name: "four generals decide correctly, whatever one traitor says",
       points: 2,
       hint: "Write down the reports that the lieutenant has. What do they add up to, and what do the other loyal lieutenants have?",
       run: (answer) => everyLie(answer, 4),
     }),
-    grading.example({
+    withBothNames({
       name: "five generals decide correctly, even if the votes are equal",
       points: 2,
       hint: "Write down the reports that each loyal lieutenant has. Why do they come to different decisions, or to a wrong one?",
       run: (answer) => everyLie(answer, 5),
     }),
-    grading.example({
+    withBothNames({
       name: "seven generals decide correctly, with two traitors who always say the opposite",
       points: 2,
       hint: "How many of the reports that a loyal lieutenant has have passed through a traitor, and how much does each of them count?",
       run(answer) {
         for (const order of ["attack", "retreat"] as const) {
           for (const traitors of [
-            ["A", "B"],
-            ["A1", "B10"],
-            ["B", "1B"],
+            [names[1]!, names[2]!],
+            [names[3]!, names[6]!],
+            [names[2]!, names[4]!],
           ]) {
             const council = { size: 7, tolerated: 2, traitors, order, lies: () => opposite(order) };
             expectConsistent(answer, council, `the order is ${order}, and the traitors always say ${opposite(order)}`);
@@ -206,7 +252,7 @@ export default grading.exercise({
         }
       },
     }),
-    grading.example({
+    withBothNames({
       name: "four to ten generals decide correctly, whatever the traitors say",
       points: 3,
       hint: "Which of the reports that a loyal lieutenant has can the traitors have changed, and how much does each of them count?",
@@ -221,7 +267,7 @@ export default grading.exercise({
         }
         // Here a vote about each lieutenant's report is not enough: the reports about it need one, too.
         const lies: Lies = (_path, to) => (names.indexOf(to) < 6 ? "attack" : "retreat");
-        const ten: Council = { size: 10, tolerated: 3, traitors: [commander, "D", "G"], order: "attack", lies };
+        const ten: Council = { size: 10, tolerated: 3, traitors: [commander, names[5]!, names[9]!], order: "attack", lies };
         expectConsistent(answer, ten, "the traitors tell some of them to attack and the others to retreat");
         return "61 councils";
       },

@@ -41,6 +41,23 @@ function harm(
   return wrong && `A ordered ${treason.order}, and ${wrong.name} decides to ${wrong.deed}`;
 }
 
+/** Each message of a treason, and what each loyal lieutenant then does. */
+function treasonLines(treason: Treason, lieutenants: readonly string[], choose: (letters: readonly Order[]) => Order): readonly string[] {
+  const traitors = [...new Set(treason.lies.map(({ from }) => from))];
+  const letters = lettersOf(treason, lieutenants);
+  const told = (from: string, to: string, said: Order, truth: Order): string =>
+    `${from} tells ${to} "${said}"${said === truth ? "" : ", which is a lie"}`;
+  const reports = lieutenants.flatMap((to) =>
+    lieutenants.filter((from) => from !== to).map((from, at) => told(from, to, letters.get(to)![at + 1]!, letters.get(from)![0]!)),
+  );
+  const deeds = [...letters].map(([name, read]) =>
+    traitors.includes(name) ? `${name} is a traitor, so what he does counts for nothing` : `${name} reads "${read.join('" and "')}", and decides to ${choose(read)}`,
+  );
+  const commander = traitors.includes("A") ? "A is a traitor, so no lieutenant has to obey him" : `A is loyal, and his order is "${treason.order}"`;
+  const orders = lieutenants.map((to) => told("A", to, letters.get(to)![0]!, treason.order));
+  return grading.numberedSteps([commander, ...orders, ...reports, ...deeds]);
+}
+
 const byMajority = (letters: readonly Order[]): Order =>
   letters.filter((order) => order === "attack").length * 2 > letters.length ? "attack" : "retreat";
 
@@ -54,14 +71,16 @@ function treasonOf(answer: grading.Answer, rule: Rule): Treason {
 function expectHarm(answer: grading.Answer, rule: Rule): string {
   const treason = treasonOf(answer, rule);
   const liars = [...new Set(treason.lies.map(({ from }) => from))];
-  grading.expectEqual(liars.length, 1, `the number of generals who lie, for the rule "${rule}"`);
+  grading.expectEqual(liars.length, 1, `${liars.join(" and ")} lie for the rule "${rule}": the number of traitors`);
   const decide = ([mine, theirs]: readonly Order[]): Order =>
     mine === theirs ? mine! : inDoubt(rule, [mine!, theirs!]);
   const done = harm(treason, ["B", "C"], decide);
   const letters = [...lettersOf(treason, ["B", "C"])]
     .map(([name, got]) => `${name} reads "${got.join('" and "')}"`)
     .join(", ");
-  grading.expectTrue(done !== undefined, `with the rule "${rule}" the lies do no harm: ${letters}`);
+  grading.expectTrue(done !== undefined, `with the rule "${rule}" the lies do no harm: ${letters}`, {
+calls: treasonLines(treason, ["B", "C"], decide),
+});
   return done!;
 }
 
@@ -94,7 +113,8 @@ export default grading.exercise({
           grading.expectTrue(
             done === undefined,
             `the lies for the rule "${rule}" also do harm to four generals: ${done}`,
-          );
+{ calls: treasonLines(treasonOf(answer, rule), ["B", "C", "D"], byMajority) },
+);
         }
       },
     }),
@@ -109,7 +129,7 @@ export default grading.exercise({
             treasonOf(answer, rule).lies.length,
             1,
             par,
-            `the number of lies for the rule "${rule}"`,
+            `the lies for the rule "${rule}" are ${grading.codeText(treasonOf(answer, rule).lies)}; their number`,
           );
         }
         return "one lie for each rule";

@@ -119,7 +119,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "a transaction without a decision is aborted",
+      name: "a transaction without a decision gets a safe outcome",
       points: 2,
       hint: "What are the participants of T1 waiting for, and what does the coordinator still know about it?",
       run(answer) {

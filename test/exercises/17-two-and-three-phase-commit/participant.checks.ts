@@ -89,7 +89,7 @@ export default grading.exercise({
     "The reference solution also saves an abort if the participant has not voted yes, although an empty disk would mean the same. And after a commit it does not reply to a coordinator that asks for a vote again.",
   checks: [
     grading.example({
-      name: "a yes is saved before it is sent",
+      name: "a yes still holds after a crash",
       points: 2,
       hint: "Suppose the participant crashes right after its vote. What does it know after the restart?",
       run(answer) {
@@ -177,7 +177,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "the outcome is saved before it is acknowledged, and acknowledged every time",
+      name: "the outcome is acknowledged every time, and still known after a crash",
       points: 2,
       hint: "What does the coordinator need to hear, and what would the participant know if it crashed right after saying it?",
       run(answer) {

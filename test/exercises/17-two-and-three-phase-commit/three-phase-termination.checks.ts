@@ -55,7 +55,7 @@ export default grading.exercise({
   difference: "In the reference solution, a node that has not voted yet aborts alone. It needs no new leader for that.",
   checks: [
     grading.example({
-      name: "the next node in line takes over, and the others ask it to",
+      name: "all nodes agree on who leads when the coordinator is silent",
       points: 2,
       hint: "Whose turn is it to lead when C is silent?",
       run(answer) {
@@ -73,7 +73,7 @@ export default grading.exercise({
       },
     }),
     grading.generated({
-      name: "if the next leader is silent too, the node after it takes over",
+      name: "all nodes agree on who leads when any leader is silent",
       points: 2,
       hint: "Whose turn is it to lead when this node is silent?",
       input(random): [string, CommitPhase, string, string[]] {
@@ -123,7 +123,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "one precommitted node is enough to commit, but first the uncertain nodes must become precommitted",
+      name: "with precommitted nodes, the decision is safe even if the new leader crashes",
       points: 2,
       hint: "Suppose the leader acts on your decision and crashes half-way. What do the remaining nodes decide?",
       run(answer) {

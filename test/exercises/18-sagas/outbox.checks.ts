@@ -171,7 +171,7 @@ export default grading.exercise({
     "In the reference solution only the relay sends orders. If `place` also sends the order, after saving it, the warehouse hears of it sooner.",
   checks: [
     grading.example({
-      name: "an order and its message are saved together",
+      name: "a crash while an order is placed neither loses nor invents it",
       points: 2,
       hint: "Suppose the shop crashes between any two of these effects. What is on its disk, and what has the warehouse heard?",
       run(answer) {
@@ -192,7 +192,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "the relay sends every order in the outbox, and leaves it there",
+      name: "the relay sends every waiting order, and a lost message loses none",
       points: 1,
       hint: "Suppose one of these messages is lost. How does the warehouse ever hear of that order?",
       run(answer) {

@@ -65,6 +65,17 @@ function followWrite(run: Run, value: Data | undefined, time = inMs): readonly s
 const inMs = (ms: number): string => `${Math.round(ms)} ms`;
 const inSeconds = (ms: number): string => `second ${Number((ms / secondMs).toFixed(1))}`;
 
+/** The day of the fire, as a visitor sees it. @param acceptedMs when the west first accepts a write */
+function followFire(seconds: number, acceptedMs: number | undefined): readonly string[] {
+  const accepted = acceptedMs === undefined ? [] : [`${inSeconds(acceptedMs)}: the west accepts the visitor's write`];
+  return grading.numberedSteps([
+    "second 20: the east burns down, and with it the primary",
+    "second 140: two minutes have passed; the west is still a backup, and has refused every write of the visitor   ✗ too late",
+    `second ${20 + seconds}: the east has been silent for promoteAfterSeconds = ${seconds}, and the west takes over`,
+    ...accepted,
+  ]);
+}
+
 /** The faults of a run of Raft, and its first elections. */
 function followElections({ trace }: Run): readonly string[] {
   const lines = ["0 ms: A leads term 1"];
@@ -78,11 +89,13 @@ function followElections({ trace }: Run): readonly string[] {
     if (event.kind === "deliver" && (event.message as Said).kind === "AppendEntries") heardMs.set(event.node, event.at);
     if (event.kind === "timer" && event.timer === "election")
       say(
-        `${event.node}'s election timer fires, after ${inMs(event.at - (heardMs.get(event.node) ?? 0))} without a heartbeat`,
+        `${event.node}'s election timer fires; ${heardMs.has(event.node) ? `its last heartbeat came at ${inMs(heardMs.get(event.node)!)}` : "no heartbeat has reached it yet"}`,
       );
     if (event.kind === "save") {
       const { currentTerm } = event.saved as { currentTerm: number };
       if (currentTerm > (terms.get(event.node) ?? 1)) say(`${event.node} moves on to term ${currentTerm}`);
+// Where time-outs are far too short, the first election is enough to show it.
+if (currentTerm > 1 && lines.length > 14) break;
       terms.set(event.node, currentTerm);
     }
     if (event.kind !== "send") continue;
@@ -118,7 +131,7 @@ function github(promoteAfterSeconds: number, silenceSeconds: number, faults: rea
 const five = ["n1", "n2", "n3", "n4", "n5"];
 const modes: readonly Acknowledgement[] = ["asynchronous", "semi-synchronous", "synchronous", "consensus"];
 
-/** How many writes were acknowledged and lost, and the story of the first lost one, or else of the first of all. */
+/** How many writes were acknowledged and lost, and the story of one that is lost, or else of the first of all. */
 type Writes = { readonly told: number; readonly lost: number; readonly calls?: readonly string[] };
 
 /** The five servers, with a client on either side; the acknowledged writes, and those of them that are gone. */
@@ -134,7 +147,7 @@ function sentinel(mode: Acknowledgement, faults: readonly Fault[], fails: boolea
   });
   const run = simulate({ protocol, faults, network: { latencyMs: [1, 3] }, untilMs: 5000 });
   const { told, lost } = lostIn(run, fails ? "n3" : "n1");
-  return { told, lost: lost.length, calls: followWrite(run, lost[0] ?? "old 1") };
+  return { told, lost: lost.length, calls: followWrite(run, lost[lost.length >> 1] ?? "old 1") };
 }
 
 function withConsensus(faults: readonly Fault[]): Writes {
@@ -218,7 +231,7 @@ export default grading.exercise({
     grading.example({
       name: "a cut of 43 seconds loses no acknowledged write",
       points: 3,
-      hint: "After 43 seconds the east is back, with writes that the west never received. Was the west made primary before that? (The setting is in seconds.)",
+      hint: "Follow this write. Which servers have it when the primary changes? (The setting is in seconds.)",
       run(answer) {
         const seconds = numberOf(answer, "promoteAfterSeconds", 0, 3600);
         const sides = [
@@ -256,13 +269,14 @@ export default grading.exercise({
         grading.expectTrue(
           isInTime,
           `the west takes over ${grading.counted(seconds, "second")} after the fire; ${after}`,
-        );
+{ expected: "less than 120 seconds", calls: followFire(seconds, first?.returned) },
+);
       },
     }),
     grading.example({
       name: "no acknowledged write is lost when the primary and one other server are cut off",
       points: 3,
-      hint: "The other three servers elect a primary. Does at least one of them have every acknowledged write?",
+      hint: "Follow this write. Which servers have it when it is acknowledged, and which elect the next primary?",
       run(answer) {
         const { told, lost, ...story } = sentinel(modeOf(answer), [cutInTwo], true);
         grading.expectTrue(lost === 0, `of ${told} acknowledged writes, the store has lost ${lost}`, story);
@@ -275,7 +289,7 @@ export default grading.exercise({
       run(answer) {
         const mode = modeOf(answer);
         const isSafe = sentinel(mode, [cutInTwo], true).lost === 0;
-        grading.expectTrue(isSafe, "writes go on, but acknowledged writes are lost in the other outage");
+        grading.expectTrue(isSafe, "these points count only if no acknowledged write is lost in the other outage");
         const { told, calls = [] } = sentinel(mode, [crash("n5", { atMs: 5 })], false);
         grading.expectTrue(told >= 50, `with n5 switched off, only ${told} writes are acknowledged`, {
           calls,

@@ -123,7 +123,7 @@ export default grading.exercise({
   difference: "The reference solution has one line for each field, in the order of the task.",
   checks: [
     grading.example({
-      name: "both accounts are locked first",
+      name: "a transfer is safe from other transfers from the start",
       points: 2,
       hint: "Which accounts can another transfer still change at this point?",
       run(answer) {
@@ -132,7 +132,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "with both locks, the next step is the decision",
+      name: "a transfer that holds both accounts goes on",
       points: 2,
       hint: "Is the outcome certain at this point?",
       run(answer) {
@@ -153,7 +153,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "both accounts are finished before the customer is told",
+      name: "a transfer that has an outcome leaves no account locked",
       points: 2,
       hint: "Which accounts does this transfer still hold?",
       run(answer) {
@@ -166,7 +166,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "the recorded outcome counts, and after an abort the transfer begins again",
+      name: "the customer is told only what is true",
       points: 2,
       hint: "What does the record say has become of the transfer, and what does the customer want?",
       run(answer) {

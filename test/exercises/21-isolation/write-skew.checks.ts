@@ -48,7 +48,7 @@ export default grading.exercise({
     grading.breaks({
       name: 'both bookings are committed, but not at the level "serializable"',
       points: 4,
-      hint: "If one of them finds a booking, its transaction had begun too late. Which message begins it?",
+      hint: "What does each of the two counts find, and which bookings are committed at the end?",
       wrong,
       correct: played("serializable"),
       par,
@@ -56,7 +56,7 @@ export default grading.exercise({
     }),
     grading.short({
       points: 1,
-      hint: "The moves may end when both have committed. Who needs to hear of it?",
+      hint: "What does the goal ask for, and after which of your moves is it reached?",
       wrong,
       most: par,
     }),

@@ -58,7 +58,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   }
   const uncompiled = await typeFaults(root, ids);
   const examined = await inTwoLanes(ids, async (id) => {
-    const judged = await examine(root, id);
+    const judged = await examine(root, id, values.show);
     const one = { ...judged, missing: [...judged.missing, ...(uncompiled.get(id) ?? [])] };
     if (!values.json) console.log(values.show ? shown(one) : told(one));
     return one;

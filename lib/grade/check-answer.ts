@@ -71,6 +71,11 @@ export interface HowToCheck {
   readonly drawings?: "none" | "smallest" | "all";
   /** The name of the one check that is to be run; of the others nothing is known then. Default: all of them. */
   readonly only?: string;
+  /**
+   * The name of a check of which only the verdict is wanted. No failure is explained, and the checks end as soon as
+   * this one has failed and another has passed. Default: all are run and explained.
+   */
+  readonly verdictOf?: string;
   /** Milliseconds for all checks together, after which the answer counts as not judged. Default 30,000. */
   readonly timeMsMax?: number;
   /** Megabytes, likewise. Default 512. */
@@ -89,7 +94,7 @@ export async function checkAnswer(
 ): Promise<ExerciseResult> {
   const begin = performance.now();
   const { root, path, source, exercise, checks } = answer;
-  const { seedOffset = 0, drawings = "smallest", only, types = true } = how;
+  const { seedOffset = 0, drawings = "smallest", only, verdictOf, types = true } = how;
   const { timeMsMax = defaultLimits.timeMsMax, memoryMbMax = defaultLimits.memoryMbMax } = how;
   const wanted = { imports: exercise.imports ?? [], exports: exercise.exports };
   const compiling = parts.compile({ source, name: path.split(/[\\/]/).at(-1)!, root, ...wanted });
@@ -102,6 +107,7 @@ export async function checkAnswer(
     drawings,
     checkMsMax: Math.ceil(timeMsMax / 3),
     ...(only === undefined ? {} : { only }),
+    ...(verdictOf === undefined ? {} : { verdictOf }),
   };
   const { results, printed, problems, unfinished } =
     compiled.kind === "refused"

@@ -5,7 +5,7 @@
 import { sameData } from "../data";
 import type { Data } from "../data";
 import type { Millis } from "../protocol";
-import { checkSeeds } from "../seeds";
+import { checkSeedsWithin } from "../seeds/check-seeds";
 import type { CheckSeedsOptions, ScheduledRun, SeedsReport } from "../seeds";
 import { simulate as simulateRun } from "../sim";
 import type { Run, SimulateOptions } from "../sim";
@@ -20,7 +20,7 @@ import { callLog } from "./call-log";
 import { dataText, differenceOf } from "./difference";
 import { otherForm, Wrong } from "./exercise";
 import type { Check, FailingRun, Outcome, Setting, SmallCase } from "./exercise";
-import { endingOf, goneOn, statesNote } from "./run-ending";
+import { endingOf, statesNote } from "./run-ending";
 
 /** What every check says of itself. */
 export interface CheckOptions {
@@ -95,17 +95,21 @@ export interface SeedsOptions extends CheckOptions {
   readonly wrongAtMs?: (run: Run) => Millis | undefined;
 }
 
+/** Every move costs the answer some of its steps: shrinking must not use them up. */
+const shrinkMovesMax = 100_000;
+
 /** Simulates the answer under many seeds; a failure shows the smallest run that fails in the same way. */
 export function seeds({ seeds: count = 200, simulate, wrongAtMs, ...check }: SeedsOptions): Check {
   return {
     ...check,
     kind: "seeds",
-    run(answer, { seedOffset }) {
+    run(answer, { seedOffset, isBrief = false }) {
       const list = Array.from({ length: count }, (_, index) => seedOffset + index + 1);
       const { check: claim, ...given } = simulate(answer);
       const told = claim && ((run: Run) => verdictOf(() => claim(run)));
       const options = { ...given, ...(told ? { check: told } : {}), seeds: list, onProgress: () => undefined };
-      return seedsOutcome(checkSeeds(options), told, wrongAtMs);
+      const brief = isBrief ? { shrink: false, failuresMax: 1 } : {};
+      return seedsOutcome(checkSeedsWithin({ ...options, ...brief }, shrinkMovesMax), told, wrongAtMs);
     },
   };
 }
@@ -171,12 +175,17 @@ function upTo({ trace, protocols }: Run, endMs: Millis): Traced {
 
 /** A run as a failure shows it. */
 export function shown(run: ScheduledRun | Counterexample): FailingRun {
-  const size = "size" in run ? run.size : run.steps;
-  return { traced: run, sentence: bare(asMistake(run)), lines: run.lines, size };
+  // That a run is stuck shows only in what still happens afterwards.
+  const after = linesAfter(run);
+  const size = ("size" in run ? run.size : run.steps) + after.length;
+  return { traced: run, sentence: bare(asMistake(run)), lines: [...run.lines, ...after], size };
 }
 
+const linesAfter = (run: ScheduledRun | Counterexample): readonly string[] => ("size" in run ? [] : run.linesAfter);
+
 /** The name of a property says what should hold. By itself it would read as if it did. */
-function asMistake({ property, sentence }: ScheduledRun | Counterexample): string {
+function asMistake(run: ScheduledRun | Counterexample): string {
+  const { property, sentence, lines } = run;
   if (property === undefined) return sentence;
   if (sentence === property) return `the rule "${property}" is broken`;
   if (sentence.startsWith(`${property}: `))
@@ -184,7 +193,10 @@ function asMistake({ property, sentence }: ScheduledRun | Counterexample): strin
   const stuck = /^from here this can (no longer|only) be reached/.exec(sentence)?.[1];
   if (stuck === undefined) return sentence;
   const way = stuck === "only" ? "only another fault could still lead" : "nothing that can still happen leads";
-  return `the run below is stuck: ${afterLastEvent}, ${way} to the goal "${property}"`;
+  if (linesAfter(run).length === 0)
+    return `the run below is stuck: after its last event, ${way} to the goal "${property}"`;
+  const when = lines.length === 0 ? "from the start" : `after event ${lines.length}`;
+  return `the run below is stuck: ${when}, ${way} to the goal "${property}"; its further events show one way to go on`;
 }
 
 /** The name of our own error says nothing to a learner, nor does where a check failed on what the answer returned. */
@@ -205,25 +217,9 @@ export function exhaustive({ explore: options, ...check }: ExhaustiveOptions): C
   return {
     ...check,
     kind: "exhaustive",
-    run(answer) {
-      const given = options(answer);
-      const found = explore({ ...given, onFailure: "report", onProgress: () => undefined });
-      return withEnding(explorationOutcome(found), Boolean(given.faults?.restarts));
-    },
+    run: (answer) =>
+      explorationOutcome(explore({ ...options(answer), onFailure: "report", onProgress: () => undefined })),
   };
-}
-
-const afterLastEvent = "after its last event";
-
-/** A failure with the states at the end of its run. A run that is stuck goes on first, so that this can be seen. */
-function withEnding(outcome: Outcome, mayRestart: boolean): Outcome {
-  const { run, message } = outcome;
-  if (run === undefined) return outcome;
-  const longer = message.includes(afterLastEvent) ? goneOn(run.traced, mayRestart) : undefined;
-  if (longer === undefined) return { ...outcome, ...endingOf(run.traced) };
-  const when = longer.stuckAfter === 0 ? "from the start" : `after event ${longer.stuckAfter}`;
-  const sentence = `${message.replace(afterLastEvent, when)}; the events that follow are one way to go on`;
-  return { ...outcome, message: sentence, run: { ...shown(longer.run), sentence }, ...endingOf(longer.run) };
 }
 
 /** @throws OutOfMemory where it was this machine that ended the search */
@@ -241,7 +237,9 @@ function explorationOutcome(found: Exploration): Outcome {
   const message = bare(failure?.error.message ?? run?.sentence ?? unseen);
   // What never happens, although it should, goes wrong at no step.
   const where = run || failure ? `violated ${whereWrong(found)}, ${counted(distinct, "state")} checked` : unseen;
-  return { passed: false, coverage: where, message, ...(run ? { run } : {}) };
+  const instead = wrong?.instead && { ...shown(wrong.instead), sentence: message };
+  const told = run ?? instead;
+  return { passed: false, coverage: where, message, ...(told ? { run: told, ...endingOf(told.traced) } : {}) };
 }
 
 /** Bounds may leave open whether a run that ends at them could go on to its goal: that is no mistake of the answer. */

@@ -43,6 +43,8 @@ export interface Setting {
   readonly seedOffset: number;
   /** The names that an answer to this exercise must export. */
   readonly exports: readonly string[];
+  /** Whether only the verdict is wanted: a check may then stop at its first failure, and not look for a small one. */
+  readonly isBrief?: boolean;
 }
 
 /** One claim about an answer. */

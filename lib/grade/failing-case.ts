@@ -18,6 +18,9 @@ const callsMost = 50;
 
 export const memoryNote = "Your code remembers something from earlier calls: the same input gives different results.";
 
+const afterOthersNote =
+  "This result comes only after other calls: a fresh copy of your answer gives another one. Your code remembers something from earlier calls.";
+
 const memoryHint =
   "Which of your variables still has its value when the next call begins? Servers share no memory, and a restart clears it.";
 
@@ -29,8 +32,10 @@ export function withCase(outcome: Outcome, log: CallLog, memory: Memory): Outcom
   const isStateless = memory !== "allowed";
   // More calls would change what the judged copy remembers, and with it the verdicts of later checks.
   const which = memory === "not seen" ? "any" : "fresh";
-  if (outcome.run !== undefined || outcome.calls !== undefined) return outcome;
-  if (log.run !== undefined) return { ...statesNote(log.run, log.run.states), ...outcome, run: simulated(log.run, outcome.message) };
+  if (outcome.run !== undefined) return outcome;
+  if (outcome.calls !== undefined) return dependsOnOthers(log) ? { ...outcome, note: afterOthersNote } : outcome;
+  if (log.run !== undefined)
+    return { ...statesNote(log.run, log.run.states), ...outcome, run: simulated(log.run, outcome.message) };
   const all = failingCalls(log, callsMost);
   if (all.length === 0 || !all.every((call) => canBeFollowed(call))) return withFailingCall(outcome, log);
   const mark = markOf(all, log);
@@ -41,14 +46,21 @@ export function withCase(outcome: Outcome, log: CallLog, memory: Memory): Outcom
   if (again === undefined && memory === "seen") return { ...outcome, calls: lines, note: memoryNote };
   if (again !== undefined && firstChanged(calls, again) !== undefined) {
     const shown = isStateless ? twoResults(calls, log.calls ?? []) : undefined;
-    const note =
-      "This result comes only after other calls: a fresh copy of your answer gives another one. Your code remembers something from earlier calls.";
-    return { ...outcome, calls: shown ?? lines, note, ...(isStateless ? { hint: memoryHint } : {}) };
+
+    return { ...outcome, calls: shown ?? lines, note: afterOthersNote, ...(isStateless ? { hint: memoryHint } : {}) };
   }
   const isSaid =
     calls.length === 1 && outcome.message.includes(`${calls[0]!.request.name}(`) && !outcome.message.includes("…");
   const saysAll = isSaid || calls.every((call) => hasOnlyCode(call));
   return withPlainNames(saysAll ? outcome : { ...outcome, calls: lines }, calls, which);
+}
+
+/** Whether the calls behind a check's own lines give other results in a fresh copy. The check's code may keep a count. */
+function dependsOnOthers(log: CallLog): boolean {
+  const calls = failingCalls(log, 4 * callsMost);
+  if (calls.length === 0 || calls.some(({ asked }) => asked.includes('"$defined"'))) return false;
+  const again = playedAgain(calls, "fresh");
+  return again !== undefined && firstChanged(calls, again) !== undefined;
 }
 
 /** The call in which an answer ran out of steps, after those on which it depends. None of them is made again. */

@@ -47,7 +47,7 @@ export function generated<Args extends readonly Argument[]>(options: GeneratedOp
   return {
     ...check,
     kind: "example",
-    run(answer, { seedOffset, exports }) {
+    run(answer, { seedOffset, exports, isBrief = false }) {
       const [name = ""] = exports;
       const ask = call ?? ((_: Answer, args: Args) => answer.call(name, ...args));
       const told =
@@ -72,6 +72,7 @@ export function generated<Args extends readonly Argument[]>(options: GeneratedOp
       for (let tried = 0; tried < count; tried++) {
         const failing = judge(() => random.next());
         if (failing === undefined) continue;
+        if (isBrief) return { passed: false, message: `${told(failing.args)}: wrong` };
         first = smaller(first ?? failing, failing);
         wrong += 1;
       }

@@ -28,7 +28,7 @@ export function judgeScript(
   tell: (told: Told) => void,
   confinement: Confinement = inRealm,
 ): void {
-  const { script, seedOffset, drawings, only, checkMsMax } = judgement;
+  const { script, seedOffset, drawings, only, verdictOf, checkMsMax } = judgement;
   const unfinished = new Set<string>();
   const limited = withLimits(
     exercise,
@@ -46,6 +46,7 @@ export function judgeScript(
       seedOffset,
       drawings,
       ...(only === undefined ? {} : { only }),
+      ...(verdictOf === undefined ? {} : { verdictOf }),
       onResult: (result) => {
         if (!unfinished.has(result.name)) tell({ kind: "result", result });
       },

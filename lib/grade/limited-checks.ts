@@ -1,6 +1,6 @@
 /** Checks that are given up when they take too long, or more memory than there is. */
 import { OutOfMemory } from "../verify/counted";
-import type { Exercise, Outcome } from "./exercise";
+import type { Exercise, Outcome, SmallCase } from "./exercise";
 import { TakesTooLong } from "./realm";
 
 /**
@@ -15,6 +15,7 @@ export function withLimits(
 ): Exercise {
   const checks = exercise.checks.map((check): Exercise["checks"][number] => ({
     ...check,
+    ...(check.smallCase && { smallCase: withinLimit(check.smallCase, limited) }),
     run(answer, setting) {
       try {
         return limited(() => check.run(answer, setting));
@@ -25,4 +26,21 @@ export function withLimits(
     },
   }));
   return { ...exercise, checks };
+}
+
+/** A small case that takes too long shows nothing: its check has been judged already. */
+function withinLimit(smallCase: SmallCase, limited: (run: () => Outcome) => Outcome): SmallCase {
+  return {
+    ...smallCase,
+    run(answer) {
+      try {
+        limited(() => {
+          smallCase.run(answer);
+          return { passed: true, message: "as expected" };
+        });
+      } catch (error) {
+        if (!(error instanceof TakesTooLong)) throw error;
+      }
+    },
+  };
 }

@@ -25,6 +25,11 @@ export interface RunOptions extends Partial<Pick<Setting, "seedOffset">> {
   readonly onResult?: (result: CheckResult) => void;
   /** The name of the one check that is to be run. Default: all of them. */
   readonly only?: string;
+  /**
+   * The name of a check of which only the verdict is wanted. No failure is explained, and the checks end as soon as
+   * this one has failed and another has passed. Default: all are run and explained.
+   */
+  readonly verdictOf?: string;
   /** Where the answer is, for the cell that shows a failing run again. Default: in its file. */
   readonly place?: AnswerPlace;
 }
@@ -38,22 +43,27 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
   // Likewise, one check fails for an answer that remembers something between calls.
   let memory: Memory = exercise.stateless === true ? "not seen" : "allowed";
   const wanted = checks.filter(({ name }) => options.only === undefined || name === options.only);
-  const found = wanted.map((check) => {
+  const isBrief = options.verdictOf !== undefined;
+  let [isCaught, hasPassed] = [false, false];
+  const found = wanted.flatMap((check) => {
+    if (isCaught && hasPassed) return [];
     let isCalled = false;
     const seen = watched(answer, pure, { onCall: () => (isCalled = true), onFault: () => (pure = []) });
-    const tried = (one: Check): { readonly outcome: Outcome; readonly isCutOff: boolean } => {
+    const tried = (one: Check, brief: boolean): Outcome => {
       const log = new CallLog();
-      const first = logged(log, () => judged(one, seen, { seedOffset, exports }, () => isCalled, log));
-      const [outcome, known] = reviewed(one, first, log, answer, memory);
+      const first = logged(log, () => judged(one, seen, { seedOffset, exports, isBrief: brief }, () => isCalled, log));
+      const [outcome, known] = reviewed(one, first, log, answer, memory, brief);
       memory = known;
-      return { outcome, isCutOff: log.isCutOff };
+      return outcome;
     };
-    const whole = tried(check);
-    const outcome = whole.isCutOff ? whole.outcome : orSmaller(check, whole.outcome, (small) => tried(small).outcome);
+    const whole = tried(check, isBrief);
+    const outcome = isBrief ? whole : orSmaller(check, whole, (small) => tried(small, false));
+    hasPassed ||= outcome.passed;
+    isCaught ||= !outcome.passed && check.name === options.verdictOf;
     const number = checks.indexOf(check) + 1;
     const replay = replayText({ id, exports, number, seedOffset, place: options.place ?? "file" });
     options.onResult?.(resultOf(check, outcome, replay));
-    return { check, outcome, replay };
+    return [{ check, outcome, replay }];
   });
   const failing = found.flatMap(({ outcome }) => (outcome.passed || !outcome.run ? [] : [outcome.run]));
   const smallest = failing.toSorted((one, other) => one.size - other.size)[0];
@@ -94,15 +104,16 @@ function reviewed(
   log: CallLog,
   answer: Answer,
   before: Memory,
+  isBrief: boolean,
 ): readonly [Outcome, Memory] {
   if (log.first.length === 0) return [outcome, before];
- try {
- if (log.isCutOff) return [withStoppedCall(outcome, log), before];
+  try {
+    if (log.isCutOff) return [withStoppedCall(outcome, log), before];
     return inOneCheck(answer, () => {
       const found = before === "not seen" ? remembering(log) : undefined;
       const memory = found === undefined ? before : "seen";
       if (outcome.passed) return [found === undefined ? outcome : { ...found, passed: false }, memory];
-      if (check.kind === "example") return [withCase(outcome, log, memory), memory];
+      if (check.kind === "example" && !isBrief) return [withCase(outcome, log, memory), memory];
       return [memory === "seen" ? { ...found, ...outcome, note: memoryNote } : outcome, memory];
     });
   } catch {

@@ -16,6 +16,7 @@ type Case = Pick<Outcome, "calls" | "note">;
 /** Nobody follows a longer schedule by hand. */
 const movesMost = 80;
 const listedMost = 12;
+const saveMost = 128;
 /** How many moves may be played in search of those that are not needed. */
 const shrinkMovesMax = 50_000;
 
@@ -30,18 +31,22 @@ function follow(options: SimulateOptions, moves: readonly Move[]) {
     if (!replay.play(move)) break;
     const { event, effects } = tellMove(replay.events.slice(from));
     played.push(message === undefined ? { move } : { move, message });
-    lines.push(["nth" in move ? `${event} (nth ${move.nth})` : event, ...effects].join(", "));
+    lines.push(["nth" in move ? `${event} (nth ${move.nth})` : event, ...shorter(effects)].join(", "));
   }
-  return { replay, played, lines: withoutLongSaves(lines) };
+  return { replay, played, lines };
 }
 
-/** A save of a whole log hides what is sent in the same move. */
-export const withoutLongSaves = (lines: readonly string[]): readonly string[] =>
-  lines.map((line) =>
-    line.replaceAll(/, saves \{.*?\}(?=, (?:saves|sends|calls|gets|and crashes) |$)/g, (save) =>
-      save.length > 130 ? "" : save,
-    ),
-  );
+/** A save of a whole log hides what is sent in the same move, and so does a message that is written once for each receiver. */
+function shorter(effects: readonly string[]): readonly string[] {
+  const kept: string[] = [];
+  let last: string | undefined;
+  for (const effect of effects.filter((one) => !one.startsWith("saves ") || one.length <= saveMost)) {
+    const [, message, to] = /^(sends .*) to (\S+)$/.exec(effect) ?? [];
+    kept.push(message !== undefined && message === last ? `${kept.pop()} and ${to}` : effect);
+    last = message;
+  }
+  return kept;
+}
 
 function listed(items: readonly string[]): string {
   const more = items.length > listedMost ? `, and ${items.length - listedMost} more` : "";
@@ -54,9 +59,14 @@ const messagesOf = ({ inFlight }: ScheduleReplayer): string =>
 const timersOf = (replay: ScheduleReplayer): string =>
   listed(replay.participants.nodes.flatMap((node) => replay.timersOf(node).map((timer) => `${node}'s "${timer}"`)));
 
-/** The messages that have been sent and have not arrived after these moves. */
-export const onTheirWay = (options: SimulateOptions, moves: readonly Move[]): string =>
-  messagesOf(follow(options, moves).replay);
+/** A line for each move, and the messages that have not arrived at the end. */
+export function scheduleText(
+  options: SimulateOptions,
+  moves: readonly Move[],
+): { lines: readonly string[]; onTheirWay: string } {
+  const { replay, lines } = follow(options, moves);
+  return { lines, onTheirWay: messagesOf(replay) };
+}
 
 /** The moves up to the first one that is not possible, and what could happen in its place. */
 export function impossibleCase(options: SimulateOptions, moves: readonly Move[]): Case {

@@ -14,7 +14,7 @@ import type { CheckOptions } from "./checks";
 import { dataText } from "./difference";
 import { Wrong } from "./exercise";
 import type { Check, Outcome } from "./exercise";
-import { impossibleCase, longCase, onTheirWay, withoutLongSaves } from "./schedule-text";
+import { impossibleCase, longCase, scheduleText } from "./schedule-text";
 
 /** The check of an answer that is a schedule. */
 export interface ScheduleOptions extends CheckOptions {
@@ -77,12 +77,13 @@ function harmless(
     const parts = Object.entries(fields).map(([name, value]) => `${name} ${fieldText(value)}`);
     return parts.length === 0 ? [] : [`${node}${role === undefined ? "" : ` (${role})`}: ${parts.join(", ")}`];
   });
+  const { lines, onTheirWay } = scheduleText(wrong, moves);
   const ends = nodes.length === 0 ? "" : `After your last move: ${nodes.join("; ")}. `;
-const why = missed?.({ states, operations: operationsIn(played) });
+  const why = missed?.({ states, operations: operationsIn(played) });
   return {
     message: `all moves are possible, but ${why ?? `nothing goes wrong${answersIn(played)}`}`,
-    note: `${ends}Messages still on their way: ${onTheirWay(wrong, moves)}.`,
-    run: { ...shown(played), lines: withoutLongSaves(played.lines) },
+    note: `${ends}Messages still on their way: ${onTheirWay}.`,
+    run: { ...shown(played), lines },
   };
 }
 

@@ -19,6 +19,8 @@ export interface Judgement {
   readonly drawings: "none" | "smallest" | "all";
   /** The name of the one check that is to be run. */
   readonly only?: string;
+  /** The name of the one check whose verdict is wanted, without any explanation. */
+  readonly verdictOf?: string;
   /** After so many milliseconds a check is given up. This is no verdict: see `TakesTooLong`. */
   readonly checkMsMax: number;
 }

@@ -31,10 +31,14 @@ const wholeRun = "check";
  * report.holds; // → true
  */
 export function checkSeeds<Given>(options: CheckSeedsOptions<Given>): SeedsReport {
-  const given = options as unknown as CheckSeedsOptions;
+  return checkSeedsWithin(options as unknown as CheckSeedsOptions, Infinity);
+}
+
+/** As `checkSeeds`. @param movesMax how many moves the shrinking of all runs together may play */
+export function checkSeedsWithin(given: CheckSeedsOptions, movesMax: number): SeedsReport {
   refuseUnknown("", given, namesForSeeds);
   const found = trySeeds(given, seedsOf(given.seeds));
-  return new SeedsReport({ ...found, ...smallestOf(given, found.failing) });
+  return new SeedsReport({ ...found, ...smallestOf(given, found.failing, movesMax) });
 }
 
 function trySeeds(
@@ -74,14 +78,17 @@ function whatIsWrong(run: Run, { check }: CheckSeedsOptions): Omit<FailingSeed, 
 type Smallest = Pick<SeedsFound, "smallest" | "shrinking" | "fewestFaults" | "replay">;
 
 /** The smallest of the first runs that fail in the same way as the first. */
-function smallestOf(options: CheckSeedsOptions, failing: readonly FailingSeed[]): Smallest {
+function smallestOf(options: CheckSeedsOptions, failing: readonly FailingSeed[], movesMax: number): Smallest {
   const [first] = failing;
   if (!first) return { replay: "// There is nothing to replay: all seeds passed." };
   const asItWas = { replay: `simulate({ ...run(${first.seed}), seed: ${first.seed}, properties });` };
   if (options.shrink === false) return asItWas;
   if (first.property === wholeRun) return withFewestFaults(options, first);
   const alike = failing.filter(({ property }) => property === first.property).slice(0, shrinkSeedsMax);
-  const shrunk = alike.flatMap(({ seed }) => shrinkSeed(options, seed) ?? []);
+  const budget = { movesLeft: movesMax };
+  const shrunk = alike.flatMap(
+    ({ seed }) => (budget.movesLeft > 0 ? shrinkSeed(options, seed, budget) : undefined) ?? [],
+  );
   const [smallest] = shrunk.toSorted((one, other) => one.run.size - other.run.size);
   if (!smallest) return asItWas;
   const { run, shrinking } = smallest;
@@ -110,6 +117,7 @@ function complaintOf(sentence: string): string {
 function shrinkSeed(
   options: CheckSeedsOptions,
   seed: number,
+  budget: { movesLeft: number },
 ): { readonly run: ScheduledRun; readonly shrinking: Shrinking } | undefined {
   const simulation: SimulateOptions = { ...simulationOf(options, seed), trace: true };
   const { trace } = simulate(simulation);
@@ -117,8 +125,9 @@ function shrinkSeed(
   const { start, lines } = transcribe(trace, participants);
   const failing = attempt(participants, start, lines);
   if (!failing) return undefined;
-  const shrinker = new Shrinker(participants, failing, shrinkMovesMax);
+  const shrinker = new Shrinker(participants, failing, Math.min(shrinkMovesMax, budget.movesLeft));
   const best = shrinker.shrink();
+  budget.movesLeft -= shrinker.played;
   const run = new ScheduledRun(participants, scheduleOf(participants, best), `seed ${seed}, shrunk`);
   const { tries, isMinimal } = shrinker;
   return { run, shrinking: { seed, from: eventCount(trace), to: run.size, tries, isMinimal } };

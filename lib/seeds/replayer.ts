@@ -198,11 +198,6 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     return [...(this.cluster.find(node)?.timers.keys() ?? [])];
   }
 
-  /** In which move a timer was set, and its range. */
-  timerOf(node: NodeId, timer: string): { readonly since: number; readonly range: Range } | undefined {
-    return this.cluster.find(node)?.timers.get(timer);
-  }
-
   /** Since which move a script has been waiting, and how long it will. */
   timeoutOf(node: NodeId): ReplayedNode["timeout"] {
     return this.cluster.find(node)?.timeout;

@@ -51,8 +51,8 @@ function weightOf(lines: readonly Line[]): number {
 }
 
 export class Shrinker {
-  /** How many moves may still be played: beyond it the result is no minimum. */
-  private left: number;
+  /** How many moves have been played: beyond `movesMax` the result is no minimum. */
+  played = 0;
   /** How many schedules have been tried. */
   tries = 0;
   private weight: number;
@@ -63,20 +63,19 @@ export class Shrinker {
   constructor(
     private readonly participants: Participants,
     private best: Failing,
-    movesMax: number,
+    private readonly movesMax: number,
   ) {
-    this.left = movesMax;
     this.weight = weightOf(best.lines);
   }
 
   /** Whether no single move can be spared. */
   get isMinimal(): boolean {
-    return this.left > 0;
+    return this.played < this.movesMax;
   }
 
   shrink(): Failing {
     let weight = Infinity;
-    while (this.weight < weight && this.left > 0) {
+    while (this.weight < weight && this.played < this.movesMax) {
       weight = this.weight;
       this.leaveOutGroups();
       this.leaveOutParts();
@@ -91,8 +90,8 @@ export class Shrinker {
   }
 
   private try(lines: readonly Line[]): boolean {
-    if (this.left <= 0) return false;
-    this.left -= lines.length + this.participants.nodes.length;
+    if (this.played >= this.movesMax) return false;
+    this.played += lines.length + this.participants.nodes.length;
     this.tries += 1;
     const key = this.keyOf(lines);
     if (this.tried.has(key)) return false;

@@ -33,13 +33,18 @@ export interface Examined {
   readonly missing: readonly string[];
 }
 
-export async function examine(root: string, id: string): Promise<Examined> {
+/** @param isExplained whether wrong answers go through all checks and are explained, which takes much longer */
+export async function examine(root: string, id: string, isExplained = false): Promise<Examined> {
   const files = grading.exerciseFiles(root, id);
   const { kind } = grading.loadExercise(root, id);
-  const judge = (source: string, seedOffset = 0): Promise<grading.ExerciseResult> =>
-    grading.checkFile({ root, id, source, seedOffset, types: false, drawings: "none", timeMsMax: 600_000 });
+  const judge = (
+    source: string,
+    how: Pick<grading.CheckFileOptions, "seedOffset" | "verdictOf"> = {},
+  ): Promise<grading.ExerciseResult> =>
+    grading.checkFile({ root, id, source, ...how, types: false, drawings: "none", timeMsMax: 600_000 });
   const scored = async (path: string, isRight: boolean): Promise<Judged> => {
-    const result = await judge(readFileSync(path, "utf8"));
+    // Of a stub only the points matter, and no check has an empty name: all are run.
+    const result = await judge(readFileSync(path, "utf8"), isRight ? {} : { verdictOf: "" });
     return { where: relative(root, path), result, ...faultOf(isRight ? rightFault(result) : stubFault(result)) };
   };
 
@@ -47,13 +52,16 @@ export async function examine(root: string, id: string): Promise<Examined> {
   const stub = await scored(files.stub, false);
   const wrong: Judged[] = [];
   for (const mutant of mutants) {
-    const result = await judge(mutant.source);
+    const result = await judge(
+      mutant.source,
+      isExplained ? {} : { verdictOf: newNames.get(mutant.caughtBy) ?? mutant.caughtBy },
+    );
     wrong.push({ where: `${id} ${mutant.name}`, mutant, result, ...faultOf(mutantFault(mutant, result, kind)) });
   }
   const right: Judged[] = [];
   const variants = variantsOf(root, id);
   for (const path of [files.solution, ...variants]) right.push(await scored(path, true));
-  const otherSeeds = rightFault(await judge(readFileSync(files.solution, "utf8"), 123_456));
+  const otherSeeds = rightFault(await judge(readFileSync(files.solution, "utf8"), { seedOffset: 123_456 }));
   if (otherSeeds !== undefined) right[0] = { ...right[0]!, fault: `with other seeds ${otherSeeds}` };
   const plausible = wrong.filter(({ result }) => result.checks.some(({ passed }) => passed)).length;
   const unsaid = variants
@@ -94,6 +102,9 @@ function mutantFault(
   if (!isCaughtBy(caughtBy, failed)) return `is not caught by "${caughtBy}" but by: ${failed.join(" · ")}`;
   // Of a schedule one impossible move is a mistake that people make, and then nothing of it can be played.
   if (failed.length < result.checks.length || kind === "break") return undefined;
+  // An answer that remembers something carries it from check to check, and may be right when it is tried once.
+  if (result.checks.some(({ message, note = "" }) => `${message} ${note}`.includes("remembers something")))
+    return undefined;
   return "passes no check, so nobody would think that it is right";
 }
 

@@ -2,27 +2,72 @@
 export const newNames: ReadonlyMap<string, string> = new Map([
   ["it is said how sure you are", "a confidence is given"],
   ["there is a reason", "a reason is given"],
-  ["progress is saved before the next request is sent", "the order goes on after an answer, and a crash does not lose track of it"],
-  ["if a service before the pivot is silent, the order turns back, and that service's step is undone first", "silence before the pivot turns the order back, and leaves no step in effect"],
-  ["each grant has a higher token, which is saved before it is sent", "each grant has a higher token, even after a crash"],
+  [
+    "progress is saved before the next request is sent",
+    "the order goes on after an answer, and a crash does not lose track of it",
+  ],
+  [
+    "if a service before the pivot is silent, the order turns back, and that service's step is undone first",
+    "silence before the pivot turns the order back, and leaves no step in effect",
+  ],
+  [
+    "each grant has a higher token, which is saved before it is sent",
+    "each grant has a higher token, even after a crash",
+  ],
   ["an accepted write is saved with its token before the reply", "an accepted write survives a crash"],
   ["a yes is saved before it is sent", "a yes still holds after a crash"],
-  ["the outcome is saved before it is acknowledged, and acknowledged every time", "the outcome is acknowledged every time, and still known after a crash"],
+  [
+    "the outcome is saved before it is acknowledged, and acknowledged every time",
+    "the outcome is acknowledged every time, and still known after a crash",
+  ],
   ["an order and its message are saved together", "a crash while an order is placed neither loses nor invents it"],
-  ["the relay sends every order in the outbox, and leaves it there", "the relay sends every waiting order, and a lost message loses none"],
-  ["one precommitted node is enough to commit, but first the uncertain nodes must become precommitted", "with precommitted nodes, the decision is safe even if the new leader crashes"],
-  ["the next node in line takes over, and the others ask it to", "all nodes agree on who leads when the coordinator is silent"],
-  ["if the next leader is silent too, the node after it takes over", "all nodes agree on who leads when any leader is silent"],
-  ["a write asks first, and then stores its value under a new tag above all that it knows", "a write comes after all earlier writes, with a tag of its own"],
-  ["a read asks first, and then stores the newest value that it found, with its tag", "a read returns the newest value, and no later read returns an older one"],
+  [
+    "the relay sends every order in the outbox, and leaves it there",
+    "the relay sends every waiting order, and a lost message loses none",
+  ],
+  [
+    "one precommitted node is enough to commit, but first the uncertain nodes must become precommitted",
+    "with precommitted nodes, the decision is safe even if the new leader crashes",
+  ],
+  [
+    "the next node in line takes over, and the others ask it to",
+    "all nodes agree on who leads when the coordinator is silent",
+  ],
+  [
+    "if the next leader is silent too, the node after it takes over",
+    "all nodes agree on who leads when any leader is silent",
+  ],
+  [
+    "a write asks first, and then stores its value under a new tag above all that it knows",
+    "a write comes after all earlier writes, with a tag of its own",
+  ],
+  [
+    "a read asks first, and then stores the newest value that it found, with its tag",
+    "a read returns the newest value, and no later read returns an older one",
+  ],
   ["higher numbers are passed on, lower ones are not", "a node passes on only the candidates that can still win"],
-  ["a node whose own number comes back is the leader, and announces it once", "the winner finds out that it has won, and the others learn it"],
-  ["it proposes the value that was accepted under the highest ballot", "it never proposes against a value that may have been chosen"],
-  ["an entry from an older term is not committed by counting", "an entry that a later leader could replace is not committed"],
-  ["a receiver continues from the larger number", "an arrival comes after its sending, and after the receiver's earlier events"],
+  [
+    "a node whose own number comes back is the leader, and announces it once",
+    "the winner finds out that it has won, and the others learn it",
+  ],
+  [
+    "it proposes the value that was accepted under the highest ballot",
+    "it never proposes against a value that may have been chosen",
+  ],
+  [
+    "an entry from an older term is not committed by counting",
+    "an entry that a later leader could replace is not committed",
+  ],
+  [
+    "a receiver continues from the larger number",
+    "an arrival comes after its sending, and after the receiver's earlier events",
+  ],
   ["a message carries the number that it was sent with", "what a sender does later does not affect the arrival"],
   ["times are compared before counters, and as numbers", "stamps stay in order when many events share a time"],
-  ["one exchange allows offsets within half its delay of the estimate", "the range for one exchange has all offsets that fit it, and no others"],
+  [
+    "one exchange allows offsets within half its delay of the estimate",
+    "the range for one exchange has all offsets that fit it, and no others",
+  ],
   ["the machines with the most slots get the larger shares", "few slots move when they cannot be divided evenly"],
   ["a payment between the recording and the sender's marker was in transit", "payments in transit are recorded"],
   ["a marker closes only its sender's link", "after one marker, each payment is still counted exactly once"],
@@ -30,5 +75,8 @@ export const newNames: ReadonlyMap<string, string> = new Map([
   ["both accounts are locked first", "a transfer is safe from other transfers from the start"],
   ["with both locks, the next step is the decision", "a transfer that holds both accounts goes on"],
   ["both accounts are finished before the customer is told", "a transfer that has an outcome leaves no account locked"],
-  ["the recorded outcome counts, and after an abort the transfer begins again", "the customer is told only what is true"],
+  [
+    "the recorded outcome counts, and after an abort the transfer begins again",
+    "the customer is told only what is true",
+  ],
 ]);

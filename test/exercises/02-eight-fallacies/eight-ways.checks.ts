@@ -1,6 +1,6 @@
 /** Judges `02-eight-fallacies/eight-ways`: eight programs, each with a twin that does not believe its fallacy. */
 import { always, grading } from "distlab";
-import type { AnyProtocol, Data,  NodeId, Out, Property, SimulateOptions, World } from "distlab";
+import type { AnyProtocol, Data, NodeId, Out, Property, SimulateOptions, World } from "distlab";
 
 /** One message for all eight: what it says, and a number. */
 type Note = { kind: string; count?: number };

@@ -146,7 +146,9 @@ function repliesOf(answer: grading.Answer, events: readonly Event[]): string[] {
     if (reply.kind === "Wait") return isOpen && held.reader === from ? "the same Miss, or Wait" : "Wait";
     if (reply.kind !== "Miss") return reply.kind;
     if (isOpen && held.reader === from && held.lease === reply.lease)
-      return expected[at] === "Miss" ? `Miss with the number of an earlier lease, ${reply.lease}` : "the same Miss, or Wait";
+      return expected[at] === "Miss"
+        ? `Miss with the number of an earlier lease, ${reply.lease}`
+        : "the same Miss, or Wait";
     holders.set(key, given.push({ lease: reply.lease, reader: from }) - 1);
     return "Miss";
   });

@@ -297,7 +297,7 @@ export default grading.exercise({
       name: "the state does not grow with the number of finished jobs",
       points: 1,
       hint: "What is still in your state about jobs that are over?",
-smallCase: { run: expectNoGrowth },
+      smallCase: { run: expectNoGrowth },
       run(answer) {
         const story = Array.from({ length: 300 }, (_, index): readonly Arrival[] => {
           const video = 1000 + index;

@@ -8,13 +8,13 @@ type PlanOptions = {
   messengers: number;
   seed: number;
   playsMax: number;
-  /** This call of `play` throws the nights so far: only an error can bring them back from where the answer runs. */
+  /** This call of `play` throws its night: only an error can bring it back from where the answer runs. */
   tellsAt?: number;
 };
 
 /** The plan itself. It crosses to the answer as text, so it needs nothing from around it. */
 function planOf({ kind, messengers, seed, playsMax, tellsAt }: PlanOptions): Plan {
-  const played: (readonly number[])[] = [];
+  let plays = 0;
   /** A coin that always falls alike for the same view. */
   const coin = (text: string): boolean => {
     let mixed = seed;
@@ -47,8 +47,9 @@ function planOf({ kind, messengers, seed, playsMax, tellsAt }: PlanOptions): Pla
   return {
     messengers,
     play(lost) {
-      if (played.push([...lost]) === tellsAt) throw new Error(`played ${JSON.stringify(played)}`);
-      if (played.length > playsMax) throw new Error(`plan.play was called more than ${playsMax} times`);
+      plays += 1;
+      if (plays === tellsAt) throw new Error(`played ${JSON.stringify([...lost])}`);
+      if (plays > playsMax) throw new Error(`plan.play was called more than ${playsMax} times`);
       const delivered = night(new Set(lost));
       return { delivered, A: decide(delivered, "A"), B: decide(delivered, "B") };
     },
@@ -68,21 +69,21 @@ function nightText(options: PlanOptions, lost: readonly number[]): string {
   const { delivered, A, B } = planOf({ ...options, playsMax: Infinity }).play([...lost]);
   const list = (numbers: readonly number[]): string =>
     numbers.length > 16 ? `[${numbers.slice(0, 4).join(", ")}, …, ${numbers.at(-1)}]` : grading.codeText([...numbers]);
-  return `play(${list(lost)}) delivers ${list(delivered)}: A will ${A}, B will ${B}`;
+  return `play(${list(lost)}) → { delivered: ${list(delivered)}, A: "${A}", B: "${B}" }`;
 }
 
 /** The first nights that the answer plays, one in a line. */
 function nightsPlayed(answer: grading.Answer, options: PlanOptions): readonly string[] {
-  let nights: number[][] = [];
+  const nights: number[][] = [];
   for (let tellsAt = 1; tellsAt === nights.length + 1 && tellsAt <= nightsShown + 1; tellsAt++) {
     try {
       answer.call("findDisagreement", grading.code(planOf, { ...options, tellsAt }));
     } catch (error) {
       const [, told] = /played (\[.*\])$/.exec(String(error)) ?? [];
-      if (told !== undefined) nights = JSON.parse(told) as number[][];
+      if (told !== undefined) nights.push(JSON.parse(told) as number[]);
     }
   }
-  const lines = nights.slice(0, nightsShown).map((lost) => `your code tries ${nightText(options, lost)}`);
+  const lines = nights.slice(0, nightsShown).map((lost) => nightText(options, lost));
   if (nights.length === 0) return ["your code plays no night"];
   return nights.length > nightsShown ? [...lines, "… and more nights"] : lines;
 }
@@ -115,11 +116,11 @@ function judge(answer: grading.Answer, options: PlanOptions): void {
   if (night.A !== night.B) return;
   grading.expectTrue(false, `${named}: when messengers ${JSON.stringify(lost)} are caught, both generals ${night.A}`, {
     expected: "one general attacks and the other holds",
-...missedNight(options),
-calls: grading.numberedSteps([
-  ...nightsPlayed(answer, options),
-  `your code returns the night ${nightText(options, lost as number[])}   ✗ wrong`,
-]),
+    ...missedNight(options),
+    calls: grading.numberedSteps([
+      ...nightsPlayed(answer, options),
+      `your code returns ${grading.codeText(lost)}, and on that night both generals ${night.A}   ✗ wrong`,
+    ]),
   });
 }
 
@@ -147,7 +148,7 @@ export default grading.exercise({
     grading.example({
       name: "chains of acknowledgements of every length",
       points: 1,
-      hint: "The last messenger may be sent by A or by B. Does your answer work for both?",
+      hint: "Compare the nights that your code plays with the one that it returns. Which nights does it never get to?",
       run(answer) {
         for (const messengers of upTo(12)) judge(answer, { kind: "ladder", messengers, seed: 1, playsMax });
         return "11 plans";
@@ -156,7 +157,7 @@ export default grading.exercise({
     grading.example({
       name: "messengers who are always sent",
       points: 2,
-      hint: "Catching one messenger may not be enough, or may change nothing.",
+      hint: "Compare the nights that your code plays with the one that it returns. What does it assume about the plan?",
       run(answer) {
         for (const messengers of upTo(10)) judge(answer, { kind: "parallel", messengers, seed: messengers, playsMax });
         return "9 plans";

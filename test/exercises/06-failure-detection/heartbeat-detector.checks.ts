@@ -154,7 +154,7 @@ export default grading.exercise({
       name: "in every run of two nodes, crashes are detected and false suspicions end",
       points: 3,
       hint: "At the end of the run: whom does each node suspect, and which of its timers are running?",
-smallCase: eachAlarm,
+      smallCase: eachAlarm,
       explore: (answer) => ({
         protocol: detector(answer)({ members: 2, timeoutMs: 150, growthMs: 100 }),
         time: "synchronous",
@@ -166,7 +166,7 @@ smallCase: eachAlarm,
       name: "if delays have a bound, false alarms stop",
       points: 2,
       hint: "What happens to the limit, and to the count, at each false alarm?",
-smallCase: eachAlarm,
+      smallCase: eachAlarm,
       seeds: 3,
       simulate: (answer) => ({
         run: (seed) => ({
@@ -177,8 +177,9 @@ smallCase: eachAlarm,
         }),
         check(run) {
           const alarms = (run.states["A"] as HeartbeatState).falseAlarms;
-          const what = "a heartbeat takes up to 400 ms, the limit begins at 120 ms and growthMs is 50: false alarms at A in five minutes";
-grading.expectBetween(alarms, 2, 10, what);
+          const what =
+            "a heartbeat takes up to 400 ms, the limit begins at 120 ms and growthMs is 50: false alarms at A in five minutes";
+          grading.expectBetween(alarms, 2, 10, what);
           return true;
         },
       }),

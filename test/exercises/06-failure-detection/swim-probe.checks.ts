@@ -21,7 +21,8 @@ function received(answer: grading.Answer, state: ProberState, message: ProbeMess
 function isLate(answer: grading.Answer, state: ProberState, helpers = 2, repeats = 1) {
   // Sooner or later a choice is another one: an answer may draw until it has enough different members.
   let drawn = 0;
-  const choose = <Option>(options: readonly Option[]): Option => options[Math.floor(drawn++ / repeats) % options.length]!;
+  const choose = <Option>(options: readonly Option[]): Option =>
+    options[Math.floor(drawn++ / repeats) % options.length]!;
   return grading.attempt(answer.handler<SwimProbe["late"]>("late"), state, (out) => [
     { ...out, send: (to: NodeId, message: Data) => out.send(to, message), choose },
     { ...config, helpers },
@@ -253,7 +254,7 @@ export default grading.exercise({
       name: "with five members, a broken link and a crash, only the crashed member is suspected",
       points: 3,
       hint: "A and B cannot reach each other, so their pings need a helper. Look at the last round of the run: which message was not sent, not answered or not forwarded?",
-smallCase: { hint: "Compare what the marked call does with what the task says about it.", run: expectEachRound },
+      smallCase: { hint: "Compare what the marked call does with what the task says about it.", run: expectEachRound },
       seeds: 30,
       simulate: (answer) => ({
         run: (seed) => ({

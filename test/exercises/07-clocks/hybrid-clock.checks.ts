@@ -44,16 +44,18 @@ function stampsOf(answer: grading.Answer, events: readonly ClockedEvent[], physi
 
 const seeds = Array.from({ length: 60 }, (_, index) => index + 1);
 
-type Look = (answer: grading.Answer, told: (last: number) => string, past: number[][], physical: number[], stamps: Data[]) => void;
-
-function eachHistory(
+type Look = (
   answer: grading.Answer,
-  look: Look,
- length = 12,
-): string {
+  told: (last: number) => string,
+  past: number[][],
+  physical: number[],
+  stamps: Data[],
+) => void;
+
+function eachHistory(answer: grading.Answer, look: Look, length = 12): string {
   for (const seed of seeds) {
     const events = historyOf(seed, length);
- grading.beginCase();
+    grading.beginCase();
     const physical = physicalTimes(events, seed);
     const told = (last: number): string =>
       `${tell(events.slice(0, last + 1))}, with physical clocks at ${physical.slice(0, last + 1).join(", ")}`;
@@ -68,14 +70,14 @@ function eachBeginning(answer: grading.Answer, look: Look): void {
 }
 
 const expectRead: Look = (answer, told, past, physical, stamps) => {
-          const walls = past.map((causes, index) => Math.max(...[...causes, index].map((known) => physical[known]!)));
-          stamps.forEach((stamp, index) => {
-            const what = `event ${index + 1} of: ${told(index)}`;
-            const { wallMs, counter } = read(answer, stamp);
-            grading.expectEqual(wallMs, walls[index]!, `wallMs of ${what}`);
-            const sharing = past[index]!.filter((cause) => walls[cause] === walls[index]).length;
-            grading.expectBetween(counter, 0, sharing, `the counter of ${what}`);
-          });
+  const walls = past.map((causes, index) => Math.max(...[...causes, index].map((known) => physical[known]!)));
+  stamps.forEach((stamp, index) => {
+    const what = `event ${index + 1} of: ${told(index)}`;
+    const { wallMs, counter } = read(answer, stamp);
+    grading.expectEqual(wallMs, walls[index]!, `wallMs of ${what}`);
+    const sharing = past[index]!.filter((cause) => walls[cause] === walls[index]).length;
+    grading.expectBetween(counter, 0, sharing, `the counter of ${what}`);
+  });
 };
 
 export default grading.exercise({
@@ -194,23 +196,22 @@ export default grading.exercise({
       name: "wallMs and counter are right in any history",
       points: 3,
       hint: "Which times does the node know of at this event, and how many earlier events share the highest?",
-smallCase: { run: (answer) => eachBeginning(answer, expectRead) },
-      run: (answer) =>
-        eachHistory(answer, expectRead),
+      smallCase: { run: (answer) => eachBeginning(answer, expectRead) },
+      run: (answer) => eachHistory(answer, expectRead),
     }),
     grading.example({
       name: "a stamp stays small",
       points: 1,
       hint: "What in your stamp grows with each message?",
-smallCase: {
-  run(answer) {
-    const [here, there] = [answer.create("createClock"), answer.create("createClock")];
-    let stamp = here.call("tick", 1);
-    for (let index = 1; index <= 24 && JSON.stringify(stamp).length <= 60; index++)
-      stamp = (index % 2 === 0 ? here : there).call("receive", stamp, index);
-    grading.expectBetween(JSON.stringify(stamp).length, 1, 60, "the length of the last stamp in characters");
-  },
-},
+      smallCase: {
+        run(answer) {
+          const [here, there] = [answer.create("createClock"), answer.create("createClock")];
+          let stamp = here.call("tick", 1);
+          for (let index = 1; index <= 24 && JSON.stringify(stamp).length <= 60; index++)
+            stamp = (index % 2 === 0 ? here : there).call("receive", stamp, index);
+          grading.expectBetween(JSON.stringify(stamp).length, 1, 60, "the length of the last stamp in characters");
+        },
+      },
       run(answer) {
         const [here, there] = [answer.create("createClock"), answer.create("createClock")];
         let stamp = here.call("tick", 1);

@@ -91,7 +91,10 @@ export default grading.exercise({
             const what = `compare(${JSON.stringify(left)}, ${JSON.stringify(right)})`;
             const [found, back] = [sign(answer, left, right), sign(answer, right, left)];
             grading.expectTrue(found !== 0 && !Number.isNaN(found), `${what} is neither negative nor positive`);
-            grading.expectTrue(found === -back, `${what} has the same sign with the two events exchanged, or is 0 then`);
+            grading.expectTrue(
+              found === -back,
+              `${what} has the same sign with the two events exchanged, or is 0 then`,
+            );
             if (left.clock < right.clock) grading.expectEqual(found, -1, `the sign of ${what}`);
           }
         }

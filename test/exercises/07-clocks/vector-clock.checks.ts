@@ -161,10 +161,10 @@ export default grading.exercise({
       name: "in any history, compare agrees with happened-before",
       points: 2,
       hint: "These clocks were made by your own `tick` and `receive`, starting from `{}`. Find out which of the two clocks shown is wrong.",
-smallCase: {
-  hint: "For each node: how many of its events happened before the marked one, or are this event?",
-  run: expectCounts,
-},
+      smallCase: {
+        hint: "For each node: how many of its events happened before the marked one, or are this event?",
+        run: expectCounts,
+      },
       run(answer) {
         let pairs = 0;
         for (let seed = 1; seed <= 40; seed++) {

@@ -144,7 +144,10 @@ export default grading.exercise({
       name: "as in the paper: with k = 2, about 4% of 400 nodes never hear the rumour, after about 3.3 calls per node",
       points: 3,
       hint: "If too few nodes hear the rumour, your nodes stop too early. If there are too many calls, they stop too late.",
-smallCase: { hint: "Go through the calls one by one. What does each of them change in your node?", run: expectEachStory },
+      smallCase: {
+        hint: "Go through the calls one by one. What does each of them change in your node?",
+        run: expectEachStory,
+      },
       run(answer) {
         const found = [1, 2, 3, 4, 5].map((seed) => spread(answer, 400, 2, seed));
         const mean = (of: "residue" | "traffic"): number => found.reduce((sum, one) => sum + one[of], 0) / found.length;

@@ -9,7 +9,9 @@ const machinesOf = (count: number, ring: number): string[] =>
 const callText = (nodes: readonly string[], key: string, copies: number, machines: readonly string[]): string =>
   `createRing(${grading.codeText([...nodes])}).find(["${key}"], ${copies}) → [${grading.codeText(machines as string[])}]`;
 
-const hashNote = (key: string): string => `hashUnit("${key}") is ${hashUnit(key).toFixed(4)}.`;
+/** Where a key is near the end of the circle, that may be why. */
+const hashNote = (key: string): { note?: string } =>
+  hashUnit(key) > 0.9 ? { note: `hashUnit("${key}") is ${hashUnit(key).toFixed(4)}.` } : {};
 
 /** The machines of each key. */
 function find(
@@ -31,9 +33,12 @@ function find(
     const fine =
       Array.isArray(machines) && machines.length === wanted && machines.every((name) => nodes.includes(name));
     if (fine && new Set(machines).size === wanted) return;
-const key = keys[index]!;
-grading.expectTrue(false, `find(["${key}"], ${copies}) with ${grading.counted(nodes.length, "machine")}: expected ${wanted === 1 ? "one" : `${wanted} different ones`} of them, got ${JSON.stringify(machines)}`,
-{ calls: grading.numberedSteps([`${callText(nodes, key, copies, machines)}   ✗ wrong`]), note: hashNote(key) });
+    const key = keys[index]!;
+    grading.expectTrue(
+      false,
+      `find(["${key}"], ${copies}) with ${grading.counted(nodes.length, "machine")}: expected ${wanted === 1 ? "one" : `${wanted} different ones`} of them, got ${JSON.stringify(machines)}`,
+      { calls: grading.numberedSteps([`${callText(nodes, key, copies, machines)}   ✗ wrong`]), ...hashNote(key) },
+    );
   });
   return found;
 }
@@ -54,7 +59,7 @@ function expectTotal(
   what: string,
   lines: readonly string[],
 ): void {
- const message = `${what}: expected from ${Math.ceil(least)} to ${most > 2 ? Math.floor(most) : most}, got ${total}`;
+  const message = `${what}: expected from ${Math.ceil(least)} to ${most > 2 ? Math.floor(most) : most}, got ${total}`;
   grading.expectTrue(total >= least && total <= most, message, { calls: grading.numberedSteps(lines) });
 }
 
@@ -111,7 +116,9 @@ const abcd = ["A", "B", "C", "D"];
 function expectAnyOrder(answer: grading.Answer, copies: number): void {
   for (const nodes of [["A", "B"], abcd, ["n1", "n11"], ["n1", "n11", "n111", "n2", "n21", "n211"]]) {
     expectFitting(answer, [nodes, nodes.toReversed()], copies, (there, back) =>
-      there.join() === back.join() ? undefined : `is on ${there.join(", ")}, but on ${back.join(", ")} if the same machines are listed in the opposite order`,
+      there.join() === back.join()
+        ? undefined
+        : `is on ${there.join(", ")}, but on ${back.join(", ")} if the same machines are listed in the opposite order`,
     );
   }
 }
@@ -178,7 +185,7 @@ export default grading.exercise({
       name: "the order of `nodes` does not matter",
       points: 1,
       hint: "What does the owner of this key depend on, besides the key and the names of the machines?",
-smallCase: { run: (answer) => expectAnyOrder(answer, 1) },
+      smallCase: { run: (answer) => expectAnyOrder(answer, 1) },
       run(answer, { seedOffset }) {
         const keys = keysOf(600, seedOffset);
         const names = ["n1", "n11", "n111", "n2", "n21", "n211"];
@@ -205,7 +212,8 @@ smallCase: { run: (answer) => expectAnyOrder(answer, 1) },
           const most = Math.max(...counts.values());
           sum += (most * 10) / keys.length;
           const shares = nodes.map((node) => `"${node}" ${counts.get(node) ?? 0}`).join(", ");
-          if (most > worst.most) worst = { most, shares, found, fullest: nodes.find((node) => counts.get(node) === most)! };
+          if (most > worst.most)
+            worst = { most, shares, found, fullest: nodes.find((node) => counts.get(node) === most)! };
         }
         const fullest = Number((sum / rings).toFixed(2));
         expectTotal(
@@ -213,7 +221,12 @@ smallCase: { run: (answer) => expectAnyOrder(answer, 1) },
           [1, balanceMost],
           `1,000 keys on 10 machines are divided like this: ${worst.shares}. The keys on the fullest machine, divided by the average (mean of ${rings} rings)`,
           stretches(keys, worst.found, worst.fullest) ??
- keys.slice(0, 20).map((key, index) => `find(["${key}"], 1) → [["${worst.found[index]}"]]${worst.found[index] === worst.fullest ? "   ←" : ""}`),
+            keys
+              .slice(0, 20)
+              .map(
+                (key, index) =>
+                  `find(["${key}"], 1) → [["${worst.found[index]}"]]${worst.found[index] === worst.fullest ? "   ←" : ""}`,
+              ),
         );
         return `${fullest} times the average`;
       },
@@ -222,11 +235,21 @@ smallCase: { run: (answer) => expectAnyOrder(answer, 1) },
       name: "a new machine takes its share, and no other key moves",
       points: 2,
       hint: "Print the places of one old machine, before and after the new one has come.",
-smallCase: {
- run: (answer) =>
-  expectFitting(answer, [["A", "B", "C"], ["A", "D", "B", "C"]], 1, ([before], [after]) =>
-   after === before || after === "D" ? undefined : `moves from ${before} to ${after} when D is added; it may only stay, or move to D`),
-},
+      smallCase: {
+        run: (answer) =>
+          expectFitting(
+            answer,
+            [
+              ["A", "B", "C"],
+              ["A", "D", "B", "C"],
+            ],
+            1,
+            ([before], [after]) =>
+              after === before || after === "D"
+                ? undefined
+                : `moves from ${before} to ${after} when D is added; it may only stay, or move to D`,
+          ),
+      },
       run(answer, { seedOffset }) {
         const keys = keysOf(1200, seedOffset);
         const nodes = machinesOf(8, seedOffset);
@@ -243,7 +266,10 @@ smallCase: {
           moved.length,
           [1200 / 9 / 2, (1200 / 9) * 2],
           "keys that the new machine (one of 9) got, of 1,200",
-          stretches(keys, after, "the new one") ?? keys.slice(0, 12).map((key, index) => `"${key}" was on "${before[index]}", and is now on "${after[index]}"`),
+          stretches(keys, after, "the new one") ??
+            keys
+              .slice(0, 12)
+              .map((key, index) => `"${key}" was on "${before[index]}", and is now on "${after[index]}"`),
         );
         return `${moved.length} of 1200 keys moved`;
       },
@@ -252,7 +278,7 @@ smallCase: {
       name: "the keys of a removed machine are spread over many others",
       points: 2,
       hint: "Print the places on your circle. Which machines follow those of the removed one, and do the others stay?",
-smallCase: { run: (answer) => expectOthersStay(answer, 1) },
+      smallCase: { run: (answer) => expectOthersStay(answer, 1) },
       run(answer, { seedOffset }) {
         const keys = keysOf(1200, seedOffset);
         const nodes = machinesOf(10, seedOffset + 7);
@@ -274,7 +300,7 @@ smallCase: { run: (answer) => expectOthersStay(answer, 1) },
           before[index] === dead ? [`"${key}" moves from "${dead}" to "${after[index]}"`] : [],
         );
         const moves = [...moved.slice(0, 6), ...(stretches(keys, before, dead) ?? moved.slice(6, 12))];
-const shares = [...heirs].map(([heir, count]) => `${count} to "${heir}"`).join(", ");
+        const shares = [...heirs].map(([heir, count]) => `${count} to "${heir}"`).join(", ");
         const what = `"${dead}" is removed, and of its ${grading.counted(orphans.length, "key")}, ${shares || "none moves"}`;
         expectTotal(heirs.size, [7, 9], `${what}. Machines that get some, of 9`, moves);
         const most = Math.round((100 * Math.max(...heirs.values())) / orphans.length);
@@ -286,12 +312,12 @@ const shares = [...heirs].map(([heir, count]) => `${count} to "${heir}"`).join("
       name: "copies are on different machines, which stay in order when one is removed",
       points: 2,
       hint: "Follow `find` by hand for the key in the message. Which places does it visit, and where does it stop?",
-smallCase: {
- run(answer) {
-  for (const copies of [2, 3]) expectOthersStay(answer, copies);
-  expectAnyOrder(answer, 2);
- },
-},
+      smallCase: {
+        run(answer) {
+          for (const copies of [2, 3]) expectOthersStay(answer, copies);
+          expectAnyOrder(answer, 2);
+        },
+      },
       run(answer, { seedOffset }) {
         const keys = keysOf(500, seedOffset);
         const nodes = machinesOf(6, seedOffset + 3);

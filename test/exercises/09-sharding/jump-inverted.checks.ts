@@ -90,7 +90,7 @@ function judgedMoves(
 
 /** `place` may be called only as often as necessary. */
 function judgeCalls(answer: grading.Answer, from: number, to: number, seed: number, count = 120): void {
- const change: Change = { keys: keysOf(count), from, to, seed };
+  const change: Change = { keys: keysOf(count), from, to, seed };
   const { found, asks } = expectedMove(change);
   const why =
     to > from ? "once for each key" : to < from ? "once for each key of the removed machines" : "no key moves";
@@ -120,15 +120,15 @@ export default grading.exercise({
       name: "shards returns the keys of each machine, in their order",
       points: 1,
       hint: "Compare the two results list by list. Which key is in another list, or in another place?",
-smallCase: {
- run(answer) {
-  const keys = ["lamp", "bell", "tyre", "bike"];
-  const place = placement({ seed: 2, asksMax: Infinity });
-  const where = keys.map((key) => `place("${key}", 2) = ${place(key, 2)}`).join(", ");
-  const found = answer.call("shards", keys, 2, grading.code(placement, { seed: 2, asksMax: 1e6 }));
-  grading.expectEqual(found, shardsOf(keys, 2, 2), `the lists, where ${where}`);
- },
-},
+      smallCase: {
+        run(answer) {
+          const keys = ["lamp", "bell", "tyre", "bike"];
+          const place = placement({ seed: 2, asksMax: Infinity });
+          const where = keys.map((key) => `place("${key}", 2) = ${place(key, 2)}`).join(", ");
+          const found = answer.call("shards", keys, 2, grading.code(placement, { seed: 2, asksMax: 1e6 }));
+          grading.expectEqual(found, shardsOf(keys, 2, 2), `the lists, where ${where}`);
+        },
+      },
       run(answer, { seedOffset }) {
         for (const machines of [1, 2, 3, 8]) {
           const keys = keysOf(5 * machines);
@@ -162,7 +162,9 @@ smallCase: {
       name: "shards calls place only once for each key",
       points: 1,
       hint: "How often does your code ask about one key?",
-smallCase: { run: (answer) => void answer.call("shards", keysOf(3), 2, grading.code(placement, { seed: 6, asksMax: 3 })) },
+      smallCase: {
+        run: (answer) => void answer.call("shards", keysOf(3), 2, grading.code(placement, { seed: 6, asksMax: 3 })),
+      },
       run(answer) {
         const place = grading.code(placement, { seed: 6, asksMax: 300 });
         grading.expectEqual(
@@ -189,18 +191,24 @@ smallCase: { run: (answer) => void answer.call("shards", keysOf(3), 2, grading.c
       name: "when the number of machines stays the same, arrivals never calls place",
       points: 1,
       hint: "Which keys can move in this case?",
-smallCase: { run: (answer) => judgeCalls(answer, 2, 2, 13, 3) },
+      smallCase: { run: (answer) => judgeCalls(answer, 2, 2, 13, 3) },
       run: (answer) => judgeCalls(answer, 6, 6, 13),
     }),
     grading.example({
       name: "arrivals calls place only for keys that may move",
       points: 2,
       hint: "Which keys can move in this case, and how often does your code ask about each key?",
-smallCase: {
-  run(answer) {
-    for (const [from, to] of [[3, 2], [3, 1], [2, 3], [1, 3]] as const) judgeCalls(answer, from, to, 14, 5);
-  },
-},
+      smallCase: {
+        run(answer) {
+          for (const [from, to] of [
+            [3, 2],
+            [3, 1],
+            [2, 3],
+            [1, 3],
+          ] as const)
+            judgeCalls(answer, from, to, 14, 5);
+        },
+      },
       run(answer, { seedOffset }) {
         for (const [from, to] of [
           [10, 9],

@@ -53,7 +53,9 @@ function judge(answer: grading.Answer, asked: Case): void {
   const after = askFor(answer, asked);
   expectBalanced(after, asked);
   const [moved, fewest] = [movedOf(after, asked), fewestMoves(asked)];
-  const moves = asked.owners.flatMap((owner, slot) => (after[slot] === owner ? [] : [`slot ${slot} from ${owner} to ${after[slot]}`]));
+  const moves = asked.owners.flatMap((owner, slot) =>
+    after[slot] === owner ? [] : [`slot ${slot} from ${owner} to ${after[slot]}`],
+  );
   const shares = asked.machines.map((machine) => `${machine} ${countOf(after, machine)}`).join(", ");
   grading.expectTrue(moved <= fewest, `${told(asked)}: moved slots: expected ${fewest}, got ${moved}`, {
     note: `Your result moves ${moves.join(", ")}. Then the machines have: ${shares}.`,
@@ -120,11 +122,16 @@ export default grading.exercise({
       name: "few slots move when they cannot be divided evenly",
       points: 2,
       hint: "Compare your result with `owners`, slot by slot. Could the shares be as even with fewer moves?",
-smallCase: {
- run(answer) {
-  for (const shares of [{ A: 1, B: 2 }, { A: 2, B: 1 }, { A: 9, B: 10 }]) judge(answer, { owners: inBlocks(shares), machines: ["A", "B"] });
- },
-},
+      smallCase: {
+        run(answer) {
+          for (const shares of [
+            { A: 1, B: 2 },
+            { A: 2, B: 1 },
+            { A: 9, B: 10 },
+          ])
+            judge(answer, { owners: inBlocks(shares), machines: ["A", "B"] });
+        },
+      },
       run(answer) {
         judge(answer, { owners: inBlocks({ A: 2, B: 3, C: 5 }), machines: ["A", "B", "C"] });
         judge(answer, { owners: inBlocks({ A: 9, B: 10, C: 9, D: 10 }), machines: ["A", "B", "C", "D"] });

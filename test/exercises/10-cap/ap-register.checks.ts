@@ -82,7 +82,12 @@ function play(answer: grading.Answer, steps: readonly Step[], isDirect: boolean,
 }
 
 /** The same, with a line for each step: what its replica reads and tells afterwards. */
-function storyOf(answer: grading.Answer, steps: readonly Step[], isDirect: boolean, names: readonly string[]): string[] {
+function storyOf(
+  answer: grading.Answer,
+  steps: readonly Step[],
+  isDirect: boolean,
+  names: readonly string[],
+): string[] {
   const last = Math.max(...steps.map((step) => ("writes" in step ? step.replica : Math.max(step.replica, step.from))));
   const replicas = group(answer, names.slice(0, last + 1));
   const told = replicas.map((replica) => [replica.call("tell")]);
@@ -235,7 +240,7 @@ export default grading.exercise({
       },
       expected: (steps, _isDirect, _names) => allRead(allowed(steps)),
       call: (answer, [steps, isDirect, names]) => play(answer, steps, isDirect, names),
-steps: (answer, [steps, isDirect, names]) => storyOf(answer, steps, isDirect, names),
+      steps: (answer, [steps, isDirect, names]) => storyOf(answer, steps, isDirect, names),
       describe: ([steps, isDirect, names]) =>
         `${steps.map((step) => inWords(step, names)).join("; ")}; then ${isDirect ? "all tell at once, and each hears the others in turn, beginning with the one after it" : "A hears from all others, and then all others hear from A"}`,
     }),

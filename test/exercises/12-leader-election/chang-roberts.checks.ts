@@ -21,7 +21,13 @@ type Election = { leaders: Data; sent: number; wrong?: string };
  * number `late` are overtaken by all others.
  * @param story gets a line for each call
  */
-function elect(answer: grading.Answer, numbers: readonly number[], seed: number, late: number | null, story: string[] = []): Election {
+function elect(
+  answer: grading.Answer,
+  numbers: readonly number[],
+  seed: number,
+  late: number | null,
+  story: string[] = [],
+): Election {
   const random = createRandom(seed, "ring");
   const highest = Math.max(...numbers);
   const nodes = numbers.map((number) => answer.create("createNode", number));
@@ -31,14 +37,14 @@ function elect(answer: grading.Answer, numbers: readonly number[], seed: number,
   const told = new Set<number>();
   let sent = 0;
   const send = (from: number, messages: readonly RingMessage[], cause: string): void => {
-const said = messages.map(({ kind, number }) => `${kind} ${number}`).join(" and ") || "nothing";
-story.push(`node ${numbers[from]} ${cause}, and sends ${said}`);
+    const said = messages.map(({ kind, number }) => `${kind} ${number}`).join(" and ") || "nothing";
+    story.push(`node ${numbers[from]} ${cause}, and sends ${said}`);
     for (const message of messages) pending.push({ to: (from + 1) % nodes.length, message });
     sent += messages.length;
   };
   const leaders = (): Data => nodes.map((node) => node.call("leader"));
   for (const [index, node] of nodes.entries()) send(index, sentBy(node, "begin"), "begins");
- while (pending.length > 0) {
+  while (pending.length > 0) {
     if (sent > most) return { leaders: null, sent, wrong: `after ${sent} messages, there are still more` };
     const others = pending.filter(({ message }) => message.number !== late);
     const next = random.pick(others.length > 0 ? others : pending);
@@ -133,29 +139,30 @@ export default grading.exercise({
       },
       describe: ([numbers, , late]) =>
         `the leader that each node of the ring ${numbers.join(" → ")} has learned in the end${overtaken(late)}`,
-steps(answer, [numbers, seed, late]) {
- const story: string[] = [];
- const { leaders, wrong, sent } = elect(answer, numbers, seed, late, story);
- const end = wrong ?? `after ${grading.counted(sent, "message")}, leader() returns ${grading.codeText(leaders)} at the nodes ${numbers.join(", ")}`;
- return [...story.slice(0, 30), ...(story.length > 30 ? ["… and so on"] : []), end];
-},
+      steps(answer, [numbers, seed, late]) {
+        const story: string[] = [];
+        const { leaders, wrong, sent } = elect(answer, numbers, seed, late, story);
+        const end =
+          wrong ??
+          `after ${grading.counted(sent, "message")}, leader() returns ${grading.codeText(leaders)} at the nodes ${numbers.join(", ")}`;
+        return [...story.slice(0, 30), ...(story.length > 30 ? ["… and so on"] : []), end];
+      },
     }),
     grading.example({
       name: "no more messages than necessary",
       points: 2,
       hint: "A ring in falling order needs the most messages. Which of yours cannot change the result?",
-smallCase: {
-  run(answer) {
-    for (const size of [2, 3, 4, 5]) {
-      
-      const ring = upTo(size).toReversed();
-      const [story, most]: [string[], number] = [[], (size * (size + 1)) / 2 + size];
-const { sent } = elect(answer, ring, 1, null, story);
-const message = `the ring ${ring.join(" → ")} takes ${sent} messages; ${most} are enough`;
-grading.expectTrue(sent <= most, message, { calls: grading.numberedSteps(story.slice(0, 40)) });
-    }
-  },
-},
+      smallCase: {
+        run(answer) {
+          for (const size of [2, 3, 4, 5]) {
+            const ring = upTo(size).toReversed();
+            const [story, most]: [string[], number] = [[], (size * (size + 1)) / 2 + size];
+            const { sent } = elect(answer, ring, 1, null, story);
+            const message = `the ring ${ring.join(" → ")} takes ${sent} messages; ${most} are enough`;
+            grading.expectTrue(sent <= most, message, { calls: grading.numberedSteps(story.slice(0, 40)) });
+          }
+        },
+      },
       run(answer) {
         const size = 24;
         let worst = 0;

@@ -13,6 +13,7 @@ function applied(answer: grading.Answer, told: readonly Told[], others = false):
 
 export default grading.exercise({
   kind: "write",
+  stateless: true,
   exports: ["createLog"],
   hints: [
     "Keep each command under the number of its slot, and remember which slot comes next.",

@@ -10,7 +10,7 @@ import {
   raftHandlers,
   raftWith,
   readValue,
- simulate,
+  simulate,
 } from "distlab";
 import type {
   Command,
@@ -211,11 +211,18 @@ function expectFreshReads(answer: grading.Answer): void {
     if (event.kind === "cut") say(`the network is cut: ${event.groups?.map((group) => group.join(", ")).join(" | ")}`);
     if (event.kind === "invoke") say(`${event.node} asks for ${grading.codeText(event.operation)}`);
     if (event.kind !== "send") continue;
-    const { kind, term = 0, done, result } = event.message as { kind?: string; term?: number; done?: boolean; result?: Data };
-    if (kind === "AppendEntries" && term > ledTerm) say(`${event.node} leads term ${(ledTerm = term)}; A does not hear of it`);
-    if (kind === "ClientReply" && done === true) say(`${event.node} answers ${event.to} with ${grading.codeText(result)}`);
+    const {
+      kind,
+      term = 0,
+      done,
+      result,
+    } = event.message as { kind?: string; term?: number; done?: boolean; result?: Data };
+    if (kind === "AppendEntries" && term > ledTerm)
+      say(`${event.node} leads term ${(ledTerm = term)}; A does not hear of it`);
+    if (kind === "ClientReply" && done === true)
+      say(`${event.node} answers ${event.to} with ${grading.codeText(result)}`);
   }
-  const calls = grading.numberedSteps(lines.with(-1, `${lines.at(-1)}   ✗ wrong`));
+  const calls = grading.numberedSteps(lines.with(lines.length - 1, `${lines.at(-1)}   ✗ wrong`));
   throw new grading.Wrong({ message: `with reads "${answer.value("reads")}": ${linearizable(run)}`, calls });
 }
 
@@ -299,7 +306,7 @@ export default grading.exercise({
       name: "a leader that was replaced does not answer reads with old values",
       points: 2,
       hint: "Which server answers the read that does not fit, and what have the others done by then?",
-smallCase: { run: expectFreshReads },
+      smallCase: { run: expectFreshReads },
       seeds: 5,
       simulate: (answer) => ({ run: (seed) => deposed(answer, seed), properties: [], check: linearizable }),
       wrongAtMs,

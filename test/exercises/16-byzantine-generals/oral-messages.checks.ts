@@ -50,13 +50,14 @@ function hold(answer: grading.Answer, { size, tolerated, traitors, order, lies }
 }
 
 /** The reports of a lieutenant: one line for the commander's own, and one for all that began with the same lieutenant. */
-function reportLines(self: string, reports: readonly Hearsay[], decision: Data): readonly string[] {
+function reportLines(self: string, arrived: readonly Hearsay[], decision: Data): readonly string[] {
+  const reports = arrived.toReversed();
   const firsts = [...new Set(reports.map(({ path }) => path[1]))];
   const lines = firsts.map((first) =>
     reports.flatMap(({ path, order }) => (path[1] === first ? [`${path.join(" → ")}: ${order}`] : [])).join(";  "),
   );
   return [
-    `decide, for ${self} with ${reports.length === 0 ? "no report" : "these reports (in the opposite order)"}, returns ${JSON.stringify(decision)}:`,
+    `decide, for ${self} with ${reports.length === 0 ? "no report" : "these reports "}, returns ${JSON.stringify(decision)}:`,
     ...lines.map((line) => `    ${line.length > 600 ? `${line.slice(0, 600)} …` : line}`),
   ];
 }
@@ -72,7 +73,7 @@ function expectConsistent(answer: grading.Answer, council: Council, told: string
   const same = new Set(values).size <= 1;
   const isObeyed = council.traitors.includes(commander) || values[0] === council.order;
   // There are too many calls of `relay` to follow: the case begins with what they brought.
-  if ( !(same && isObeyed)) {
+  if (!(same && isObeyed)) {
     const deciders = [...new Set(values)].map((value) => Object.keys(decisions)[values.indexOf(value)]!);
     const calls = deciders.flatMap((self) => reportLines(self, heard.get(self)!, decisions[self]!));
     const wrong = same ? `all loyal lieutenants disobey` : `the loyal lieutenants decide differently`;
@@ -84,12 +85,18 @@ function expectConsistent(answer: grading.Answer, council: Council, told: string
 }
 
 /** Where a loyal council fails, the first call of `relay` that differs from the task is shown, if there is one. */
-function expectRelayed(answer: grading.Answer, generals: string[], tolerated: number, order: Order, expect: () => void): void {
+function expectRelayed(
+  answer: grading.Answer,
+  generals: string[],
+  tolerated: number,
+  order: Order,
+  expect: () => void,
+): void {
   try {
     expect();
   } catch (error) {
     if (!(error instanceof grading.Wrong)) throw error;
-    
+
     for (let length = 1; length <= tolerated + 1; length++) {
       const path = generals.slice(0, length);
       for (const self of generals.slice(length)) {
@@ -188,12 +195,13 @@ export default grading.exercise({
           for (const order of ["attack", "retreat"] as const) {
             const council = { size, tolerated, traitors: [], order, lies: honest };
             expectRelayed(answer, names.slice(0, size), tolerated, order, () => {
-const { sent } = hold(answer, council);
-            const takes = oralMessageCount(size, tolerated);
-            const few = sent < takes ? `, and only ${sent} of the ${takes} messages of OM(${tolerated}) are sent` : "";
-            expectConsistent(answer, council, `the order is ${order}${few}`);
-            grading.expectBudget(sent, takes, `messages among ${size} generals with traitorsTolerated ${tolerated}`);
-});
+              const { sent } = hold(answer, council);
+              const takes = oralMessageCount(size, tolerated);
+              const few =
+                sent < takes ? `, and only ${sent} of the ${takes} messages of OM(${tolerated}) are sent` : "";
+              expectConsistent(answer, council, `the order is ${order}${few}`);
+              grading.expectBudget(sent, takes, `messages among ${size} generals with traitorsTolerated ${tolerated}`);
+            });
           }
         }
       },
@@ -267,7 +275,13 @@ const { sent } = hold(answer, council);
         }
         // Here a vote about each lieutenant's report is not enough: the reports about it need one, too.
         const lies: Lies = (_path, to) => (names.indexOf(to) < 6 ? "attack" : "retreat");
-        const ten: Council = { size: 10, tolerated: 3, traitors: [commander, names[5]!, names[9]!], order: "attack", lies };
+        const ten: Council = {
+          size: 10,
+          tolerated: 3,
+          traitors: [commander, names[5]!, names[9]!],
+          order: "attack",
+          lies,
+        };
         expectConsistent(answer, ten, "the traitors tell some of them to attack and the others to retreat");
         return "61 councils";
       },

@@ -42,20 +42,33 @@ function harm(
 }
 
 /** Each message of a treason, and what each loyal lieutenant then does. */
-function treasonLines(treason: Treason, lieutenants: readonly string[], choose: (letters: readonly Order[]) => Order): readonly string[] {
+function treasonLines(
+  treason: Treason,
+  lieutenants: readonly string[],
+  choose: (letters: readonly Order[]) => Order,
+): readonly string[] {
   const traitors = [...new Set(treason.lies.map(({ from }) => from))];
   const letters = lettersOf(treason, lieutenants);
   const told = (from: string, to: string, said: Order, truth: Order): string =>
     `${from} tells ${to} "${said}"${said === truth ? "" : ", which is a lie"}`;
   const reports = lieutenants.flatMap((to) =>
-    lieutenants.filter((from) => from !== to).map((from, at) => told(from, to, letters.get(to)![at + 1]!, letters.get(from)![0]!)),
+    lieutenants
+      .filter((from) => from !== to)
+      .map((from, at) => told(from, to, letters.get(to)![at + 1]!, letters.get(from)![0]!)),
   );
   const deeds = [...letters].map(([name, read]) =>
-    traitors.includes(name) ? `${name} is a traitor, so what he does counts for nothing` : `${name} reads "${read.join('" and "')}", and decides to ${choose(read)}`,
+    traitors.includes(name)
+      ? `${name} is a traitor, so what he does counts for nothing`
+      : `${name} reads "${read.join('" and "')}", and decides to ${choose(read)}`,
   );
-  const commander = traitors.includes("A") ? "A is a traitor, so no lieutenant has to obey him" : `A is loyal, and his order is "${treason.order}"`;
+  const commander = traitors.includes("A")
+    ? "A is a traitor, so no lieutenant has to obey him"
+    : `A is loyal, and his order is "${treason.order}"`;
   const orders = lieutenants.map((to) => told("A", to, letters.get(to)![0]!, treason.order));
-  return grading.numberedSteps([commander, ...orders, ...reports, ...deeds]);
+  const unsent = treason.lies
+    .filter(({ from, to }) => from === to || !lieutenants.includes(to))
+    .map(({ from, to }) => `${from} sends no message to ${to}, so that lie is never told`);
+  return grading.numberedSteps([commander, ...orders, ...reports, ...unsent, ...deeds]);
 }
 
 const byMajority = (letters: readonly Order[]): Order =>
@@ -79,8 +92,8 @@ function expectHarm(answer: grading.Answer, rule: Rule): string {
     .map(([name, got]) => `${name} reads "${got.join('" and "')}"`)
     .join(", ");
   grading.expectTrue(done !== undefined, `with the rule "${rule}" the lies do no harm: ${letters}`, {
-calls: treasonLines(treason, ["B", "C"], decide),
-});
+    calls: treasonLines(treason, ["B", "C"], decide),
+  });
   return done!;
 }
 
@@ -113,8 +126,8 @@ export default grading.exercise({
           grading.expectTrue(
             done === undefined,
             `the lies for the rule "${rule}" also do harm to four generals: ${done}`,
-{ calls: treasonLines(treasonOf(answer, rule), ["B", "C", "D"], byMajority) },
-);
+            { calls: treasonLines(treasonOf(answer, rule), ["B", "C", "D"], byMajority) },
+          );
         }
       },
     }),

@@ -43,7 +43,7 @@ function followWrite(run: Run, value: Data | undefined, time = inMs): readonly s
     if (event.kind === "heal") say("the network is whole again");
     if (event.kind === "crash") say(`${event.node} is switched off`);
     if (event.kind === "timer" && event.timer.startsWith("promote"))
-      say(`${event.node} becomes the primary; "${value}" is on ${held()}`);
+      say(`${event.node} becomes the primary${request === undefined ? "" : `; "${value}" is on ${held()}`}`);
     if (event.kind === "save") {
       const has = (event.saved as Said).log?.includes(value!) === true;
       if (has && !holders.has(event.node)) say(`${event.node} stores "${value}"`);
@@ -94,8 +94,8 @@ function followElections({ trace }: Run): readonly string[] {
     if (event.kind === "save") {
       const { currentTerm } = event.saved as { currentTerm: number };
       if (currentTerm > (terms.get(event.node) ?? 1)) say(`${event.node} moves on to term ${currentTerm}`);
-// Where time-outs are far too short, the first election is enough to show it.
-if (currentTerm > 1 && lines.length > 14) break;
+      // Where time-outs are far too short, the first election is enough to show it.
+      if (currentTerm > 1 && lines.length > 14) break;
       terms.set(event.node, currentTerm);
     }
     if (event.kind !== "send") continue;
@@ -269,8 +269,8 @@ export default grading.exercise({
         grading.expectTrue(
           isInTime,
           `the west takes over ${grading.counted(seconds, "second")} after the fire; ${after}`,
-{ expected: "less than 120 seconds", calls: followFire(seconds, first?.returned) },
-);
+          { expected: "less than 120 seconds", calls: followFire(seconds, first?.returned) },
+        );
       },
     }),
     grading.example({

@@ -78,10 +78,7 @@ export default grading.exercise({
             const state = states[name] as ClientState | null;
             return state === null || state.got === 0 || state.has;
           });
-          grading.expectTrue(
-            without === undefined,
-            `run ${seed} of the tests: not every client got the lock and gave it back`,
-          );
+          grading.expectTrue(without === undefined, `run ${seed} of the tests: ${without} never gets the lock`);
         }
         return "200 runs";
       },
@@ -103,7 +100,10 @@ export default grading.exercise({
             }
           }
         }
+        // The last run that is played is shown, so it is a short one.
+        play(answer, 1, 2, 2, 0.4);
         grading.expectTrue(false, "in 360 other runs, no two clients had the lock at the same time", {
+          note: "They had three clients with one or five turns each, or four with five, with and without copies of messages. Your server also gets this shorter run right:",
           expected: "a server that is wrong in some run",
           happened: "a server that is right in every run that was tried",
         });

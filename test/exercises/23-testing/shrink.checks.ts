@@ -12,9 +12,14 @@ type Fault = {
 
 function failsWith({ needed, requires, callsMax }: Fault): (steps: string[]) => boolean {
   let calls = 0;
+  const sizes: number[] = [];
   return (steps) => {
     calls += 1;
-    if (calls > callsMax) throw new Error(`fails was called more than ${callsMax} times`);
+    if (calls <= 12) sizes.push(steps.length);
+    if (calls > callsMax)
+      throw new Error(
+        `fails was called more than ${callsMax} times: with ${sizes.join(", ")} steps and so on, and last with ${steps.length}`,
+      );
     if (requires.some(([step, other]) => steps.includes(step) && !steps.includes(other))) return false;
     let found = 0;
     for (const step of steps) if (step === needed[found]) found += 1;
@@ -29,16 +34,15 @@ const isPart = (part: readonly string[], whole: readonly string[]): boolean => {
 };
 
 function judge(answer: grading.Answer, steps: string[], fault: Omit<Fault, "callsMax">, callsMax = 20_000): void {
-  
   const run = steps.length > 12 ? `${steps.length} steps` : JSON.stringify(steps);
   const needed = fault.needed.length > 12 ? `${fault.needed.length} certain ones` : fault.needed.join(", then ");
   const needs = fault.needed.length === 0 ? "whichever steps are left out" : `if it has ${needed}`;
   const unless = fault.requires.map(([step, other]) => `, unless it has ${step} without ${other}`).join("");
   const fails = failsWith({ ...fault, callsMax: Infinity });
-withRuns(answer, steps, fails, () => {
-  const kept = answer.call("shrink", steps, grading.code(failsWith, { ...fault, callsMax })) as string[];
-  expectSmall(kept, steps, fails, `the run ${run} fails ${needs}${unless}`);
-});
+  withRuns(answer, steps, fails, () => {
+    const kept = answer.call("shrink", steps, grading.code(failsWith, { ...fault, callsMax })) as string[];
+    expectSmall(kept, steps, fails, `the run ${run} fails ${needs}${unless}`);
+  });
 }
 
 /** Exactly these runs fail. It crosses to the answer as text, too. */
@@ -48,12 +52,11 @@ function failsIfListed(failing: string[][]): (steps: string[]) => boolean {
 
 /** @param failing the whole run, and those of its parts that fail too */
 function judgeListed(answer: grading.Answer, failing: string[][]): void {
-  
   const rule = `only the runs ${failing.map((run) => JSON.stringify(run)).join(" and ")} fail`;
   withRuns(answer, failing[0]!, failsIfListed(failing), () => {
-  const kept = answer.call("shrink", failing[0]!, grading.code(failsIfListed, failing)) as string[];
-  expectSmall(kept, failing[0]!, failsIfListed(failing), rule);
-});
+    const kept = answer.call("shrink", failing[0]!, grading.code(failsIfListed, failing)) as string[];
+    expectSmall(kept, failing[0]!, failsIfListed(failing), rule);
+  });
 }
 
 /** Gives the known results, and throws the run after them: only an error can bring it back from where the answer runs. */
@@ -81,29 +84,29 @@ function runsPlayed(answer: grading.Answer, steps: string[], fails: (steps: stri
     if (told === undefined) return lines;
     const run = JSON.parse(told) as string[];
     results.push(fails(run));
-    lines.push(`fails(${runText(run, steps)}) → ${results.at(-1)}`);
+    lines.push(`fails(${grading.codeText(run)}) → ${results.at(-1)}`);
   }
   return [...lines, "… and more runs"];
 }
 
-/** A long run is told by what it lacks. */
-function runText(run: readonly string[], steps: readonly string[]): string {
-  if (run.length <= 12) return grading.codeText([...run]);
-  const kept = new Set(run);
-  const left = steps.filter((step) => !kept.has(step));
-  const without = left.length > 3 ? `${left[0]}, ${left[1]}, …, ${left.at(-1)}` : left.join(", ");
-  return `${run.length} steps${left.length === 0 ? "" : `, without ${without}`}`;
-}
-
-/** A failure is shown with the runs that the answer has played. */
-function withRuns(answer: grading.Answer, steps: string[], fails: (steps: string[]) => boolean, expect: () => void): void {
+/** A failure of a short run is shown with the runs that the answer has played. */
+function withRuns(
+  answer: grading.Answer,
+  steps: string[],
+  fails: (steps: string[]) => boolean,
+  expect: () => void,
+): void {
   try {
     expect();
   } catch (error) {
+    if (steps.length > 12) throw error;
     const isThrown = error instanceof grading.AnswerError && error.fault === "threw";
     if (!isThrown && !(error instanceof grading.Wrong)) throw error;
     const found = error instanceof grading.Wrong ? error.found : { message: error.message };
-    const calls = [`     shrink(${runText(steps, steps)}, fails) plays:`, ...grading.numberedSteps(runsPlayed(answer, steps, fails))];
+    const calls = [
+      `     shrink(${grading.codeText(steps)}, fails) plays:`,
+      ...grading.numberedSteps(runsPlayed(answer, steps, fails)),
+    ];
     throw new grading.Wrong({ ...found, calls });
   }
 }
@@ -143,8 +146,6 @@ function expectSmall(kept: string[], steps: string[], fails: (steps: string[]) =
 }
 
 const named = (count: number): string[] => Array.from({ length: count }, (_, index) => `step ${index + 1}`);
-
-
 
 export default grading.exercise({
   kind: "write",

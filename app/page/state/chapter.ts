@@ -19,7 +19,7 @@ import { rerunsByItself } from "./rerun";
 import { replacedBy } from "./replaced";
 import { offerUndo } from "./restore";
 import { stepTo } from "./route";
-import { Runner, type Run } from "./runner";
+import { Runner, type Ended } from "./runner";
 import { beforeLeaving } from "./leave";
 import { Saver } from "./saver";
 import { Progress } from "./progress";
@@ -90,17 +90,7 @@ export class OpenChapter {
     this.kernel = surroundings.openKernel(path);
     this.freshness = new Freshness(path, this.document, this.kernel);
     this.times = new Times(path);
-    this.runner = new Runner(this.document, this.kernel, {
-      began: (cell) => this.freshness.noteBegin(cell),
-      imported: (code) => this.freshness.noteImports(code),
-      forgotten: (names) => this.freshness.noteForgotten(names),
-      ended: (cell, run, notRun) => this.#noteDone(cell, run, notRun),
-      redrawn: (cell, outcome) => this.freshness.noteEnd(cell, outcome, this.runner.outputsOf(cell)),
-      adopted: (cell) => {
-        const hasFailed = this.document.cell(cell)?.outputs.some((output) => output.kind === "error") === true;
-        void this.freshness.noteEnd(cell, hasFailed ? "error" : "ok", this.runner.outputsOf(cell));
-      },
-    });
+    this.runner = new Runner(this.document, this.kernel, (ended) => this.#noteDone(ended), this.freshness);
     this.redraw = new Redraw(this.document, {
       run: (cells) => this.#redraw(cells),
       rest: () => void this.freshness.endRedraw(),
@@ -189,12 +179,12 @@ export class OpenChapter {
     this.notices.value = this.notices.peek().filter((notice) => notice.id !== id);
   }
 
-  async #noteDone(id: string, run: Extract<Run, { kind: "done" }>, notRun: readonly string[]): Promise<void> {
+  async #noteDone({ id, run, isRedraw, notRun }: Ended): Promise<void> {
+    if (isRedraw) return;
     this.progress.noteRun(id);
     this.#tellRun(id, run);
     if (run.outcome === "ok") this.times.note(id, run.milliseconds);
     else if (run.outcome === "error" && notRun.length > 0) this.#tellNotRun(id, notRun.length);
-    await this.freshness.noteEnd(id, run.outcome, this.runner.outputsOf(id));
     if (run.outcome === "ok" && rerunsByItself.peek() && this.runner.pending.length === 0) {
       void this.#runWithNeeds(await this.freshness.outdated(id));
     }
@@ -211,7 +201,7 @@ export class OpenChapter {
     });
   }
 
-  #tellRun(id: string, run: Extract<Run, { kind: "done" }>): void {
+  #tellRun(id: string, run: Ended["run"]): void {
     const { outputs = [] } = this.document.cell(id) ?? {};
     // By the number that its editor and its place in the page are called by.
     const name = `Cell ${operations.indexOf(this.document.notebook.peek(), id) + 1}`;
@@ -256,7 +246,8 @@ export class OpenChapter {
   async #planAndRun(ids: readonly string[], isRedraw: boolean): Promise<void> {
     // Only who knows the kernel knows what it holds.
     if (this.kernel.id === null) await this.kernel.start();
-    const plan = await this.freshness.plan(ids, () => this.runner.pending);
+    await this.freshness.load();
+    const plan = this.freshness.plan(ids, this.runner.pending);
     await this.runner.run(plan.cells, plan, isRedraw);
   }
 

@@ -109,7 +109,7 @@ export class Freshness {
     const text = textOf(codeOf(notebook));
     if (text === this.#text) return;
     this.#text = text;
-    void this.#load();
+    void this.load();
     this.#updateSoon();
   }
 
@@ -119,14 +119,14 @@ export class Freshness {
   }
 
   /** Loads the analysis when it is first needed: whoever only reads does without it. */
-  async #load(): Promise<Analysis> {
+  async load(): Promise<Analysis> {
     this.#analysis ??= await import("../../notebook/needs/needs");
     return this.#analysis;
   }
 
   /** The analysis, and what the results saw that were loaded. It reads all cells, which a reader's first run must not await. */
   async #ready(): Promise<Analysis> {
-    const analysis = await this.#load();
+    const analysis = await this.load();
     if (!this.#knowsLoaded) {
       this.#knowsLoaded = true;
       const right = analysis.snapshots(this.#loaded);
@@ -179,15 +179,14 @@ export class Freshness {
   }
 
   /**
-   * What must run so that these cells show what they should.
-   * @param pending tells which cells will have run before, in their order
+   * What must run so that these cells show what they should. `load` comes first.
+   * @param before the cells that will have run before, in their order
    */
-  async plan(wanted: readonly string[], pending: () => readonly string[]): Promise<Plan> {
-    const { planOf, run, runFailed } = await this.#load();
+  plan(wanted: readonly string[], before: readonly string[]): Plan {
+    const { planOf, run, runFailed } = this.#analysis!;
     const cells = this.#cells;
     const held = this.#held;
     const values = new Map(held.values);
-    const before = pending();
     // It ran when the page was closed, and nobody knows how far it came.
     if (held.running !== null && !before.includes(held.running.id)) runFailed(values, held.running);
     for (const id of before) {
@@ -268,7 +267,7 @@ export class Freshness {
 
   /** A cell begins to run, with the code that it has now. */
   noteBegin(id: string): void {
-    void this.#load();
+    void this.load();
     this.#hold(this.#held.values, this.#cells.find((cell) => cell.id === id) ?? null);
   }
 
@@ -277,7 +276,7 @@ export class Freshness {
    * @param outputs what the run has put out: its controls have the values that it ran with
    */
   async noteEnd(id: string, outcome: RunOutcome, outputs: readonly Output[]): Promise<void> {
-    const { run, runFailed, seenBy, stopped } = await this.#load();
+    const { run, runFailed, seenBy, stopped } = await this.load();
     const { values, running: begun } = this.#held;
     if (begun?.id !== id) return;
     const running = { ...begun, given: givenOf(outputs) };

@@ -44,20 +44,12 @@ export class LinkedCode {
     this.id = id;
     this.document.notebook.value = notebook;
     this.kernel = openKernelApart(`notebooks/${chapter ?? "from-a-link"}.ipynb`);
-    const ended = async (cell: string, outcome: string): Promise<void> => {
+    this.runner = new Runner(this.document, this.kernel, ({ id: cell, run: { outcome } }) => {
       const state = this.kernel.state.peek();
       const error = this.document.cell(cell)?.outputs.find((output) => output.kind === "error");
       if (state.kind === "failed") this.fault.value = state.reason;
       else if (outcome !== "ok" && cell !== id)
         this.fault.value = `a cell that it needs failed${error === undefined ? "" : ` (${error.message})`}`;
-    };
-    this.runner = new Runner(this.document, this.kernel, {
-      began: () => undefined,
-      imported: () => undefined,
-      forgotten: () => undefined,
-      ended: (cell, { outcome }) => ended(cell, outcome),
-      redrawn: ended,
-      adopted: () => undefined,
     });
   }
 

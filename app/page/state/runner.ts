@@ -10,6 +10,7 @@ import { isObject, type Cell, type Output } from "../../notebook/notebook";
 import { change } from "../model/operations";
 import { noOutputs, receive, updateDisplay, type OutputState } from "../model/outputs";
 import type { ChapterDocument } from "./document";
+import type { Freshness } from "./freshness";
 
 export type Run =
   | { readonly kind: "queued" }
@@ -17,18 +18,14 @@ export type Run =
   | { readonly kind: "running"; readonly since: number }
   | { readonly kind: "done"; readonly outcome: RunOutcome; readonly milliseconds: number };
 
-/** What is told of runs as they come and go. */
-export interface Follower {
-  began(id: string): void;
-  /** The kernel was given imports that a cell needs. */
-  imported(code: string): void;
-  /** The kernel does not know these names any more. */
-  forgotten(names: readonly string[]): void;
-  ended(id: string, run: Extract<Run, { kind: "done" }>, notRun: readonly string[]): Promise<void>;
-  /** A cell has run again because a control has moved. */
-  redrawn(id: string, outcome: RunOutcome): Promise<void>;
-  /** A run that another page had started has ended. */
-  adopted(id: string): void;
+/** A cell's run that has come to its end. */
+export interface Ended {
+  readonly id: string;
+  readonly run: Extract<Run, { kind: "done" }>;
+  /** It ran again because a control has moved. */
+  readonly isRedraw: boolean;
+  /** The cells that waited, and do not run because it failed. */
+  readonly notRun: readonly string[];
 }
 
 /** What a kernel is told before the first of some cells runs. */
@@ -80,10 +77,12 @@ export class Runner {
   #interrupting: Promise<void> = Promise.resolve();
   #closed = false;
 
+  /** @param freshness notes what the kernel holds; code from a link begins anew each time, and has none */
   constructor(
     readonly document: ChapterDocument,
     readonly kernel: ChapterKernel,
-    readonly follower: Follower,
+    readonly onEnd: (ended: Ended) => Promise<void> | void,
+    readonly freshness?: Freshness,
   ) {}
 
   #setRun(id: string, run: Run | null): void {
@@ -165,7 +164,7 @@ export class Runner {
     this.#states.set(id, isRedraw ? noOutputs : { outputs: cell.outputs, clearBeforeNext: true });
     this.#waiting.delete(id);
     await this.#tell(id);
-    this.follower.began(id);
+    this.freshness?.noteBegin(id);
     const take = (message: Message): void => this.#receive(id, message);
     const { outcome, executionCount } = await this.kernel.execute(cell.source, id, take, given);
     this.#current = null;
@@ -185,10 +184,20 @@ export class Runner {
     // What was queued since is to run in any case.
     const notRun = outcome === "ok" || isOld ? [] : this.#queue;
     if (outcome !== "ok" && !isOld) this.cancelQueued();
-    if (isRedraw) return this.follower.redrawn(id, outcome);
     const batch = this.#batch.peek();
-    if (batch !== null) this.#batch.value = { ...batch, ended: batch.ended + 1 };
-    await this.follower.ended(id, done, notRun);
+    if (batch !== null && !isRedraw) this.#batch.value = { ...batch, ended: batch.ended + 1 };
+    await Promise.all([this.#noteEnd(id, outcome), this.onEnd({ id, run: done, isRedraw, notRun })]);
+  }
+
+  /** Freshness gets what the run itself has put out: the reader may have moved the cell's controls since. */
+  async #noteEnd(id: string, outcome: RunOutcome): Promise<void> {
+    await this.freshness?.noteEnd(id, outcome, this.#states.get(id)?.outputs ?? []);
+  }
+
+  /** A run that another page had started has ended. */
+  #noteAdopted(id: string): void {
+    const hasFailed = this.document.cell(id)?.outputs.some((output) => output.kind === "error") === true;
+    void this.#noteEnd(id, hasFailed ? "error" : "ok");
   }
 
   async #tell(id: string): Promise<void> {
@@ -196,9 +205,9 @@ export class Runner {
     this.#first.delete(id);
     if (gone.length > 0) {
       await this.kernel.ask(forgetTarget, { names: gone });
-      this.follower.forgotten(gone);
+      this.freshness?.noteForgotten(gone);
     }
-    if (imports !== "" && (await this.kernel.prepare(imports))) this.follower.imported(imports);
+    if (imports !== "" && (await this.kernel.prepare(imports))) this.freshness?.noteImports(imports);
   }
 
   /** Shows what a run has put out so far. A control keeps the value that the reader has given it meanwhile. */
@@ -277,11 +286,6 @@ export class Runner {
     return this.#runs.peek().has(id) || this.#given.has(id) || this.#queue.includes(id);
   }
 
-  /** What a cell's last run itself has put out; the reader may have moved its controls since. */
-  outputsOf(id: string): readonly Output[] {
-    return this.#states.get(id)?.outputs ?? [];
-  }
-
   cancelQueued(): void {
     this.#queue = [];
     this.#redraws.clear();
@@ -324,7 +328,7 @@ export class Runner {
     this.#adopted.add(id);
     this.#show(id, state.outputs, numberOf(messages));
     if (running) this.#setRun(id, { kind: "running", since: performance.now() });
-    else this.follower.adopted(id);
+    else this.#noteAdopted(id);
   }
 
   /** A later message of an adopted run. */
@@ -332,7 +336,7 @@ export class Runner {
     if (message.type === "status") {
       this.#flush();
       this.#setRun(id, null);
-      this.follower.adopted(id);
+      this.#noteAdopted(id);
       return;
     }
     this.#receive(id, message);

@@ -1,14 +1,11 @@
 /** Runs cells one at a time in this worker, and says what Jupyter's kernels say. */
 import { Cell } from "../kernel/cell";
 import { CellRunner } from "../kernel/cell-runner";
-import type { Outcome, Progress } from "../kernel/cell-runner";
+import type { Outcome } from "../kernel/cell-runner";
 import { carryCells, currentCell, leaveCell, runAs } from "../kernel/context";
 import { answerControls, readControls } from "../kernel/controls";
-import { ErrorReporter } from "../kernel/errors";
 import type { Header } from "../kernel/messages";
-import { StackTraces, cellName } from "../kernel/stack";
 import { uncaughtText } from "../notebook/uncaught";
-import { CommandFailed } from "../kernel/commands";
 import { printTo } from "./console";
 import type { FromCells, RunMessage } from "./messages";
 import { evaluate } from "./evaluate";
@@ -25,7 +22,6 @@ function headerOf(run: string): Header {
 
 export class CellHost {
   readonly #tell: (message: FromCells) => void;
-  readonly #reporter: ErrorReporter;
   readonly #runner: CellRunner;
   /** The newest cell; what belongs to no other is told there. */
   #newest: Cell | undefined;
@@ -35,17 +31,14 @@ export class CellHost {
 
   constructor(tell: (message: FromCells) => void) {
     this.#tell = tell;
-    const stacks = new StackTraces(courseRoot, `${courseRoot}/app/dist`);
-    stacks.install();
-    this.#reporter = new ErrorReporter(stacks, courseRoot);
     const cell = (): Cell | undefined => currentCell() ?? this.#newest;
     this.#runner = new CellRunner({
-      user: (work) => work(),
+      root: courseRoot,
+      kernelFolder: `${courseRoot}/app/dist`,
+      guard: { user: (work) => work() },
       evaluate,
       linesBefore: 1,
       modules: new CellModules((content, update) => cell()?.display(content, update)),
-      stacks,
-      reporter: this.#reporter,
       textBytesMax: printedBytesMax,
     });
     answerControls();
@@ -73,10 +66,9 @@ export class CellHost {
       later(() => this.#finish(run, cell, ended), 0);
     };
     this.#running = { cell, settle };
-    this.#reporter.addCell(cellName(executionCount), code);
     runAs(cell, () => {
       const progress =
-        obstacle === undefined ? this.#start(cellName(executionCount), prepared) : this.#runner.failed(obstacle);
+        obstacle === undefined ? this.#runner.run(code, executionCount, prepared) : this.#runner.failed(obstacle);
       if (progress.kind !== "waiting") return settle(() => progress);
       progress.promise.then(
         () => settle(progress.succeed),
@@ -89,25 +81,6 @@ export class CellHost {
   #replace(executionCount: number, cell: Cell): void {
     this.#runs.get(executionCount)?.deref()?.stop();
     this.#runs.set(executionCount, new WeakRef(cell));
-  }
-
-  #start(name: string, prepared: RunMessage["cell"]): Progress {
-    switch (prepared.kind) {
-      case "code":
-        return this.#runner.start(name, prepared);
-      case "diagnostics":
-        return {
-          kind: "failed",
-          error: this.#reporter.diagnostics(name, prepared.diagnostics),
-          interrupted: false,
-        };
-      case "commands":
-        return this.#runner.failed(
-          new CommandFailed("a browser cannot run shell commands; run this cell in the installed course"),
-        );
-      case "nothing":
-        return { kind: "done", value: undefined };
-    }
   }
 
   #finish(run: string, cell: Cell, outcome: Outcome): void {
@@ -128,7 +101,7 @@ export class CellHost {
     if (cell === undefined) return;
     const running = this.#running;
     if (kind === "exception" && running?.cell === cell) return running.settle(() => this.#runner.failed(error));
-    const { traceback } = this.#reporter.thrown(error);
+    const { traceback } = this.#runner.reporter.thrown(error);
     cell.print("stderr", uncaughtText(kind, cell.ended ? cell.executionCount : undefined, traceback));
   }
 }

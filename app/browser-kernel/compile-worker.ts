@@ -6,14 +6,13 @@ import type { Bundled } from "../../lib/grade/compile";
 import { faultsBy } from "../../lib/grade/type-service";
 import { Compiler } from "../kernel/compiler";
 import { completeReply, inspectReply } from "../kernel/language";
-import { Preparation } from "../kernel/preparation";
 import { setCompilerFiles } from "./compiler-system";
 import { prepareGlobals } from "./globals";
 import type { FromCompiler, Question, ToCompiler } from "./messages";
 import { courseRoot, hear, tell } from "./scope";
 import { partsInTab } from "./tslab";
 
-let preparation: Preparation | undefined;
+let loaded: Compiler | undefined;
 let asked = false;
 
 /**
@@ -22,23 +21,22 @@ let asked = false;
  */
 const alternatives = /\||\b(?:null|undefined|unknown)\b/;
 
-function answerTo(known: Preparation, question: Question): unknown {
-  if (question.kind === "answer") return compiled(known, question.answer, question.library);
-  const { compiler } = known;
+function answerTo(compiler: Compiler, question: Question): unknown {
+  if (question.kind === "answer") return compiled(compiler, question.answer, question.library);
   if (question.kind === "types") {
     const faults = faultsBy(compiler.tslab.typescript, courseRoot, question.path, question.content);
     return faults.filter(({ message }) => !alternatives.test(message));
   }
-  if (question.kind === "forget") return known.without(question.names, question.declarations);
+  if (question.kind === "forget") return compiler.without(question.names, question.declarations);
   const { code, declarations } = question;
-  if (question.kind === "prepare") return known.prepare(code, declarations, question.repeats);
+  if (question.kind === "prepare") return compiler.prepare(code, declarations, question.repeats);
   const content = { code, cursor_pos: question.position };
   const reply = question.kind === "complete" ? completeReply : inspectReply;
-  return reply({ compiler, declarations }, content);
+  return reply(compiler, declarations, content);
 }
 
 /** An exercise's answer as a script that counts its steps. */
-function compiled({ compiler }: Preparation, answer: BundleOptions, library: string | null): Bundled {
+function compiled(compiler: Compiler, answer: BundleOptions, library: string | null): Bundled {
   const source = answerText(answer);
   if (typeof source !== "string") return source;
   const { name, exports = [], imports = [] } = answer;
@@ -48,14 +46,14 @@ function compiled({ compiler }: Preparation, answer: BundleOptions, library: str
 
 /** Whoever begins to edit will soon ask; then the library's types have been read. */
 function warmUp(): void {
-  if (!asked) preparation?.prepare('import * as distlab from "distlab";\ndistlab;', "");
+  if (!asked) loaded?.prepare('import * as distlab from "distlab";\ndistlab;', "");
 }
 
 function take({ number, question }: ToCompiler): void {
   asked = true;
   let told: FromCompiler;
   try {
-    told = { number, answer: answerTo(preparation!, question) };
+    told = { number, answer: answerTo(loaded!, question) };
   } catch (error) {
     told = { number, failure: error instanceof Error ? error.message : String(error) };
   }
@@ -64,9 +62,9 @@ function take({ number, question }: ToCompiler): void {
 
 prepareGlobals();
 hear((data) => {
-  if (preparation === undefined) {
+  if (loaded === undefined) {
     setCompilerFiles(JSON.parse(data as string) as { [path: string]: string });
-    preparation = new Preparation(new Compiler(courseRoot, partsInTab));
+    loaded = new Compiler(courseRoot, partsInTab);
     setTimeout(warmUp);
   } else take(data as ToCompiler);
 });

@@ -3,13 +3,14 @@
  * compiler, so that it also runs where there is none.
  */
 import { inspect } from "node:util";
-import type { ErrorReport, ErrorReporter } from "./errors";
+import { CommandFailed } from "./commands";
+import { ErrorReporter } from "./errors";
+import type { ErrorReport } from "./errors";
 import { Interrupted } from "./interrupted";
 import { CellMap } from "./positions";
-import type { CompiledCell } from "./prepared";
+import type { CompiledCell, PreparedCell } from "./prepared";
 import { byteLength, cut, megabytes } from "./printed";
-import { cellFunction } from "./stack";
-import type { StackTraces } from "./stack";
+import { StackTraces, cellFunction, cellName } from "./stack";
 import type { SideOutput } from "./tslab";
 
 /** What a cell's last value is shown as. */
@@ -45,55 +46,84 @@ export interface Modules {
 }
 
 export interface RunnerOptions {
+  /** Where cells run, and where the kernel's own code is, which stack traces leave out. */
+  readonly root: string;
+  readonly kernelFolder: string;
   /** Runs a cell's synchronous code, and may cut it off. */
-  readonly user: <X>(work: () => X) => X;
+  readonly guard: { user<X>(work: () => X): X };
   /** Makes a value of a cell's JavaScript. @param name what the code is called in stack traces */
   readonly evaluate: (code: string, name: string) => unknown;
   /** How many lines of that code come before the cell's first line, as errors count them. */
   readonly linesBefore: number;
   readonly modules: Modules;
-  readonly stacks: StackTraces;
-  readonly reporter: ErrorReporter;
+  /** A browser has none. */
+  readonly newShell?: () => { run(commands: readonly string[]): Promise<void>; stop(): void };
   /** The longest text that a value is shown as, in bytes. */
   readonly textBytesMax: number;
 }
 
 export class CellRunner {
+  /** The declarations of all cells so far. */
+  declarations = "";
+  readonly reporter: ErrorReporter;
   readonly #options: RunnerOptions;
   readonly #exports: Exports = {};
-  #declarations = "";
+  readonly #stacks: StackTraces;
 
   constructor(options: RunnerOptions) {
     this.#options = options;
-  }
-
-  /** The declarations of all cells so far. */
-  get declarations(): string {
-    return this.#declarations;
-  }
-
-  set declarations(declarations: string) {
-    this.#declarations = declarations;
+    this.#stacks = new StackTraces(options.root, options.kernelFolder);
+    this.#stacks.install();
+    this.reporter = new ErrorReporter(this.#stacks, options.root);
   }
 
   /** The outcome of a cell that something was thrown in. */
   failed(error: unknown): Outcome {
-    return { kind: "failed", error: this.#options.reporter.thrown(error), interrupted: error instanceof Interrupted };
+    return { kind: "failed", error: this.reporter.thrown(error), interrupted: error instanceof Interrupted };
   }
 
-  /** Runs a cell's synchronous part. @param name what the cell is called where files have names */
-  start(name: string, compiled: CompiledCell): Progress {
-    const { modules, stacks, user } = this.#options;
+  /** Runs a cell's synchronous part. @param cell what the compiler has made of the code */
+  run(code: string, executionCount: number, cell: PreparedCell): Progress {
+    const name = cellName(executionCount);
+    this.reporter.addCell(name, code);
+    switch (cell.kind) {
+      case "code":
+        return this.#start(name, cell);
+      case "commands":
+        return this.#startCommands(cell.commands);
+      case "nothing":
+        return { kind: "done", value: undefined };
+      case "diagnostics":
+        return { kind: "failed", error: this.reporter.diagnostics(name, cell.diagnostics), interrupted: false };
+    }
+  }
+
+  #startCommands(commands: readonly string[]): Progress {
+    const shell = this.#options.newShell?.();
+    if (shell === undefined) {
+      return this.failed(
+        new CommandFailed("a browser cannot run shell commands; run this cell in the installed course"),
+      );
+    }
+    const fail = (error: unknown): Outcome => {
+      shell.stop();
+      return this.failed(error);
+    };
+    return { kind: "waiting", promise: shell.run(commands), succeed: () => ({ kind: "done", value: undefined }), fail };
+  }
+
+  #start(name: string, compiled: CompiledCell): Progress {
+    const { modules, guard } = this.#options;
     modules.update(compiled.sideOutputs);
     if (compiled.output === undefined) {
-      this.#declarations = compiled.declarations;
+      this.declarations = compiled.declarations;
       return { kind: "done", value: undefined };
     }
-    stacks.addCell(name, new CellMap(compiled.emitted, this.#options.linesBefore));
+    this.#stacks.addCell(name, new CellMap(compiled.emitted, this.#options.linesBefore));
     const before = this.#values(compiled.declared);
     try {
       const cell = this.#options.evaluate(asFunction(compiled.output, compiled.isAsync), name) as CellFunction;
-      const returned = user(() => cell(this.#exports, modules.require));
+      const returned = guard.user(() => cell(this.#exports, modules.require));
       if (!compiled.isAsync) return this.#finish(compiled, before);
       return {
         kind: "waiting",
@@ -113,8 +143,9 @@ export class CellRunner {
       const value = resultName === undefined ? undefined : this.#exports[resultName];
       // Not deleted: a property that comes and goes makes every access to this object slow.
       if (resultName !== undefined) this.#exports[resultName] = undefined;
-      const shown = value === undefined || value === null ? undefined : this.#options.user(() => this.#show(value));
-      this.#declarations = declarations;
+      const shown =
+        value === undefined || value === null ? undefined : this.#options.guard.user(() => this.#show(value));
+      this.declarations = declarations;
       return { kind: "done", value: shown };
     } catch (error) {
       return this.#fail(error, before);

@@ -1,20 +1,16 @@
 /**
  * Runs cells in a kernel, from Node: starts the process, executes code and gathers its outputs as a notebook stores
- * them. The command line's notebook runner and the tests use it; the server uses the parts below it (`connection`,
- * `process`, `channels`, `messages`).
+ * them. The command line's notebook runner and the tests use it; the server uses `RunningKernel` directly.
  */
 import { EventEmitter } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
-import { KernelChannels } from "./channels";
-import { createConnection, writeConnectionFile } from "./connection";
-import type { Connection, ConnectionFile } from "./connection";
 import { describeEnding } from "./ending";
 import type { Message } from "./messages";
 import { OutputCollector, outputOf } from "./outputs";
 import type { MimeBundle, NotebookOutput } from "./outputs";
 import { courseRoot } from "../course/paths";
-import { KernelProcess } from "./process";
 import type { Ending, KernelKind } from "./process";
+import { KernelDied, RunningKernel } from "./running-kernel";
 
 export type { Ending, KernelKind } from "./process";
 export type { MimeBundle, NotebookOutput } from "./outputs";
@@ -80,16 +76,6 @@ const untilQuiet = `await new Promise<void>((done) => {
   setTimeout(look, 0).unref();
 });`;
 
-/** The kernel's process is gone. */
-export class KernelDied extends Error {
-  override readonly name = "KernelDied";
-  readonly ending: Ending;
-  constructor(ending: Ending) {
-    super(describeEnding(ending));
-    this.ending = ending;
-  }
-}
-
 export class KernelClient extends EventEmitter<ClientEvents> {
   /** Starts a kernel and waits until it answers. @throws Error when it does not within `timeoutMs`, or dies */
   static async start(options: StartOptions = {}): Promise<KernelClient> {
@@ -99,9 +85,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
   }
 
   readonly #options: Required<Omit<StartOptions, "env">> & Pick<StartOptions, "env">;
-  #file: ConnectionFile | undefined;
-  #process: KernelProcess | undefined;
-  #channels: KernelChannels | undefined;
+  #kernel: RunningKernel | undefined;
   #ending: Ending | undefined;
   #leaving = false;
   /** Who waits for messages, by the identifier of the request. */
@@ -117,23 +101,17 @@ export class KernelClient extends EventEmitter<ClientEvents> {
 
   /** The kernel's process; 0 when it could not be started. */
   get pid(): number {
-    return this.#process?.pid ?? 0;
+    return this.#kernel?.pid ?? 0;
   }
 
   get alive(): boolean {
-    return this.#ending === undefined && this.#process?.running === true;
+    return this.#kernel?.alive === true;
   }
 
   /** The sockets below, for what this class does not offer. They are replaced by a restart. */
-  get channels(): KernelChannels {
-    if (this.#channels === undefined) throw new Error("the kernel has not been started");
-    return this.#channels;
-  }
-
-  /** Where the kernel listens, and its key. Replaced by a restart. */
-  get connection(): Connection {
-    if (this.#file === undefined) throw new Error("the kernel has not been started");
-    return this.#file.connection;
+  get channels(): RunningKernel {
+    if (this.#kernel === undefined) throw new Error("the kernel has not been started");
+    return this.#kernel;
   }
 
   /** Between choosing a port and listening on it, another program may take it; then others are tried. */
@@ -150,41 +128,13 @@ export class KernelClient extends EventEmitter<ClientEvents> {
 
   async #boot(): Promise<void> {
     const { kernel, cwd, env, timeoutMs } = this.#options;
+    const started = await RunningKernel.start({ kernel, root: cwd, ...(env === undefined ? {} : { env }) }, timeoutMs);
+    await started.ready;
+    this.#kernel = started;
     this.#ending = undefined;
     this.#leaving = false;
-    this.#file = await writeConnectionFile(await createConnection());
-    const root = { kernel, root: cwd, connectionFile: this.#file.path };
-    const process = new KernelProcess(env === undefined ? root : { ...root, env });
-    const channels = new KernelChannels(this.#file.connection);
-    this.#process = process;
-    this.#channels = channels;
-    channels.on("message", (channel, message) => this.#receive(channel, message));
-    void process.ended.then((ending) => this.#end(process, ending));
-    await this.#ready(timeoutMs);
-  }
-
-  /** Asks who is there until both the answer and a published message came: only then is nothing lost. */
-  async #ready(timeoutMs: number): Promise<void> {
-    const ask = () => this.channels.request("shell", { type: "kernel_info_request", content: {} });
-    const heard = new Set<string>();
-    const ready = new Promise<void>((resolve) => {
-      this.channels.on("message", (channel) => heard.add(channel).has("shell") && heard.has("iopub") && resolve());
-    });
-    const again = setInterval(ask, 100);
-    const tooLong = timeout(timeoutMs, `the kernel has not answered within ${timeoutMs} ms`);
-    try {
-      ask();
-      const dead = this.#process!.ended.then((ending) => Promise.reject(new KernelDied(ending)));
-      await Promise.race([ready, tooLong.promise, dead]);
-    } catch (error) {
-      // Nobody has seen this kernel, so nobody is told that it died.
-      this.#leaving = true;
-      this.#process?.kill();
-      throw error;
-    } finally {
-      clearInterval(again);
-      tooLong.cancel();
-    }
+    started.on("message", (channel, message) => this.#receive(channel, message));
+    void started.ended.then((ending) => this.#end(ending));
   }
 
   #receive(channel: string, message: Message): void {
@@ -197,11 +147,8 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     this.emit("late", late);
   }
 
-  #end(process: KernelProcess, ending: Ending): void {
-    if (process !== this.#process) return;
+  #end(ending: Ending): void {
     this.#ending = ending;
-    this.#channels?.close();
-    void this.#file?.remove();
     const waiting = [...this.#waiting.values()];
     this.#waiting.clear();
     for (const one of waiting) one.died(ending);
@@ -270,7 +217,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     const timer = setTimeout(() => {
       passed = true;
       this.interrupt().catch(() => undefined);
-      patience = setTimeout(() => this.#process?.kill(), 5000);
+      patience = setTimeout(() => this.#kernel?.kill(), 5000);
     }, timeoutMs);
     const cancel = () => {
       clearTimeout(timer);
@@ -295,7 +242,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
 
   /** Interrupts the running cell, which then fails with an error; does nothing when none runs. */
   async interrupt(): Promise<void> {
-    if (this.#options.kernel === "stock") this.#process?.interrupt();
+    if (this.#options.kernel === "stock") this.#kernel?.signal();
     else await this.#ask("control", "interrupt_request", {});
   }
 
@@ -307,17 +254,8 @@ export class KernelClient extends EventEmitter<ClientEvents> {
 
   /** Asks the kernel to end, and ends it together with all that its cells started when it has not within 2 s. */
   async shutdown(): Promise<void> {
-    const process = this.#process;
-    if (process === undefined) return;
     this.#leaving = true;
-    if (process.running) {
-      this.#ask("control", "shutdown_request", { restart: false }).catch(() => undefined);
-      const patience = setTimeout(() => process.kill(), 2000);
-      await process.ended;
-      clearTimeout(patience);
-    }
-    await process.ended;
-    await this.#file?.remove();
+    await this.#kernel?.stop(2000);
   }
 }
 
@@ -375,13 +313,4 @@ function resultOf(
   if (rest.length < outputs.length) return { status, outputs, executionCount, milliseconds };
   const error = errorOutput("Error", "the kernel reported a failure; its text is in the stderr stream above");
   return { status, outputs: [...outputs, error], executionCount, milliseconds };
-}
-
-/** A promise that rejects after a time, unless it is cancelled. */
-function timeout(milliseconds: number, message: string): { readonly promise: Promise<never>; cancel(): void } {
-  let timer: NodeJS.Timeout | undefined;
-  const promise = new Promise<never>((_resolve, reject) => {
-    timer = setTimeout(() => reject(new Error(message)), milliseconds);
-  });
-  return { promise, cancel: () => clearTimeout(timer) };
 }

@@ -2,15 +2,15 @@
  * Cells to JavaScript: tslab's converter, made strict, with positions that lead back to the cell, and rebuilt when it
  * breaks. Completion and inspection go the same way.
  */
+import { commandsIn } from "./commands";
 import { CompilerOverrides } from "./compiler-options";
-import type { CompiledCell, RejectedCell } from "./prepared";
+import type { CompiledCell, PreparedCell, RejectedCell } from "./prepared";
 import { withoutExports } from "./exports";
 import { MissingFiles } from "./polled-files";
-import { BrokenTwice, Renewed } from "./renewed";
 import type { CodeMetadata, CompilerParts, ConvertResult, Converter, Diagnostic, Tslab } from "./tslab";
 
 /** A cell that is a file for other cells to import. */
-export interface Module {
+interface Module {
   readonly code: string;
   readonly meta: CodeMetadata;
 }
@@ -27,10 +27,14 @@ export class CompilerCrash extends Error {
   }
 }
 
+const repeatedMax = 100;
+
 export class Compiler {
   readonly tslab: Tslab;
   readonly #overrides: CompilerOverrides;
-  readonly #converter: Renewed<Converter>;
+  #converter: Converter;
+  /** Cells that were compiled to be repeated, the latest last. */
+  readonly #repeated = new Map<string, CompiledCell>();
   /** The modules that cells have made, for a new converter. */
   readonly #modules = new Map<string, Module>();
   readonly #missing: MissingFiles;
@@ -40,11 +44,49 @@ export class Compiler {
     this.#overrides = new CompilerOverrides(parts);
     this.tslab = parts.loadTslab(this.#overrides);
     this.#missing = new MissingFiles(root);
-    this.#converter = new Renewed({
-      create: () => this.#create(),
-      close: (converter) => converter.close(),
-      hiddenFailure: () => this.#overrides.takeFailure(),
-    });
+    this.#converter = this.#create();
+  }
+
+  /**
+   * What a cell's code is: something to run, a file for other cells, lines for the shell, or nothing.
+   * @param declarations what the cells before it have declared
+   * @param repeats true when the same code ran before: it need not be compiled again
+   * @throws CompilerCrash
+   */
+  prepare(code: string, declarations: string, repeats = false): PreparedCell {
+    const meta = this.tslab.getCodeMetadata(code);
+    // A cell that begins with `/** @module name *\/` is a file of that name, not code to run.
+    if (meta.module !== undefined) {
+      const diagnostics = this.#addModule(meta.module, { code, meta });
+      return diagnostics.length === 0 ? { kind: "nothing" } : { kind: "diagnostics", diagnostics };
+    }
+    // tslab takes cells for the browser and does nothing with them.
+    if (meta.mode === "browser") return { kind: "nothing" };
+    const compiled = repeats ? this.#compiledOnce(code, declarations) : this.compile(code, declarations);
+    if (compiled.kind === "code") return compiled;
+    // `!ready` is TypeScript; what is not may be meant for the shell.
+    const commands = commandsIn(code);
+    return commands === undefined ? compiled : { kind: "commands", commands };
+  }
+
+  /** The declarations without these names. The compiler takes out what a cell declares anew, as a value and as a type. */
+  without(names: readonly string[], declarations: string): string {
+    const anew = names.flatMap((name) => [`const ${name} = 0;`, `type ${name} = 0;`]);
+    const compiled = this.compile(anew.join("\n"), declarations);
+    if (compiled.kind !== "code") return declarations;
+    // These come first, a line each.
+    return compiled.declarations.split("\n").slice(anew.length).join("\n");
+  }
+
+  /** While a control moves, the same few cells run again and again, after the same declarations. */
+  #compiledOnce(code: string, declarations: string): CompiledCell | RejectedCell {
+    const key = `${code}\0${declarations}`;
+    const known = this.#repeated.get(key) ?? this.compile(code, declarations);
+    this.#repeated.delete(key);
+    // Files that a cell imports may change meanwhile.
+    if (known.kind === "code" && known.sideOutputs.length === 0) this.#repeated.set(key, known);
+    if (this.#repeated.size > repeatedMax) this.#repeated.delete(this.#repeated.keys().next().value!);
+    return known;
   }
 
   #create(): Converter {
@@ -53,21 +95,31 @@ export class Compiler {
     return converter;
   }
 
+  #renew(): void {
+    this.#converter.close();
+    this.#converter = this.#create();
+  }
+
+  /** When the converter breaks over a question, a new one is asked. @throws CompilerCrash when that breaks as well */
   #ask<Answer>(question: (converter: Converter) => Answer): Answer {
-    try {
-      return this.#converter.ask((converter) => {
+    for (let attempt = 1; ; attempt += 1) {
+      try {
         this.#overrides.refresh();
-        return question(converter);
-      });
-    } catch (error) {
-      throw error instanceof BrokenTwice ? new CompilerCrash(error) : error;
+        const answer = question(this.#converter);
+        const hidden = this.#overrides.takeFailure();
+        if (hidden === undefined) return answer;
+        throw hidden;
+      } catch (error) {
+        this.#renew();
+        if (attempt === 2) throw new CompilerCrash(error instanceof Error ? error : new Error(String(error)));
+      }
     }
   }
 
   /** Compiles a cell after the declarations of those before it. @throws CompilerCrash */
   compile(code: string, declarations: string): CompiledCell | RejectedCell {
     this.#overrides.forget();
-    if (this.#missing.hasAppeared(this.#modules.keys())) this.#converter.renew();
+    if (this.#missing.hasAppeared(this.#modules.keys())) this.#renew();
     const cell = withoutExports(this.tslab.typescript, code);
     const converted = this.#ask((converter) => converter.convert(declarations, cell));
     if (converted.diagnostics.length === 0) return this.#compiled(converted);
@@ -92,7 +144,7 @@ export class Compiler {
   }
 
   /** Makes the code known as the module `./name`. @throws CompilerCrash */
-  addModule(name: string, module: Module): readonly Diagnostic[] {
+  #addModule(name: string, module: Module): readonly Diagnostic[] {
     const diagnostics = this.#ask((converter) => converter.addModule(name, module.code, module.meta));
     this.#modules.set(name, module);
     return diagnostics;

@@ -4,11 +4,16 @@
  */
 import { randomUUID } from "node:crypto";
 import { writeSync } from "node:fs";
+import { join } from "node:path";
 // Imported, because the global timers belong to cells.
 import { setImmediate } from "node:timers";
+import { Script } from "node:vm";
 import type { MessagePort } from "node:worker_threads";
 import { Cell } from "./cell";
 import type { CellOptions } from "./cell";
+import { CellRunner } from "./cell-runner";
+import type { Outcome, Progress } from "./cell-runner";
+import { Compiler } from "./compiler";
 import { currentCell, leaveCell, runAs } from "./context";
 import { answerTo, namesToForget } from "./asked";
 import { answerControls, readControls } from "./controls";
@@ -18,10 +23,12 @@ import { Interrupted } from "./interrupted";
 import { completeReply, inspectReply, isCompleteReply } from "./language";
 import { createMessage } from "./messages";
 import type { Channel, Header, RoutedMessage } from "./messages";
-import { Session } from "./session";
-import type { Outcome, Progress } from "./session";
+import { CellModules } from "./modules";
+import { Shell } from "./shell";
 import { prepareSurroundings } from "./surroundings";
 import type { Numbered, ToMain, ToWire } from "./threads";
+import { installedParts } from "./tslab";
+import { courseRoot } from "../course/paths";
 import { uncaughtText } from "../notebook/uncaught";
 
 type Content = { readonly [field: string]: unknown };
@@ -51,7 +58,9 @@ export interface HostOptions {
 export class Host {
   readonly #port: MessagePort;
   readonly #guard: Guard;
-  readonly #session: Session;
+  readonly #compiler: Compiler;
+  readonly #modules: CellModules;
+  readonly #runner: CellRunner;
   readonly #printedBytesMax: number;
   readonly #history = new History();
   readonly #sessionId = randomUUID();
@@ -76,8 +85,19 @@ export class Host {
     this.#port = port;
     this.#printedBytesMax = printedBytesMax;
     this.#guard = new Guard(shared);
-    this.#session = new Session({ root, guard: this.#guard, textBytesMax: printedBytesMax });
-    this.#session.compiler.tslab.onDisplay((content, update) => {
+    this.#compiler = new Compiler(root, installedParts());
+    this.#modules = new CellModules(root, this.#compiler.tslab.publicModule);
+    this.#runner = new CellRunner({
+      root,
+      kernelFolder: join(courseRoot(), "app/dist"),
+      guard: this.#guard,
+      evaluate: (code, filename) => new Script(code, { filename, lineOffset: -1 }).runInThisContext(),
+      linesBefore: 0,
+      modules: this.#modules,
+      newShell: () => new Shell(root),
+      textBytesMax: printedBytesMax,
+    });
+    this.#compiler.tslab.onDisplay((content, update) => {
       (currentCell() ?? this.#newest)?.display(content, update);
     });
     answerControls();
@@ -94,9 +114,18 @@ export class Host {
       this.#guard.kernel(() => this.#guard.take(number) && this.#take(message));
     });
     this.#guard.ready();
-    this.#later(() => {
-      if (this.#executionCount === 0) this.#session.warmUp();
-    });
+    this.#later(() => this.#warmUp());
+  }
+
+  /** Reads and loads the course's library, before a cell asks for it; nearly every chapter's first cell does. */
+  #warmUp(): void {
+    if (this.#executionCount > 0) return;
+    try {
+      this.#compiler.compile('import * as distlab from "distlab";\ndistlab;', "");
+      this.#modules.require("distlab");
+    } catch {
+      // Where cells run without the library, or it does not load, the cell that imports it will say so.
+    }
   }
 
   #take(message: ToMain): void {
@@ -115,7 +144,7 @@ export class Host {
       case "answered":
         return this.#stillBusy();
       case "shutdown":
-        this.#session.compiler.close();
+        this.#compiler.close();
         return this.#tell({ kind: "exit" });
     }
   }
@@ -167,7 +196,7 @@ export class Host {
       const reply = this.#answerTo(header.msg_type, content);
       if (reply !== undefined) this.#reply(request, reply);
     } catch (error) {
-      this.#reply(request, { status: "error", ...this.#session.reporter.thrown(error) });
+      this.#reply(request, { status: "error", ...this.#runner.reporter.thrown(error) });
     }
     this.#status(header, "idle");
     this.#stillBusy();
@@ -193,7 +222,7 @@ export class Host {
   #asked(target: unknown, question: unknown): unknown {
     const forgotten = namesToForget(target, question);
     if (forgotten === null) return this.#guard.user(() => answerTo(target, question));
-    this.#session.forget(forgotten);
+    this.#runner.declarations = this.#compiler.without(forgotten, this.#runner.declarations);
     return undefined;
   }
 
@@ -205,11 +234,11 @@ export class Host {
   #answerTo(type: string, content: Content): Content | undefined {
     switch (type) {
       case "complete_request":
-        return completeReply(this.#session, content);
+        return completeReply(this.#compiler, this.#runner.declarations, content);
       case "inspect_request":
-        return inspectReply(this.#session, content);
+        return inspectReply(this.#compiler, this.#runner.declarations, content);
       case "is_complete_request":
-        return isCompleteReply(this.#session, content);
+        return isCompleteReply(this.#compiler, content);
       case "history_request":
         return this.#history.reply(content);
       case "comm_info_request":
@@ -244,7 +273,16 @@ export class Host {
     this.#newest = cell;
     this.#replace(metadata["cellId"], cell, repeats !== undefined);
     const running = this.#start(request, cell);
-    runAs(cell, () => this.#follow(running, this.#session.run(code, count, repeats !== undefined)));
+    runAs(cell, () => this.#follow(running, this.#run(code, count, repeats !== undefined)));
+  }
+
+  /** Compiles a cell and runs its synchronous part. */
+  #run(code: string, count: number, repeats = false): Progress {
+    try {
+      return this.#runner.run(code, count, this.#compiler.prepare(code, this.#runner.declarations, repeats));
+    } catch (error) {
+      return this.#runner.failed(error);
+    }
   }
 
   /** Notes a cell's newest run. A control that moves starts many: each ends the timers that the one before it left. */
@@ -269,7 +307,7 @@ export class Host {
           this.#settled(running, drawn);
         });
       },
-      interrupted: () => this.#session.failed(new Interrupted()),
+      interrupted: () => this.#runner.failed(new Interrupted()),
     };
     this.#running = running;
     return running;
@@ -339,11 +377,21 @@ export class Host {
   #evaluate(expressions: unknown): Content {
     if (typeof expressions !== "object" || expressions === null) return {};
     const answers = Object.entries(expressions).map(([name, expression]) => {
-      const outcome = this.#session.evaluate(String(expression));
+      const outcome = this.#valueOf(String(expression));
       if (outcome.kind === "failed") return [name, { status: "error", ...outcome.error }];
       return [name, { status: "ok", ...(outcome.value ?? { data: { "text/plain": "undefined" }, metadata: {} }) }];
     });
     return Object.fromEntries(answers) as Content;
+  }
+
+  /** Runs an expression as a cell that declares nothing. */
+  #valueOf(expression: string): Outcome {
+    const { declarations } = this.#runner;
+    const outcome = this.#run(expression, 0);
+    this.#runner.declarations = declarations;
+    if (outcome.kind !== "waiting") return outcome;
+    outcome.promise.catch(() => undefined);
+    return outcome.fail(new Error("an expression beside a cell cannot wait for a promise"));
   }
 
   /** Does something in a turn of its own, even if that turn is cut off. */
@@ -371,12 +419,12 @@ export class Host {
 
   /** An exception ends the cell that it belongs to if that still runs; anything else is told where it belongs. */
   #uncaught(error: unknown, kind: "exception" | "rejection", cell: Cell | undefined): void {
-    const { traceback } = this.#session.reporter.thrown(error);
+    const { traceback } = this.#runner.reporter.thrown(error);
     // Before the first cell it can only be a fault of ours, and nobody reads but whoever started us.
     if (cell === undefined) return void writeSync(2, `distlab kernel: ${traceback.join("\n")}\n`);
     if (cell.stopped) return;
     const running = this.#running;
-    if (kind === "exception" && running?.cell === cell) return running.settle(() => this.#session.failed(error));
+    if (kind === "exception" && running?.cell === cell) return running.settle(() => this.#runner.failed(error));
     cell.print("stderr", uncaughtText(kind, cell.ended ? cell.executionCount : undefined, traceback));
   }
 }

@@ -9,12 +9,6 @@ import type { TypeScript } from "./tslab";
 
 type Content = { readonly [field: string]: unknown };
 
-/** Who knows the language, and what cells have declared so far. */
-interface Session {
-  readonly compiler: Compiler;
-  readonly declarations: string;
-}
-
 /** The UTF-16 position of a position in Unicode characters. */
 export function toUnits(code: string, characters: number): number {
   let units = 0;
@@ -38,9 +32,9 @@ function cursorOf(content: Content): { readonly code: string; readonly cursor: n
   return { code, cursor: toUnits(code, position) };
 }
 
-export function completeReply(session: Session, content: Content): Content {
+export function completeReply(compiler: Compiler, declarations: string, content: Content): Content {
   const { code, cursor } = cursorOf(content);
-  const { start, end, candidates, original } = session.compiler.complete(code, session.declarations, cursor);
+  const { start, end, candidates, original } = compiler.complete(code, declarations, cursor);
   const [from, until] = [toCharacters(code, start), toCharacters(code, end)];
   const kinds = new Map((original?.entries ?? []).map((entry) => [entry.name, entry.kind]));
   // JupyterLab's way to say what a match is, not yet in the protocol.
@@ -49,13 +43,12 @@ export function completeReply(session: Session, content: Content): Content {
   return { status: "ok", matches: candidates, cursor_start: from, cursor_end: until, metadata };
 }
 
-export function inspectReply(session: Session, content: Content): Content {
+export function inspectReply(compiler: Compiler, declarations: string, content: Content): Content {
   const { code, cursor } = cursorOf(content);
-  const inspect = (at: number | undefined) =>
-    at === undefined ? undefined : session.compiler.inspect(code, session.declarations, at);
-  const info = inspect(cursor) ?? inspect(calledBefore(session.compiler.tslab.typescript, code, cursor));
+  const inspect = (at: number | undefined) => (at === undefined ? undefined : compiler.inspect(code, declarations, at));
+  const info = inspect(cursor) ?? inspect(calledBefore(compiler.tslab.typescript, code, cursor));
   if (info === undefined) return { status: "ok", found: false, data: {}, metadata: {} };
-  const text = session.compiler.tslab.printQuickInfo(info);
+  const text = compiler.tslab.printQuickInfo(info);
   const signature = (info.displayParts ?? []).map((part) => part.text).join("");
   const explanation = text.slice(signature.length).trim();
   const markdown = `\`\`\`typescript\n${signature}\n\`\`\`${explanation === "" ? "" : `\n\n${explanation}`}`;
@@ -85,9 +78,9 @@ const mayGoOn = new Set([1160, 1010]);
 const hasEnded = new Set([1002, 1161]);
 
 /** Whether the code can run, needs another line, or is wrong whatever follows. */
-export function isCompleteReply(session: Session, content: Content): Content {
+export function isCompleteReply(compiler: Compiler, content: Content): Content {
   const code = String(content["code"] ?? "");
-  const { typescript, isCompleteCode } = session.compiler.tslab;
+  const { typescript, isCompleteCode } = compiler.tslab;
   // The beginning makes it a module, in which `await` may stand anywhere.
   const start = "export {};";
   const file = typescript.createSourceFile("cell.ts", start + code, typescript.ScriptTarget.Latest);

@@ -102,9 +102,9 @@ function kernelProcesses(root: string): KernelProcesses {
   let kill = (): void => {};
   return {
     start: async () => {
-      const { killAllKernels, RunningKernel } = await import("./running-kernel");
+      const { killAllKernels, RunningKernel } = await import("../kernel/running-kernel");
       kill = killAllKernels;
-      return RunningKernel.start(root);
+      return RunningKernel.start({ kernel: "course", root });
     },
     killAll: () => kill(),
   };

@@ -55,7 +55,7 @@ describe("a host with the policy that the manual names", () => {
     await page.getByRole("button", { name: /^Search/ }).click();
     await page.getByRole("combobox", { name: /^Search/ }).waitFor();
     await page.goto(`${server.address}nowhere/at/all.html`);
-    await page.getByRole("link", { name: "Go to the course" }).click();
+    await page.locator('a[href="/course/"]', { hasText: "Go to the course" }).click();
     await page.locator(".map-row").first().waitFor();
     expect(refused).toEqual([]);
   });

@@ -3,46 +3,50 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { BrokenTwice, Renewed } from "../../../app/kernel/renewed";
+import { Compiler, CompilerCrash } from "../../../app/kernel/compiler";
+import type { CompilerOverrides } from "../../../app/kernel/compiler-options";
 import { errorOf, useKernel, valueText } from "./support";
 
-describe("something that breaks", () => {
+describe("a converter that breaks", () => {
   const broken = (failures: (Error | undefined)[], hidden: (Error | undefined)[] = []) => {
     const log: string[] = [];
     let made = 0;
-    const renewed = new Renewed<number>({
-      create: () => {
-        made += 1;
-        log.push(`made ${made}`);
-        return made;
-      },
-      close: (thing) => log.push(`closed ${thing}`),
-      hiddenFailure: () => hidden.shift(),
-    });
-    const ask = () =>
-      renewed.ask((thing) => {
+    const createConverter = () => {
+      const number = (made += 1);
+      log.push(`made ${number}`);
+      const addModule = () => {
         const failure = failures.shift();
         if (failure !== undefined) throw failure;
-        return `answer of ${thing}`;
-      });
-    return { ask, log };
+        return [`answer of ${number}`];
+      };
+      return { addModule, close: () => log.push(`closed ${number}`) };
+    };
+    const compiler = new Compiler(tmpdir(), {
+      libraryFolder: "",
+      nodeTypesFolder: "",
+      loadTslab(overrides) {
+        (overrides as CompilerOverrides).takeFailure = () => hidden.shift();
+        return { createConverter, getCodeMetadata: () => ({ module: "mine" }) } as never;
+      },
+    });
+    return { ask: () => compiler.prepare("", ""), log };
   };
 
   test("is made anew once, and asked again", () => {
     const { ask, log } = broken([new Error("crash")]);
-    expect(ask()).toBe("answer of 2");
+    expect(ask()).toMatchObject({ diagnostics: ["answer of 2"] });
     expect(log).toEqual(["made 1", "closed 1", "made 2"]);
   });
 
   test("is not believed when its answer hides a failure", () => {
     const { ask } = broken([], [new Error("stale")]);
-    expect(ask()).toBe("answer of 2");
+    expect(ask()).toMatchObject({ diagnostics: ["answer of 2"] });
   });
 
   test("gives up after the second time, and is whole again for the next question", () => {
     const { ask } = broken([new Error("first"), new Error("second")]);
-    expect(ask).toThrow(new BrokenTwice("second"));
-    expect(ask()).toBe("answer of 3");
+    expect(ask).toThrow(new CompilerCrash(new Error("second")));
+    expect(ask()).toMatchObject({ diagnostics: ["answer of 3"] });
   });
 });
 

@@ -3,10 +3,8 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { Compiler } from "../../../app/kernel/compiler";
 import { installedParts } from "../../../app/kernel/tslab";
-import { Preparation } from "../../../app/kernel/preparation";
 
 const compiler = new Compiler(join(import.meta.dirname, "../../.."), installedParts());
-const preparation = new Preparation(compiler);
 afterAll(() => compiler.close());
 
 const code = `import { slider as knob, simulate } from "distlab";
@@ -20,7 +18,7 @@ type T = I | K;
 enum E { A }`;
 
 test("each kind of declaration can be forgotten, and the others stay", () => {
-  const cell = preparation.prepare(code, "");
+  const cell = compiler.prepare(code, "");
   if (cell.kind !== "code") throw new Error(JSON.stringify(cell));
   const uses = {
     knob: "knob;",
@@ -33,10 +31,10 @@ test("each kind of declaration can be forgotten, and the others stay", () => {
     T: "0 as unknown as T;",
   };
   const names = Object.keys(uses);
-  const left = preparation.without(names, cell.declarations);
+  const left = compiler.without(names, cell.declarations);
   for (const use of Object.values(uses)) {
-    expect([use, preparation.prepare(use, cell.declarations).kind]).toEqual([use, "code"]);
-    expect([use, preparation.prepare(use, left).kind]).toEqual([use, "diagnostics"]);
+    expect([use, compiler.prepare(use, cell.declarations).kind]).toEqual([use, "code"]);
+    expect([use, compiler.prepare(use, left).kind]).toEqual([use, "diagnostics"]);
   }
-  expect(preparation.prepare("simulate; fs; b; x;", left).kind).toBe("code");
+  expect(compiler.prepare("simulate; fs; b; x;", left).kind).toBe("code");
 });

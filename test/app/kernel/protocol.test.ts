@@ -258,7 +258,7 @@ describe("while a cell keeps the kernel busy", () => {
 });
 
 test("a message with a wrong signature is not heard", async () => {
-  const { connection } = kernel();
+  const { connection } = kernel().channels.file;
   const socket = new Dealer({ linger: 0 });
   socket.connect(endpoint(connection, "shell"));
   const send = (type: string, content: Message["content"], key: string) => {

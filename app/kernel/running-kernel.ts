@@ -1,13 +1,14 @@
-// One kernel process and the sockets to it, from its start to its end. A kernel that a page knows by one id goes
-// through several of these when it is restarted.
-import { randomUUID } from "node:crypto";
-import { KernelChannels } from "../kernel/channels";
-import { createConnection, writeConnectionFile } from "../kernel/connection";
-import type { ConnectionFile } from "../kernel/connection";
-import type { Channel, Message } from "../kernel/messages";
-import { KernelProcess } from "../kernel/process";
-import type { Ending } from "../kernel/process";
-import { describeEnding } from "../kernel/ending";
+/**
+ * The sockets to one kernel process, from its start to its end: for the server, and for client.ts. A kernel that is
+ * restarted goes through several of these.
+ */
+import { KernelChannels } from "./channels";
+import { createConnection, writeConnectionFile } from "./connection";
+import type { ConnectionFile } from "./connection";
+import type { Channel, Message } from "./messages";
+import { KernelProcess } from "./process";
+import type { Ending, KernelProcessOptions } from "./process";
+import { describeEnding } from "./ending";
 
 /** How long a kernel may take until it answers for the first time. */
 const startMsMax = 60_000;
@@ -16,6 +17,16 @@ const askEveryMs = 50;
 /** How long a kernel may take to end by itself when it is asked to. */
 const farewellMs = 1000;
 
+/** The kernel's process is gone. */
+export class KernelDied extends Error {
+  override readonly name = "KernelDied";
+  readonly ending: Ending;
+  constructor(ending: Ending) {
+    super(describeEnding(ending));
+    this.ending = ending;
+  }
+}
+
 const running = new Set<RunningKernel>();
 
 /** Ends every kernel of this process at once: the last thing that it does, however it ends. */
@@ -23,9 +34,7 @@ export function killAllKernels(): void {
   for (const kernel of running) kernel.kill();
 }
 
-export class RunningKernel {
-  /** The session that all its messages carry to the page; a new process has a new one. */
-  readonly session = randomUUID();
+export class RunningKernel extends KernelChannels {
   /** Settles when the process has ended and its files are gone. */
   readonly ended: Promise<Ending>;
   /** Settles when nothing that the kernel says from now on can be missed; rejects when it never comes so far. */
@@ -33,21 +42,25 @@ export class RunningKernel {
   private stopping = false;
 
   private constructor(
-    private readonly file: ConnectionFile,
+    readonly file: ConnectionFile,
     private readonly process: KernelProcess,
-    private readonly channels: KernelChannels,
+    withinMs: number,
   ) {
+    super(file.connection);
     running.add(this);
     this.ended = this.process.ended.then((ending) => this.clear(ending));
-    this.ready = this.waitUntilReady();
+    this.ready = this.waitUntilReady(withinMs);
     // Whoever takes this kernel asks again; an unused one that fails is not an unhandled rejection.
     this.ready.catch(() => {});
   }
 
-  static async start(root: string): Promise<RunningKernel> {
-    const file = await writeConnectionFile(await createConnection("tslab"));
-    const process = new KernelProcess({ kernel: "course", root, connectionFile: file.path });
-    return new RunningKernel(file, process, new KernelChannels(file.connection));
+  /** @param withinMs how long it may take until it answers for the first time */
+  static async start(
+    options: Omit<KernelProcessOptions, "connectionFile">,
+    withinMs = startMsMax,
+  ): Promise<RunningKernel> {
+    const file = await writeConnectionFile(await createConnection());
+    return new RunningKernel(file, new KernelProcess({ ...options, connectionFile: file.path }), withinMs);
   }
 
   get pid(): number {
@@ -60,13 +73,13 @@ export class RunningKernel {
 
   /** Hands on what the kernel says to others; the answers to this class's own questions stay here. */
   listen(listener: (channel: Channel, message: Message) => void): void {
-    this.channels.on("message", (channel, message) => {
-      if (message.parent_header.session !== this.channels.session) listener(channel, message);
+    this.on("message", (channel, message) => {
+      if (message.parent_header.session !== this.session) listener(channel, message);
     });
   }
 
-  send(channel: "shell" | "control" | "stdin", message: Message): void {
-    if (this.alive) this.channels.send(channel, message);
+  override send(channel: "shell" | "control" | "stdin", message: Message): void {
+    if (this.alive) super.send(channel, message);
   }
 
   /**
@@ -81,19 +94,21 @@ export class RunningKernel {
 
   async interrupt(): Promise<void> {
     const answered = await this.ask("control", "interrupt_request", {}, farewellMs);
-    if (!answered) this.process.interrupt();
+    if (!answered) this.signal();
+  }
+
+  /** Interrupts a kernel that takes no message for it. */
+  signal(): void {
+    this.process.interrupt();
   }
 
   /** Asks it to end; one that does not is ended, together with everything that its cells started. */
-  async stop(): Promise<void> {
+  async stop(withinMs = farewellMs): Promise<void> {
+    this.request("control", { type: "shutdown_request", content: { restart: false } });
     this.stopping = true;
-    if (this.process.running) {
-      this.channels.request("control", { type: "shutdown_request", content: { restart: false } });
-      const patience = setTimeout(() => this.process.kill(), farewellMs);
-      await this.ended;
-      clearTimeout(patience);
-    }
+    const patience = setTimeout(() => this.kill(), withinMs);
     await this.ended;
+    clearTimeout(patience);
   }
 
   kill(): void {
@@ -101,31 +116,29 @@ export class RunningKernel {
   }
 
   private async clear(ending: Ending): Promise<Ending> {
-    this.channels.close();
+    this.close();
     running.delete(this);
     await this.file.remove();
     return ending;
   }
 
   /** Asks until an answer and a published message have come: the two travel on different sockets. */
-  private async waitUntilReady(): Promise<void> {
+  private async waitUntilReady(withinMs: number): Promise<void> {
     const heard = new Set<Channel>();
-    const ask = (): void => {
-      if (this.alive) this.channels.request("shell", { type: "kernel_info_request", content: {} });
-    };
+    const ask = (): void => void this.request("shell", { type: "kernel_info_request", content: {} });
     const timer = setInterval(ask, askEveryMs);
     let limit: NodeJS.Timeout | undefined;
     try {
       await new Promise<void>((resolve, reject) => {
-        this.channels.on("message", (channel) => {
+        this.on("message", (channel) => {
           heard.add(channel);
           if (heard.has("shell") && heard.has("iopub")) resolve();
         });
-        void this.process.ended.then((ending) => reject(new Error(describeEnding(ending))));
+        void this.process.ended.then((ending) => reject(new KernelDied(ending)));
         limit = setTimeout(() => {
-          reject(new Error(`the kernel has not answered within ${startMsMax} ms`));
+          reject(new Error(`the kernel has not answered within ${withinMs} ms`));
           this.kill();
-        }, startMsMax);
+        }, withinMs);
         ask();
       });
     } finally {
@@ -142,18 +155,18 @@ export class RunningKernel {
     withinMs: number,
   ): Promise<boolean> {
     if (!this.alive) return false;
-    const { msg_id: id } = this.channels.request(channel, { type, content }).header;
+    const { msg_id: id } = this.request(channel, { type, content }).header;
     return new Promise<boolean>((resolve) => {
       const finish = (answered: boolean): void => {
         clearTimeout(limit);
-        this.channels.off("message", take);
+        this.off("message", take);
         resolve(answered);
       };
       const take = (from: Channel, message: Message): void => {
         if (from === channel && message.parent_header.msg_id === id) finish(true);
       };
       const limit = setTimeout(() => finish(false), withinMs);
-      this.channels.on("message", take);
+      this.on("message", take);
       void this.ended.then(() => finish(false));
     });
   }

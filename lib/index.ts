@@ -55,3 +55,5 @@ export * from "./net";
 export * from "./real";
 export { openPostgres } from "./net/postgres";
 export type { PostgresDatabase } from "./net/postgres";
+export { weather } from "./former-names";
+export type { WeatherOptions } from "./former-names";

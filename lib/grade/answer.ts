@@ -48,9 +48,6 @@ export interface Handle {
   has(method: string): boolean;
 }
 
-/** The former name of `Handle`. */
-export type Made = Handle;
-
 /** A function of a protocol: `never` makes any list of parameters fit. */
 export type AnyHandler = (...args: never[]) => unknown;
 

@@ -1,6 +1,7 @@
 /** What those who write an exercise's checks import, as `grading`. See docs/writing-exercises.md. */
 export { AnswerError, code, protocolFrom, randomFrom } from "./answer";
-export type { Answer, AnswerFault, AnyHandler, Argument, Code, Handle, Made } from "./answer";
+export type { Answer, AnswerFault, AnyHandler, Argument, Code, Handle } from "./answer";
+export type { Made } from "../former-names";
 export { attempt } from "./attempt";
 export type { Attempt } from "./attempt";
 export { expectBudget, memoryBudget, messageBudget, sizeOf } from "./budgets";

@@ -8,6 +8,6 @@ export type { Beginning, Move, Schedule, Which, Within } from "./schedule";
 export { ScheduledRun } from "./shrunk-run";
 export { playSchedule } from "./replay-cell";
 export { eventCount } from "./size";
-export { swarm, swarm as weather } from "./swarm";
-export type { SwarmOptions, SwarmOptions as WeatherOptions } from "./swarm";
+export { swarm } from "./swarm";
+export type { SwarmOptions } from "./swarm";
 export { toSimulation } from "./to-simulation";

@@ -22,14 +22,16 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   trace: bottom,
   lines: [...bottom, "trace"],
   sim: [...bottom, "trace"],
-  verify: [...bottom, "nearest", "trace"],
+  // It stands beside the layers: those with renamed names import it, and it names what they stand for today.
+  "former-names": ["seeds", "grade"],
+  verify: [...bottom, "nearest", "trace", "former-names"],
   net: [...bottom, "trace"],
   seeds: [...bottom, "trace", "sim", "verify"],
   draw: [...bottom, "trace"],
   "what-if": [...bottom, "trace", "sim", "verify", "seeds", "draw", "lines"],
   real: [...bottom, "structures", "protocols", "trace", "sim", "net"],
   grade: [
-    ...bottom,
+    ...bottom, "former-names",
     "structures",
     "protocols",
     "trace",

@@ -18,10 +18,10 @@ const notes = `
 The file is the one that distlab run and distlab explore take (distlab new makes
 one). Or it exports what checkSeeds takes, as its default:
 
-  import { raftElection, weather } from "distlab";
+  import { raftElection, swarm } from "distlab";
   const protocol = raftElection({ members: 3 });
   export default {
-    run: (seed) => ({ protocol, ...weather(seed, { nodes: protocol.members, crashes: 2 }) }),
+    run: (seed) => ({ protocol, ...swarm(seed, { nodes: protocol.members, crashes: 2 }) }),
   };
 
 The first runs that fail are shrunk; the smallest is shown, with a cell for a

@@ -2,15 +2,38 @@
 import seedrandom from "seedrandom";
 import { answerTo } from "../kernel/asked";
 import { CellHost } from "./cell-host";
+import { evaluate } from "./evaluate";
 import { prepareGlobals } from "./globals";
-import { judge, writeAnswer } from "./grade";
-import { completeLibrary, loadLibrary, needsLaterFiles, provideLibrary } from "./library";
+import { addExercises, judge, writeAnswer } from "./grade";
+import { addLaterFiles, completeLibrary, loadLibrary, needsLaterFiles, provideLibrary } from "./library";
+import type { AskMessage, FromCells, PartMessage, PublishedExercises, RunMessage, ToCells } from "./messages";
 import { provideNode } from "./node/provided";
-import { addPart } from "./parts";
-import type { AskMessage, FromCells, RunMessage, ToCells } from "./messages";
 import { provide } from "./node/require";
 import { takeReply } from "./page";
-import { hear, tell } from "./scope";
+import { postgresInMemory, type PGliteModule } from "./postgres";
+import { hasWebAssembly, hear, tell } from "./scope";
+
+/** Some browsers have no WebAssembly when their reader wants more security. */
+function refusePostgres(): never {
+  const words = "This browser does not allow WebAssembly, which PostgreSQL needs.";
+  throw Object.assign(new Error(words), { code: "NO_WEBASSEMBLY" });
+}
+
+/** What is sent only when a cell needs it: charts as pictures, PostgreSQL, and the exercises. */
+function addPart({ name, script, files }: PartMessage): void {
+  if (name === "library") return addLaterFiles(script);
+  if (name === "exercises") return addExercises(JSON.parse(script) as PublishedExercises);
+  if (name === "pglite" && !hasWebAssembly()) return provide("@electric-sql/pglite", refusePostgres);
+  const part = evaluate(`${script};part`, `${name}.js`);
+  if (name === "vega") {
+    const { vega, vegaLite } = part as { readonly vega: unknown; readonly vegaLite: unknown };
+    provide("vega", () => vega);
+    provide("vega-lite", () => vegaLite);
+  } else {
+    const engine = postgresInMemory(part as PGliteModule, files);
+    provide("@electric-sql/pglite", () => engine);
+  }
+}
 
 prepareGlobals();
 provideNode();

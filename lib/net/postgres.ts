@@ -43,7 +43,7 @@ function load(): Engine | string {
     const { code, message } = error as { readonly code?: unknown; readonly message: string };
     if (code === "MODULE_NOT_FOUND")
       return `PostgreSQL is not installed here: install it with npm install ${packageName}.`;
-    // Of a browser: see app/browser-kernel/parts.ts.
+    // Of a browser: see app/browser-kernel/cells-worker.ts.
     if (code === "NO_WEBASSEMBLY") return message;
     throw error;
   }

@@ -31,7 +31,8 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   "what-if": [...bottom, "trace", "sim", "verify", "seeds", "draw", "lines"],
   real: [...bottom, "structures", "protocols", "trace", "sim", "net"],
   grade: [
-    ...bottom, "former-names",
+    ...bottom,
+    "former-names",
     "structures",
     "protocols",
     "trace",

@@ -12,8 +12,22 @@ import type { PublishedCells, RecordedOutput } from "../../site/contents";
 import { TabCompiler } from "./compiler";
 import type { ChapterKernel, Completions, Given, KernelState, Message, RunOutcome, Said } from "./kernel";
 import { checkParts } from "./grader";
-import { partNames, parts, plainImport, usesAnswers, usesSolutions } from "./kernel-parts";
 import { startWorker, type KernelFiles, type RunningWorker } from "./worker";
+
+/** Words by which a cell asks for the reader's answers, and the call that also needs the solutions. */
+const [usesAnswers, usesSolutions] = [/\b(?:capstone|check|replay)\b/, /\bcapstone\s*\(/];
+
+/** Large parts of the library, the word by which a cell asks for one, and the files that belong to it. */
+const parts: { readonly [Name in PartName]: { readonly word?: RegExp; readonly files: readonly string[] } } = {
+  // The worker itself asks for it.
+  library: { files: [] },
+  exercises: { word: /\b(?:capstone|check|grading|hint|replay)\b/, files: [] },
+  vega: { word: /\bchart\b/, files: [] },
+  pglite: { word: /\bopenPostgres\b|electric-sql\/pglite/, files: ["pglite.wasm", "initdb.wasm", "pglite.data"] },
+};
+/** What a cell only imports is sent when a cell uses it, by the same name. */
+const plainImport = /\bimport\s*\{(?:(?!\bas\b)[^}])*\}\s*from\s*["']distlab["']/g;
+const partNames = Object.keys(parts) as PartName[];
 
 /** Texts by their paths in the course. */
 interface Files {

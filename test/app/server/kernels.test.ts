@@ -125,7 +125,8 @@ describe("a reload", () => {
     await until(() => after.status === "busy");
     expect(heardAfter).toEqual(["stdout: meanwhile\n"]);
     course.write("go2", "");
-    await until(() => after.status === "idle");
+    // The kernel is also idle for a moment when it has told the new connection who it is.
+    await until(() => heardAfter.length > 1 && after.status === "idle");
     expect(heardAfter).toEqual(["stdout: meanwhile\n", "stdout: after\n"]);
     const { last, printed } = await about();
     expect(last).toMatchObject({ cellId: "loop", state: "done", truncated: false });

@@ -1,10 +1,13 @@
 /** Sandboxes as other machines have them. */
+import { spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { howToGetBubblewrap } from "../../../app/grade/namespaces";
-import { bubblewrap, works } from "../../../app/grade/sandbox";
+import { bubblewrap, defaultLimits, findSandbox, works } from "../../../app/grade/sandbox";
 
 /** What an older bubblewrap does with an option that it does not know. */
 const without = (option: string): string => `#!/bin/sh
@@ -46,4 +49,26 @@ test("where bubblewrap may not make namespaces, the command that allows it is to
   expect(told("user/max_user_namespaces", "0")).toContain("\n  echo user.max_user_namespaces=15000 | sudo tee");
   expect(told("kernel/apparmor_restrict_unprivileged_userns", "0")).toContain("if this is a container");
   expect(howToGetBubblewrap("linux", undefined, () => undefined)).toContain("apt-get install bubblewrap");
+});
+
+test("under Node's permissions, the report says whether the network is open", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "distlab-sandbox-"));
+  const server = createServer((socket) => socket.end()).listen(0, "127.0.0.1");
+  onTestFinished(() => {
+    server.close();
+    rmSync(folder, { recursive: true });
+  });
+  await once(server, "listening");
+  const entry = join(folder, "caller.cjs");
+  writeFileSync(
+    entry,
+    `require("node:net").connect(${(server.address() as AddressInfo).port}, "127.0.0.1", () => {
+      require("node:fs").writeSync(1, "connected");
+      process.exit();
+    });`,
+  );
+  const sandbox = findSandbox(folder, "node permissions");
+  const { file, args } = sandbox.command(entry, defaultLimits);
+  const { stdout } = spawnSync(file, args, { env: {}, cwd: folder, encoding: "utf8", timeout: 30_000 });
+  expect(sandbox.description).toContain(stdout === "connected" ? "the network is open" : "they close the network");
 });

@@ -45,7 +45,7 @@ export default grading.exercise({
   exports: ["series", "parallel", "kOfN"] satisfies (keyof AvailabilityAnswer)[],
   hints: [
     "The probability that two independent parts both work is the product of their availabilities. When does a parallel system fail?",
-    "For `kOfN`, add the parts one at a time. Keep the probability that exactly 0, 1, 2, … of the parts so far work.",
+    "For `kOfN`, add the parts one at a time. For the parts added so far, keep track of the probability that exactly 0 are working, exactly 1, exactly 2, and so on.",
     "Let `chances[up]` be that probability. A new part with availability a changes it to chances[up] · (1 − a) + chances[up − 1] · a. At the end, add up the entries from `needed` on.",
   ],
   difference:

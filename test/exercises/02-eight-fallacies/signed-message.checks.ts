@@ -131,8 +131,8 @@ export default grading.exercise({
   hints: [
     "Which parts of a message does the receiver act on? An attacker can change every part that the code does not cover.",
     "The parts are joined into one text. Can two different messages give the same text? `JSON.stringify` of a list keeps the parts apart.",
-    "`open`: compute the code of the arrived message and compare it with the whole `code`. Check that `to` is `self`, then that the number is higher than `last[from]`, if there is one. Store the number only if all three hold.",
-    "Compute the code from `JSON.stringify([from, to, number, body])`, without a second argument. Ask with `Object.hasOwn(last, from)` whether a sender is known, since 0 is a number like any other.",
+    "`open`: recompute the code for the incoming message and compare it, in full, with the message's `code` field. Check that `to` is `self`, then that the number is higher than `last[from]`, if there is one. Store the number only if all three hold.",
+    "Compute the code from `JSON.stringify([from, to, number, body])`, without a second argument. Use `Object.hasOwn(last, from)` to check whether a sender is known, since its last number may be 0.",
   ],
   difference:
     "The reference solution compares codes with ===, which may stop at the first wrong character. The time it takes then shows an attacker how much of a guess is right. Real programs compare in constant time (`crypto.timingSafeEqual`).",

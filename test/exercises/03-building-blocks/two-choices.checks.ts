@@ -133,7 +133,7 @@ export default grading.exercise({
   exports: ["createBalancer"],
   hints: [
     "`Math.floor(random() * n)` draws one of n. How can you draw a second one that differs from the first?",
-    "Draw again until it differs. Or draw one of n − 1, and add 1 unless it is below the first.",
+    "Draw again until it differs. Or draw from n − 1 numbers, and add 1 to the result unless it is less than the first number.",
     "Draw `second = Math.floor(random() * (n - 1))`, and add 1 if it is not below `first`. Compare the two loads. If they are equal, keep the first: it was drawn at random anyway.",
   ],
   difference:

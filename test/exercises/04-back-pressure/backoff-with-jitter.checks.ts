@@ -67,7 +67,7 @@ export default grading.exercise({
   exports: ["nextWait"],
   hints: [
     "Compute the limit first, then draw: `random() * limit` makes all times from 0 to the limit equally likely.",
-    "After n failures, the limit is baseMs · 2ⁿ⁻¹, but at most capMs. Use `2 ** (n - 1)`: shifting bits (`<<`) fails from 31 on.",
+    "After n failures, the limit is baseMs · 2ⁿ⁻¹, but at most capMs. Use `2 ** (n - 1)`, because a bit shift (`<<`) gives the wrong result for shifts of 31 or more.",
     "`if (failures >= attemptsMax) return null; return retryAfterMs + random() * Math.min(capMs, baseMs * 2 ** (failures - 1));`",
   ],
   difference:

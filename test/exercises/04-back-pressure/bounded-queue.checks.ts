@@ -186,9 +186,9 @@ export default grading.exercise({
   stateless: true,
   exports: ["receive"],
   hints: [
-    "When an upload arrives: is the worker idle, or is there a place? When a job is done: who must be told, and does another job wait?",
+    "When an upload arrives: is the worker idle, or is there a place? When a job is done, who must be told, and is another job waiting?",
     "An upload that finds the worker idle goes straight to it and needs no place. Only jobs that wait need one.",
-    "Keep each job together with its app in `waiting`. After an accepted upload, and after `done`: if the worker is idle and a job waits, move the first one to `state.atWork` and send it.",
+    "Keep each job together with its app in `waiting`. After accepting an upload or receiving `done`, check whether the worker is idle and any jobs are waiting. If so, move the first job to `state.atWork` and send it.",
   ],
   difference:
     "The reference solution keeps the jobs in a list. With thousands of places, a ring buffer of fixed length is better: it never moves its entries, and it cannot grow by mistake.",

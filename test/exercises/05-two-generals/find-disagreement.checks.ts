@@ -135,7 +135,7 @@ export default grading.exercise({
   hints: [
     "Make a series of nights that begins with the one on which all messengers arrive and ends with the one on which none does. Let each differ from the next by as little as possible.",
     "The sender of the last messenger never notices its loss. So catch the last one first, then the last two, and so on.",
-    "For `first` from the last messenger down to 1, catch all messengers from `first` on. Return the list for the first night on which the generals differ.",
+    "Let `first` count down from the number of the last messenger to 1. Each time, catch messenger `first` and all later ones. Return the list for the first night on which the generals differ.",
   ],
   difference:
     "The reference solution adds one messenger at a time, from the last to the first. The opposite order works as well, and so does binary search.",

@@ -90,7 +90,7 @@ export default grading.exercise({
   hints: [
     "Remember the time of the last heartbeat and the last intervals. The first heartbeat does not end an interval.",
     "How many standard deviations is the current silence above the mean? That is z.",
-    "phi is `-logNormalTail(z) / Math.LN10`: divide a natural logarithm by `Math.LN10` to get one to base 10.",
+    "phi is `-logNormalTail(z) / Math.LN10`: dividing by `Math.LN10` converts a natural logarithm to base 10.",
   ],
   difference:
     "The reference solution works only with the logarithm of the probability, so that a very small probability is never rounded to 0.",

@@ -109,7 +109,7 @@ export default grading.exercise({
   hints: [
     "The answer to a `Ping` always goes to the member that sent it. The asker matters only for an `Ack`.",
     "Copy the asker and the round into each message that you send for another member. Then a helper need not remember anything.",
-    "For an `Ack`: if `asker` is not `state.self`, forward it to the asker. If it is, compare its round and its target with yours.",
+    "For an `Ack`: if `asker` is not `state.self`, forward it to the asker. Otherwise, compare the round and target of the `Ack` with your own.",
   ],
   difference:
     "The reference solution cancels its timer when the answer arrives. Checking `state.probing` in `late` is enough, too.",

@@ -176,7 +176,7 @@ export default grading.exercise({
   hints: [
     "With each line, send what the speaker has seen: `state.delivered` has one count for each member.",
     "A member may see a line when it has seen at least as many lines of each member as the speaker had. Until then, the line stays in the buffer.",
-    "Whenever a line is seen, go through the whole buffer again: other lines may have waited for it, and further lines for those.",
+    "Whenever a line is seen, go through the whole buffer again: other lines may have been waiting for that line, and each of those may release more.",
   ],
   difference:
     "The reference solution's clock does not count the line itself, as the library's does, so the sender needs no special case.",

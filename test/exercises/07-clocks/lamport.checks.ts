@@ -31,7 +31,7 @@ export default grading.exercise({
   exports: ["stamp", "compare"],
   hints: [
     "Keep the last number of each node, and the number with which each message was sent.",
-    "An arrival comes after the sending, and after all earlier events of its node. Take the larger of the two numbers and add 1.",
+    "A message is received after it is sent, and after all earlier events on the receiving node. Take the larger of the two numbers and add 1.",
     "If the numbers are equal, compare the whole names of the nodes. Strings can be compared with `<`; return -1 or 1, not true or false.",
   ],
   difference: "The reference solution never forgets a message, because another node may receive it later.",

@@ -47,7 +47,7 @@ export default grading.exercise({
   exports: ["estimate", "possible"],
   hints: [
     "Let the offset be x. The request took t2 − x − t1. How long did the answer take?",
-    "For the estimate, set the two times equal and solve for x. For the range, each of them is at least 0 ms.",
+    "For the estimate, set the two times equal and solve for x. For the range, use the fact that both travel times are at least 0 ms.",
     "With several exchanges, an offset must be within the range of each: take the highest lower bound and the lowest upper bound.",
   ],
   difference:

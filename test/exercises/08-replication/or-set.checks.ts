@@ -113,7 +113,7 @@ export default grading.exercise({
   pure: ["add", "remove", "merge", "elements"],
   hints: [
     "Give each addition a tag that is never used again, for example the replica's name and a number.",
-    "A removal removes the tags that the replica knows, not the element. So an addition with an unknown tag survives.",
+    "`remove` deletes the tags that the replica knows about, not the element itself. So an addition with an unknown tag survives.",
     "Remember which tags were removed. Otherwise they come back when an old set is merged.",
   ],
   difference:

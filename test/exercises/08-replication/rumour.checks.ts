@@ -72,7 +72,7 @@ export default grading.exercise({
   hints: [
     "Two things are worth remembering: whether the node has heard the rumour, and how many useless calls it has made since its last useful one.",
     "`hears` may change only the first of the two.",
-    "`called` sets the count to 0 after a useful call, and adds 1 after a useless one. `isInterested` changes nothing: it returns whether the node has heard the rumour and the count is below k. No chance is needed.",
+    "`called` sets the count to 0 after a useful call, and adds 1 after a useless one. `isInterested` changes nothing: it returns whether the node has heard the rumour and the count is below k. You do not need any randomness.",
   ],
   difference: "The reference solution stops counting at k, so nothing can bring the interest back.",
   checks: [

@@ -142,7 +142,7 @@ export default grading.exercise({
   imports: ["hashUnit", "hash53"],
   hints: [
     "Give each machine 100 or more places on a circle (its virtual nodes). They must depend only on its name: hashUnit(`${node}/${place}`) for place 0, 1, 2 and so on.",
-    "Sort the places. A key belongs to the first place after its own hash. If there is none, it belongs to the first place of all, because the circle begins again.",
+    "Sort the places. A key belongs to the first place after its own hash. If there is no such place, the circle wraps around, and the key belongs to the very first place.",
     "For more copies, continue around the circle and skip machines that are already in the list. If two places have the same hash, let the names decide, not the order of `nodes`.",
   ],
   difference:

@@ -111,7 +111,7 @@ export default grading.exercise({
   hints: [
     "For `shards`, make an empty list for each machine first. Then go through the keys once, and put each into the list of its machine.",
     "When machines are added, any key may move to a new machine. When machines are removed, only their own keys move, so call `place` only for those.",
-    "For `arrivals`, go through the lists of the machines whose keys may move. These are all machines if some are added, only the removed ones if some are removed, and otherwise none. A key belongs in the result if `place` returns a different machine from the one that has it.",
+    "For `arrivals`, go through the lists of the machines whose keys may move. That means every machine if some are added, only the removed machines if some are removed, and none otherwise. A key belongs in the result if `place` returns a different machine from the one that has it.",
   ],
   difference:
     "When machines are added, the reference solution calls `place` for every key. Databases avoid that: a key always stays in its shard, and only whole shards move, a few thousand in all.",

@@ -10,7 +10,7 @@ export default grading.prediction({
   ],
   right: "by remainder 99%, on the ring 1%",
   hints: [
-    "By remainder, a key stays only if its hash has the same remainder when divided by 99 and by 100. For how many of the numbers from 0 to 9,899 is that true?",
+    "When keys are placed by remainder, a key stays put only if its hash leaves the same remainder when divided by 99 and by 100. For how many of the numbers from 0 to 9,899 is that true?",
     "On the ring, the new machine takes its share of the keys. Do any other keys move?",
   ],
   outcome:

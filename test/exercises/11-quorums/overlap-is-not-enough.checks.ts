@@ -30,7 +30,7 @@ export default grading.exercise({
   exports: ["schedule"],
   hints: [
     "Once the write has ended, two replicas have it, and every read finds it. So the write must still be going on during both reads.",
-    "Only one replica has the lamp. The first read uses its answer, and the second read uses the answers of the other two.",
+    "Only one replica has the lamp. The first read uses that replica's answer, and the second read uses the answers from the other two.",
     "After the first read, Ben sends a repair to the replica that was out of date. His next question to this replica is therefore his third message to it.",
   ],
   difference: "The reference solution has twelve moves: two for the write, and five for each read.",

@@ -164,10 +164,10 @@ export default grading.exercise({
   stateless: true,
   exports: ["heard", "timedOut"],
   hints: [
-    "Write one function that holds an election. It is needed in three cases: the node misses its leader, a lower node asks, or the new leader does not announce itself in time.",
+    "Write one function that holds an election. You need it in three cases: the node stops hearing from its leader, a lower node asks while this node is neither waiting nor leading, or the new leader does not announce itself in time.",
     "The highest node has no one to ask, so it leads at once.",
     "An answer only says that the other node is alive now. It may crash before it leads, so wait for the Coordinator message only for a limited time.",
-    'Each time that a node asks, it sets the timer "answer". An Answer replaces that timer with "coordinator", and a Coordinator stops both. A node that already leads replies to an Election with Coordinator, to the sender only.',
+    'Whenever a node sends Election messages, it sets the "answer" timer. An Answer replaces that timer with "coordinator", and a Coordinator stops both. A node that already leads replies to an Election with Coordinator, to the sender only.',
   ],
   difference:
     "The reference solution answers every Election from a lower node, and begins an election of its own only if it is idle.",

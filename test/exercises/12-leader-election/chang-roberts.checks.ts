@@ -79,8 +79,8 @@ export default grading.exercise({
   hints: [
     "The number in a Candidate message is higher than the node's own, lower, or equal. Each case needs its own rule.",
     "A lower number cannot win, so the node need not pass it on.",
-    "A node that passes on a higher number does not know yet whether it is the highest of all. Which node finds out first, and how?",
-    "Pass on a higher Candidate, and drop a lower one. When its own number comes back, the node is the leader and sends Elected. Every other node notes the leader from Elected and passes it on; the leader does not.",
+    "A node that passes on a higher number does not yet know whether that number is the highest of all. Which node finds out first, and how?",
+    "Pass on a higher Candidate, and drop a lower one. When its own number comes back, the node is the leader and sends Elected. All other nodes record the leader named in the Elected message and pass the message on; the leader does not pass it on.",
   ],
   difference:
     "The reference solution remembers only the leader. If a node also remembers the highest number that it has passed on, it needs fewer messages.",

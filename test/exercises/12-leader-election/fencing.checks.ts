@@ -172,7 +172,7 @@ export default grading.exercise({
   stateless: true,
   exports: ["grant", "write"],
   hints: [
-    "The lock service has one task: a later holder gets a higher token, even after a crash.",
+    "The lock service has one job: to give each new holder a higher token, even after a crash.",
     "The storage refuses lower tokens only. An equal token comes from the same holder again.",
     "Save before you send. The storage must save the value and the highest token together, each time that it accepts a write.",
   ],

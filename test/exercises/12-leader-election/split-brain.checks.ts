@@ -28,7 +28,7 @@ export default grading.exercise({
   hints: [
     "A candidate votes for itself. How many more votes does it need, and which server can it reach?",
     "Three moves elect a leader in one half: a timer fires, a request arrives, and a reply arrives.",
-    "Do the same in the other half. Each candidate's timer may fire only once: the second time, it asks for votes in term 2.",
+    "Do the same in the other half. Fire each candidate's timer only once: if it fired again, the candidate would ask for votes in term 2.",
   ],
   difference: "The reference solution has six moves, three for each leader.",
   checks: [

@@ -25,7 +25,7 @@ export default grading.exercise({
   exports: ["schedule"],
   hints: [
     "Any two majorities share a node. This node must help to choose Ann, and then forget that it did.",
-    "A's ballot takes nine moves: its timer, and then Prepare, Promise, Accept and Accepted, with A itself and with B.",
+    "A's ballot takes nine moves: its timer fires, and then Prepare, Promise, Accept and Accepted are each delivered twice, once between A and itself and once between A and B.",
     "B sends Accepted to both learners, A and C. So when B promises C's ballot after the crash, that is its second message to C.",
   ],
   difference: "The reference solution has twenty moves: nine for each ballot, and a crash and a restart between them.",

@@ -51,7 +51,7 @@ export default grading.exercise({
   stateless: true,
   exports: ["proposal"],
   hints: [
-    "First find out which promises count: those for this ballot, and each acceptor once.",
+    "First work out which promises count: only those for this ballot, and only one per acceptor.",
     "More than half of all acceptors must have promised. Two of four are not enough.",
     "Then look at what these acceptors had accepted. Only the ballots matter, not how many acceptors name a value, nor which promise came first.",
     "Keep the promises whose round and proposer are those of `ballot`, and count their senders with a `Set`. With a majority, return the value accepted under the highest ballot (by round, then by name), or `own` if nothing was accepted.",

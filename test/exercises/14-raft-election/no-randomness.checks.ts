@@ -5,7 +5,7 @@ export default grading.prediction({
   choices: ["about 150 ms", "about 300 ms", "about a second", "never, within 10 seconds"],
   right: "never, within 10 seconds",
   hints: [
-    "Draw the moment at which the four timers fire. Which server can still give its vote to another one?",
+    "Sketch what happens at the moment when the four timers fire. Which server can still give its vote to another one?",
     "How many votes does each candidate get? And what happens after that?",
   ],
   outcome:

@@ -71,7 +71,7 @@ export default grading.exercise({
   hints: [
     "Begin with the term. What must the server forget when it hears of a higher one?",
     "Compare the logs by the *term* of their last entry first. Their lengths count only if these terms are equal.",
-    "Use this order: adopt a higher term (role, votedFor, votesGranted, save); decide; record the vote and save it; reply.",
+    "Work in this order: adopt a higher term (reset `role`, `votedFor` and, if you like, `votesGranted`, then save); decide; record the vote and save it; reply.",
   ],
   difference:
     "The reference solution also replies when it refuses, so that a candidate of an old term learns the new one.",

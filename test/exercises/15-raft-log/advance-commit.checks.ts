@@ -67,7 +67,7 @@ export default grading.exercise({
     "Sort the members' indices as numbers, the highest first. Where in this list is the highest index that a majority of the members has reached?",
     "With five members, three have reached the third highest index. With four members, the answer is the third highest too: two of four are not a majority.",
     "Figure 8: an entry from an older term is not safe just because a majority holds it. An entry from the leader's own term is, and it makes all entries before it safe.",
-    "Use `log.length` as the leader's own index, and sort with `(a, b) => b - a`. Return the index at place `Math.floor(members.length / 2)` if it is above `commitIndex` and its entry is from `currentTerm`; otherwise return `commitIndex`.",
+    "Use `log.length` as the leader's own index, and sort with `(a, b) => b - a`. Take the log index at position `Math.floor(members.length / 2)` of the sorted list. Return it if it is above `commitIndex` and its entry is from `currentTerm`; otherwise return `commitIndex`.",
   ],
   difference: "The reference solution sorts the indices once. Trying each index in turn works just as well.",
   checks: [

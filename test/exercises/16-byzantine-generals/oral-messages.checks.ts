@@ -176,8 +176,8 @@ export default grading.exercise({
   exports: ["relay", "decide"],
   hints: [
     "Pass a report on if its path has at most `traitorsTolerated` names. Every general on the path knows the report already.",
-    "With one traitor, each lieutenant takes the majority of several reports: the order that he received, and the order that every other lieutenant says he received.",
-    "With two traitors you must not believe a lieutenant's report at once. Take a vote about it too: what he told you, and what the others say that he told them. Use a recursive function that calls itself with a longer path.",
+    "With one traitor, each lieutenant takes the majority of several reports: the order that he received himself, and the orders that the other lieutenants say they received.",
+    "With two traitors, you cannot take a lieutenant's report at face value. Take a vote on that report too, counting what he told you and what the others say he told them. Use a recursive function that calls itself with a longer path.",
   ],
   difference:
     "The reference solution retreats if the votes are equal. Any other rule is right too, if all lieutenants have the same one.",

@@ -106,7 +106,7 @@ export default grading.exercise({
   stateless: true,
   exports: ["verify", "relay", "choice"],
   hints: [
-    "For `verify`, collect the names of the signers first. Check the first name, check that no name occurs twice, and then check each signature: its order, and its `after` against the names before it.",
+    "For `verify`, collect the names of the signers first. Check who signed first, and that no name occurs twice. Then check that each signature is for this order and that its `after` lists the earlier signers.",
     "A message that you pass on has all signatures that it came with, and yours at the end. Your `after` has all earlier signers.",
     "For `choice`, think of a commander who signed two orders. All loyal lieutenants have both, but not in the same sequence.",
   ],

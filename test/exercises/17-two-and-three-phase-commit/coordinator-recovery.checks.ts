@@ -94,7 +94,7 @@ export default grading.exercise({
     'If any participant was told "commit", which record must be in the log?',
     "A transaction has begun and is not decided. Its votes are lost. Can any participant have committed it? Can the coordinator still commit it?",
     "A participant may ask about a transaction that was decided long ago, even about one that has ended. Its outcome is still the one in the log.",
-    'The outcome is "commit" if the log has a commit for exactly this transaction, and otherwise "abort". For each transaction that has begun and not ended, tell it to every participant that has not acknowledged this transaction.',
+    'The outcome is "commit" if the log has a commit for exactly this transaction, and otherwise "abort". For each transaction that has begun but not ended, send its outcome to every participant that has not yet acknowledged that outcome.',
   ],
   difference:
     "The reference solution saves an abort that it decides during the recovery. It could leave that out: without a commit in the log, the answer is abort anyway.",

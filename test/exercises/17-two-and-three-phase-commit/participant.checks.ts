@@ -83,7 +83,7 @@ export default grading.exercise({
     "For each message that you send, ask: what will the coordinator do because of it? Will the participant still know after a crash what it said?",
     "With its yes, a participant gives up the right to abort. Before that, it may abort at any time.",
     "After an acknowledgement the coordinator may forget the transaction. So save the outcome before you acknowledge it.",
-    'Change the phase, save it, and only then send. A participant that has voted repeats its vote, and after a yes it only sends an Inquiry when it has waited. Acknowledge every outcome, even a repeated one. After a crash with nothing saved, the phase is "abort".',
+    'Change the phase, save it, and only then send. A participant that has voted repeats its vote if it is asked again. After a yes, `waited` does nothing but send an Inquiry. Acknowledge every outcome, even a repeated one. After a crash with nothing saved, the phase is "abort".',
   ],
   difference:
     "The reference solution also saves an abort if the participant has not voted yes, although an empty disk would mean the same. And after a commit it does not reply to a coordinator that asks for a vote again.",

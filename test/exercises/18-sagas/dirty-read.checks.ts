@@ -60,7 +60,7 @@ export default grading.exercise({
   exports: ["schedule"],
   hints: [
     "Both orders are created, and then both ask for the bicycle. The order that gets it must go on to the carrier, be refused there, and be undone.",
-    "A request and its answer are two moves. After `reserve`, the first order needs charge, ship, and charge again to undo the payment.",
+    "A request and its answer are two moves. After `reserve`, the first order goes to `charge`, then to `ship`, and then back to `charge` to undo the payment.",
     "The last move is the third message to `reserve`, which undoes the reservation. Bob's order needs only one more thing before that: its request must reach `reserve`.",
   ],
   difference: "The reference solution has fourteen moves, and no schedule has fewer.",

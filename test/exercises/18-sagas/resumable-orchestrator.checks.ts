@@ -168,9 +168,9 @@ export default grading.exercise({
   stateless: true,
   exports: ["woke", "heard", "waited"],
   hints: [
-    "Write one function that saves `progress` and sends the request that belongs to it. Call it whenever `progress` has changed.",
+    "Write one function that saves `progress` and sends the corresponding request. Call it whenever `progress` has changed.",
     "For each answer, ask two questions. Is it from the service that you are waiting for? Does it fit the direction?",
-    "If a service is silent, turn back *at* its step, not before it: its step may have been done.",
+    "If a service is silent, start undoing with *its* step, not the previous one: the service may have carried out the step.",
   ],
   difference: "The reference solution also saves when it starts, though nothing has changed then.",
   checks: [

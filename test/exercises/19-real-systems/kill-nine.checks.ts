@@ -65,7 +65,7 @@ function oneWrite(lost: number): string[] {
 export default grading.measure({
   hints: [
     "A leader sends AppendEntries: look for the first one after the kill.",
-    "The servers notice nothing when A is killed. The first sign that one of them has noticed the silence is a timer that fires.",
+    "The servers notice nothing when A is killed. When a timer fires, that is the first sign that a server has noticed the silence.",
     "The write that was under way is c1's. The line in which c1 asked for it comes before the kill.",
   ],
   difference:

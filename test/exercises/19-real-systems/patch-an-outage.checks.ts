@@ -222,7 +222,7 @@ export default grading.exercise({
   exports: ["promoteAfterSeconds", "acknowledgement", "preVote", "electionTimeoutMs"],
   hints: [
     "For the first setting, the task names two times. Choose a value between them.",
-    "An acknowledged write is safe if the servers that acknowledged it include one of those that elect the next primary. And writes must not need every server.",
+    "An acknowledged write is safe if at least one of the servers that elect the next primary has acknowledged it. And writes must not need every server.",
     "An election timeout must be longer than the heartbeat interval plus the delay of a slow message. But silence, an election and perhaps a second election must fit into one second.",
   ],
   difference:

@@ -90,7 +90,7 @@ export default grading.exercise({
   hints: [
     "`lock`: first look for the lock of another transfer. Then see whether there is enough money. The balance does not change yet.",
     "`decide`: two tellers ask. The second one must get the answer that the first one got.",
-    "`finish`: does the lock belong to this transfer? Compare the names before you change anything.",
+    "`finish`: does the lock belong to this transfer? Compare the lock's `transaction` with the one you were given before you change anything.",
   ],
   difference: "In the reference solution, only `finish` changes a balance.",
   checks: [

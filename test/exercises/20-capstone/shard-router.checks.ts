@@ -114,7 +114,7 @@ export default grading.exercise({
     "`serverFor` needs two look-ups: from the slot to its shard, and from the shard to the server.",
     "A refusal can be late: since then, the teller may have turned to another server. How can you see that in the table?",
     "Return a new table: `{ ...table, asks: { ...table.asks, [shard]: server } }`.",
-    "Find the shard whose entry in `asks` is `server`; if there is none, return the table as it is. Follow a refusal only to a server in that shard's list. After silence, take the server after `server` in the list, and after the last one the first.",
+    "Find the shard whose entry in `asks` is `server`; if there is none, return the table as it is. Follow a refusal only to a server in that shard's list. In `afterSilence`, pick the server that follows `server` in the list, wrapping around from the last to the first.",
   ],
   difference:
     "The reference solution looks for the shard whose entry in `asks` is this server. If there is none, the refusal is out of date, and the table stays as it is.",

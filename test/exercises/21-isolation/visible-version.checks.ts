@@ -44,7 +44,7 @@ export default grading.exercise({
   hints: [
     "Go through the versions from the newest to the oldest, and return the first one that is visible.",
     "Write a function that says whether one version is visible. Its first question is the same at every level: did the reader write it?",
-    'At "snapshot", `committed` must not be null, and at most `reader.snapshot`.',
+    'At the "snapshot" level, `committed` must not be null and must be at most `reader.snapshot`.',
   ],
   difference:
     "The solution keeps every version for ever. A database also has to find out which versions no running transaction can see any more, and remove them. PostgreSQL calls this vacuum.",

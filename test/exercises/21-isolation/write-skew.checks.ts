@@ -33,7 +33,7 @@ export default grading.exercise({
   exports: ["schedule"],
   hints: [
     "What must Ann's transaction find for her to insert a booking? And Ben's?",
-    "Both must count before either of them commits. After that, let both go on to their ends.",
+    "Both must count before either of them commits. After that, let both transactions run to completion.",
     "Ann and Ben take turns: both send Count, both get the answer, both send Write, both get the answer, both send Commit.",
   ],
   difference: "The reference solution has ten moves, and no schedule has fewer.",

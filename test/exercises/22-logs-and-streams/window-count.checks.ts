@@ -31,7 +31,7 @@ export default grading.exercise({
   exports: ["createCounter"],
   hints: [
     "Keep one count for each window, and the watermark. The window of an order begins at `Math.floor(happened / length) * length`.",
-    "Is the order's window already past the watermark? Then it is late: return its window at once. If not, move the watermark and look for windows that are due now.",
+    "Has the watermark already reached the end of the order's window? If so, the order is late: return its window at once. If not, move the watermark and look for windows that are due now.",
     "A window is due if its end is above the old watermark, and not above the new one. So you need not remember which windows were published.",
   ],
   difference:

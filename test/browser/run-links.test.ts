@@ -95,3 +95,22 @@ test(
     await poll(() => textOf(other, "first")).toContain('relay("backup")');
   },
 );
+
+test("a higher load, set with the slider of the machines, travels in a link", { timeout: 240_000 }, async () => {
+  const { page } = await open(sender, server, "01-why-distribute");
+  const cell = cellOf(page, "open-for-business");
+  await scrollTo(cell);
+  await cell.getByRole("slider", { name: "Moment" }).fill("12");
+  await cell.getByRole("slider", { name: "Load" }).press("End");
+  const question = await cell.getByRole("heading", { name: /^What if the load is 4 times as high/ }).innerText(slowly);
+  const other = await opened(await copied(page, button(cell, "Copy link")));
+  await other.getByRole("heading", { name: question }).waitFor(slowly);
+  const ends = [];
+  for (const place of [cell, stageOf(other)]) {
+    await playerIn(place).press("End");
+    // The changed run is long, and comes in parts: the orders have piled up only in the last.
+    ends.push(await button(place, /^shop: orders has [3-9]\d items$/).textContent());
+  }
+  expect(ends[1]).toBe(ends[0]);
+  expect(await stageOf(other).getByRole("alert").count()).toBe(0);
+});

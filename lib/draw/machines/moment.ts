@@ -72,7 +72,7 @@ export function machinesAt(model: MachinesModel, index: number): readonly Machin
       colour: model.layout.lanes[lane]!.colour,
       role: said === name ? "" : said,
       condition,
-      isCurrent,
+      isCurrent: isCurrent && index > 0,
       fields: fields.filter((field) => field.name !== "role" && !own.some((stack) => stack.name === field.name)),
       stacks: own,
     };

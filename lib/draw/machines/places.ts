@@ -31,19 +31,21 @@ export interface Places {
 /** Heights within a box. */
 export const room = { name: 28, role: 14, field: 16, caption: 20, below: 7 } as const;
 
+type Detail = Pick<Box, "width" | "fields" | "stacks" | "stackHeight">;
+
 /** How much is written on a machine, from all to only its name. */
-const details = [
+const details: readonly Detail[] = [
   { width: 148, fields: 3, stacks: 2, stackHeight: 60 },
   { width: 116, fields: 2, stacks: 1, stackHeight: 30 },
   { width: 92, fields: 1, stacks: 1, stackHeight: 16 },
   { width: 72, fields: 0, stacks: 0, stackHeight: 0 },
-] as const;
+];
 
 const margin = 14;
 const heightMost = 560;
 
 /** Each box as large as the run will need it, so that nothing moves while it plays. */
-function boxesOf({ machines, states, steps }: MachinesModel, detail: (typeof details)[number]): readonly Box[] {
+function boxesOf({ machines, states, steps }: MachinesModel, detail: Detail): readonly Box[] {
   const all = [...states, ...steps.flatMap(({ changes }) => changes)];
   return machines.names.map((name, lane) => {
     const own = all.filter((state) => state.lane === lane);
@@ -117,7 +119,7 @@ function downwards(boxes: readonly Box[], rows: readonly (readonly number[])[], 
 
 /** The first machine at the top, and the others clockwise; as flat as leaves room for the messages. */
 function ring(boxes: readonly Box[], width: number, most: number): Places | undefined {
-  const gap = boxes.length > 8 ? 8 : 44;
+  const gap = Math.max(10, Math.min(width / 8, 260 / boxes.length));
   const angles = boxes.map((_, lane) => (2 * Math.PI * lane) / boxes.length);
   const widest = Math.max(0.5, ...angles.map((angle) => Math.sin(angle)));
   for (let down = 100; down < most; down += 10) {
@@ -145,7 +147,8 @@ function ring(boxes: readonly Box[], width: number, most: number): Places | unde
  */
 export function placesOf(model: MachinesModel, width: number, order: Scene = model.machines): Places {
   const rows = rowsOf(order);
-  const sized = details.map((detail) => boxesOf(model, detail));
+  // A ring needs its height for the links.
+  const sized = details.map((detail) => boxesOf(model, rows ? detail : { ...detail, stackHeight: Math.min(30, detail.stackHeight) }));
   for (const boxes of rows ? sized : []) {
     const places = across(boxes, rows!, width) ?? downwards(boxes, rows!, width);
     if (places) return places;

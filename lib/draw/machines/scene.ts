@@ -59,6 +59,9 @@ export function sceneOf(run: Traced, plan: Plan, stepOf: (event: number) => numb
       if (!links.has(key)) links.set(key, pair);
     }
   }
+  // A cut in both directions is two events, and is seen whole from the first.
+  const firstStep = (kind: "cut" | "heal", at: number): number =>
+    stepOf(events.findIndex((event) => event.at === at && event.kind === kind));
   const programs = plan.nodes.map((node) => ownField(run.protocols, node)?.name);
   const [[first] = [0]] = links.values();
   const takesTime = messages.some(({ sentAt, copies }) => copies.some(({ at }) => at > sentAt));
@@ -75,10 +78,9 @@ export function sceneOf(run: Traced, plan: Plan, stepOf: (event: number) => numb
     stacks: stacksOf(run, plan, laneOf, stepOf),
     outages: walls
       .filter((wall) => wall.from <= plan.to && (!wall.isHealed || wall.to >= plan.from))
-      .map(({ cut, event, links: pairs, to, isHealed }): Outage => {
-        const healed = events.findIndex((one) => one.kind === "heal" && one.id === cut);
-        const end = isHealed && to <= plan.to ? { until: stepOf(healed) } : {};
-        return { cut, links: pairs.flatMap((pair) => pairOf(...pair)), from: stepOf(event), ...end };
+      .map(({ cut, links: pairs, from, to, isHealed }): Outage => {
+        const end = isHealed && to <= plan.to ? { until: firstStep("heal", to) } : {};
+        return { cut, links: pairs.flatMap((pair) => pairOf(...pair)), from: firstStep("cut", from), ...end };
       }),
     ...(latency ? { scalings: { ...others, ...(takesTime ? { latency } : {}) } } : {}),
   };

@@ -148,7 +148,9 @@ function ring(boxes: readonly Box[], width: number, most: number): Places | unde
 export function placesOf(model: MachinesModel, width: number, order: Scene = model.machines): Places {
   const rows = rowsOf(order);
   // A ring needs its height for the links.
-  const sized = details.map((detail) => boxesOf(model, rows ? detail : { ...detail, stackHeight: Math.min(30, detail.stackHeight) }));
+  const sized = details.map((detail) =>
+    boxesOf(model, rows ? detail : { ...detail, stackHeight: Math.min(30, detail.stackHeight) }),
+  );
   for (const boxes of rows ? sized : []) {
     const places = across(boxes, rows!, width) ?? downwards(boxes, rows!, width);
     if (places) return places;

@@ -14,7 +14,7 @@ Tests the checks of the exercises: every wrong answer must be caught by the chec
 pass, and the stub must score nothing. First, it updates the learner's file in exercises/ (unless it was edited), and
 the title and points in the chapter's metadata.
 
-  npm run mutants                              all exercises, about three minutes
+  npm run mutants                              all exercises, a few minutes
   npm run mutants -- 05-two-generals           a chapter's
   npm run mutants -- 14-raft-election/request-vote
 

@@ -63,3 +63,9 @@ test("a run that ends only at the bounds of the check is not stuck; one that end
   expect(held(reaches(3), (state) => state.n !== 20).passed).toBe(false);
   expect(held({ ...reaches(9), kind: "sometimes" }, within).passed).toBe(false);
 });
+
+test("a run that is stuck is shown with how it goes on", () => {
+  const { message, run } = held({ kind: "canAlwaysReach", name: "the goal", holds: ({ n }) => n === 3 });
+  expect(message).toMatch(/^the run below is stuck: after event 4, /);
+  expect(run!.lines).toHaveLength(9);
+});

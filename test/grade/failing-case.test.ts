@@ -147,3 +147,28 @@ test("events that only repeat are counted", () => {
     "41. 2000.00  B crashes",
   ]);
 });
+
+describe("a check of a total", () => {
+  const total = grading.example({
+    name: "the sum is right",
+    points: 1,
+    run(answer) {
+      const sum = Array.from({ length: 100 }, (_, at) => Number(answer.call("f", at))).reduce(
+        (one, other) => one + other,
+      );
+      grading.expectEqual(sum, 4950, "the sum");
+    },
+    smallCase: { hint: "Look at 2.", run: (answer) => grading.expectEqual(answer.call("f", 2), 2, "f(2)") },
+  });
+  const exercise = { ...exerciseWith(() => undefined), checks: [total] };
+  const judged = async (body: string) => (await fromFile(exercise, `export const f = (n) => ${body};`)).checks[0];
+
+  test("is told by its small case, if the answer fails there too", async () => {
+    expect(await judged("n + 1")).toMatchObject({ points: 0, message: "f(2): expected 2, got 3", hint: "Look at 2." });
+    expect(await judged("Math.min(n, 98)")).toMatchObject({ points: 0, message: "the sum: expected 4950, got 4949" });
+  });
+
+  test("gives its points whatever the small case says", async () => {
+    expect(await judged("(n === 2 ? 3 : n === 3 ? 2 : n)")).toMatchObject({ passed: true, points: 1 });
+  });
+});

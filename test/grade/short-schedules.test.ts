@@ -72,3 +72,25 @@ test("moves after the one that breaks the protocol cost nothing if they are poss
   expect(failing(playedOn)).toEqual([]);
   expect(failing([...playedOn, { kind: "deliver", from: "ship", to: "saga", nth: 9 }])).toHaveLength(3);
 });
+
+const timer = (node: string) => ({ kind: "timer", node, timer: "election" });
+const deliver = (from: string, to: string) => ({ kind: "deliver", from, to, nth: 1 });
+
+test("a move that is not possible is shown after the moves before it, with what could happen instead", () => {
+  const exercise = grading.loadExercise(root, "12-leader-election/split-brain");
+  const [{ calls } = {}] = judged(exercise, [timer("A"), deliver("B", "A"), timer("C")]);
+  expect(calls).toHaveLength(4);
+  expect(calls![0]).toMatch(/1\. A's timer election fires, .*sends RequestVote .* to B and C and D$/);
+  expect(calls![1]).toBe('  2. { kind: "deliver", from: "B", to: "A", nth: 1 }   ✗ not possible');
+  expect(calls![2]).toContain("RequestVote from A to B (nth 1)");
+  expect(calls![3]).toContain('B\'s "election"');
+});
+
+test("of a schedule that is too long, the first move is marked that the goal does not need", () => {
+  const exercise = grading.loadExercise(root, "12-leader-election/split-brain");
+  const elected = (one: string, other: string) => [timer(one), deliver(one, other), deliver(other, one)];
+  const beats = Array.from({ length: 4 }, () => ({ kind: "timer", node: "A", timer: "heartbeat" }));
+  const { calls, note } = judged(exercise, [...elected("A", "B"), ...beats, ...elected("C", "D")]).at(-1)!;
+  expect(note).toBe("The goal does not depend on 4 moves of this schedule.");
+  expect(calls!.flatMap((line, at) => (line.includes("✗") ? [at + 1] : []))).toEqual([4]);
+});

@@ -211,3 +211,24 @@ describe("a claim about a whole run", () => {
     }
   });
 });
+
+it("a smaller run does not leave out a timer that was due before it was set again", () => {
+  const protocol: Protocol<{ rounds: number }, never, "soon" | "round"> = {
+    name: "rounds",
+    members: ["A"],
+    start(_self, _saved, out) {
+      out.setTimer("soon", [10, 10]);
+      out.setTimer("round", [100, 100]);
+      return { rounds: 0 };
+    },
+    onMessage: () => undefined,
+    onTimer(state, timer, out) {
+      if (timer !== "round") return;
+      state.rounds += 1;
+      out.setTimer("soon", [10, 10]);
+    },
+  };
+  const properties = [always<{ rounds: number }>("no round ends", (world) => world.state("A")?.rounds === 0)];
+  const { smallest } = checkSeeds({ seeds: 1, run: (seed) => ({ protocol, seed }), properties });
+  expect(smallest!.headlines).toEqual(["A's timer soon fires", "A's timer round fires"]);
+});

@@ -103,7 +103,7 @@ export default grading.exercise({
         // The last run that is played is shown, so it is a short one.
         play(answer, 1, 2, 2, 0.4);
         grading.expectTrue(false, "in 360 other runs, no two clients had the lock at the same time", {
-          note: "They had three clients with one or five turns each, or four with five, with and without copies of messages. Your server also gets this shorter run right:",
+          note: "These runs had three or four clients, up to five turns, and sometimes copies of messages. Below is a shorter run of that kind.",
           expected: "a server that is wrong in some run",
           happened: "a server that is right in every run that was tried",
         });

@@ -27,6 +27,7 @@ function answerTo(compiler: Compiler, question: Question): unknown {
     const faults = faultsBy(compiler.tslab.typescript, courseRoot, question.path, question.content);
     return faults.filter(({ message }) => !alternatives.test(message));
   }
+  if (question.kind === "objections") return compiler.objections(question.draft, question.declarations);
   if (question.kind === "forget") return compiler.without(question.names, question.declarations);
   const { code, declarations } = question;
   if (question.kind === "prepare") return compiler.prepare(code, declarations, question.repeats);

@@ -3,6 +3,7 @@ import type { BundleOptions, TypedFile, TypeFault } from "../../lib/grade/check-
 import type { Bundled } from "../../lib/grade/compile";
 import type { Outline } from "../../lib/grade/score";
 import type { Found, JudgeLimits, Task, Told } from "../../lib/grade/told";
+import type { Draft } from "../kernel/asked";
 import type { PreparedCell } from "../kernel/prepared";
 
 /** A part that is large and rarely needed, and therefore sent when a cell asks for it. */
@@ -88,6 +89,7 @@ export type Question =
   | { readonly kind: "answer"; readonly answer: BundleOptions; readonly library: string | null }
   | ({ readonly kind: "types" } & Omit<TypedFile, "root">)
   | { readonly kind: "prepare"; readonly code: string; readonly declarations: string; readonly repeats: boolean }
+  | { readonly kind: "objections"; readonly draft: Draft; readonly declarations: string }
   | { readonly kind: "forget"; readonly names: readonly string[]; readonly declarations: string }
   | {
       readonly kind: "complete" | "inspect";

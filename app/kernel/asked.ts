@@ -27,3 +27,22 @@ export function namesToForget(target: unknown, question: unknown): readonly stri
     ? names.filter((name) => typeof name === "string" && /^[\p{L}\p{N}_$]+$/u.test(name))
     : [];
 }
+
+/** The page asks the kernel itself what the compiler objects to in a cell that is being written. */
+export const objectionsTarget = "distlab.objections";
+
+export interface Draft {
+  readonly code: string;
+  /** Imports of other cells that the code needs, and the kernel has not had yet. */
+  readonly imports: string;
+}
+
+export interface Objection {
+  /** From 1. */
+  readonly line: number;
+  /** From 1. */
+  readonly column: number;
+  readonly message: string;
+  /** The code is wrong whatever other cells declare. */
+  readonly isSyntax: boolean;
+}

@@ -2,6 +2,7 @@
  * Cells to JavaScript: tslab's converter, made strict, with positions that lead back to the cell, and rebuilt when it
  * breaks. Completion and inspection go the same way.
  */
+import type { Draft, Objection } from "./asked";
 import { commandsIn } from "./commands";
 import { CompilerOverrides } from "./compiler-options";
 import type { CompiledCell, PreparedCell, RejectedCell } from "./prepared";
@@ -28,6 +29,8 @@ export class CompilerCrash extends Error {
 }
 
 const repeatedMax = 100;
+/** TypeScript gives lower numbers to errors of syntax. */
+const firstTypeError = 2000;
 
 export class Compiler {
   readonly tslab: Tslab;
@@ -76,6 +79,22 @@ export class Compiler {
     if (compiled.kind !== "code") return declarations;
     // These come first, a line each.
     return compiled.declarations.split("\n").slice(anew.length).join("\n");
+  }
+
+  /** What the compiler would refuse in a cell. Nothing is emitted, because tslab emits each imported file only once. */
+  objections({ code, imports }: Draft, declarations: string): readonly Objection[] {
+    const { module, mode } = this.tslab.getCodeMetadata(code);
+    if (module !== undefined || mode === "browser" || commandsIn(code) !== undefined) return [];
+    // The first line is always refused.
+    const compiled = this.compile(`${imports.replaceAll("\n", " ")}; (0).nothing;\n${code}`, declarations);
+    return (compiled.kind === "diagnostics" ? compiled.diagnostics : [])
+      .filter(({ fileName, start }) => fileName === undefined && start.line > 0)
+      .map(({ start, messageText, code: number }) => ({
+        line: start.line,
+        column: start.character + 1,
+        message: messageText,
+        isSyntax: number < firstTypeError,
+      }));
   }
 
   /** While a control moves, the same few cells run again and again, after the same declarations. */

@@ -15,7 +15,7 @@ import { CellRunner } from "./cell-runner";
 import type { Outcome, Progress } from "./cell-runner";
 import { Compiler } from "./compiler";
 import { currentCell, leaveCell, runAs } from "./context";
-import { answerTo, namesToForget } from "./asked";
+import { answerTo, namesToForget, objectionsTarget, type Draft } from "./asked";
 import { answerControls, readControls } from "./controls";
 import { Guard } from "./guard";
 import { History } from "./history";
@@ -220,6 +220,7 @@ export class Host {
   }
 
   #asked(target: unknown, question: unknown): unknown {
+    if (target === objectionsTarget) return { found: this.#compiler.objections(question as Draft, this.#runner.declarations) };
     const forgotten = namesToForget(target, question);
     if (forgotten === null) return this.#guard.user(() => answerTo(target, question));
     this.#runner.declarations = this.#compiler.without(forgotten, this.#runner.declarations);

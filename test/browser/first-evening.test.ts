@@ -119,6 +119,19 @@ describe("Enter begins a new line and changes nothing that was typed", () => {
   });
 });
 
+test("a cell's errors are underlined while one types, but no name of a cell that has not run yet", async () => {
+  const { page } = await open(context, server, chapter);
+  const underlined = (): Promise<string[]> => cellOf(page, "last").locator(".cm-lintRange-error").allTextContents();
+  await typeInto(page, "last", "leader.length;\nconst for = 1;");
+  await expect.poll(underlined, { timeout: 90_000 }).toContain("for");
+  expect(await underlined()).not.toContain("leader");
+  await run(page, "first");
+  await typeInto(page, "last", "leader.lenght;");
+  await poll(underlined).toEqual(["lenght"]);
+  await typeInto(page, "last", "leader.length;");
+  await poll(underlined).toEqual([]);
+});
+
 /** Two clicks of an eager hand. */
 async function clickTwice(button: Locator): Promise<void> {
   const { x, y, width, height } = (await button.boundingBox())!;

@@ -6,7 +6,7 @@ import { signal, type ReadonlySignal } from "@preact/signals";
 import { tookLonger } from "../../../lib/grade/told";
 import type { FromCells, PageReply, PageRequest, PartName, RunMessage, ToCells } from "../../browser-kernel/messages";
 import { courseRoot } from "../../browser-kernel/scope";
-import { namesToForget } from "../../kernel/asked";
+import { namesToForget, objectionsTarget, type Draft } from "../../kernel/asked";
 import type { PreparedCell } from "../../kernel/prepared";
 import type { PublishedCells, RecordedOutput } from "../../site/contents";
 import { TabCompiler } from "./compiler";
@@ -349,6 +349,10 @@ export class TabKernel implements ChapterKernel {
   }
 
   async ask(target: string, question: object): Promise<unknown> {
+    if (target === objectionsTarget) {
+      const draft = question as Draft;
+      return { found: await this.#compiler.ask({ kind: "objections", draft, declarations: this.#declarations }) };
+    }
     const forgotten = namesToForget(target, question);
     if (forgotten !== null) {
       this.#declarations = await this.#compiler.without(forgotten, this.#declarations);

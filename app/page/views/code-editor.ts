@@ -1,9 +1,10 @@
-/** The editor of a code cell: Jupyter's keys, the focus that was wished for, and the marks of an error. */
+/** The editor of a code cell: Jupyter's keys, the focus that was wished for, and the marks of errors. */
 import { EditorSelection } from "@codemirror/state";
 import type { EditorView, KeyBinding } from "@codemirror/view";
 import { useComputed } from "@preact/signals";
 import type { RefObject } from "preact";
-import { useEffect, useLayoutEffect, useMemo } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { objectionsTarget, type Objection } from "../../kernel/asked";
 import { perform, showMarks } from "../editor/editor";
 import { marksOf, type Mark } from "../model/errors";
 import type { Cell } from "../../notebook/notebook";
@@ -75,6 +76,39 @@ export function goTo(view: EditorView | null, mark: Mark): void {
   view.focus();
 }
 
+/** Errors are looked for this long after the last key. */
+const lookAfterMs = 700;
+
+/** What the compiler objects to in a cell; null where the kernel cannot say it now. */
+async function objectionsTo({ kernel, freshness }: OpenChapter, { id, source }: Cell): Promise<readonly Mark[] | null> {
+  await freshness.load();
+  if (!kernel.canAsk) return null;
+  const { imports, cells } = freshness.plan([id], []);
+  const answer = await kernel.ask(objectionsTarget, { code: source, imports });
+  const { found } = (answer ?? {}) as { readonly found?: readonly Objection[] };
+  // The types of cells that have not run yet are not known.
+  const knowsTypes = cells.every((other) => other === id);
+  return found?.filter(({ isSyntax }) => knowsTypes || isSyntax) ?? null;
+}
+
+/** Underlines errors while the reader writes, as soon as the kernel has nothing else to do. */
+function useObjections(chapter: OpenChapter, cell: Cell, editor: LazyEditor): void {
+  const written = useRef(cell.source);
+  const isIdle = useComputed(() => chapter.kernel.state.value.kind === "idle").value;
+  // A cell that has run has the marks of its result.
+  useEffect(() => void (written.current = cell.source), [cell.executionCount, cell.outputs]);
+  useEffect(() => {
+    if (written.current === cell.source || !isIdle || editor.current?.hasFocus !== true) return;
+    const look = async (): Promise<void> => {
+      written.current = cell.source;
+      const marks = await objectionsTo(chapter, cell).catch(() => null);
+      if (marks !== null && editor.current?.state.doc.toString() === cell.source) showMarks(editor.current, marks);
+    };
+    const timer = setTimeout(() => void look(), lookAfterMs);
+    return () => clearTimeout(timer);
+  }, [cell.source, isIdle]);
+}
+
 export function useCodeEditor(
   place: RefObject<HTMLDivElement | null>,
   chapter: OpenChapter,
@@ -93,6 +127,7 @@ export function useCodeEditor(
     onFocus: () => chapter.document.noteFocus(id, "edit"),
   });
   useEditorFocus(chapter, id, view);
+  useObjections(chapter, cell, view);
   const error = cell.outputs.find((output) => output.kind === "error");
   useEffect(() => {
     if (view.current !== null) showMarks(view.current, error === undefined ? [] : marksOf(error, cell.executionCount));

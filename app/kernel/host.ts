@@ -220,7 +220,8 @@ export class Host {
   }
 
   #asked(target: unknown, question: unknown): unknown {
-    if (target === objectionsTarget) return { found: this.#compiler.objections(question as Draft, this.#runner.declarations) };
+    if (target === objectionsTarget)
+      return { found: this.#compiler.objections(question as Draft, this.#runner.declarations) };
     const forgotten = namesToForget(target, question);
     if (forgotten === null) return this.#guard.user(() => answerTo(target, question));
     this.#runner.declarations = this.#compiler.without(forgotten, this.#runner.declarations);

@@ -40,8 +40,8 @@ function answerTo(compiler: Compiler, question: Question): unknown {
 function compiled(compiler: Compiler, answer: BundleOptions, library: string | null): Bundled {
   const source = answerText(answer);
   if (typeof source !== "string") return source;
-  const { name, exports = [], imports = [] } = answer;
-  const options = { source, name, exports, imports, ...(library === null ? {} : { library }) };
+  const { name, exports = [], imports = [], lines = false } = answer;
+  const options = { source, name, exports, imports, lines, ...(library === null ? {} : { library }) };
   return compileAnswer(compiler.tslab.typescript, options);
 }
 

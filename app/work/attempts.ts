@@ -77,7 +77,7 @@ export class Attempts<How = void> {
     const result = await this.checks.check(id, content, how);
     const { score, maxScore, checks } = result;
     // Another check shows the failing runs again.
-    const told = checks.map(({ run: _run, replay: _replay, ...rest }) => rest);
+    const told = checks.map(({ run: _run, replay: _replay, stepped: _stepped, ...rest }) => rest);
     const last = { at: new Date().toISOString(), version, result: { ...result, checks: told } };
     await this.change(id, (old) => ({ score, maxScore, best: Math.max(old.best, score), last }));
     return result;

@@ -5,6 +5,7 @@
 import type { Data } from "../data";
 import type { Run } from "../sim";
 import type { GuestReply, GuestRequest } from "./guest";
+import type { Place } from "./guest-answer";
 
 /** One call, and what came of it. */
 export interface Call {
@@ -14,8 +15,12 @@ export interface Call {
   readonly said: string;
   /** The object whose method was called, or that the call created; 0 for the answer's exports. */
   readonly objectId: number;
-  /** A copy of the answer in which calls can be made again. @throws AnswerError where there is no such copy */
-  readonly copy: (which: WhichCopy) => Copy;
+  /**
+   * A copy of the answer in which calls can be made again.
+   * @param place where the copy is made. Default: where the call was
+   * @throws AnswerError where there is no such copy
+   */
+  readonly copy: (which: WhichCopy, place?: Place) => Copy;
   /** Of a handler that `attempt` called: the call that left the state with which this one began, if any. */
   attempt?: { readonly after: Call | undefined };
 }
@@ -39,6 +44,7 @@ export interface Compared {
 
 const firstMost = 200;
 const callsMost = 5000;
+const lettersKeptMost = 2_000_000;
 
 /** The calls of one check. */
 export class CallLog {
@@ -53,13 +59,16 @@ export class CallLog {
   compared: Compared | undefined;
   /** Whether the check ran out of steps, time or memory: then none of its calls is made again. */
   isCutOff = false;
+  latest: Call | undefined;
+  /** The call that made each object. */
+  readonly created = new Map<number, Call>();
   private isJudged = false;
-  private latest: Call | undefined;
   private readonly leftBy = new WeakMap<object, Call>();
 
   add(call: Call): void {
     if (this.first.length < firstMost) this.first.push(call);
     this.latest = call;
+    if (call.request.kind === "create" && call.objectId !== 0) this.created.set(call.objectId, call);
     this.run = undefined;
     if (this.calls === undefined) return;
     if (this.isJudged) this.from = this.calls.length;
@@ -77,6 +86,16 @@ export class CallLog {
     this.calls = [...calls];
     this.from = 0;
     this.isJudged = false;
+  }
+
+  /** The same log, small enough to be kept while other checks run: they need the memory. */
+  trimmed(): this {
+    const isLarge = (calls: Iterable<Call>): boolean =>
+      [...calls].reduce((sum, { asked, said }) => sum + asked.length + said.length, 0) > lettersKeptMost;
+    if (isLarge(this.calls ?? [])) this.calls = undefined;
+    if (isLarge(this.created.values())) this.created.clear();
+    while (isLarge(this.first)) this.first.length >>= 1;
+    return this;
   }
 
   /** Notes that the handler which `run` calls is tried by itself. @param stateOf the state that it leaves */

@@ -47,17 +47,49 @@ const isName = (text: string): boolean => /^[a-z_$][\w$]*$/i.test(text);
 /** How a field is written after the name of its object. */
 export const fieldText = (name: string): string => (isName(name) ? `.${name}` : `[${JSON.stringify(name)}]`);
 
-/** One line for each call, and below a handler's call one line for each thing that it did. */
-export function callLines(calls: readonly Call[], mark?: Mark): readonly string[] {
+/** How the calls of one case are written. */
+export interface CallWriter {
+  readonly objects: ReadonlyMap<number, string>;
+  /** What several calls are given: `config = { … }`. */
+  readonly shared: readonly string[];
+  /** A call with its result: one line, or one for each call of a `callAll`. */
+  readonly written: (call: Call) => string[];
+}
+
+export function callWriter(calls: readonly Call[]): CallWriter {
   const objects = objectNames(calls);
   const shared = sharedArguments(calls);
-  const lines = [...shared].map(([text, name]) => `${indent}${name} = ${text}`);
+  const writtenCall = (call: Call): string[] => {
+    const { kind, name, draft, out } = call.request;
+    const object = objects.get(call.objectId);
+    if (kind === "calls") return madeTogether(call, object);
+    const given = argumentsOf(call).map((argument, index) => {
+      if (index === out) return "out";
+      return draft === true && index === 0 ? "state" : (shared.get(codeText(argument)) ?? codeText(argument));
+    });
+    const callee = [object, name].filter(Boolean).join(kind === "create" ? " = " : ".");
+    return [`${callee}(${given.join(", ")})${outcomeOf(call)[0] ?? ""}`];
+  };
+  return { objects, shared: [...shared].map(([text, name]) => `${name} = ${text}`), written: writtenCall };
+}
+
+/** What a call has sent, saved or thrown. */
+export function effectsOf(call: Call): readonly string[] {
+  const reply = replyOf(call);
+  if (reply.kind === "handled") return reply.effects.slice(0, effectsMost).map((effect) => effectText(effect));
+  return outcomeOf(call).slice(1).filter(Boolean);
+}
+
+/** One line for each call, and below a handler's call one line for each thing that it did. */
+export function callLines(calls: readonly Call[], mark?: Mark): readonly string[] {
+  const writer = callWriter(calls);
+  const lines = writer.shared.map((line) => `${indent}${line}`);
   let state: Data | undefined;
   let number = 0;
   for (const [at, call] of calls.entries()) {
-    const { kind, name, draft, out } = call.request;
+    const { kind, draft } = call.request;
     // The protocol whose handler is tried is made by the check: the handler's call says enough.
-    if (kind === "create" && !objects.has(call.objectId)) continue;
+    if (kind === "create" && !writer.objects.has(call.objectId)) continue;
     const args = argumentsOf(call);
     const reply = replyOf(call);
     // Such as `empty()` for each of five replicas.
@@ -67,14 +99,8 @@ export function callLines(calls: readonly Call[], mark?: Mark): readonly string[
       lines.push(...(state === undefined ? [] : [""]), `${indent}state = ${codeText(args[0])}`);
     }
     if (draft === true) state = reply.kind === "handled" ? (reply.state as Data) : args[0];
-    const given = args.map((argument, index) => {
-      if (index === out) return "out";
-      return draft === true && index === 0 ? "state" : (shared.get(codeText(argument)) ?? codeText(argument));
-    });
-    const object = objects.get(call.objectId);
-    const callee = kind === "create" ? `${object} = ${name}` : [object, name].filter(Boolean).join(".");
-    const [returned = "", ...done] = outcomeOf(call);
-    const made = kind === "calls" ? madeTogether(call, object) : [`${callee}(${given.join(", ")})${returned}`];
+    const done = outcomeOf(call).slice(1);
+    const made = writer.written(call);
     if (at === mark?.at && mark.part !== undefined) made.splice(mark.part + 1);
     if (kind === "calls") lines.push(`${indent}(The next results are read only after the last of these calls.)`);
     if (at === mark?.at) made.push(`${made.pop()}   ✗ ${mark.text}`);

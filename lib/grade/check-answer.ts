@@ -3,9 +3,10 @@
  * takes the same steps as the terminal. What compiles and what judges is handed in.
  */
 import type { Bundled } from "./compile";
-import type { ExerciseResult } from "./result";
+import type { CheckResult, ExerciseResult } from "./result";
 import { exerciseResult, notJudged } from "./score";
 import type { Outline } from "./score";
+import { steppedCase } from "./stepped-case";
 import { nothingYet } from "./told";
 import type { ChecksModule, Found, JudgeLimits, Task } from "./told";
 
@@ -21,6 +22,8 @@ export interface BundleOptions {
   readonly exports?: readonly string[];
   /** The values that may be imported from `distlab`. Types may always be. Default: none. */
   readonly imports?: readonly string[];
+  /** Whether there is to be a second script, which notes the lines that run. Default false. */
+  readonly lines?: boolean;
 }
 
 /** A file whose types are to be checked. */
@@ -82,6 +85,8 @@ export interface HowToCheck {
   readonly memoryMbMax?: number;
   /** Whether TypeScript's errors are looked for too. Default true. */
   readonly types?: boolean;
+  /** Whether failing cases come with the answer's lines that ran in each step, for a person to look at. Default false. */
+  readonly lines?: boolean;
 }
 
 export const defaultLimits: JudgeLimits = { timeMsMax: 30_000, memoryMbMax: 512 };
@@ -94,22 +99,24 @@ export async function checkAnswer(
 ): Promise<ExerciseResult> {
   const begin = performance.now();
   const { root, path, source, exercise, checks } = answer;
-  const { seedOffset = 0, drawings = "smallest", only, verdictOf, types = true } = how;
+  const { seedOffset = 0, drawings = "smallest", only, verdictOf, types = true, lines = false } = how;
   const { timeMsMax = defaultLimits.timeMsMax, memoryMbMax = defaultLimits.memoryMbMax } = how;
-  const wanted = { imports: exercise.imports ?? [], exports: exercise.exports };
+  const wanted = { imports: exercise.imports ?? [], exports: exercise.exports, lines };
   const compiling = parts.compile({ source, name: path.split(/[\\/]/).at(-1)!, root, ...wanted });
   const faults = types
     ? parts.typeFaults({ root, path, content: typeof source === "string" ? source : undefined })
     : [];
   const compiled = await compiling;
+  const counted = compiled.kind === "bundled" ? compiled.counted : undefined;
   const judgement = {
+    ...(counted === undefined ? {} : { counted: counted.script }),
     seedOffset,
     drawings,
     checkMsMax: Math.ceil(timeMsMax / 3),
     ...(only === undefined ? {} : { only }),
     ...(verdictOf === undefined ? {} : { verdictOf }),
   };
-  const { results, printed, problems, unfinished } =
+  const found: Found =
     compiled.kind === "refused"
       ? { ...nothingYet(), problems: [...compiled.problems] }
       : await parts.judge(
@@ -117,6 +124,11 @@ export async function checkAnswer(
           { timeMsMax, memoryMbMax },
           root,
         );
+  const { problems, unfinished } = found.judged ?? found;
+  const results = found.results.map(({ stepped: _unread, ...result }): CheckResult => {
+    const stepped = counted && steppedCase(found.cases?.get(result.name), counted.file);
+    return stepped === undefined ? result : { ...result, stepped };
+  });
   if (unfinished.length > 0) {
     const known = new Set(results.map(({ name }) => name));
     const during = exercise.checks.find(({ name }) => !known.has(name) && (only ?? name) === name);
@@ -124,5 +136,5 @@ export async function checkAnswer(
   }
   const typeErrors = (await faults).map(({ line, message }) => `line ${line}: ${message}`);
   const milliseconds = Math.round(performance.now() - begin);
-  return exerciseResult(exercise, results, { problems, printed, typeErrors, milliseconds });
+  return exerciseResult(exercise, results, { problems, printed: found.printed, typeErrors, milliseconds });
 }

@@ -3,6 +3,9 @@
  * that say what is allowed. The compiler is given, and nothing of Node's is needed: a browser's tab has both as well.
  */
 import type ts from "@tslab/typescript-for-tslab";
+import type { CodeFile } from "../lines/model";
+import { observed, observerName, observerSource } from "./observer";
+import type { Seen } from "./observer";
 import { counterName, countingSteps, stopName } from "./steps";
 
 /** TypeScript's own module: the one inside tslab, which is the only one that is everywhere. */
@@ -19,13 +22,21 @@ export interface CompileOptions {
   readonly imports?: readonly string[];
   /** An expression that makes an object of those values where the answer runs. Default: an empty object. */
   readonly library?: string;
+  /** Whether there is to be a second script, which notes the lines that run. Default false. */
+  readonly lines?: boolean;
 }
 
 /** An answer that can be loaded, or why it cannot. */
 export type Bundled =
   /** The script is an expression that makes a `Program`. */
-  | { readonly kind: "bundled"; readonly script: string }
+  | { readonly kind: "bundled"; readonly script: string; readonly counted?: CountedAnswer }
   | { readonly kind: "refused"; readonly problems: readonly string[] };
+
+/** The same answer with counters, and what their numbers stand for. */
+export interface CountedAnswer {
+  readonly script: string;
+  readonly file: CodeFile;
+}
 
 /** What a compiled answer is, where it runs. */
 export interface Program {
@@ -37,12 +48,15 @@ export interface Program {
   spend(steps: number): void;
   /** Below 0 when it has tried to take more than it may. */
   left(): number;
+  /** Only with counters. @param object what the answer exports, or what one of its functions has made */
+  look?(object: object): Seen;
 }
 
 /** Compiles an answer. It never throws for what the answer is. */
 export function compileAnswer(typescript: Compiler, options: CompileOptions): Bundled {
   try {
-    return compiled(typescript, options);
+    const plain = compiled(typescript, options);
+    return plain.kind === "bundled" && options.lines === true ? { ...plain, ...counted(typescript, options) } : plain;
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     return refused(`${options.name} is not TypeScript that can be read: it is nested too deeply`);
@@ -53,7 +67,19 @@ export function refused(...problems: readonly string[]): Bundled {
   return { kind: "refused", problems: [...new Set(problems)] };
 }
 
-function compiled(typescript: Compiler, options: CompileOptions): Bundled {
+/** An answer that cannot take counters is judged all the same. */
+function counted(typescript: Compiler, options: CompileOptions): { readonly counted?: CountedAnswer } {
+  try {
+    const { name, source: text } = options;
+    const { file, code } = observed(typescript, { name, text }, (statement) => declaredBy(typescript, statement));
+    const made = compiled(typescript, { ...options, source: code }, true);
+    return made.kind === "bundled" ? { counted: { script: made.script, file } } : {};
+  } catch {
+    return {};
+  }
+}
+
+function compiled(typescript: Compiler, options: CompileOptions, isObserved = false): Bundled {
   const { name, imports = [], library = "{}" } = options;
   const file = typescript.createSourceFile("answer.ts", options.source, typescript.ScriptTarget.ES2022);
   const survey = surveyed(typescript, file, name);
@@ -82,7 +108,9 @@ function compiled(typescript: Compiler, options: CompileOptions): Bundled {
     ...survey.problems.map((problem) => problem.replace("{rule}", rule)),
     ...loadingFaults(typescript, outputText, options, survey.loaded, rule),
   ];
-  return problems.length > 0 ? refused(...problems) : { kind: "bundled", script: programText(outputText, library) };
+  return problems.length > 0
+    ? refused(...problems)
+    : { kind: "bundled", script: programText(outputText, library, isObserved) };
 }
 
 /** What is read from the answer before its types are gone. */
@@ -195,11 +223,13 @@ function loadingFaults(
 }
 
 /** A `Program`, as text. The answer's own names are in a function of their own, and may be any. */
-function programText(output: string, library: string): string {
+function programText(output: string, library: string, isObserved: boolean): string {
   return `(() => {
   let ${counterName} = 0;
   const ${stopName} = () => { throw new RangeError("the answer has no steps left"); };
+  ${isObserved ? observerSource : ""}
   return {
+    ${isObserved ? `look: ${observerName}.look,` : ""}
     grant: (steps) => { ${counterName} = steps; },
     spend: (steps) => { ${counterName} -= steps; },
     left: () => ${counterName},

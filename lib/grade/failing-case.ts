@@ -14,7 +14,7 @@ import type { Outcome } from "./exercise";
 import { statesNote } from "./run-ending";
 
 /** Nobody follows more calls than these by hand. */
-const callsMost = 50;
+export const callsMost = 50;
 
 export const memoryNote = "Your code remembers something from earlier calls: the same input gives different results.";
 
@@ -27,8 +27,13 @@ const memoryHint =
 /** Whether an answer remembers something between calls: it may, it does although it must not, or none has been seen to. */
 export type Memory = "allowed" | "seen" | "not seen";
 
+/** An outcome, and the calls that its lines tell, where the grader has written these. */
+export interface CaseOutcome extends Outcome {
+  readonly case?: { readonly calls: readonly Call[]; readonly mark: Mark | undefined };
+}
+
 /** The failure of an example, with its calls. */
-export function withCase(outcome: Outcome, log: CallLog, memory: Memory): Outcome {
+export function withCase(outcome: Outcome, log: CallLog, memory: Memory): CaseOutcome {
   const isStateless = memory !== "allowed";
   // More calls would change what the judged copy remembers, and with it the verdicts of later checks.
   const which = memory === "not seen" ? "any" : "fresh";
@@ -40,20 +45,26 @@ export function withCase(outcome: Outcome, log: CallLog, memory: Memory): Outcom
   if (all.length === 0 || !all.every((call) => canBeFollowed(call))) return withFailingCall(outcome, log);
   const mark = markOf(all, log);
   const calls = all.slice(0, mark === undefined ? undefined : mark.at + 1);
-  const lines = callLines(calls, mark);
-  if (lines.length > 4 * callsMost) return withFailingCall(outcome, log);
+  const told = toldCase(calls, mark);
+  if (told.calls.length > 4 * callsMost) return withFailingCall(outcome, log);
   const again = playedAgain(calls, which);
-  if (again === undefined && memory === "seen") return { ...outcome, calls: lines, note: memoryNote };
+  if (again === undefined && memory === "seen") return { ...outcome, ...told, note: memoryNote };
   if (again !== undefined && firstChanged(calls, again) !== undefined) {
     const shown = isStateless ? twoResults(calls, log.calls ?? []) : undefined;
-
-    return { ...outcome, calls: shown ?? lines, note: afterOthersNote, ...(isStateless ? { hint: memoryHint } : {}) };
+    return { ...outcome, ...(shown ?? told), note: afterOthersNote, ...(isStateless ? { hint: memoryHint } : {}) };
   }
   const isSaid =
     calls.length === 1 && outcome.message.includes(`${calls[0]!.request.name}(`) && !outcome.message.includes("…");
   const saysAll = isSaid || calls.every((call) => hasOnlyCode(call));
-  return withPlainNames(saysAll ? outcome : { ...outcome, calls: lines }, calls, which);
+  return withPlainNames(saysAll ? { ...outcome, case: told.case } : { ...outcome, ...told }, calls, which);
 }
+
+type ToldCase = Required<Pick<CaseOutcome, "calls" | "case">>;
+
+const toldCase = (calls: readonly Call[], mark: Mark | undefined): ToldCase => ({
+  calls: callLines(calls, mark),
+  case: { calls, mark },
+});
 
 /** Whether the calls behind a check's own lines give other results in a fresh copy. The check's code may keep a count. */
 function dependsOnOthers(log: CallLog): boolean {
@@ -94,7 +105,7 @@ const hasOnlyCode = (call: Call): boolean =>
   argumentsOf(call).every((argument) => isRecord(argument) && "$defined" in argument);
 
 /** The first call whose result is wrong, where that can be told. */
-function markOf(calls: readonly Call[], { compared, calls: all = [], from }: CallLog): Mark | undefined {
+export function markOf(calls: readonly Call[], { compared, calls: all = [], from }: CallLog): Mark | undefined {
   const last = calls.at(-1)!;
   if (replyOf(last).kind === "fault") return { at: calls.length - 1, text: "fails" };
   const latest = all.slice(from).filter(({ request }) => request.kind !== "create");
@@ -163,7 +174,7 @@ function firstChanged(calls: readonly Call[], again: readonly Call[]): number | 
 }
 
 /** The number of a new object is no result, and neither is the order of fields. */
-function sameReply(one: Call, other: Call): boolean {
+export function sameReply(one: Pick<Call, "said">, other: Pick<Call, "said">): boolean {
   const [left, right] = [replyOf(one), replyOf(other)];
   return (left.kind === "created" && right.kind === "created") || sameResult(left, right);
 }
@@ -172,7 +183,7 @@ function sameReply(one: Call, other: Call): boolean {
 const inherited = ["constructor", "toString", "valueOf", "hasOwnProperty", "__proto__"];
 
 /** An odd name stays only if the answer treats it differently from a plain one, and then that is said. */
-function withPlainNames(outcome: Outcome, calls: readonly Call[], which: WhichCopy): Outcome {
+function withPlainNames(outcome: CaseOutcome, calls: readonly Call[], which: WhichCopy): CaseOutcome {
   const requests = calls.map(({ asked }) => asked).join("");
   // The check's own code, such as a hash function, may treat two names differently, whatever the answer does.
   if (requests.includes('"$defined"')) return outcome;
@@ -188,9 +199,13 @@ function withPlainNames(outcome: Outcome, calls: readonly Call[], which: WhichCo
       const note = `The name "${odd}" matters here: with a plain name, your code gives other results. Every JavaScript object inherits something called "${odd}", even an empty one.`;
       return { ...told, note, hint: `What does your code find when it looks up "${odd}"?` };
     }
-    const { message, expected, happened, calls: lines } = told;
+    const { message, expected, happened, calls: lines, case: { calls: before = calls, mark } = {} } = told;
     told = {
       ...told,
+      case: {
+        calls: before.map((call) => ({ ...call, asked: rename(call.asked), said: rename(call.said) })),
+        mark: mark && { ...mark, text: rename(mark.text) },
+      },
       message: rename(message),
       ...(expected === undefined ? {} : { expected: rename(expected) }),
       ...(happened === undefined ? {} : { happened: rename(happened) }),
@@ -204,7 +219,7 @@ function withPlainNames(outcome: Outcome, calls: readonly Call[], which: WhichCo
 const storiesMost = 12;
 
 /** What is said of an answer whose results depend on earlier calls; undefined if the check's first calls show none. */
-export function remembering({ first }: CallLog): Pick<Outcome, "message" | "hint" | "calls"> | undefined {
+export function remembering({ first }: CallLog): Pick<CaseOutcome, "message" | "hint" | "calls" | "case"> | undefined {
   const stories = storiesOf(first);
   const step = Math.ceil(stories.length / storiesMost);
   // Backwards and twice, so that every call comes after other calls than it did in the check.
@@ -215,9 +230,9 @@ export function remembering({ first }: CallLog): Pick<Outcome, "message" | "hint
   if (changed === undefined) return undefined;
   const story = tried.find((one) => one.includes(twice[changed]!))!;
   const at = story.indexOf(twice[changed]!);
-  const calls = twoResults(story, first) ?? linesOfTwo(story.slice(0, at + 1), again!.slice(changed - at, changed + 1));
+  const told = twoResults(story, first) ?? linesOfTwo(story.slice(0, at + 1), again!.slice(changed - at, changed + 1));
   const message = `${twice[changed]!.request.name || "the answer"} gives different results for the same input: your code remembers something from earlier calls`;
-  return { message, hint: memoryHint, calls };
+  return { message, hint: memoryHint, ...told };
 }
 
 /** Calls that need no others: a function's call by itself, and an object's calls from its creation on. */
@@ -233,7 +248,7 @@ function storiesOf(calls: readonly Call[]): readonly (readonly Call[])[] {
 }
 
 /** The same calls twice in a fresh copy, with as few others between them as it takes to get two different results. */
-function twoResults(story: readonly Call[], all: readonly Call[]): readonly string[] | undefined {
+function twoResults(story: readonly Call[], all: readonly Call[]): ToldCase | undefined {
   const others = storiesOf(all.slice(0, 200)).filter((other) => !story.includes(other[0]!));
   for (const between of [[], ...others.slice(0, storiesMost), others.flat().slice(0, callsMost / 2)]) {
     const played = playedAgain([...story, ...between, ...story], "fresh");
@@ -247,7 +262,7 @@ function twoResults(story: readonly Call[], all: readonly Call[]): readonly stri
 }
 
 /** Calls, and then some of them again, up to the one whose result differs. The objects of the second time are others. */
-function linesOfTwo(first: readonly Call[], second: readonly Call[]): readonly string[] {
+function linesOfTwo(first: readonly Call[], second: readonly Call[]): ToldCase {
   const calls = [...first, ...second.map((call) => ({ ...call, objectId: -call.objectId || 0 }))];
-  return callLines(calls, { at: calls.length - 1, text: "the same input as before, but another result" });
+  return toldCase(calls, { at: calls.length - 1, text: "the same input as before, but another result" });
 }

@@ -23,6 +23,7 @@ export interface Place {
 export interface JudgedAnswer extends Answer {
   /** At most 100 lines, cut short, and a last one that says how many more there were. */
   printed(): readonly string[];
+  readonly place: Place;
 }
 
 /**
@@ -56,6 +57,7 @@ export function guestAnswer(place: Place, steps: number = stepsMax): JudgedAnswe
     },
     inOneCheck: (run) => client.inOneCheck(run),
     printed: () => client.printed(),
+    place,
   };
 }
 
@@ -116,9 +118,9 @@ class RpcClient {
     throw this.stopped;
   }
 
-  private readonly copy = (which: WhichCopy): Copy => {
+  private readonly copy = (which: WhichCopy, place = this.place): Copy => {
     const send = (request: GuestRequest): string => {
-      const said = this.place.send(JSON.stringify({ ...request, quiet: true }));
+      const said = place.send(JSON.stringify({ ...request, quiet: true }));
       const reply = parsed(said);
       if (reply.kind === "fault" && reply.fault === "out of time") throw new AnswerError("out of time", reply.message);
       return said;
@@ -128,7 +130,7 @@ class RpcClient {
     if (exports === undefined || (exports === 0 && which === "fresh")) throw broken();
     const objects = new Map<number, number | undefined>();
     const defined = (field: string, value: unknown): unknown =>
-      field === "$defined" ? this.place.define(this.sources.get(value as number)!) : value;
+      field === "$defined" ? place.define(this.sources.get(value as number)!) : value;
     return (call, asked = call.asked) => {
       const request = JSON.parse(asked, defined) as GuestRequest;
       const objectId = request.objectId === 0 ? exports : objects.get(request.objectId);

@@ -8,7 +8,7 @@ import type { Program } from "./compile";
 
 /** What is asked of the guest. `objectId` is 0 for the answer's exports, otherwise what an earlier request created. */
 export interface GuestRequest {
-  readonly kind: "load" | "copy" | "value" | "has" | "call" | "calls" | "create" | "handle" | "grant";
+  readonly kind: "load" | "copy" | "value" | "has" | "call" | "calls" | "create" | "handle" | "grant" | "look";
   readonly objectId: number;
   readonly name: string;
   readonly args?: readonly unknown[];
@@ -303,6 +303,7 @@ function makePerform(
       const copy = program.run();
       return { kind: "created", objectId: copy === objects[0] ? 0 : objects.push(copy) - 1 };
     },
+    look: ({ objectId }) => ({ kind: "value", value: program.look?.(objects[objectId] as object) }),
     has: ({ objectId, name }) => ({ kind: "has", has: typeof find(objectId, name) === "function" }),
     value({ objectId, name }) {
       const value = find(objectId, name);

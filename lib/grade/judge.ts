@@ -4,11 +4,14 @@
  * happens next.
  */
 import { AnswerError } from "./answer";
+import { caseSteps } from "./case-steps";
+import type { Copies } from "./case-steps";
 import type { Exercise } from "./exercise";
 import type { JudgedAnswer } from "./guest-answer";
 import { withLimits } from "./limited-checks";
 import { TakesTooLong, withTimeLimit, realmAnswer } from "./realm";
 import { runChecks } from "./run-checks";
+import type { Failure } from "./run-checks";
 import type { Judgement, Told } from "./told";
 
 export type { Judgement, Told } from "./told";
@@ -28,7 +31,7 @@ export function judgeScript(
   tell: (told: Told) => void,
   confinement: Confinement = inRealm,
 ): void {
-  const { script, seedOffset, drawings, only, verdictOf, checkMsMax } = judgement;
+  const { script, counted, seedOffset, drawings, only, verdictOf, checkMsMax } = judgement;
   const unfinished = new Set<string>();
   const limited = withLimits(
     exercise,
@@ -39,23 +42,38 @@ export function judgeScript(
     },
   );
   try {
-    const answer = confinement.withTimeLimit(checkMsMax, () =>
-      confinement.load(script, { millisecondsMax: checkMsMax }),
-    );
+    const load = (text: string): JudgedAnswer => confinement.load(text, { millisecondsMax: checkMsMax });
+    const answer = confinement.withTimeLimit(checkMsMax, () => load(script));
+    const failures: Failure[] = [];
     runChecks(limited, answer, {
       seedOffset,
       drawings,
       ...(only === undefined ? {} : { only }),
       ...(verdictOf === undefined ? {} : { verdictOf }),
+      ...(counted === undefined ? {} : { onFailure: (failure) => failures.push(failure) }),
       onResult: (result) => {
         if (!unfinished.has(result.name)) tell({ kind: "result", result });
       },
     });
     tell({ kind: "printed", lines: answer.printed() });
+    if (counted !== undefined && failures.length > 0) {
+      tell({ kind: "judged" });
+      const finished = failures.filter(({ name }) => !unfinished.has(name));
+      confinement.withTimeLimit(checkMsMax, () =>
+        tellCases(finished, { judged: answer, counted: load(counted) }, tell),
+      );
+    }
   } catch (error) {
     if (error instanceof AnswerError) tell({ kind: "problem", problem: error.message });
     else if (error instanceof TakesTooLong) tell({ kind: "unfinished", what: `loading the answer ${error.message}` });
     else throw error;
   }
   tell({ kind: "done" });
+}
+
+function tellCases(failures: readonly Failure[], copies: Copies, tell: (told: Told) => void): void {
+  for (const failure of failures) {
+    const steps = caseSteps(failure, copies);
+    if (steps !== undefined) tell({ kind: "case", check: failure.name, steps });
+  }
 }

@@ -3,6 +3,7 @@
  * drawing, the page, JSON, and the formats of others.
  */
 import type { MimeBundle } from "../draw/drawing";
+import type { SteppedCase } from "./stepped-case";
 
 /** How a check goes about it. */
 export type CheckKind = "example" | "seeds" | "exhaustive" | "schedule" | "prediction" | "measurement";
@@ -40,6 +41,8 @@ export interface CheckResult {
   readonly run?: ShownRun;
   /** The case that fails, as lines: the state at the start, then each call with what came of it. */
   readonly calls?: readonly string[];
+  /** The case with the answer's lines that ran in each step. Only where they were asked for. */
+  readonly stepped?: SteppedCase;
   /** What else is needed to understand the case: that it fails only after other calls, or only with an odd name. */
   readonly note?: string;
   /** A notebook's cell that shows the run again, of a check that fails with one. */

@@ -10,7 +10,7 @@ import { example } from "./checks";
 import { isOtherForm, otherForm, ownFault, Wrong } from "./exercise";
 import type { Check, Exercise, FailingRun, Outcome, Setting } from "./exercise";
 import { memoryNote, remembering, withCase, withStoppedCall } from "./failing-case";
-import type { Memory } from "./failing-case";
+import type { CaseOutcome, Memory } from "./failing-case";
 import { watched } from "./pure";
 import { replayText } from "./replay-text";
 import type { AnswerPlace } from "./replay-text";
@@ -32,6 +32,15 @@ export interface RunOptions extends Partial<Pick<Setting, "seedOffset">> {
   readonly verdictOf?: string;
   /** Where the answer is, for the cell that shows a failing run again. Default: in its file. */
   readonly place?: AnswerPlace;
+  /** Called for each check that fails, with what it takes to play its case again. */
+  readonly onFailure?: (failure: Failure) => void;
+}
+
+/** A check that has failed, and the calls that it has made. */
+export interface Failure {
+  readonly name: string;
+  readonly outcome: CaseOutcome;
+  readonly log: CallLog;
 }
 
 /** One result for each check, in order. Never throws, whatever the answer does. */
@@ -48,12 +57,14 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
   const found = wanted.flatMap((check) => {
     if (isCaught && hasPassed) return [];
     let isCalled = false;
+    let failedLog: CallLog | undefined;
     const seen = watched(answer, pure, { onCall: () => (isCalled = true), onFault: () => (pure = []) });
     const tried = (one: Check, brief: boolean): Outcome => {
       const log = new CallLog();
       const first = logged(log, () => judged(one, seen, { seedOffset, exports, isBrief: brief }, () => isCalled, log));
       const [outcome, known] = reviewed(one, first, log, answer, memory, brief);
       memory = known;
+      if (!outcome.passed) failedLog = log;
       return outcome;
     };
     const whole = tried(check, isBrief);
@@ -63,6 +74,7 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
     const number = checks.indexOf(check) + 1;
     const replay = replayText({ id, exports, number, seedOffset, place: options.place ?? "file" });
     options.onResult?.(resultOf(check, outcome, replay));
+    if (failedLog !== undefined) options.onFailure?.({ name: check.name, outcome, log: failedLog.trimmed() });
     return [{ check, outcome, replay }];
   });
   const failing = found.flatMap(({ outcome }) => (outcome.passed || !outcome.run ? [] : [outcome.run]));

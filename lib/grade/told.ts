@@ -15,6 +15,8 @@ export interface ChecksModule {
 export interface Judgement {
   /** The answer, as `bundleAnswer` made it. */
   readonly script: string;
+  /** The same with counters, where the lines of failing cases are wanted. */
+  readonly counted?: string;
   readonly seedOffset: number;
   readonly drawings: "none" | "smallest" | "all";
   /** The name of the one check that is to be run. */
@@ -32,6 +34,10 @@ export type Told =
   /** The machine has ended something: what, and why. */
   | { readonly kind: "unfinished"; readonly what: string }
   | { readonly kind: "printed"; readonly lines: readonly string[] }
+  /** All that counts has been told. Only cases follow. */
+  | { readonly kind: "judged" }
+  /** The steps of the case in which a check fails, for `steppedCase` to read. */
+  | { readonly kind: "case"; readonly check: string; readonly steps: unknown }
   | { readonly kind: "done" };
 
 /** What whoever judges is to do. */
@@ -53,6 +59,10 @@ export interface Found {
   readonly printed: string[];
   /** What the machine's limits ended. */
   readonly unfinished: string[];
+  /** These two as they were when all verdicts were known. What goes wrong later costs only the cases. */
+  judged?: Pick<Found, "problems" | "unfinished">;
+  /** By the names of the checks. */
+  cases?: ReadonlyMap<string, unknown>;
 }
 
 export const nothingYet = (): Found => ({ results: [], problems: [], printed: [], unfinished: [] });
@@ -62,6 +72,8 @@ export function note(found: Found, told: Exclude<Told, { readonly kind: "done" }
   if (told.kind === "result") found.results.push(told.result);
   else if (told.kind === "problem") found.problems.push(told.problem);
   else if (told.kind === "unfinished") found.unfinished.push(told.what);
+  else if (told.kind === "judged") found.judged = { problems: [...found.problems], unfinished: [...found.unfinished] };
+  else if (told.kind === "case") found.cases = new Map(found.cases).set(told.check, told.steps);
   else found.printed.push(...told.lines);
 }
 

@@ -22,7 +22,8 @@ export async function checkInTab(
   if (published === undefined) throw new Error(`there is no exercise "${id}" here`);
   const checks = { id, path: `${root}/test/exercises/${id}.checks.ts`, text: published.checks };
   const path = `${root}/exercises/${id}.ts`;
-  return checkAnswer(checkParts(files, compiler), { root, path, source, exercise: published.outline, checks });
+  const answer = { root, path, source, exercise: published.outline, checks };
+  return checkAnswer(checkParts(files, compiler), answer, { lines: true });
 }
 
 /** A cell that calls `check` asks the page for these, too. */

@@ -14,7 +14,7 @@ import { readIfPresent } from "./files";
 import type { Places } from "../../course/places";
 
 /** How a check in the terminal can be asked for. */
-export type How = Pick<grading.CheckFileOptions, "seedOffset" | "types" | "timeMsMax">;
+export type How = Pick<grading.CheckFileOptions, "seedOffset" | "types" | "timeMsMax" | "lines">;
 
 const checksOf = (places: Places): Checks<How> => ({
   async about(id) {
@@ -48,7 +48,7 @@ export function courseGrader(where: Places | string): Grader {
     has: (id) => grading.exerciseIds(places.course).includes(id),
     best: () => attempts.all(),
     state: (id) => attempts.state(id),
-    check: (id) => attempts.check(id, {}),
+    check: (id) => attempts.check(id, { lines: true }),
     hint: (id) => attempts.hint(id),
     solution: (id, asked) => attempts.solution(id, asked),
     typeErrors: (id, content) => grading.diagnose(places.course, answerPath(places, id), content),

@@ -115,7 +115,6 @@ export default defineConfig({
         },
       },
       {
-        resolve: { alias },
         test: {
           name: "full",
           include: ["test/full/**/*.test.ts", ...longInBrowser, ...longStarting],

@@ -4,6 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, relative } from "node:path";
 import { transform } from "esbuild";
+import { countedProtocols } from "./count-protocols.mjs";
 import { root } from "./setup.mjs";
 
 const require = createRequire(import.meta.url);
@@ -78,6 +79,7 @@ export async function libraryScripts() {
     .map(String)
     .filter((name) => name.endsWith(".js"));
   const texts = new Map(names.map((name) => [name.replaceAll("\\", "/"), readFileSync(join(library, name), "utf8")]));
+  for (const [name, code] of Object.entries(countedProtocols())) texts.set(`protocols/${name}.js`, code);
   const exports = findExports();
   texts.set("whole.js", texts.get("index.js"));
   const isFirst = ({ file }) => file !== undefined && !isLater(file);

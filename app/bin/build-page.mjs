@@ -16,6 +16,7 @@ import { basename, dirname, join } from "node:path";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { build } from "esbuild";
 import subsetFont from "subset-font";
+import { protocolModules } from "./count-protocols.mjs";
 import { root } from "./setup.mjs";
 
 const source = join(root, "app/page");
@@ -72,6 +73,7 @@ const afterStart = {
     const later = [
       "client/(?:server|site/(?:chapters|offline|readers-work|work))",
       "editor/difference",
+      "lines/(?:beside|panel|reader)",
       "player/(?:page-player|picture)",
       "state/(?:copy-link|linked)",
       "views/(?:first-run|notes|report|search|stage)",
@@ -149,7 +151,7 @@ async function bundle() {
     chunkNames: "[name]-[hash]",
     assetNames: "[name]-[hash]",
     loader: { ".svg": "copy" },
-    plugins: [afterStart, leanServices, sharedVega, smallFonts],
+    plugins: [afterStart, leanServices, protocolModules, sharedVega, smallFonts],
     alias: { entities: join(source, "prose/entities.ts") },
   });
   // These run while the page is read by the browser, which modules never do. An older browser must be able to say that it

@@ -7,6 +7,7 @@ import { dirname, join } from "node:path";
 import { build } from "esbuild";
 import { buildBrowserKernel } from "./build-browser-kernel.mjs";
 import { buildPage, buildPrerender } from "./build-page.mjs";
+import { countProtocols } from "./count-protocols.mjs";
 import { writeLicences } from "./licences.mjs";
 import { addMissing, root } from "./setup.mjs";
 
@@ -90,6 +91,7 @@ try {
   mkdirSync(at("app/dist"), { recursive: true });
   rmSync(at("app/dist/.built"), { force: true });
   buildLibrary();
+  countProtocols();
   const inNode = [await buildApp(), await buildPrerender(at("app/dist/prerender/main.js"))];
   const inBrowsers = [await buildPage(), ...(await buildBrowserKernel())];
   writeLicences([...inNode, ...inBrowsers], at("app/dist/licences.txt"));

@@ -266,7 +266,7 @@ export interface OriginalChapter {
 
 /** Something to search for, and its place in a chapter. */
 export interface Findable {
-  readonly kind: "chapter" | "section" | "exercise" | "term" | "function" | "text";
+  readonly kind: "chapter" | "section" | "exercise" | "term" | "function" | "protocol" | "text";
   /** Of a text: the heading above it. */
   readonly name: string;
   /** A chapter's question, an exercise's id, the sentence that introduces a term, what a function does, a paragraph. */

@@ -3,6 +3,7 @@
  * compiler, so that it also runs where there is none.
  */
 import { inspect } from "node:util";
+import { allowCounters } from "../../lib/lines/marks";
 import { CommandFailed } from "./commands";
 import { ErrorReporter } from "./errors";
 import type { ErrorReport } from "./errors";
@@ -36,7 +37,7 @@ export interface WaitingCell {
 export type Progress = Outcome | WaitingCell;
 
 type Exports = { [name: string]: unknown };
-type CellFunction = (exports: Exports, require: unknown) => unknown;
+type CellFunction = (exports: Exports, require: unknown, written: CompiledCell["written"]) => unknown;
 
 /** What `require` gives cells. */
 export interface Modules {
@@ -74,6 +75,7 @@ export class CellRunner {
     this.#options = options;
     this.#stacks = new StackTraces(options.root, options.kernelFolder);
     this.#stacks.install();
+    allowCounters();
     this.reporter = new ErrorReporter(this.#stacks, options.root);
   }
 
@@ -119,11 +121,14 @@ export class CellRunner {
       this.declarations = compiled.declarations;
       return { kind: "done", value: undefined };
     }
-    this.#stacks.addCell(name, new CellMap(compiled.emitted, this.#options.linesBefore));
+    this.#stacks.addCell(
+      name,
+      new CellMap(compiled.emitted, this.#options.linesBefore, compiled.written && compiled.output),
+    );
     const before = this.#values(compiled.declared);
     try {
       const cell = this.#options.evaluate(asFunction(compiled.output, compiled.isAsync), name) as CellFunction;
-      const returned = guard.user(() => cell(this.#exports, modules.require));
+      const returned = guard.user(() => cell(this.#exports, modules.require, compiled.written));
       if (!compiled.isAsync) return this.#finish(compiled, before);
       return {
         kind: "waiting",
@@ -179,7 +184,7 @@ export class CellRunner {
 
 function asFunction(output: string, isAsync: boolean): string {
   // The first line is ours, so the cell's own begin at the second.
-  return `"use strict"; (${isAsync ? "async " : ""}function ${cellFunction}(exports, require) {\n${output}\n})`;
+  return `"use strict"; (${isAsync ? "async " : ""}function ${cellFunction}(exports, require, __code) {\n${output}\n})`;
 }
 
 /** What a value that can draw itself gives: MIME types and their data, with or without metadata; else undefined. */

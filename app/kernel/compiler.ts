@@ -6,6 +6,7 @@ import type { Draft, Objection } from "./asked";
 import { commandsIn } from "./commands";
 import { CompilerOverrides } from "./compiler-options";
 import type { CompiledCell, PreparedCell, RejectedCell } from "./prepared";
+import { withIdleCounters } from "./counted";
 import { withoutExports } from "./exports";
 import { MissingFiles } from "./polled-files";
 import type { CodeMetadata, CompilerParts, ConvertResult, Converter, Diagnostic, Tslab } from "./tslab";
@@ -141,7 +142,8 @@ export class Compiler {
     if (this.#missing.hasAppeared(this.#modules.keys())) this.#renew();
     const cell = withoutExports(this.tslab.typescript, code);
     const converted = this.#ask((converter) => converter.convert(declarations, cell));
-    if (converted.diagnostics.length === 0) return this.#compiled(converted);
+    if (converted.diagnostics.length === 0)
+      return withIdleCounters(this.tslab.typescript, code, this.#compiled(converted));
     this.#missing.note(converted.diagnostics);
     return { kind: "diagnostics", diagnostics: converted.diagnostics };
   }

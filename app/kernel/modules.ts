@@ -1,7 +1,8 @@
 /** What `require` gives a cell: the library, tslab, packages as the root sees them, and TypeScript files below the root. */
+import { readFileSync } from "node:fs";
 import Module, { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { libraryFolder } from "../course/paths";
+import { courseRoot, libraryFolder } from "../course/paths";
 import { besideChapters } from "./polled-files";
 import type { SideOutput } from "./tslab";
 
@@ -15,6 +16,7 @@ export class CellModules {
   readonly #tslab: unknown;
   readonly #sources = new Map<string, string>();
   readonly #loaded = new Map<string, Loaded>();
+  #library: unknown;
 
   constructor(root: string, tslab: unknown) {
     this.#tslab = tslab;
@@ -53,7 +55,7 @@ export class CellModules {
       apply: (target, self, args: [string]) => {
         const [id] = args;
         if (id === "tslab") return this.#tslab;
-        if (id === "distlab") return Reflect.apply(target, self, [libraryFolder()]);
+        if (id === "distlab") return (this.#library ??= withCountedProtocols(() => target(libraryFolder())));
         const own = this.#load(id, folder);
         return own === undefined ? Reflect.apply(target, self, args) : own.exports;
       },
@@ -89,6 +91,22 @@ export class CellModules {
     if (Object.hasOwn(Object(module.exports), "default"))
       Reflect.defineProperty(module.exports, "__esModule", { value: true });
     return module;
+  }
+}
+
+/** Loads the library with the protocols that have counters (app/bin/count-protocols.mjs) in place of the plain ones. */
+function withCountedProtocols(load: () => unknown): unknown {
+  const built = JSON.parse(readFileSync(join(courseRoot(), "app/dist/counted-protocols.json"), "utf8")) as object;
+  const folder = join(libraryFolder(), "dist/protocols");
+  const counted = new Map(Object.entries(built).map(([name, code]) => [join(folder, `${name}.js`), code as string]));
+  const plain = Reflect.get(Module.prototype, "_compile") as (code: string, path: string) => unknown;
+  Reflect.set(Module.prototype, "_compile", function (this: Module, code: string, path: string, ...rest: unknown[]) {
+    return Reflect.apply(plain, this, [counted.get(path) ?? code, path, ...rest]) as unknown;
+  });
+  try {
+    return load();
+  } finally {
+    Reflect.set(Module.prototype, "_compile", plain);
   }
 }
 

@@ -4,6 +4,7 @@
  */
 import { SourceMap } from "node:module";
 import type { SourceMapPayload } from "node:module";
+import { withoutCounters } from "../../lib/lines/marks";
 import type { Emitted } from "./prepared";
 
 /** A position in a cell; both count from 1, as people do. */
@@ -34,10 +35,15 @@ function utf8(base64: string): string {
 export class CellMap {
   readonly #emitted: Emitted | undefined;
   readonly #linesBefore: number;
+  readonly #counted: string | undefined;
   #maps: { readonly toModule: SourceMap; readonly toSource: SourceMap } | undefined;
 
-  /** @param linesBefore how many lines the code that runs has more than what was emitted */
-  constructor(emitted: Emitted | undefined, linesBefore = 0) {
+  /**
+   * @param linesBefore how many lines the code that runs has more than what was emitted
+   * @param counted the code that runs, if it has counters
+   */
+  constructor(emitted: Emitted | undefined, linesBefore = 0, counted?: string) {
+    this.#counted = counted;
     this.#emitted = emitted;
     this.#linesBefore = linesBefore;
   }
@@ -47,7 +53,10 @@ export class CellMap {
     const { toModule, toSource } = this.#emitted ?? {};
     if (toModule === undefined || toSource === undefined) return undefined;
     this.#maps ??= { toModule: read(toModule), toSource: read(utf8(toSource)) };
-    const inModule = back(this.#maps.toModule, { line: position.line - this.#linesBefore, column: position.column });
+    const line = position.line - this.#linesBefore;
+    const before = this.#counted?.split("\n")[line - 1]?.slice(0, position.column - 1);
+    const column = before === undefined ? position.column : withoutCounters(before).length + 1;
+    const inModule = back(this.#maps.toModule, { line, column });
     const written = inModule === undefined ? undefined : back(this.#maps.toSource, inModule);
     if (written === undefined || written.line <= linesAbove) return undefined;
     return { line: written.line - linesAbove, column: written.column };

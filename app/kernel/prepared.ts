@@ -1,5 +1,6 @@
 /** A cell when it has been compiled: plain data, so that another worker, or another machine, can run it. */
 import type { Diagnostic, SideOutput } from "tslab/dist/converter";
+import type { CodeFile } from "../../lib/lines/model";
 
 /** What is known of a cell's emitted JavaScript beside its text. The maps are JSON: few are ever needed. */
 export interface Emitted {
@@ -16,6 +17,8 @@ export interface CompiledCell {
   readonly kind: "code";
   /** CommonJS; undefined when nothing is left to run, as with a cell of types only. */
   readonly output: string | undefined;
+  /** Where the output has counters: what they stand for. */
+  readonly written?: CodeFile;
   /** Leads from the output back to what was written. */
   readonly emitted: Emitted | undefined;
   /** What the notebook's names are after this cell, as a declaration file. */

@@ -48,6 +48,10 @@ export interface StepLines {
   readonly event: number;
   /** Who took the step; empty where there are no nodes. */
   readonly node: string;
+  /** `326 ms` or `step 7`. */
+  readonly when?: string;
+  /** A sentence about what went wrong in this step. */
+  readonly note?: string;
   /** Each once: statements in the order in which they first ran, conditions in the order of their last test. */
   readonly hits: readonly Hit[];
   readonly changes: readonly FieldChange[];
@@ -58,4 +62,6 @@ export interface RunLines<File = CodeFile> {
   readonly steps: readonly StepLines[];
   /** Of a long run: the first and last event that `steps` cover. */
   readonly part?: readonly [first: number, last: number];
+  /** The event at which the run with counters went another way than the run itself; `steps` end before it. */
+  readonly differsAt?: number;
 }

@@ -2,7 +2,7 @@
 import { ownField } from "../data";
 import type { AnyProtocol, Data, NodeId, NodeView, Property } from "../protocol";
 import { step } from "../step";
-import type { Environment, Input } from "../step";
+import type { Environment, Input, Transition } from "../step";
 import type { Trace, TraceEvent } from "./trace";
 
 /** A trace, with what replays it. A simulation's run and a checker's counterexample are both of this shape. */
@@ -56,12 +56,20 @@ function stateAfter(
 ): { node: NodeId; state: Data } | undefined {
   if (event.kind === "crash") return { node: event.node, state: null };
   if (event.kind !== "start" && event.kind !== "deliver" && event.kind !== "timer") return undefined;
-  const protocol = ownField(run.protocols, event.node);
-  if (!protocol) return undefined;
+  if (!ownField(run.protocols, event.node)) return undefined;
   // A node that crashed within the step has no state after it: the crash event follows.
   if (event.effectsKept !== undefined) return undefined;
   const before = states.get(event.node) ?? null;
-  return { node: event.node, state: step(protocol, event.node, before, inputOf(event), environmentOf(event)).state };
+  return { node: event.node, state: stepAgain(run, before, event).state };
+}
+
+/** Runs the handler of an event once more, on a copy of the state that its node had before. */
+export function stepAgain(
+  { protocols }: Traced,
+  before: Data,
+  event: Extract<TraceEvent, { kind: "start" | "deliver" | "timer" }>,
+): Transition {
+  return step(protocols[event.node]!, event.node, before, inputOf(event), environmentOf(event));
 }
 
 function inputOf(event: Extract<TraceEvent, { kind: "start" | "deliver" | "timer" }>): Input {

@@ -5,11 +5,13 @@ import { checkFinite, checkList, checkOneOf, checkPositive, checkTime, OptionErr
 import type { Millis, NodeId } from "../protocol";
 import { prefixOf } from "../seeds/prefix";
 import type { Prefix } from "../seeds/prefix";
+import { simulate } from "../sim";
 import type { Run } from "../sim";
 import type { Traced } from "../trace/replay";
+import { withoutGuards } from "../verify/explore/guards";
 import { asTheNetworkWould, isPlayable, moveLabel, nextStep, playOn } from "./by-hand";
 import { changeText, choicesOfLinks, choicesOfMessage, choicesOfNode, cutOf, othersThan } from "./choices";
-import type { HandMove, Intervention, RunChange } from "./intervention";
+import type { GuardRemoval, HandMove, Intervention, RunChange } from "./intervention";
 import type { Possibilities } from "./messages";
 import { momentAt, timeAfter } from "./moment";
 import type { Moment } from "./moment";
@@ -50,6 +52,7 @@ export function withChanges(run: Traced, changes: readonly RunChange[]): Changed
 /** @throws RangeError as `withChanges` */
 export function withOneMore(before: Changed, change: RunChange): Changed {
   check(change, `changes[${before.changes.length}]`);
+  if (change.kind === "without") return withoutGuard(before, change);
   const { run, changes, story } = before;
   if (isSimulation(run)) {
     if (isHandMove(change))
@@ -75,6 +78,22 @@ export function withOneMore(before: Changed, change: RunChange): Changed {
   };
 }
 
+function withoutGuard({ run, changes, story }: Changed, change: RunChange & GuardRemoval): Changed {
+  if (!isSimulation(run)) throw new RangeError("A guard can be switched off only in a simulated run.");
+  const { guard } = change;
+  const protocol = Object.fromEntries(run.nodes.map((node) => [node, withoutGuards(run.protocols[node]!, [guard])]));
+  const other = simulate({ ...run.options, protocol, onFailure: "report" });
+  const [was, is] = [run.trace.events, other.trace.events];
+  const parting = [...is, undefined].findIndex((event, index) => JSON.stringify(event) !== JSON.stringify(was[index]));
+  const at =
+    parting < 0 ? change.at : Math.floor(Math.min(...[was, is].map((events) => events[parting]?.at ?? Infinity)));
+  return {
+    run: other,
+    changes: [...changes, { at, kind: "without", guard }],
+    story: [...story, `the guard “${guard}” is switched off`],
+  };
+}
+
 /** The first event at or after a time; the number of events where there is none. */
 export function eventFrom({ trace: { events } }: Traced, time: number): number {
   const index = events.findIndex(({ at }) => at >= time);
@@ -94,13 +113,15 @@ const moveKinds = ["deliver", "timer", "restart", "crash", "drop", "duplicate", 
 /** Nodes, messages and cuts are checked against the run, when the change is made. */
 function check(change: RunChange, name: string): void {
   if (typeof change !== "object" || change === null) throw new OptionError(name, change, "an object");
-  checkOneOf(`${name}.kind`, change.kind, [...kinds, "load", "latency", "play", "onward"]);
+  checkOneOf(`${name}.kind`, change.kind, [...kinds, "load", "latency", "play", "onward", "without"]);
   checkTime(`${name}.at`, change.at);
   if ("forMs" in change) checkPositive(`${name}.forMs`, change.forMs);
   if (change.kind === "clock") checkFinite(`${name}.byMs`, change.byMs);
   if (change.kind === "delay") checkPositive(`${name}.byMs`, change.byMs);
   if (change.kind === "load" || change.kind === "latency") checkPositive(`${name}.factor`, change.factor);
   if (change.kind === "play") checkOneOf(`${name}.move.kind`, change.move?.kind, moveKinds);
+  if (change.kind === "without" && typeof change.guard !== "string")
+    throw new OptionError(`${name}.guard`, change.guard, "the name of a guard");
   if (change.kind !== "cut") return;
   checkList(`${name}.from`, change.from);
   checkList(`${name}.to`, change.to);

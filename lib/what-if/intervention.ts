@@ -36,5 +36,8 @@ export type Intervention = NodeIntervention | LinkIntervention | MessageInterven
 /** In a run that is played by hand: what comes next, or what a network without faults would do for a while. */
 export type HandMove = { readonly kind: "play"; readonly move: Move } | { readonly kind: "onward" };
 
+/** In a simulation: no node has this `out.guard`, from the beginning. Its moment is the first at which that shows. */
+export type GuardRemoval = { readonly kind: "without"; readonly guard: string };
+
 /** A change with its moment: milliseconds in a simulation, the number of steps that stay in a run that counts steps. */
-export type RunChange = { readonly at: number } & (Intervention | HandMove);
+export type RunChange = { readonly at: number } & (Intervention | HandMove | GuardRemoval);

@@ -1,9 +1,10 @@
 /** What a page asks of a run that it shows, and what it is told: plain data. */
 import type { Finds } from "../draw/player/find";
 import type { FutureVerdict, PlayerModel } from "../draw/player/model";
+import type { CodeFile, RunLines } from "../lines/model";
 import type { Millis, NodeId } from "../protocol";
 import type { NextMove } from "../seeds/schedule";
-import type { HandMove, Intervention, RunChange } from "./intervention";
+import type { GuardRemoval, HandMove, Intervention, RunChange } from "./intervention";
 
 /**
  * Asks about a moment of a run; with a `change`, for the future that would have come of it; with `outlook`, whether the
@@ -16,7 +17,7 @@ export interface WhatIfRequest {
   readonly changes?: readonly RunChange[];
   /** An index into the trace's events: the change comes after it. */
   readonly event: number;
-  readonly change?: Intervention | HandMove;
+  readonly change?: Intervention | HandMove | GuardRemoval;
   /** The reader has not made this change yet: its future takes the place of no run that is remembered. */
   readonly tentative?: boolean;
   readonly outlook?: boolean;
@@ -26,6 +27,8 @@ export interface WhatIfRequest {
   readonly show?: boolean;
   /** Asks for the steps that match what a reader has typed. */
   readonly query?: string;
+  /** Asks which lines of code ran in each step; of a long run, in the part in which the event is. */
+  readonly lines?: boolean;
 }
 
 /** What a reader can take hold of at a moment of a simulation. */
@@ -138,5 +141,7 @@ export type WhatIfAnswer =
   | OtherPart
   | ChangedRun
   | ({ readonly kind: "found" } & Finds)
+  /** A file of the library is given by its key. */
+  | ({ readonly kind: "lines" } & RunLines<CodeFile | string>)
   | { readonly kind: "unknown" }
   | { readonly kind: "refused"; readonly reason: string };

@@ -10,6 +10,7 @@ import { fingerprint, playerName } from "../draw/player/html";
 import { recentRun, rememberRun } from "../draw/player/recent";
 import type { ShownRun } from "../draw/player/recent";
 import { timeText } from "../draw/words";
+import { linesOfRun } from "../lines/run-lines";
 import { faultText } from "../sim";
 import { prefixOf } from "../seeds/prefix";
 import { movesAsCode } from "../seeds/replay-cell";
@@ -63,8 +64,9 @@ function kept(subject: Subject): Subject {
 }
 
 function answerAbout(subject: Subject, request: WhatIfRequest): WhatIfAnswer {
-  const { event, change, tentative, outlook, part, show, query } = request;
+  const { event, change, tentative, lines, outlook, part, show, query } = request;
   const { run, original, options } = subject;
+  if (lines) return { kind: "lines", ...linesOfRun(run, event) };
   if (query !== undefined) return { kind: "found", ...find(stepsOf(run, options.nodes), query) };
   if (show)
     return subject.changes.length > 0 ? futureOf(subject) : partOf(run, { ...playerModel(run, options), whole: true });
@@ -162,7 +164,7 @@ function futureOf(subject: Subject): ChangedRun {
     differences: !byHand ? differencesBetween(original, run) : isCompared ? otherStep(subject, partsAt) : [],
     ...(verdict ? { verdict: { text: verdict.text, good: verdict.good } } : {}),
     ...(byHand ? { next: nextAfter(run, events.length - 1) } : {}),
-    code: codeOf(run),
+    code: codeOf(run) + guardsOf(changes),
   };
 }
 
@@ -185,6 +187,11 @@ function otherStep({ run, original, story }: Subject, partsAt: number): readonly
   if (old === changed) return [];
   const text = `In step ${at}, ${changed}. Before the change, that step was: ${old}.`;
   return [{ at, text, changed, original: old, where: { run: "after", event: eventFrom(run, at) } }];
+}
+
+function guardsOf(changes: readonly RunChange[]): string {
+  const names = changes.flatMap((change) => (change.kind === "without" ? JSON.stringify(change.guard) : []));
+  return names.length === 0 ? "" : `,\nprotocol: withoutGuards(protocol, [${names.join(", ")}])`;
 }
 
 function codeOf(run: Traced): string {

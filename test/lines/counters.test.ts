@@ -1,3 +1,4 @@
+/** Counters in code, and what is read from their hits. */
 import ts from "@tslab/typescript-for-tslab";
 import { describe, expect, test } from "vitest";
 import { withCounters } from "../../lib/lines/counters";

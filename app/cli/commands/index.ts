@@ -46,6 +46,7 @@ export const commands: readonly CommandEntry[] = [
   },
   { name: "next", usage: "", summary: "show the next exercise", load: () => import("./next") },
   { name: "hint", usage: "[options] <id>", summary: "show the next hint", load: () => import("./hint") },
+  { name: "read", usage: "[protocol]", summary: "print one of the course's protocols", load: () => import("./read") },
   {
     name: "predictions",
     usage: "",

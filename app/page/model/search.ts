@@ -72,7 +72,7 @@ function rankOf(entry: Findable, query: string, stems: readonly string[]): numbe
   return words.every((word) => startsWord(all, word)) ? (kind === "chapter" ? 3 : 4) : null;
 }
 
-const order = ["chapter", "exercise", "term", "function", "section", "text"] as const;
+const order = ["chapter", "exercise", "term", "function", "section", "protocol", "text"] as const;
 
 export interface Found {
   readonly entries: readonly Findable[];
@@ -90,7 +90,7 @@ export function search(entries: readonly Findable[], typed: string, most = 30): 
   });
   if (ranked.length === 0) {
     const meant = nearest(typed.trim(), [
-      ...new Set(entries.flatMap(({ kind, name }) => (kind === "text" ? [] : [name]))),
+      ...new Set(entries.flatMap(({ kind, name }) => (kind === "text" || kind === "protocol" ? [] : [name]))),
     ]);
     return meant === undefined ? { entries: [], meant: null } : { ...search(entries, meant, most), meant };
   }

@@ -78,7 +78,8 @@ export function cellWith(source: string, { story, code }: Changed, begin: number
   const call = [...source.matchAll(/(?<![\w.])player\(/g)].at(-1);
   const from = call && call.index + call[0].length;
   const [run, options] = (from !== undefined && argumentsAt(source, from)) || [];
-  if (run === undefined) return null;
+  // The cell may have its protocol in any form, so no code is made that takes a guard out of it.
+  if (run === undefined || code.includes("\nprotocol: withoutGuards(")) return null;
   const original = source.slice(...run).trim();
   const isByHand = makerOf(code) === "playSchedule";
   const lines = code.replaceAll("\n", "\n  ");

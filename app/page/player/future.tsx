@@ -17,12 +17,15 @@ function partingOf({ partsAt, model }: Future): string {
   return `Both runs are the same until ${model.time === "ms" ? `${partsAt} ms` : `step ${partsAt}`}.`;
 }
 
-const nothing = "Every node receives the same messages as before, and the results are the same.";
+function nothingOf({ changes }: Future): string {
+  const same = "Every node receives the same messages as before, and the results are the same.";
+  return changes.at(-1)?.kind === "without" ? `${same} With a fault, the guard may matter: try “What if …”.` : same;
+}
 
 /** What a screen reader says of a future. */
 export function spokenOf(future: Future): string {
   const { verdict, differences, next, story } = future;
-  const first = differences[0] ? `First difference: ${differences[0].text}` : nothing;
+  const first = differences[0] ? `First difference: ${differences[0].text}` : nothingOf(future);
   const broken = next?.standings
     .filter(({ state }) => state === "broken")
     .map(({ property }) => `${property}: broken.`);
@@ -148,7 +151,7 @@ export function FutureHead({ future, whatIf, player, children }: Properties): JS
               First difference: <DifferenceLink difference={first} player={player} />{" "}
             </>
           ) : next ? null : (
-            nothing
+            nothingOf(future)
           )}
           {others.length > 0 &&
             opener("differences", `${others.length} more ${others.length === 1 ? "difference" : "differences"}`)}

@@ -2,19 +2,24 @@
  * A run that can be played and changed: the library's own player, in a shadow root so that its style and the page's stay
  * apart. It is made when its reader comes near or the browser is idle; if the run cannot be shown, its picture or text stands in.
  */
+import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX, RefObject } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { PlayerModel } from "../../../lib/draw/player/model";
+import type { RunLines } from "../../../lib/lines/model";
 import { isObject } from "../../notebook/notebook";
 import { announce } from "../announcer";
 import { useNear } from "../output/use-near";
 import { isNotLoaded } from "../client/connected";
 import { isPrerendering } from "../state/address";
 import type { Errand, Future, Place, WhatIf } from "../state/what-if";
+import { later } from "../views/later";
 import { FutureHead, spokenOf } from "./future";
 import type { LongRuns, PageAdditions, PagePlayer, Runs } from "./page-player";
 import { ThingMenu, type Clicked } from "./thing-menu";
 import { WhatIfOffer } from "./what-if";
+
+const CodeBeside = later(async () => (await import("../lines/beside")).CodeBeside);
 
 /** How high a run's diagram is, in pixels. */
 function heightOf(model: unknown): number {
@@ -34,6 +39,8 @@ interface Properties {
   readonly value: unknown;
   /** Missing where no kernel knows the run. */
   readonly run?: Changeable | undefined;
+  /** The lines of its steps, where they are known without a kernel: the player then opens with the code. */
+  readonly lines?: RunLines | undefined;
   /** More buttons above a future. */
   readonly actions?: ComponentChildren;
   /** What stands in for the player. */
@@ -50,7 +57,6 @@ function additionsFor({ time }: PlayerModel, whatIf: WhatIf): PageAdditions {
   control.addEventListener("click", () => void whatIf.offerNow());
   return {
     control,
-    onEvent: (event, at) => whatIf.noteMoment(event, at),
     onScale: (scaled) => whatIf.scale(scaled),
     onSide: (side) => (whatIf.side.value = side),
   };
@@ -71,6 +77,7 @@ function usePlayer(
   whole: RefObject<HTMLDivElement | null>,
   host: RefObject<HTMLDivElement | null>,
   onClicked: (clicked: Clicked) => void,
+  told: PageAdditions,
 ): PagePlayer | "waiting" | "failed" {
   const near = useNear(whole);
   const [shown, setShown] = useState<PagePlayer | "waiting" | "failed">("waiting");
@@ -100,7 +107,7 @@ function usePlayer(
       (element.shadowRoot ?? element.attachShadow({ mode: "open" })).replaceChildren(place);
       // Shown first: the player measures itself.
       element.classList.remove("unseen");
-      const additions = whatIf ? { ...additionsFor(model, whatIf), onThing } : {};
+      const additions = whatIf ? { ...told, ...additionsFor(model, whatIf), onThing } : told;
       // A cell that was run to answer the reader shows the same run, though a saved result may have had another name.
       const isAsked = whatIf && (whatIf.isBusy || whatIf.errands.peek().length > 0 || whatIf.offer.peek() !== null);
       mounted = new page.PagePlayer(
@@ -183,14 +190,66 @@ function perform(errand: Errand, whole: HTMLElement, player: PagePlayer, whatIf:
   if (future !== null) announce(spokenOf(future));
 }
 
+/** The code beside a player. */
+interface Code {
+  readonly isShown: boolean;
+  /** What the player is to tell it. */
+  readonly told: PageAdditions;
+  readonly makeRoom: (player: PagePlayer | null) => void;
+  readonly beside: (player: PagePlayer | null) => JSX.Element | null;
+}
+
+function useCode({ value, run, lines }: Properties, whole: RefObject<HTMLDivElement | null>): Code {
+  const whatIf = run?.whatIf;
+  const [shown, ofGiven] = [useSignal(0), useSignal(true)];
+  const wish = lines ? ofGiven : whatIf?.showsCode;
+  const isShown = wish?.value === true;
+  const isAsked = useRef(false);
+  const onEvent = (event: number, at: number): void => {
+    whatIf?.noteMoment(event, at);
+    shown.value = event;
+  };
+  const onCode = (): void => {
+    isAsked.current = !wish!.peek();
+    wish!.value = isAsked.current;
+  };
+  return {
+    isShown,
+    told: { onEvent, ...(wish ? { onCode } : {}) },
+    makeRoom(player) {
+      player?.showCode(isShown);
+      if (player && isAsked.current) reveal(whole.current!, player, "bottom");
+      isAsked.current = false;
+    },
+    beside: (player) =>
+      isShown && player ? (
+        <div slot="code" class="code-slot">
+          <CodeBeside {...{ player, whatIf, shown }} given={lines} isSimulated={(value as PlayerModel).time === "ms"} />
+        </div>
+      ) : null,
+  };
+}
+
+function WholeRun({ onClick }: { onClick: () => void }): JSX.Element {
+  return (
+    <div class="player-more">
+      <button type="button" class="small" onClick={onClick}>
+        Show the whole run
+      </button>
+    </div>
+  );
+}
+
 /** A player, and above it what has come of its reader's changes. */
-export function PlayerOutput({ value, run, actions, children }: Properties): JSX.Element {
+export function PlayerOutput({ value, run, lines, actions, children }: Properties): JSX.Element {
   const whole = useRef<HTMLDivElement>(null);
   const host = useRef<HTMLDivElement>(null);
   const [clicked, setClicked] = useState<Clicked | null>(null);
-  const shown = usePlayer({ value, run }, whole, host, setClicked);
-  const player = typeof shown === "string" ? null : shown;
   const whatIf = run?.whatIf;
+  const code = useCode({ value, run, lines }, whole);
+  const shown = usePlayer({ value, run }, whole, host, setClicked, code.told);
+  const player = typeof shown === "string" ? null : shown;
+  useLayoutEffect(() => code.makeRoom(player), [player, code.isShown]);
   const more = useRuns(player, value as PlayerModel, whatIf);
   const [future, offer, errands] = [whatIf?.future.value, whatIf?.offer.value, whatIf?.errands.value];
   useLayoutEffect(() => player?.showOffer(Boolean(offer)), [player, Boolean(offer)]);
@@ -215,6 +274,7 @@ export function PlayerOutput({ value, run, actions, children }: Properties): JSX
         {offer && whatIf && player ? (
           <WhatIfOffer offer={offer} whatIf={whatIf} onClose={() => player.focus()} />
         ) : null}
+        {code.beside(player)}
       </div>
       {shown === "waiting" ? (
         <div class="player-room" style={{ "--tall": `${heightOf(value)}px` }}>
@@ -231,13 +291,7 @@ export function PlayerOutput({ value, run, actions, children }: Properties): JSX
           onKey={(event) => player.onKey(event)}
         />
       ) : null}
-      {more === null ? null : (
-        <div class="player-more">
-          <button type="button" class="small" onClick={more}>
-            Show the whole run
-          </button>
-        </div>
-      )}
+      {more === null ? null : <WholeRun onClick={more} />}
     </div>
   );
 }

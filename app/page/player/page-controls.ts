@@ -29,6 +29,7 @@ function button(text: string, onPress: () => void, title?: string): HTMLButtonEl
 export class PageControls extends Controls {
   readonly hidden = { kinds: new Set<string>(), lanes: new Set<number>() };
   private readonly marks = html("div", { class: "dlp-marks", "aria-hidden": "true" });
+  private readonly moments = html("div", { class: "dlp-moments", "aria-hidden": "true" });
   private readonly opening = button("", () => this.wishes.goToOpening());
   private readonly previous = button("‹", () => this.jump(-1));
   private readonly next = button("›", () => this.jump(1));
@@ -52,7 +53,7 @@ export class PageControls extends Controls {
     super(1, wishes, own);
     const track = html("div", { class: "dlp-track" });
     this.scrub.replaceWith(track);
-    track.append(this.marks, this.scrub);
+    track.append(this.marks, this.scrub, this.moments);
     const ways = html("div", { class: "dlp-ways" }, this.status, this.opening, this.previous, this.next, this.opener);
     this.element.append(html("div", { class: "dlp-row" }, this.now, ways), this.finder);
     this.opener.setAttribute("aria-expanded", "false");
@@ -125,6 +126,12 @@ export class PageControls extends Controls {
       return mark;
     });
     this.marks.replaceChildren(...shown);
+  }
+
+  /** @param shares where the moments of a line are on the slider, from 0 to 1 */
+  showMarked(shares: readonly number[]): void {
+    const places = new Set(shares.map((share) => (share * 100).toFixed(1)));
+    this.moments.replaceChildren(...[...places].map((place) => html("span", { style: `left:${place}%` })));
   }
 
   /** @param time of the moment that the player opened with, while the reader is elsewhere */

@@ -20,6 +20,7 @@ export class PageDiagram extends Diagram {
   private readonly parts: readonly (readonly [Element, number])[];
   /** Over the veil: the names of messages that are on their way. */
   private readonly ahead = svgElement(element("g", { class: "halo dlp-line" }));
+  private readonly moments = svgElement(element("g", { class: "dlp-line dlp-ran" }));
 
   constructor(
     readonly drawn: PlayerModel,
@@ -35,7 +36,7 @@ export class PageDiagram extends Diagram {
       ...marks.map(({ event }, at) => [all[line + 1 + at]!, event] as const),
       ...labels.map(({ event }, at) => [this.words[at]!, event] as const),
     ];
-    this.main.append(this.ahead);
+    this.main.append(this.ahead, this.moments);
     const size = String(nameSize(drawn.layout));
     for (const name of this.element.querySelectorAll(".dlp-head [font-weight]")) name.setAttribute("font-size", size);
     if (comparison) this.mark(comparison);
@@ -60,6 +61,17 @@ export class PageDiagram extends Diagram {
         ),
       ),
     );
+  }
+
+  /** Puts a diamond around each of these steps, also where the veil hides them. */
+  markSteps(marked: readonly { readonly step: number; readonly node: string; readonly event: number }[]): void {
+    const { steps, layout } = this.drawn;
+    const diamonds = marked.flatMap(({ step, node, event }) => {
+      const lane = layout.lanes.find(({ name }) => name === node);
+      if (!lane) return [];
+      return svgElement(element("path", { d: `M${lane.x} ${steps[step]!.y - 8}l8 8l-8 8l-8-8z`, "data-event": event }));
+    });
+    this.moments.replaceChildren(...diamonds);
   }
 
   override show(moment: Moment, follow: boolean): void {

@@ -35,6 +35,14 @@ export interface PageAdditions {
   readonly onScale?: (scaled: Scaled) => Promise<void>;
   /** The player has turned to the other run. */
   readonly onSide?: (side: Side) => void;
+  /** The reader wants to see the code beside the run, or no longer. Missing where there is none. */
+  readonly onCode?: () => void;
+}
+
+/** An event at a node. */
+interface Marked {
+  readonly event: number;
+  readonly node: string;
 }
 
 type BySide<Value> = { readonly [side in Side]?: Value | undefined };
@@ -109,6 +117,14 @@ export class PagePlayer extends Player {
   private room = "";
   private readonly panes = html("div", { class: "dlp-panes" });
   private readonly offer = html("div", { class: "dlp-offer" }, html("slot"));
+  private readonly code = html("div", { class: "dlp-code" }, html("slot", { name: "code" }));
+  private readonly coder = html("button", {
+    type: "button",
+    class: "dlp-coder",
+    title: "The lines that ran in this step (C)",
+  });
+  /** The steps in which the line ran that the reader has chosen. */
+  private marked: readonly Marked[] = [];
   private readonly taller = html("button", { type: "button" });
   private readonly legend: Legend;
   private readonly pictures: PictureSwitch;
@@ -155,6 +171,9 @@ export class PagePlayer extends Player {
       this.root.toggleAttribute("data-tall");
       this.showTaller();
     });
+    this.coder.addEventListener("click", () => page.onCode?.());
+    if (page.onCode) this.controls.element.querySelector(".dlp-ways")!.append(this.coder);
+    this.showCode(false, false);
     this.root.prepend(this.controls.element);
     this.root.append(
       html("div", { class: "dlp-foot" }, this.legend.element, this.taller),
@@ -188,7 +207,8 @@ export class PagePlayer extends Player {
     return this.model.steps[this.index]!.event;
   }
 
-  private here(): { readonly first: number; readonly last: number } {
+  /** The events of the step that is shown. */
+  here(): { readonly first: number; readonly last: number } {
     const isBand = this.bands.some(({ step }) => step === this.index);
     const next = this.model.steps[this.index + 1]?.event;
     const { beyond } = this.model;
@@ -265,13 +285,39 @@ export class PagePlayer extends Player {
     if (draws) this.refit();
   }
 
+  /** Makes room for the code, which stands in the slot of that name. */
+  showCode(isOpen: boolean, draws = true): void {
+    this.root.toggleAttribute("data-code", isOpen);
+    this.coder.textContent = isOpen ? "Hide code" : "Show code";
+    if (draws) this.refit();
+  }
+
+  /** Marks these events in the diagram and on the slider, in place of those that were marked. */
+  markEvents(marked: readonly Marked[]): void {
+    this.marked = marked;
+    this.showMarked();
+  }
+
+  private showMarked(): void {
+    const { model, length, unfolded } = this;
+    const [first, last] = [unfolded.steps[0]!.event, unfolded.beyond?.later ? unfolded.steps.at(-1)!.event : Infinity];
+    const drawn = this.marked.filter(({ event }) => first <= event && event <= last);
+    const places = drawn.map((one) => ({ ...one, step: stepOf(model, one.event) }));
+    this.diagram.markSteps(places);
+    this.controls.showMarked(
+      length === undefined
+        ? places.map(({ step }) => step / Math.max(1, model.steps.length - 1))
+        : this.marked.map(({ event }) => event / (length - 1)),
+    );
+  }
+
   get isInPage(): boolean {
     return this.root.isConnected;
   }
 
   /** How far down the window the drawing and the choices reach. */
   get bottom(): number {
-    return Math.max(this.panes.getBoundingClientRect().bottom, this.offer.getBoundingClientRect().bottom);
+    return Math.max(...[this.panes, this.offer, this.code].map((part) => part.getBoundingClientRect().bottom));
   }
 
   focus(): void {
@@ -304,8 +350,9 @@ export class PagePlayer extends Player {
     for (const old of [this.diagram as PageDiagram | undefined, this.twin]) old?.empty();
     const { side, zoom } = this;
     const { models, compared } = this.runs;
-    const hadFocus = this.body.matches(":focus-within") && !this.offer.matches(":focus-within");
-    if (!this.panes.isConnected) this.body.append(this.panes, this.offer);
+    const hadFocus =
+      this.body.matches(":focus-within") && ![this.offer, this.code].some((part) => part.matches(":focus-within"));
+    if (!this.panes.isConnected) this.body.append(this.panes, this.offer, this.code);
     const { machines } = this.pictures;
     this.root.toggleAttribute("data-machines", machines !== undefined);
     const other = models[otherThan(side)];
@@ -345,6 +392,7 @@ export class PagePlayer extends Player {
     this.controls.showRun(this.unfolded, this.length ?? this.model.steps.length);
     this.legend.refresh();
     this.showLandmarks(zoom);
+    this.showMarked();
     this.showTaller();
     this.shownIndex = undefined;
     if (hadFocus && !this.body.matches(":focus-within")) this.focus();
@@ -538,7 +586,7 @@ export class PagePlayer extends Player {
   }
 
   /** @param isExact whether a band that hides the event gives way */
-  private goToEvent(event: number, isExact = true): void {
+  goToEvent(event: number, isExact = true): void {
     const { steps, beyond } = this.unfolded;
     const isHere = (event >= steps[0]!.event || !beyond?.earlier) && (event <= steps.at(-1)!.event || !beyond?.later);
     this.pause();
@@ -648,6 +696,7 @@ export class PagePlayer extends Player {
     const wishes: { readonly [key: string]: (() => void) | undefined } = {
       Home: () => this.goToEvent(0),
       End: () => this.go("end"),
+      c: this.page.onCode,
       n: () => this.controls.jump(1),
       p: () => this.controls.jump(-1),
       "/": () => this.controls.openFinder(true),

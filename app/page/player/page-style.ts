@@ -50,7 +50,15 @@ export const pageStyle = `
 .dlp[data-offer] .dlp-panes{margin-right:calc(var(--side) + var(--offer));height:var(--player-height)}
 .dlp[data-offer] .dlp-side{right:var(--offer)}
 .dlp[data-offer] .dlp-log{display:none}
-.dlp[data-tall] .dlp-panes{max-height:none;height:auto}
+.dlp-code{display:none;position:absolute;inset:0 0 0 auto;width:58%;border-left:1px solid var(--dl-line)}
+.dlp[data-code]:not([data-offer]) .dlp-code{display:block}
+.dlp[data-code]:not([data-offer]) .dlp-panes{margin-right:58%;height:var(--player-height)}
+.dlp[data-code]:not([data-offer]) .dlp-side{display:none}
+.dlp-ways .dlp-coder{color:var(--dl-accent);white-space:nowrap}
+.dlp-ran{fill:var(--n4);fill-opacity:.25;stroke:var(--n4);stroke-width:2}
+.dlp-moments{position:absolute;inset:auto 8px 0;pointer-events:none}
+.dlp-moments span{position:absolute;bottom:-2px;width:6px;height:6px;margin-left:-3px;rotate:45deg;background:var(--n4)}
+.dlp[data-tall] .dlp-panes{max-height:none!important;height:auto!important}
 .dlp-foot{display:flex;align-items:start;gap:12px;padding:4px 12px 6px;border-top:1px solid var(--dl-line)}
 .dlp-foot>button{all:unset;cursor:pointer;white-space:nowrap;color:var(--dl-accent);font-size:var(--player-size,12px);min-height:24px;line-height:24px}
 .dlp-foot>button:focus-visible,.dlp-legend summary:focus-visible{outline:2px solid var(--dl-accent);outline-offset:2px}
@@ -71,11 +79,13 @@ export const pageStyle = `
 .dlp .dlp-side,.dlp[data-offer] .dlp-side{display:flex;width:auto}
 .dlp .dlp-log{flex:none;height:7.5em}
 .dlp-offer{position:static;width:auto;height:36vh;border-left:0;border-top:1px solid var(--dl-line)}
+.dlp[data-code]:not([data-offer]) .dlp-panes{margin:0;height:auto;max-height:20vh}
+.dlp-code{position:static;width:auto;height:44vh;border-left:0;border-top:1px solid var(--dl-line)}
 .dlp-track{flex-basis:100%;order:-1}
 .dlp-bar{column-gap:4px;padding-inline:8px}
 .dlp-bar>button,.dlp-bar>select{margin-top:0;padding:0 4px}
 .dlp-bar .dlp-own{padding:0 7px}
 .dlp-row{flex-wrap:wrap;justify-content:end}
-.dlp-row .dlp-now{min-width:9em}
+.dlp-row .dlp-now{min-width:14em}
 .dlp-now span:first-child{min-width:0}}
 @media print{.dlp-panes{max-height:none}.dlp-foot{display:none}}`;

@@ -5,7 +5,13 @@
 import { batch, signal, type ReadonlySignal } from "@preact/signals";
 import type { Finds } from "../../../lib/draw/player/find";
 import type { PlayerModel } from "../../../lib/draw/player/model";
-import type { HandMove, Intervention, RunChange, ScaleIntervention } from "../../../lib/what-if/intervention";
+import type {
+  GuardRemoval,
+  HandMove,
+  Intervention,
+  RunChange,
+  ScaleIntervention,
+} from "../../../lib/what-if/intervention";
 import type {
   ChangedRun,
   Difference,
@@ -102,6 +108,8 @@ export class WhatIf {
   readonly errands = signal<readonly Errand[]>([]);
   /** Of a still diagram that the reader has touched: its run as a player. */
   readonly woken = signal<PlayerModel | null>(null);
+  /** Whether the code stands beside the run. */
+  readonly showsCode = signal(false);
   /** What the player shows. */
   #shown = { player: "", event: 0, at: 0 };
   #asked = 0;
@@ -221,6 +229,12 @@ export class WhatIf {
     return answer.kind === "found" ? answer : null;
   }
 
+  /** The lines that ran in the run that is shown; of a long one, around an event. */
+  async lines(event: number): Promise<WhatIfAnswer> {
+    this.#waiting.value += 1;
+    return this.ask({ ...this.momentAt(event), lines: true }).finally(() => (this.#waiting.value -= 1));
+  }
+
   /** Asks whether the run can still go wrong from the moment that is offered. */
   async look(): Promise<void> {
     const offer = this.#offer.peek();
@@ -263,7 +277,7 @@ export class WhatIf {
   }
 
   /** Takes the run another way. @param moment default: the one that is offered */
-  async change(change: Intervention | HandMove, moment = this.#offer.peek()?.moment): Promise<void> {
+  async change(change: Intervention | HandMove | GuardRemoval, moment = this.#offer.peek()?.moment): Promise<void> {
     if (moment === undefined) return;
     const answer = await this.#request({ ...moment, player: this.#shown.player, change }, true);
     if (answer?.kind === "changed") this.#become([...this.#history.peek(), answer], true);

@@ -1,10 +1,20 @@
 /** The search: one types, arrow keys choose, Enter goes to the very place. */
+import summaries from "built:protocol-summaries";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { findables, numberOf, type Findable } from "../client/course";
 import { search, snippetOf, type Found } from "../model/search";
 import { chapterOf, theCourse } from "../state/course";
 import { addressOf, go } from "../state/route";
+
+const toRead = "Read the protocol: ";
+const protocols = Object.entries(summaries).map(([name, detail]): Findable => ({
+  kind: "protocol",
+  name: toRead + name,
+  detail,
+  chapter: "",
+  cell: null,
+}));
 
 let loaded: Promise<readonly Findable[]> | null = null;
 
@@ -62,7 +72,7 @@ function Entry({
   return (
     <li ref={element} id={id} role="option" aria-selected={chosen} data-kind={kind}>
       <span class="found-name">{name}</span>
-      <span class="found-place">{place}</span>
+      <span class="found-place">{kind === "protocol" ? "code" : place}</span>
       {detail === "" ? null : (
         <span class="found-detail">
           {kind === "text" ? <Snippet paragraph={detail} typed={typed} /> : detail.replaceAll("`", "")}
@@ -145,14 +155,15 @@ export function Search({ onClose }: { onClose: () => void }): JSX.Element {
   const [at, setAt] = useState(0);
   useEffect(() => {
     dialog.current?.showModal();
-    void entries().then(setAll);
+    void entries().then((found) => setAll([...found, ...protocols]));
   }, []);
   const result = useMemo(() => search(all ?? [], typed), [all, typed]);
   const found = result.entries;
   const choose = (entry: Findable | undefined): void => {
     if (entry === undefined) return;
     dialog.current?.close();
-    go(addressOfEntry(entry));
+    if (entry.kind !== "protocol") return go(addressOfEntry(entry));
+    void import("../lines/reader").then(({ readNamed }) => readNamed(entry.name.slice(toRead.length)));
   };
   const type = (text: string): void => {
     setTyped(text);

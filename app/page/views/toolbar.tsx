@@ -81,6 +81,11 @@ function RunCount({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
   );
 }
 
+async function readProtocols({ document }: OpenChapter): Promise<void> {
+  const { readOfChapter } = await import("../lines/reader");
+  readOfChapter(document.cells.map(({ source }) => source).join("\n"));
+}
+
 function ChapterMenu({ chapter }: { chapter: OpenChapter }): JSX.Element {
   return (
     <Menu
@@ -89,6 +94,7 @@ function ChapterMenu({ chapter }: { chapter: OpenChapter }): JSX.Element {
       items={[
         // The bar itself has Run all, Interrupt, and a button for cells that are out of date.
         { label: "Present", act: () => present(true) },
+        { label: "Read the protocol", act: () => void readProtocols(chapter) },
         { label: "Keys", keys: "H", act: () => (chapter.keySheetShown.value = true) },
         { label: "Restart the kernel", keys: "0 0", act: () => void chapter.restart(), parted: true },
         { label: "Restart and run all", act: () => void chapter.restartAndRunAll() },

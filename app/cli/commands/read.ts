@@ -1,0 +1,41 @@
+/** `distlab read`: print the file of one of the course's protocols. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Command } from "commander";
+import { isProtocolFile, summaryOf } from "../../../lib/lines/names";
+import { libraryFolder } from "../../course/paths";
+import type { Context } from "../context";
+import { UsageError } from "../errors";
+import { nearest } from "../suggest";
+
+export function define(command: Command, context: Context): void {
+  command
+    .argument("[protocol]", "for example raft; without one, all are listed")
+    .action((typed: string | undefined) => read(typed, context));
+}
+
+/** `raftElection`, as cells write it, is `raft-election`. */
+const asName = (typed: string): string =>
+  typed
+    .replace(/\.ts$/, "")
+    .replaceAll(/(?<=[a-z])(?=[A-Z])/g, "-")
+    .toLowerCase();
+
+function read(typed: string | undefined, { out }: Context): void {
+  const folder = join(libraryFolder(), "protocols");
+  const paths = readdirSync(folder, { recursive: true }).map((path) => String(path).replaceAll("\\", "/"));
+  const names = paths.flatMap((path) => (isProtocolFile(path) ? asName(path) : [])).toSorted();
+  const textOf = (name: string): string => readFileSync(join(folder, `${name}.ts`), "utf8");
+  if (typed === undefined) {
+    const width = Math.max(...names.map((name) => name.length));
+    for (const name of names) out.line(`${name.padEnd(width)}  ${out.style("dim", summaryOf(textOf(name)))}`);
+    return;
+  }
+  if (names.includes(asName(typed))) return out.write(textOf(asName(typed)));
+  const meant = nearest(asName(typed), names);
+  const guess = meant === undefined ? "" : `Did you mean ${meant}? `;
+  throw new UsageError(
+    `there is no protocol ${JSON.stringify(typed)}`,
+    `${guess}The protocols are ${names.join(", ")}.`,
+  );
+}

@@ -1,0 +1,95 @@
+/** The code beside a player. The kernel is asked once for the lines of a run; each step is then shown from these. */
+import files from "built:protocol-files";
+import type { ReadonlySignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { useCallback, useLayoutEffect, useState } from "preact/hooks";
+import type { RunLines, StepLines } from "../../../lib/lines/model";
+import type { WhatIfAnswer } from "../../../lib/what-if/messages";
+import type { PagePlayer } from "../player/page-player";
+import type { WhatIf } from "../state/what-if";
+import { LinesPanel } from "./panel";
+import { readProtocol } from "./reader";
+
+/** The lines, or a sentence that says why there are none. */
+function linesIn(answer: WhatIfAnswer): RunLines | string {
+  if (answer.kind === "refused") return answer.reason;
+  if (answer.kind !== "lines") return "The kernel does not have this run. Run the cell, and show the code again.";
+  const known = answer.files.map((file) => (typeof file === "string" ? files[file] : file));
+  return known.every((file) => file !== undefined)
+    ? { ...answer, files: known }
+    : "The kernel runs another version of the course than this page. Reload the page and restart the kernel.";
+}
+
+/** Which run a player shows, and which part of it. */
+interface Asked {
+  readonly run: unknown;
+  readonly lines: RunLines | string;
+}
+
+/** Null while the kernel is asked. @param run another value for each run that the player shows */
+function useLines(whatIf: WhatIf | undefined, run: unknown, event: number): RunLines | string | null {
+  const [asked, setAsked] = useState<Asked | null>(null);
+  const lines = asked !== null && asked.run === run ? asked.lines : null;
+  const part = typeof lines === "string" ? undefined : lines?.part;
+  const isMissing = lines === null || (part !== undefined && (event < part[0] || event > part[1]));
+  useLayoutEffect(() => {
+    if (!isMissing || !whatIf) return;
+    let isWanted = true;
+    void whatIf.lines(event).then((answer) => isWanted && setAsked({ run, lines: linesIn(answer) }));
+    return () => void (isWanted = false);
+  }, [run, isMissing, asked]);
+  return isMissing ? null : lines;
+}
+
+export interface BesideProperties {
+  readonly player: PagePlayer;
+  /** The event that the player shows. */
+  readonly shown: ReadonlySignal<number>;
+  /** One of these two has the lines. */
+  readonly whatIf: WhatIf | undefined;
+  readonly given: RunLines | undefined;
+  readonly isSimulated: boolean;
+}
+
+export function CodeBeside({ player, shown, whatIf, given, isSimulated }: BesideProperties): JSX.Element {
+  const event = shown.value;
+  const future = whatIf?.side.value === "after" ? whatIf.future.value : null;
+  const asked = useLines(given ? undefined : whatIf, future ?? player, event);
+  const lines = given ?? asked;
+  const onMark = useCallback((steps: readonly StepLines[]) => player.markEvents(steps), [player]);
+  const [wanted, setWanted] = useState(-1);
+  if (lines === null || typeof lines === "string") {
+    return (
+      <section class="code-panel" aria-label="The code of this step" aria-busy={lines === null}>
+        <p class="code-silence" role="status">
+          {lines ?? "Playing the run again to find its lines …"}
+        </p>
+      </section>
+    );
+  }
+  const without = (guard: string): void => {
+    const isGone = future?.changes.some((change) => change.kind === "without" && change.guard === guard);
+    if (isGone) whatIf!.refuse(`The guard “${guard}” is already switched off in this run.`);
+    else void whatIf!.change({ kind: "without", guard }, whatIf!.momentAt());
+  };
+  // All nodes start in one step of the player.
+  const { last } = player.here();
+  const together = lines.steps.filter((step) => event <= step.event && step.event <= last);
+  const step = together.find((one) => one.event === wanted) ?? together.find((one) => one.event === event);
+  const go = (to: number): void => {
+    setWanted(to);
+    player.goToEvent(to);
+  };
+  return (
+    <LinesPanel
+      lines={lines}
+      step={step}
+      event={step?.event ?? event}
+      together={together}
+      onGo={go}
+      onMark={onMark}
+      onGuard={whatIf && !given && isSimulated ? without : undefined}
+      onRead={(file, onLine) => readProtocol({ first: file ?? lines.files[0], lines, onLine })}
+    />
+  );
+}

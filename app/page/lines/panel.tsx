@@ -1,0 +1,290 @@
+/** The code that ran in one step: its rules with their lines, the condition that decided, and the fields that changed. */
+import type { JSX } from "preact";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import type { CodeFile, Hit, RunLines, StepLines } from "../../../lib/lines/model";
+import { decisionOf, linesOf, momentsOf, rulesOf, type Line, type RuleRun } from "../../../lib/lines/reading";
+import { CodeLine, hasRun, inSteps, moveAmongLines, outcomesOf, type Reading } from "./code";
+
+/** A line whose moments the reader has asked for. */
+export interface ChosenLine {
+  readonly file: CodeFile;
+  readonly line: number;
+}
+
+export interface LinesProperties {
+  readonly lines: RunLines;
+  /** Undefined where no code ran. */
+  readonly step: StepLines | undefined;
+  /** The event that is shown, where it has no step. */
+  readonly event?: number;
+  /** The steps that are shown as one moment, where the reader can choose among them. */
+  readonly together?: readonly StepLines[];
+  readonly onGo: (event: number) => void;
+  /** The steps in which the chosen line ran; none when no line is chosen. */
+  readonly onMark?: (steps: readonly StepLines[]) => void;
+  /** Missing where guards cannot be switched off. */
+  readonly onGuard?: ((name: string) => void) | undefined;
+  /** Opens a whole file. Missing where that is not offered. */
+  readonly onRead?: (file: CodeFile | undefined, choose: (chosen: ChosenLine) => void) => void;
+}
+
+/** More lines than this in a row that did not run are folded. */
+const unrunMost = 5;
+const momentsMost = 8;
+
+/** The lines of a rule in groups: those that are shown, and by turns those that are folded. */
+function grouped(lines: readonly Line[], isKept: (line: Line) => boolean): readonly (Line | readonly Line[])[] {
+  const groups: (Line | readonly Line[])[] = [];
+  let row: Line[] = [];
+  for (const [at, line] of lines.entries()) {
+    const isShown = at === 0 || at === lines.length - 1 || isKept(line);
+    if (!isShown) row.push(line);
+    else {
+      groups.push(...(row.length > unrunMost ? [row[0]!, row.slice(1, -1), row.at(-1)!] : row), line);
+      row = [];
+    }
+  }
+  return groups;
+}
+
+function RuleView({ run, isFirst, ...reading }: Reading & { run: RuleRun; isFirst: boolean }): JSX.Element {
+  const [isWhole, setWhole] = useState(false);
+  const { file, outcomes, chosen } = reading;
+  const { name, from, to, about } = file.rules[run.rule]!;
+  const lines = linesOf(file).slice(from - 1, to);
+  const outdent = lines[0]!.text.search(/\S/);
+  return (
+    <div class="code-rule" role="group" aria-label={`${name} in ${file.name}`} data-file={file.name}>
+      <p class="code-about">
+        <span class="code-file">{file.name}</span>
+        {about?.replaceAll("`", "")}
+      </p>
+      {grouped(lines, (line) => isWhole || line.number === chosen || hasRun(line, outcomes)).map((line) =>
+        "number" in line ? (
+          <CodeLine
+            key={line.number}
+            {...reading}
+            line={line}
+            outdent={outdent}
+            isFirst={isFirst && line.number === run.lines[0]}
+          />
+        ) : (
+          <button type="button" key={line[0]!.number} class="link code-fold" onClick={() => setWhole(true)}>
+            Show {line.length} lines that did not run
+          </button>
+        ),
+      )}
+    </div>
+  );
+}
+
+function Decision({ files, hit: [file, number, truth] }: { files: RunLines["files"]; hit: Hit }): JSX.Element {
+  const { sites, text } = files[file]!;
+  const { start, end, guard } = sites[number]!;
+  return (
+    <p class="code-decision">
+      {guard === undefined ? (
+        <>
+          Decided by <code>{text.slice(start, end).replaceAll(/\s+/g, " ")}</code>, which was{" "}
+          <b>{truth === 1 ? "true" : "false"}</b>.
+        </>
+      ) : (
+        <>
+          Decided by the guard “{guard}”, which <b>{truth === 1 ? "held" : "refused"}</b>.
+        </>
+      )}
+    </p>
+  );
+}
+
+function Changes({ changes }: StepLines): JSX.Element {
+  if (changes.length === 0) return <p class="code-changes soft">No field changed.</p>;
+  return (
+    <ul class="code-changes" aria-label="Fields that changed" tabIndex={0}>
+      {changes.map(({ field, before, after }) => (
+        <li key={field}>
+          <b>{field}</b>{" "}
+          {before === null ? null : (
+            <>
+              <span class="unseen">was </span>
+              <del>{before}</del> <span aria-hidden="true">→</span>
+              <span class="unseen">and is now</span>{" "}
+            </>
+          )}
+          {after ?? <i>gone</i>}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+interface MomentsProperties extends Pick<LinesProperties, "lines" | "onGo"> {
+  readonly chosen: ChosenLine;
+  readonly moments: readonly StepLines[];
+  readonly event: number;
+  readonly onClose: () => void;
+}
+
+/** When the chosen line ran. Of many moments, those around the present one are named. */
+function Moments({
+  lines: { part },
+  chosen: { file, line },
+  moments,
+  event,
+  onGo,
+  onClose,
+}: MomentsProperties): JSX.Element {
+  const [previous, next] = [moments.findLast((one) => one.event < event), moments.find((one) => one.event > event)];
+  const here = moments.findLastIndex((one) => one.event <= event);
+  const from = Math.floor(Math.max(0, here) / momentsMost) * momentsMost;
+  const run = part ? `this part of the run (events ${part[0]} to ${part[1]})` : "this run";
+  const way = (to: StepLines | undefined, label: string, sign: string): JSX.Element => (
+    <button
+      type="button"
+      class="small"
+      aria-label={label}
+      title={label}
+      aria-disabled={!to}
+      onClick={() => to && onGo(to.event)}
+    >
+      {sign}
+    </button>
+  );
+  return (
+    <div class="code-moments" role="group" aria-label="When the line ran">
+      <p role="status">
+        <b>
+          Line {line} of {file.name}{" "}
+          {moments.length === 0 ? `never ran in a step of ${run}` : `${inSteps(moments.length)} of ${run}`}.
+        </b>{" "}
+        <code>{linesOf(file)[line - 1]!.text.trim()}</code>
+      </p>
+      <button type="button" class="small" onClick={onClose}>
+        Unmark
+      </button>
+      {moments.length === 0 ? null : (
+        <div>
+          {way(previous, "Previous time it ran", "‹")}
+          {way(next, "Next time it ran", "›")}
+          {moments.slice(from, from + momentsMost).map((one) => (
+            <button
+              type="button"
+              key={one.event}
+              class="small"
+              aria-current={one.event === event}
+              onClick={() => onGo(one.event)}
+            >
+              {[one.node, one.when ?? `call ${one.event + 1}`].filter(Boolean).join(" · ")}
+            </button>
+          ))}
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** Why a step shows no code. */
+function silenceOf({ differsAt }: RunLines, step: StepLines | undefined, event: number): string {
+  if (differsAt !== undefined && event >= differsAt)
+    return "When this run was played again to find its lines, it went another way, so they cannot be shown from here on. A handler probably uses something that is not in its state.";
+  return step
+    ? "The code of this step is not in a cell or in one of the course's protocols."
+    : "No rule of a protocol ran in this step.";
+}
+
+/** Scrolls the code so that what matters most is in view: the chosen line, or else the condition that decided. */
+function bringIntoView(code: HTMLElement): void {
+  const wanted = code.querySelector(".is-chosen") ?? code.querySelector(".is-decided");
+  code.scrollTop = 0;
+  const below = (wanted?.getBoundingClientRect().bottom ?? 0) - code.getBoundingClientRect().bottom;
+  if (wanted && below > -8) code.scrollTop = below + code.clientHeight / 3;
+}
+
+function Together({
+  together,
+  step,
+  onGo,
+}: Required<Pick<LinesProperties, "together" | "step" | "onGo">>): JSX.Element {
+  return (
+    <div class="code-together" role="group" aria-label="Whose code is shown">
+      {together.map((one) => (
+        <button type="button" key={one.event} class="small" aria-current={one === step} onClick={() => onGo(one.event)}>
+          {one.node}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** The steps in which the chosen line ran. They are marked for as long as it is chosen. */
+function useMoments({ lines, onMark }: LinesProperties, chosen: ChosenLine | null): readonly StepLines[] {
+  const moments = useMemo(() => {
+    // A cell's file is another object in each answer of the kernel.
+    const file = lines.files.findIndex(({ text }) => text === chosen?.file.text);
+    return file < 0 ? [] : momentsOf(lines, file, chosen!.line);
+  }, [lines, chosen]);
+  useLayoutEffect(() => {
+    onMark?.(moments);
+    return () => onMark?.([]);
+  }, [moments, onMark]);
+  return moments;
+}
+
+export function LinesPanel(properties: LinesProperties): JSX.Element {
+  const { lines, step, event = step?.event ?? 0, together = [], onGo, onGuard, onRead } = properties;
+  const { files } = lines;
+  const [chosen, setChosen] = useState<ChosenLine | null>(null);
+  const code = useRef<HTMLDivElement>(null);
+  const moments = useMoments(properties, chosen);
+  // The line with the focus may be gone in the next step; the keys must go on working.
+  const hadFocus = code.current?.parentElement?.contains(document.activeElement) === true;
+  useLayoutEffect(() => {
+    if (hadFocus && document.activeElement === document.body) code.current!.focus({ preventScroll: true });
+  });
+  useLayoutEffect(() => bringIntoView(code.current!), [step]);
+  const rules = step ? rulesOf(files, step) : [];
+  const decision = step && decisionOf(files, step);
+  const first = rules[0] && files[rules[0].file]!;
+  const onKeyDown = (key: KeyboardEvent): void => {
+    if (key.key !== "Escape" || chosen === null) return moveAmongLines(key);
+    key.stopPropagation();
+    setChosen(null);
+  };
+  return (
+    <section class="code-panel" aria-label="The code of this step" data-event={event} onKeyDown={onKeyDown}>
+      <div class="code-head">
+        <strong>{[step?.node, first?.rules[rules[0]!.rule]!.name].filter(Boolean).join(" · ")}</strong>
+        {onRead && files.length > 0 ? (
+          <button type="button" class="link" onClick={() => onRead(first, setChosen)}>
+            Read the protocol
+          </button>
+        ) : null}
+        {together.length > 1 ? <Together {...{ together, step, onGo }} /> : null}
+        {decision ? <Decision files={files} hit={decision} /> : null}
+        {step?.note ? <p class="bad">{step.note}</p> : null}
+      </div>
+      <div class="code-lines" ref={code} tabIndex={0} role="group" aria-label="Lines" translate={false}>
+        {rules.length === 0 ? <p class="code-silence">{silenceOf(lines, step, event)}</p> : null}
+        {rules.map((run, at) => {
+          const file = files[run.file]!;
+          const line = chosen?.file.text === file.text ? chosen.line : undefined;
+          return (
+            <RuleView
+              key={`${run.file} ${run.rule}`}
+              run={run}
+              isFirst={at === 0}
+              file={file}
+              outcomes={outcomesOf(step!.hits, run.file)}
+              decided={decision?.[0] === run.file ? decision[1] : undefined}
+              chosen={line}
+              onLine={(number) => setChosen(number === line ? null : { file, line: number })}
+              onGuard={onGuard}
+            />
+          );
+        })}
+      </div>
+      {step && (step.node !== "" || step.changes.length > 0) ? <Changes {...step} /> : null}
+      {chosen ? <Moments {...{ lines, chosen, moments, event, onGo }} onClose={() => setChosen(null)} /> : null}
+    </section>
+  );
+}

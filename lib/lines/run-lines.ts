@@ -1,0 +1,91 @@
+/**
+ * The lines of a run. Its handlers are called again with what the trace says they were given, and this time their
+ * counters count. A kernel has loaded the protocols with counters; elsewhere a step has no hits.
+ */
+import { ownField, sameData } from "../data";
+import type { Data, NodeId } from "../protocol";
+import { HandlerError } from "../step";
+import type { Transition } from "../step";
+import { stepAgain } from "../trace/replay";
+import type { Traced } from "../trace/replay";
+import type { TraceEvent } from "../trace/trace";
+import { changesBetween, Hits } from "./hits";
+import { counting } from "./marks";
+import type { CodeFile, RunLines, StepLines } from "./model";
+
+/** A long run is answered in parts of so many events. */
+export const partEvents = 5000;
+
+/** A cell's counters carry its text. Those of the library's protocols carry only a key, since a page has these files. */
+export type CountedFile = CodeFile | string;
+
+/** @param around an event that the lines must cover */
+export function linesOfRun(run: Traced, around = 0): RunLines<CountedFile> {
+  const { events } = run.trace;
+  const first = Math.floor(Math.min(around, events.length - 1) / partEvents) * partEvents;
+  const last = Math.min(first + partEvents, events.length) - 1;
+  const files: CountedFile[] = [];
+  const hits = new Hits();
+  const count = (file: CountedFile, site: number, outcome?: 0 | 1): void => {
+    const known = files.indexOf(file);
+    hits.add(known < 0 ? files.push(file) - 1 : known, site, outcome);
+  };
+  const states = new Map<NodeId, Data>();
+  const steps: StepLines[] = [];
+  const lines = { files, steps, ...(events.length > partEvents ? { part: [first, last] as const } : {}) };
+  for (const [index, event] of events.slice(0, last + 1).entries()) {
+    if (event.kind === "crash") states.delete(event.node);
+    if (!isHandled(event) || !ownField(run.protocols, event.node)) continue;
+    const { node, at, effectsKept } = event;
+    const before = states.get(node) ?? null;
+    const again = (): Transition | undefined => attempt(() => stepAgain(run, before, event));
+    const done = index < first ? again() : counting(count, again);
+    if (!isAsRecorded(events, index, done)) return { ...lines, differsAt: index };
+    if (done) states.set(node, done.state);
+    if (index < first) continue;
+    const note = !done ? "The handler failed in this step." : effectsKept === undefined ? undefined : crashed(node);
+    steps.push({
+      event: index,
+      node,
+      when: run.trace.time === "ms" ? `${Number(at.toFixed(1))} ms` : `step ${at}`,
+      hits: hits.take(),
+      changes: done ? changesBetween(before, done.state) : [],
+      ...(note === undefined ? {} : { note }),
+    });
+  }
+  return lines;
+}
+
+const crashed = (node: NodeId): string => `${node} crashed during this step, so only some of its effects took place.`;
+
+function isHandled(event: TraceEvent): event is Extract<TraceEvent, { kind: "start" | "timer" | "deliver" }> {
+  return event.kind === "start" || event.kind === "timer" || event.kind === "deliver";
+}
+
+/** Undefined where the handler fails. */
+function attempt(perform: () => Transition): Transition | undefined {
+  try {
+    return perform();
+  } catch (error) {
+    if (error instanceof HandlerError) return undefined;
+    throw error;
+  }
+}
+
+/** Whether a handler has sent and saved what the trace says, and has failed only where it failed before. */
+function isAsRecorded(events: readonly TraceEvent[], index: number, done: Transition | undefined): boolean {
+  const { node, effectsKept } = events[index] as TraceEvent & { readonly node: NodeId; readonly effectsKept?: number };
+  const [sent, saved]: [Data[], Data[]] = [[], []];
+  for (let at = index + 1; at < events.length && !isHandled(events[at]!); at++) {
+    const event = events[at]!;
+    if (event.kind === "fail") return true;
+    if (event.kind === "send" && event.node === node) sent.push([event.to, event.message]);
+    // A disk that fails holds something else than the node saved.
+    if (event.kind === "save" && event.node === node && !event.fate) saved.push(event.saved);
+  }
+  if (!done) return false;
+  const effects = done.effects.slice(0, effectsKept);
+  const sends = effects.flatMap((effect) => (effect.kind === "send" ? [[effect.to, effect.message]] : []));
+  const saves = effects.flatMap((effect) => (effect.kind === "save" ? [effect.saved] : []));
+  return sameData(sends, sent) && saved.every((one) => saves.some((other) => sameData(one, other)));
+}

@@ -57,6 +57,8 @@ test("the ninety minutes: each link opens its step, in large letters, without an
     const place = address.split("#cell-")[1];
     if (place !== undefined)
       await poll(async () => [words, await isInView(cellOf(page, place))]).toEqual([words, true]);
+    // Until a player is made, a small picture stands in for it.
+    await poll(() => page.locator(".player-room:visible").count()).toBe(0);
     const { answers, smallest, tooWide } = (await page.evaluate(faultsOnTheWall)) as Record<string, number>;
     expect([words, answers, Math.min(smallest!, 18), tooWide]).toEqual([words, 0, 18, 0]);
   }

@@ -44,6 +44,7 @@ export interface Compared {
 
 const firstMost = 200;
 const callsMost = 5000;
+export const recentMost = 12;
 const lettersKeptMost = 2_000_000;
 
 /** The calls of one check. */
@@ -59,15 +60,20 @@ export class CallLog {
   compared: Compared | undefined;
   /** Whether the check ran out of steps, time or memory: then none of its calls is made again. */
   isCutOff = false;
-  latest: Call | undefined;
+  /** The last calls, however many there were. */
+  readonly recent: Call[] = [];
   /** The call that made each object. */
   readonly created = new Map<number, Call>();
   private isJudged = false;
   private readonly leftBy = new WeakMap<object, Call>();
 
+  private get latest(): Call | undefined {
+    return this.recent.at(-1);
+  }
+
   add(call: Call): void {
     if (this.first.length < firstMost) this.first.push(call);
-    this.latest = call;
+    if (this.recent.push(call) > recentMost) this.recent.shift();
     if (call.request.kind === "create" && call.objectId !== 0) this.created.set(call.objectId, call);
     this.run = undefined;
     if (this.calls === undefined) return;
@@ -94,6 +100,7 @@ export class CallLog {
       [...calls].reduce((sum, { asked, said }) => sum + asked.length + said.length, 0) > lettersKeptMost;
     if (isLarge(this.calls ?? [])) this.calls = undefined;
     if (isLarge(this.created.values())) this.created.clear();
+    if (isLarge(this.recent)) this.recent.length = 0;
     while (isLarge(this.first)) this.first.length >>= 1;
     return this;
   }

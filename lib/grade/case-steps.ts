@@ -11,7 +11,7 @@ import { snapshots } from "../trace/replay";
 import type { Traced } from "../trace/replay";
 import type { TraceEvent } from "../trace/trace";
 import { AnswerError } from "./answer";
-import { argumentsOf, CallLog, failingCalls, logged, replyOf } from "./call-log";
+import { argumentsOf, CallLog, failingCalls, logged, recentMost, replyOf } from "./call-log";
 import type { Call, Copy } from "./call-log";
 import { callWriter, codeText, effectsOf } from "./call-text";
 import type { Mark } from "./call-text";
@@ -54,7 +54,7 @@ export function caseSteps(failure: Failure, { judged, counted }: Copies): CaseSt
     if (steps === undefined || last === -1) continue;
     const wrong = steps.findIndex((step) => step.wrong !== undefined && step.hits.length > 0);
     // A case ends where it has gone wrong, but a sample of many calls has no such end.
-    const likeliest = plan.kind === "run" || !plan.isPart ? last : steps.findIndex(({ hits }) => hits.length > 0);
+    const likeliest = plan.kind === "sample" ? steps.findIndex(({ hits }) => hits.length > 0) : last;
     return { kind: plan.kind, steps, opening: wrong === -1 ? likeliest : wrong, isPart: plan.isPart };
   }
   return undefined;
@@ -69,33 +69,39 @@ function unlessItFails<Result>(run: () => Result): Result | undefined {
   }
 }
 
-/** Where a check judges hundreds of calls together, so many of them are shown. */
-const sampleMost = 12;
-
 /** What could be shown, the best first. An answer's code may run only before a run begins, or need earlier calls. */
 export function plansOf({ outcome, log }: Failure, judged: JudgedAnswer): readonly (() => Plan | undefined)[] {
-  const { run, case: told } = outcome;
-  const { calls: all = [], first, latest } = log;
-  const hasFailed = (call: Call | undefined): boolean => call !== undefined && replyOf(call).kind === "fault";
+  const { run, case: told, message } = outcome;
+  const { calls: all = [], from, first, recent } = log;
+  // A check may also look into an answer by throwing errors through it. These calls are no part of the case.
+  const isProbe = (call: Call): boolean => {
+    const reply = replyOf(call);
+    return reply.kind === "fault" && reply.fault === "threw" && !message.includes(reply.message.slice(0, 80));
+  };
+  const culprit = [...all, ...recent].findLast((call) => replyOf(call).kind === "fault" && !isProbe(call));
+  const failing = (calls: readonly Call[]): Plan | undefined =>
+    culprit && calls.at(-1) === culprit ? callsPlan(calls, { at: calls.length - 1, text: "fails" }, outcome) : undefined;
   const neededCalls = (): Plan | undefined => {
     const needed = failingCalls(log, stepsMost);
-    const mark = needed.length === 0 ? undefined : markOf(needed, log);
+    if (needed.length === 0 || needed.some((call) => isProbe(call))) return undefined;
+    const mark = markOf(needed, log);
     return mark === undefined && needed.length > callsMost ? undefined : callsPlan(needed, mark, outcome);
   };
-  const lastOf = (calls: readonly Call[]): Plan => {
-    const shown = calls.slice(-sampleMost);
-    const mark = hasFailed(calls.at(-1)) ? { at: shown.length - 1, text: "fails" } : undefined;
-    const isPart = shown.length < all.length || log.calls === undefined;
-    return { ...callsPlan(shown, mark, outcome), before: calls.slice(0, -sampleMost), isPart };
+  const sample = (calls: readonly Call[], before: readonly Call[] = []): Plan => {
+    const shown = calls.filter((call) => !isProbe(call)).slice(0, recentMost);
+    const earlier = before.filter(({ objectId }) => objectId !== 0);
+    return { ...callsPlan(shown, undefined, outcome), before: earlier, kind: "sample" };
   };
+  const upTo = all.slice(0, all.indexOf(culprit!) + 1);
   const plans: readonly (() => Plan | undefined)[] = [
     () => run && judged.inOneCheck!(() => runPlan(run.traced)),
     () => told && { ...callsPlan(told.calls, told.mark, outcome), kind: "retold" },
     neededCalls,
-    () => (hasFailed(latest) ? lastOf(all) : undefined),
-    () => (hasFailed(latest) ? lastOf([latest!]) : undefined),
-    () => lastOf(all.slice(0, sampleMost)),
-    () => lastOf(first.slice(0, sampleMost)),
+    () => failing(failingCalls({ calls: upTo, from: upTo.length - 1 }, callsMost)),
+    () => failing([culprit!]),
+    () => sample(all.slice(from), all.slice(0, from)),
+    () => sample(recent),
+    () => sample(first),
   ];
   return plans.map((planned) => () => {
     const plan = planned();
@@ -216,7 +222,9 @@ function played({ before, steps }: Plan, counted: JudgedAnswer): readonly CaseSt
     const seen = calls.map((call) => replay.make(call, true)!);
     const hits = new Map(seen.flatMap((one) => one.hits).map((hit) => [String(hit), hit]));
     const changes = [...step.changes, ...seen.flatMap((one) => one.changes)];
-    const given = [...(seen[0]?.own ?? []).map(([name, value]) => `${name} = ${value}`), ...step.given];
+    // A protocol's own variables are its settings.
+    const own = calls[0]?.request.kind === "handle" ? [] : (seen[0]?.own ?? []);
+    const given = [...own.map(([name, value]) => `${name} = ${value}`), ...step.given];
     return { ...step, hits: [...hits.values()], changes, given };
   });
 }

@@ -13,10 +13,15 @@ export interface CaseStep extends StepLines {
   readonly wrong?: string;
 }
 
+const kinds = ["run", "calls", "retold", "sample"] as const;
+
 /** The steps of a case, as the judge tells them. */
 export interface CaseSteps {
-  /** `retold`: the same calls that the check's result lists as text. */
-  readonly kind: "run" | "calls" | "retold";
+  /**
+   * `retold`: the same calls that the check's result lists as text. `sample`: a few of many calls that were judged
+   * together, which need not go wrong by themselves.
+   */
+  readonly kind: (typeof kinds)[number];
   readonly steps: readonly CaseStep[];
   /** The step that most probably holds the mistake: an index into `steps`. */
   readonly opening: number;
@@ -52,9 +57,10 @@ const isIndex = (value: unknown, length: number): value is number =>
  * and in a browser it shares a worker with its judge, so this may be anything.
  */
 export function steppedCase(told: unknown, file: CodeFile): SteppedCase | undefined {
-  const { kind, steps: all, opening, isPart } = (told ?? {}) as Unknown<CaseSteps>;
+  const { kind: said, steps: all, opening, isPart } = (told ?? {}) as Unknown<CaseSteps>;
   const steps = listOf(all, stepsMost).map((step) => stepOf(step ?? {}, file));
-  if (kind !== "run" && kind !== "calls" && kind !== "retold") return undefined;
+  const kind = kinds.find((one) => one === said);
+  if (kind === undefined) return undefined;
   if (!isIndex(opening, steps.length) || steps.every(({ hits }) => hits.length === 0)) return undefined;
   return { kind, file, steps, opening, isPart: isPart === true };
 }

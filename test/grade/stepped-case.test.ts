@@ -98,8 +98,18 @@ test.each([
   expect(changes).toEqual([{ field, before: "Map {}", after: 'Map { "a" => 1 }' }]);
 });
 
+test("an error with which a check looks into an answer is not shown as its mistake", async () => {
+  const id = "05-two-generals/find-disagreement";
+  const { source, caughtBy: only } = readMutant(root, id, "every-subset");
+  const { checks } = await grading.checkFile({ root, id, source, only, types: false, lines: true });
+  const { stepped, message } = checks.find(({ name }) => name === only)!;
+  expect(stepped!.steps).toHaveLength(1);
+  expect(message).toContain(stepped!.steps[0]!.effects[0]);
+});
+
 test("lines are noted only where they are asked for, and change nothing else", async () => {
-  const check = (lines: boolean) => grading.checkFile({ root, id: receiver, source: silent, types: false, lines });
+  const source = readMutant(root, receiver, "id-alone").source.replace("const key", "console.log(client); const key");
+  const check = (lines: boolean) => grading.checkFile({ root, id: receiver, source, types: false, lines });
   const [plain, { checks, ...rest }] = [await check(false), await check(true)];
   expect(checks.map(({ stepped }) => stepped !== undefined)).toEqual(checks.map(({ passed }) => !passed));
   const others = checks.map(({ stepped: _stepped, ...one }) => one);

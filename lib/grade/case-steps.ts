@@ -80,7 +80,9 @@ export function plansOf({ outcome, log }: Failure, judged: JudgedAnswer): readon
   };
   const culprit = [...all, ...recent].findLast((call) => replyOf(call).kind === "fault" && !isProbe(call));
   const failing = (calls: readonly Call[]): Plan | undefined =>
-    culprit && calls.at(-1) === culprit ? callsPlan(calls, { at: calls.length - 1, text: "fails" }, outcome) : undefined;
+    culprit && calls.at(-1) === culprit
+      ? callsPlan(calls, { at: calls.length - 1, text: "fails" }, outcome)
+      : undefined;
   const neededCalls = (): Plan | undefined => {
     const needed = failingCalls(log, stepsMost);
     if (needed.length === 0 || needed.some((call) => isProbe(call))) return undefined;

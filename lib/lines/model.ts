@@ -64,4 +64,6 @@ export interface RunLines<File = CodeFile> {
   readonly part?: readonly [first: number, last: number];
   /** The event at which the run with counters went another way than the run itself; `steps` end before it. */
   readonly differsAt?: number;
+  /** What is said of a step in which none of these files runs, where there is something better to say than usually. */
+  readonly silence?: string;
 }

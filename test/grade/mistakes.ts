@@ -7,6 +7,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { readMutants } from "../../app/grade/mutants/read";
+import type { Mutant } from "../../app/grade/mutants/read";
 import type * as bundle from "../../lib/grade/bundle";
 import type * as caseSteps from "../../lib/grade/case-steps";
 import type * as failingCase from "../../lib/grade/failing-case";
@@ -23,10 +24,8 @@ const { plansOf } = built("case-steps.js") as typeof caseSteps;
 const { sameReply } = built("failing-case.js") as typeof failingCase;
 const { realmAnswer, withTimeLimit } = built("realm.js") as typeof realm;
 
-export interface WrongAnswer {
+export interface WrongAnswer extends Mutant {
   readonly id: string;
-  readonly name: string;
-  readonly source: string;
 }
 
 /** The exercises in which a learner writes code, and not a schedule, a prediction or a measurement. */
@@ -34,7 +33,7 @@ export const exercisesWithCode = (): readonly string[] =>
   grading.exerciseIds(root).filter((id) => grading.loadExercise(root, id).kind === "write");
 
 export const wrongAnswersTo = (id: string): readonly WrongAnswer[] =>
-  readMutants(root, id).mutants.map(({ name, source }) => ({ id, name, source }));
+  readMutants(root, id).mutants.map((mutant) => ({ ...mutant, id }));
 
 const solutionOf = (id: string): string => readFileSync(grading.exerciseFiles(root, id).solution, "utf8");
 

@@ -184,7 +184,8 @@ function Moments({
 }
 
 /** Why a step shows no code. */
-function silenceOf({ differsAt }: RunLines, step: StepLines | undefined, event: number): string {
+function silenceOf({ differsAt, silence }: RunLines, step: StepLines | undefined, event: number): string {
+  if (silence !== undefined) return silence;
   if (differsAt !== undefined && event >= differsAt)
     return "When this run was played again to find its lines, it went another way, so they cannot be shown from here on. A handler probably uses something that is not in its state.";
   return step

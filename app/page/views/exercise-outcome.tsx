@@ -13,7 +13,11 @@ import type { OpenExercise } from "../state/exercise";
 import { verdict, type ExerciseGrading } from "../state/grading";
 import { presenting } from "../state/presenting";
 import { Difference } from "./difference";
+import { later } from "./later";
 import { Prose } from "./prose";
+
+const CaseWithCode = later(async () => (await import("./stepped-case")).CaseWithCode);
+const RunWithCode = later(async () => (await import("./stepped-case")).RunWithCode);
 
 type Check = ExerciseResult["checks"][number];
 
@@ -65,9 +69,25 @@ function Lines({ title, lines }: { readonly title: string; readonly lines: reado
   );
 }
 
-function Failure({ check, chapter, cellId }: Place & { readonly check: Check }): JSX.Element {
-  const { kind, message, expected, happened, calls, note, run, replay, hint } = check;
+/** The failing run as a drawing, as steps beside the learner's code, or as both. */
+function FailingRun({ check, chapter, cellId }: Place & { readonly check: Check }): JSX.Element | null {
+  const { kind, run, stepped } = check;
+  if (run === undefined) return null;
+  const title = runTitle(run.size, kind);
+  if (run.bundle === undefined) return stepped?.kind === "run" ? <CaseWithCode {...{ stepped, title }} /> : null;
   const context = { cellId, folder: chapter.folder, executionCount: null, settlement: null, onGo: () => {} };
+  const drawing = <Bundle data={run.bundle as MimeBundle} context={context} />;
+  return (
+    <div class="failing-run" role="group" aria-label={runName(kind)}>
+      <p class="kicker">{title}</p>
+      {stepped?.kind === "run" ? <RunWithCode stepped={stepped} bundle={run.bundle} drawing={drawing} /> : drawing}
+    </div>
+  );
+}
+
+function Failure({ check, chapter, cellId }: Place & { readonly check: Check }): JSX.Element {
+  const { kind, message, expected, happened, calls, note, run, replay, hint, stepped } = check;
+  const isCaseWithCode = stepped?.kind === "calls" || stepped?.kind === "retold";
   return (
     <div class="failure">
       <p>
@@ -82,8 +102,11 @@ function Failure({ check, chapter, cellId }: Place & { readonly check: Check }):
         </dl>
       )}
       {note === undefined ? null : <p>{note}</p>}
-      {calls === undefined ? null : <Lines title={callsTitle} lines={calls} />}
-      {run === undefined || run.bundle !== undefined ? null : (
+      {isCaseWithCode ? <CaseWithCode stepped={stepped} title={callsTitle} /> : null}
+      {calls === undefined || stepped?.kind === "retold" ? null : (
+        <Lines title={isCaseWithCode ? "The case in words" : callsTitle} lines={calls} />
+      )}
+      {run === undefined || run.bundle !== undefined || stepped?.kind === "run" ? null : (
         <Lines title={runTitle(run.size, kind)} lines={shortened(run.lines)} />
       )}
       {hint === undefined ? null : (
@@ -91,12 +114,8 @@ function Failure({ check, chapter, cellId }: Place & { readonly check: Check }):
           Where to look: <Words text={hint} />
         </p>
       )}
-      {run?.bundle === undefined ? null : (
-        <div class="failing-run" role="group" aria-label={runName(kind)}>
-          <p class="kicker">{runTitle(run.size, kind)}</p>
-          <Bundle data={run.bundle as MimeBundle} context={context} />
-        </div>
-      )}
+      <FailingRun check={check} chapter={chapter} cellId={cellId} />
+      {stepped?.kind === "sample" ? <CaseWithCode stepped={stepped} title="Some of this check's calls" /> : null}
       {replay === undefined || run?.bundle === undefined ? null : (
         <Replay code={replay} chapter={chapter} cellId={cellId} />
       )}

@@ -21,7 +21,7 @@ import { callsMost, markOf, sameReply } from "./failing-case";
 import type { JudgedAnswer } from "./guest-answer";
 import type { Failure } from "./run-checks";
 import type { Seen, Variables } from "./observer";
-import { hitsMost, stepsMost } from "./stepped-case";
+import { boundedStep, hitsMost, stepsMost } from "./stepped-case";
 import type { CaseStep, CaseSteps } from "./stepped-case";
 
 /** The answer that was judged, and the same with counters. */
@@ -227,7 +227,8 @@ function played({ before, steps }: Plan, counted: JudgedAnswer): readonly CaseSt
     // A protocol's own variables are its settings.
     const own = calls[0]?.request.kind === "handle" ? [] : (seen[0]?.own ?? []);
     const given = [...own.map(([name, value]) => `${name} = ${value}`), ...step.given];
-    return { ...step, hits: [...hits.values()], changes, given };
+    // The answer has a say in all of these, so they are cut to size before they leave its process.
+    return boundedStep({ ...step, hits: [...hits.values()], changes, given }, Infinity);
   });
 }
 

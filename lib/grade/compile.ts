@@ -67,8 +67,12 @@ export function refused(...problems: readonly string[]): Bundled {
   return { kind: "refused", problems: [...new Set(problems)] };
 }
 
+/** With counters a text is many times as long, and the compiler's time is limited. */
+const countedLettersMost = 30_000;
+
 /** An answer that cannot take counters is judged all the same. */
 function counted(typescript: Compiler, options: CompileOptions): { readonly counted?: CountedAnswer } {
+  if (options.source.length > countedLettersMost) return {};
   try {
     const { name, source: text } = options;
     const { file, code } = observed(typescript, { name, text }, (statement) => declaredBy(typescript, statement));

@@ -58,17 +58,18 @@ const isIndex = (value: unknown, length: number): value is number =>
  */
 export function steppedCase(told: unknown, file: CodeFile): SteppedCase | undefined {
   const { kind: said, steps: all, opening, isPart } = (told ?? {}) as Unknown<CaseSteps>;
-  const steps = listOf(all, stepsMost).map((step) => stepOf(step ?? {}, file));
+  const steps = listOf(all, stepsMost).map((step) => boundedStep(step ?? {}, file.sites.length));
   const kind = kinds.find((one) => one === said);
   if (kind === undefined) return undefined;
   if (!isIndex(opening, steps.length) || steps.every(({ hits }) => hits.length === 0)) return undefined;
   return { kind, file, steps, opening, isPart: isPart === true };
 }
 
-function stepOf(step: Unknown<CaseStep>, { sites }: CodeFile): CaseStep {
+/** @param sites how many the answer's file has */
+export function boundedStep(step: Unknown<CaseStep>, sites: number): CaseStep {
   const hits = listOf(step.hits, hitsMost).flatMap((hit): Hit[] => {
     const [, site, outcome] = listOf(hit, 3);
-    if (!isIndex(site, sites.length)) return [];
+    if (!isIndex(site, sites)) return [];
     return [outcome === 0 || outcome === 1 ? [0, site, outcome] : [0, site]];
   });
   const changes = listOf(step.changes, linesMost).map((change): FieldChange => {

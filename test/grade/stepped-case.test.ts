@@ -121,6 +121,10 @@ test("an answer that does something else with counters shows no lines", async ()
   expect(await caseOf(receiver, 0, source)).toBeUndefined();
 });
 
+test("a very long answer is judged without lines", async () => {
+  expect(await caseOf(receiver, 1, `${silent}\n// ${"long ".repeat(6000)}`)).toBeUndefined();
+});
+
 test("a limit that ends the search for lines is no problem of the answer", () => {
   const found = nothingYet();
   note(found, { kind: "judged" });

@@ -76,7 +76,7 @@ const afterStart = {
       "lines/(?:beside|panel|reader)",
       "player/(?:page-player|picture)",
       "state/(?:copy-link|linked)",
-      "views/(?:first-run|notes|report|search|stage)",
+      "views/(?:first-run|notes|report|search|stage|stepped-case)",
     ];
     onLoad(
       { filter: new RegExp(`[\\\\/]app[\\\\/]page[\\\\/](?:${later.join("|").replaceAll("/", "[\\\\/]")})\\.tsx?$`) },

@@ -50,7 +50,8 @@ export function withCase(outcome: Outcome, log: CallLog, memory: Memory): CaseOu
   const again = playedAgain(calls, which);
   if (again === undefined && memory === "seen") return { ...outcome, ...told, note: memoryNote };
   if (again !== undefined && firstChanged(calls, again) !== undefined) {
-    const shown = isStateless ? twoResults(calls, log.calls ?? []) : undefined;
+    const shown =
+      (isStateless ? twoResults(calls, log.calls ?? []) : undefined) ?? afterOthers(calls, again, log.calls ?? []);
     return { ...outcome, ...(shown ?? told), note: afterOthersNote, ...(isStateless ? { hint: memoryHint } : {}) };
   }
   const isSaid =
@@ -257,6 +258,24 @@ function twoResults(story: readonly Call[], all: readonly Call[]): ToldCase | un
     const changed = firstChanged(played.slice(0, story.length), played.slice(second));
     if (changed === undefined) continue;
     return linesOfTwo(played.slice(0, second), played.slice(second, second + changed + 1));
+  }
+  return undefined;
+}
+
+/**
+ * The calls in a fresh copy, after as few others as it takes to change a result: the first call may have left it behind.
+ * @param alone what a fresh copy says to them by themselves
+ */
+function afterOthers(story: readonly Call[], alone: readonly Call[], all: readonly Call[]): ToldCase | undefined {
+  const others = storiesOf(all.slice(0, 200)).filter((other) => !story.includes(other[0]!));
+  for (const before of [...others.slice(0, storiesMost), others.flat().slice(0, callsMost / 2)]) {
+    const played = playedAgain([...before, ...story], "fresh");
+    if (played === undefined) return undefined;
+    const changed = firstChanged(alone, played.slice(before.length));
+    if (changed === undefined) continue;
+    const result = returnedBy(alone[changed]!);
+    const text = `without the calls before${story.length > 1 ? ` call ${before.length + 1}` : " it"}, this gives ${result === undefined ? "another result" : codeText(result)}`;
+    return toldCase(played.slice(0, before.length + changed + 1), { at: before.length + changed, text });
   }
   return undefined;
 }

@@ -172,3 +172,11 @@ describe("a check of a total", () => {
     expect(await judged("(n === 2 ? 3 : n === 3 ? 2 : n)")).toMatchObject({ passed: true, points: 1 });
   });
 });
+
+test("a result that an earlier call has left behind is shown after that call", async () => {
+  const id = "01-why-distribute/availability";
+  const { calls } = await firstFailure(grading.loadExercise(root, id), sourceOf(id, "one-memo-for-all"));
+  expect(calls).toHaveLength(2);
+  expect(calls![0]).toBe("  1. kOfN(2, [0.5, 0.5, 0.5]) → 0.5");
+  expect(calls![1]).toContain("kOfN(2, [0.9, 0.9, 0.9]) → 0.5   ✗ without the calls before it, this gives 0.97");
+});

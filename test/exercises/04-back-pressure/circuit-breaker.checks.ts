@@ -72,8 +72,8 @@ function modelOf({ failuresMax, restMs }: typeof settings) {
       failures = worked ? 0 : failures + 1;
       if (state === "trial" || failures >= failuresMax) become("open", atMs);
     },
-    /** A trial may have its result when another could begin: whether that counts, the task does not say. */
-    isUnclear: (call: number, atMs: number): boolean =>
+    /** A trial may have its result when another could begin. An example covers that, and generated stories leave it out. */
+    isOverdue: (call: number, atMs: number): boolean =>
       state === "trial" && counting.has(call) && atMs - sinceMs >= restMs,
     calls: () => calls,
   };
@@ -92,7 +92,7 @@ function storyOf(options: typeof settings, random: Random): Event[] {
     atMs += random.pick(hurry);
     // Late results are those of the first calls; the last call is often the trial.
     const call = random.chance(0.5) ? open.at(-1) : open[random.index(open.length)];
-    if (call === undefined || random.chance(0.5) || model.isUnclear(call, atMs)) {
+    if (call === undefined || random.chance(0.5) || model.isOverdue(call, atMs)) {
       events.push([atMs, null, false]);
       if (model.ask(atMs)) open.push(model.calls() - 1);
     } else {
@@ -252,6 +252,10 @@ export default grading.exercise({
           ...failing(2, 2110),
           [2130, "x?", "yes"],
         ]);
+        // No other call has asked, so this is still the trial.
+        const slow: Step[] = [...failing(3), [1100, "trial?", "yes"]];
+        play(answer, [...slow, [2500, "trial+"], [2501, "x?", "yes"], [2502, "y?", "yes"]]);
+        play(answer, [...slow, [2500, "trial-"], [2501, "x?", "no"]]);
       },
     }),
     grading.generated({

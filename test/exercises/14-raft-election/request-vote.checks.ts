@@ -176,11 +176,7 @@ export default grading.exercise({
         points: 1,
         hint: "Has the server given its vote, and which role does it have afterwards? Which timers does that role need?",
       },
-      ([before, request], tried) => {
-        // Restarting the timer of a candidate that steps down does no harm: it has only just asked for votes itself.
-        const mayWait = request.term > before.currentTerm && before.role === "candidate" && !granted(tried);
-        return timersAfter(before, tried, mayWait);
-      },
+      ([before], tried) => timersAfter(before, tried, false),
     ),
     grading.seeds({
       name: "with crashes and lost messages, no term has two leaders, and a leader is elected in the end",

@@ -56,6 +56,29 @@ function play(answer: grading.Answer, seed: number, clients: number, turns: numb
   });
 }
 
+/** What the server receives, and whom it gives the lock.  */
+function serverLines({ trace, violation }: Run): readonly string[] {
+  const lines: string[] = [];
+  const seen = new Set<string>();
+  for (const event of trace.events) {
+    if ((event.kind !== "deliver" && event.kind !== "send") || event.node !== "server") continue;
+    const { kind, turn } = event.message as Message;
+    if (event.kind === "send") {
+      lines.push(
+        `${lines.pop()?.replace(", and sends nothing", "")}, and sends ${kind} to ${event.to} for turn ${turn}`,
+      );
+      continue;
+    }
+    const request = `${event.from}'s ${kind} for turn ${turn}`;
+    lines.push(`the server receives ${seen.has(request) ? "a copy of " : ""}${request}, and sends nothing`);
+    seen.add(request);
+  }
+  const end =
+    violation?.what ??
+    "the run is over, and at no time did two clients have the lock   ✗ the task asks for such a moment";
+  return grading.numberedSteps([...lines.slice(0, 30), end]);
+}
+
 export default grading.exercise({
   kind: "break",
   exports: ["receive"],
@@ -86,7 +109,7 @@ export default grading.exercise({
     grading.example({
       name: "in another run, two clients have the lock",
       points: 3,
-      hint: "Your server may be right in every run. Which kind of run do the tests never try?",
+      hint: "The tests never try a copy or a second turn. What does your server do with each of them, and could that ever give the lock to a second client?",
       run(answer, { seedOffset }) {
         for (const [clients, turns] of [
           [3, 1],
@@ -100,10 +123,10 @@ export default grading.exercise({
             }
           }
         }
-        // The last run that is played is shown, so it is a short one.
-        play(answer, 1, 2, 2, 0.4);
+
         grading.expectTrue(false, "in 360 other runs, no two clients had the lock at the same time", {
-          note: "These runs had three or four clients, up to five turns, and sometimes copies of messages. Below is a shorter run of that kind.",
+          note: "These runs had three or four clients, up to five turns, and sometimes copies of messages. The case shows what your server does in a short run with copies.",
+          calls: serverLines(play(answer, 1, 2, 2, 0.4)),
           expected: "a server that is wrong in some run",
           happened: "a server that is right in every run that was tried",
         });

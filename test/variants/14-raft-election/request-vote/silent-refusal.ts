@@ -6,7 +6,7 @@ export const requestVote: RaftElectionHandlers["requestVote"] = (state, request,
   if (term < state.currentTerm) return;
   if (term > state.currentTerm) {
     // A candidate's timer may start again, a follower's may not.
-    if (state.role !== "follower") out.setTimer("election", config.electionTimeoutMs);
+    if (state.role === "leader") out.setTimer("election", config.electionTimeoutMs);
     Object.assign(state, { currentTerm: term, role: "follower", votedFor: null, votesGranted: [] });
     out.cancelTimer("heartbeat");
   }

@@ -106,8 +106,8 @@ test("Something wrong here? gives a text with chapter, version and code", async 
 
 test("the search finds a word in the text, shows its sentence, and goes to its paragraph", async () => {
   await page.keyboard.press("Control+k");
-  await page.getByRole("combobox").pressSequentially("power strip", { delay: 15 });
-  await page.getByRole("option").first().getByText("plugged into the same power strip").waitFor();
+  await page.getByRole("combobox", { name: /^Search/ }).pressSequentially("power strip", { delay: 15 });
+  await page.getByRole("dialog").getByRole("option").first().getByText("plugged into the same power strip").waitFor();
   await page.waitForTimeout(hesitateMs);
   await page.keyboard.press("Enter");
   await poll(async () => (await page.locator("p.is-found", { hasText: "power strip" }).boundingBox())?.y).toBeLessThan(

@@ -281,10 +281,9 @@ function makePerform(
   { describe, told, texts }: Words,
   { Fault, plain, received }: DataTools,
   handle: Perform["handle"],
-  kept: Objects,
+  { objects, find, missing, run, expectUnchanged }: Objects,
 ): Perform {
   const { keys } = Object;
-  const { objects, find, missing, run, expectUnchanged } = kept;
   const argumentsOf = ({ args = [] }: GuestRequest): unknown[] => args.map((argument) => received(argument));
   return {
     grant({ steps = 0 }) {

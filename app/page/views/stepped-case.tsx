@@ -2,12 +2,15 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { playerMimeType, readModel } from "../../../lib/draw/player/model";
-import type { ShownRun } from "../../../lib/grade/result";
-import type { CaseStep, SteppedCase } from "../../../lib/grade/stepped-case";
 import type { RunLines } from "../../../lib/lines/model";
 import { rulesOf } from "../../../lib/lines/reading";
+import type { ExerciseResult } from "../client/course";
 import { LinesPanel } from "../lines/panel";
 import { PlayerOutput } from "../player/output";
+
+type Check = ExerciseResult["checks"][number];
+type SteppedCase = NonNullable<Check["stepped"]>;
+type CaseStep = SteppedCase["steps"][number];
 
 const linesOf = ({ file, steps }: SteppedCase): RunLines => ({
   files: [file],
@@ -115,7 +118,7 @@ export function CaseWithCode({ stepped, title }: { stepped: SteppedCase; title: 
 
 interface RunProperties {
   readonly stepped: SteppedCase;
-  readonly bundle: NonNullable<ShownRun["bundle"]>;
+  readonly bundle: NonNullable<NonNullable<Check["run"]>["bundle"]>;
   /** The run without the code. */
   readonly drawing: JSX.Element;
 }

@@ -167,6 +167,7 @@ class Places {
     const { ts } = this;
     const { parent } = node;
     const { SyntaxKind: kinds } = ts;
+    if (ts.isConditionalExpression(parent) && (parent.whenTrue === node || parent.whenFalse === node)) return "comma";
     if (ts.isArrowFunction(parent) && parent.body === node)
       return ts.isBlock(node) || ts.isArrowFunction(node) ? undefined : "comma";
     if (node.kind < kinds.FirstStatement || node.kind > kinds.LastStatement || ts.isLabeledStatement(parent))

@@ -10,7 +10,10 @@ export interface Rule {
   readonly about?: string;
 }
 
-/** A piece of code that has a counter. Of an `if`, a loop or a `switch`, it is only the head. */
+/**
+ * A piece of code that has a counter. Of an `if`, a loop or a `switch`, it is only the head.
+ * Each branch of `a ? b : c` counts as a statement.
+ */
 export interface Site {
   /** `if`: a condition of an `if`; `test`: any other condition. Of `a && b`, each part is a condition. */
   readonly kind: "statement" | "if" | "test";

@@ -19,7 +19,7 @@ export function linesOf(file: CodeFile): readonly Line[] {
   const lines =
     known.get(file) ??
     file.text.split("\n").map((text, index): Line => {
-      const line = { number: index + 1, start, text, sites: sitesIn(file.sites, start, text) };
+      const line = { number: index + 1, start, text, sites: sitesIn(file, index + 1, start, text) };
       start += text.length + 1;
       return line;
     });
@@ -27,12 +27,14 @@ export function linesOf(file: CodeFile): readonly Line[] {
   return lines;
 }
 
-function sitesIn(sites: readonly Site[], start: number, text: string): readonly number[] {
+function sitesIn({ sites, rules }: CodeFile, line: number, start: number, text: string): readonly number[] {
   if (/^\s*(?:$|\/\/|\/?\*)/.test(text)) return [];
   const begun = sites.flatMap((site, number) =>
     site.start >= start && site.start < start + text.length ? number : [],
   );
-  const continued = sites.findLastIndex((site) => site.start < start && site.end > start);
+  // A statement that makes a function does not run that function's lines.
+  const rule = rules.findLastIndex(({ from, to }) => from <= line && line <= to);
+  const continued = sites.findLastIndex((site) => site.rule === rule && site.start < start && site.end > start);
   return begun.length > 0 || continued < 0 ? begun : [continued];
 }
 

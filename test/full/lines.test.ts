@@ -1,8 +1,11 @@
 /** Chapter 14's election and chapter 17's blocked participant, step by step, with the course's server and on a site. */
+import { execFile } from "node:child_process";
+import { join } from "node:path";
+import { promisify } from "node:util";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { CourseFolder } from "../browser/course";
-import { cellOf, launch, newContext, open, run, scrollTo, TestServer, type } from "../browser/harness";
+import { cellOf, launch, newContext, open, run, scrollTo, serve, type } from "../browser/harness";
 import {
   commit,
   compareSteps,
@@ -14,7 +17,8 @@ import {
   twoChapters,
 } from "../browser/lines-parts";
 import { buttonOf } from "../browser/player-parts";
-import { SiteServer } from "../browser/site-server";
+import type { CourseServer } from "../browser/place";
+import { serveFolder } from "../browser/static-server";
 
 let browser: Browser;
 beforeAll(async () => void (browser = await launch()));
@@ -37,13 +41,21 @@ const echo: Protocol<{ heard: number }, number> = {
 };
 player(simulate({ protocol: echo, network: { latencyMs: 10 }, untilMs: 40_000 }), { begin: "end" });`;
 
+type Served = Pick<CourseServer, "origin" | "enter" | "close">;
+
+async function asSite({ path }: CourseFolder): Promise<Served> {
+  const [command, folder] = [join(import.meta.dirname, "../../app/bin/distlab.mjs"), join(path, "site")];
+  await promisify(execFile)(process.execPath, [command, "site", "--out", folder, "14", "17"]);
+  const files = await serveFolder(folder, "/some/course/");
+  return { origin: files.address.replace(/\/$/, ""), enter: async () => {}, close: () => files.close() };
+}
+
 describe.for(["server", "site"])("on a %s", (place) => {
   let course: CourseFolder;
-  let server: TestServer | SiteServer;
+  let server: Served;
   beforeAll(async () => {
     course = twoChapters();
-    server = place === "site" ? new SiteServer(course, false) : new TestServer(course);
-    await server.start();
+    server = await (place === "site" ? asSite(course) : serve(course));
   });
   afterAll(async () => {
     await server.close();
@@ -73,7 +85,7 @@ describe.for(["server", "site"])("on a %s", (place) => {
     await scrollTo(cell.locator(".outputs"));
     await buttonOf(cell, "Play or change this run").click();
     await showCode(cell);
-    expect(await compareSteps(cell, count)).toBeGreaterThan(10);
+    expect(await compareSteps(cell, count)).toBe(count.ran.size);
     expect(faults).toEqual([]);
     await context.close();
   });

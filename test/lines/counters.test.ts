@@ -47,6 +47,11 @@ describe("counters", () => {
     expect(counted(vote, state, term, out)).toMatchObject({ rules: [rule], decided });
   });
 
+  test("mark neither the branch that was not taken nor a function that was only made", () => {
+    const text = "function main(n) {\nreturn n > 0\n? 1\n: {\nlater() {\nn += 1;\n},\n};\n}";
+    expect([counted(text, 1).rules, counted(text, 0).rules]).toEqual([["main 2 3"], ["main 2 4 8"]]);
+  });
+
   test("lead from a line to its steps", () => {
     const { lines } = counted(vote, { voted: true }, 2, out);
     expect([6, 7, 9].map((line) => momentsOf(lines, 0, line).length)).toEqual([1, 0, 0]);

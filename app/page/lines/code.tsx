@@ -82,7 +82,11 @@ function piecesOf(line: Line, reading: Reading): JSX.Element[] {
   const colours = coloursOf(file);
   const end = line.start + line.text.trimEnd().length;
   const isMarked = hasRun(line, outcomes);
-  const here = [...file.sites.entries()].filter(([, site]) => site.start < end && site.end > line.start);
+  // Not the statement that has made this rule.
+  const rule = file.sites[line.sites[0] ?? -1]?.rule ?? Infinity;
+  const here = [...file.sites.entries()].filter(
+    ([, site]) => site.rule >= rule && site.start < end && site.end > line.start,
+  );
   const classOf = (at: number): string => {
     const around = isMarked ? here.filter(([, site]) => site.start <= at && at < site.end) : [];
     const isSkipped = around.length > 0 && !outcomes!.has(around.at(-1)![0]);

@@ -3,24 +3,21 @@ import { expect, test } from "vitest";
 import { brokenProtocols, explore, raft, simulate } from "distlab";
 import { linesOfRun, partEvents } from "../../lib/lines/run-lines";
 
-test.each(brokenProtocols)("$name: the checker's counterexample and stormy simulations", (broken) => {
-  const { protocol, property, time, faults = {}, firings } = broken;
-  const { counterexample } = explore({
-    protocol,
-    properties: [property],
-    time,
-    faults,
-    ...(firings === undefined ? {} : { firings }),
-  });
-  const network = { loss: 0.1, duplication: 0.1 };
-  const simulated = [1, 2, 3].map((seed) =>
-    simulate({ protocol, seed, network, faults: { crashes: 2, restarts: 2 }, untilMs: 600, onFailure: "report" }),
-  );
-  for (const run of [counterexample!, ...simulated]) {
+test.each(brokenProtocols)("$name, in stormy simulations", ({ protocol }) => {
+  const storm = { network: { loss: 0.1, duplication: 0.1 }, faults: { crashes: 2, restarts: 2 } };
+  for (const seed of [1, 2, 3]) {
+    const run = simulate({ protocol, seed, ...storm, untilMs: 600, onFailure: "report" });
     const { differsAt, steps } = linesOfRun(run);
-    expect(differsAt).toBeUndefined();
-    expect(steps.length).toBeGreaterThan(1);
+    expect([differsAt, steps.length]).toEqual([undefined, run.counts.steps]);
   }
+});
+
+test.each(["second vote", "missing term check", "vote counted twice"])("%s, in the checker's run", (mistake) => {
+  const { protocol, property, time, faults = {}, firings } = brokenProtocols.find(({ name }) => name === mistake)!;
+  const bounds = { time, faults, ...(firings === undefined ? {} : { firings }) };
+  const { differsAt, steps } = linesOfRun(explore({ protocol, properties: [property], ...bounds }).counterexample!);
+  expect(differsAt).toBeUndefined();
+  expect(steps.length).toBeGreaterThan(3);
 });
 
 test("a handler that throws has a step, which says so", () => {

@@ -7,7 +7,8 @@ import { simulate } from "distlab";
 import type { Run } from "distlab";
 import { text } from "../../app/notebook/canonical";
 import { parseNotebook } from "../../app/notebook/nbformat";
-import { cellOf, scrollTo } from "./harness";
+import { cellOf, poll, scrollTo } from "./harness";
+import { showCode } from "./lines-parts";
 import { momentOf } from "./player-parts";
 
 /** The run of the chapter's own cells. */
@@ -47,6 +48,31 @@ export function countedFromTrace(): readonly Seen[] {
   return [...steps, now];
 }
 
+/** Statements of the chapter's cells, each with what shows in the trace when it has run. */
+const statements: { readonly [text: string]: (step: readonly string[]) => boolean } = {
+  "state.waiting.push(video)": (step) => step.includes("deliver upload") && !step.includes("send full"),
+  'out.send("worker"': (step) => step.includes("send work"),
+  "state.video = video": (step) => step.includes("deliver work"),
+  'kind: "done", video': (step) => step.includes("send done"),
+  "state.sent += 1": (step) => step.includes("send upload"),
+  "state.captionsLater.push(video)": (step) => step.includes("deliver full"),
+};
+
+/** For each step, those of them that must be marked. */
+function statementsFromTrace(): readonly (readonly string[])[] {
+  const steps: string[][] = [[]];
+  for (const event of queueRun().trace.events) {
+    if (event.kind === "deliver" || event.kind === "timer") steps.push([]);
+    if ("message" in event) steps.at(-1)!.push(`${event.kind} ${(event.message as { kind: string }).kind}`);
+  }
+  return steps.map((step) => Object.keys(statements).filter((statement) => statements[statement]!(step)));
+}
+
+async function markedIn(cell: Locator): Promise<readonly string[]> {
+  const lines = await cell.locator(".code-line.has-run").allTextContents();
+  return Object.keys(statements).filter((statement) => lines.some((line) => line.includes(statement)));
+}
+
 export async function queueIn(page: Page): Promise<Locator> {
   const cell = cellOf(page, "pushed-back");
   await scrollTo(cell.locator(".outputs"));
@@ -74,12 +100,16 @@ async function spokenIn(cell: Locator): Promise<Omit<Seen, "at">> {
   };
 }
 
-/** Steps through the whole run by key, and compares the picture and its words with the count. */
+/** Steps through the whole run by key, and compares the picture, its words and the code beside it with the trace. */
 export async function stepsThroughQueue(cell: Locator): Promise<void> {
   const counted = countedFromTrace();
   expect(Math.max(...counted.map(({ waiting }) => waiting))).toBe(2);
+  const ran = statementsFromTrace();
+  expect(new Set(ran.flat())).toEqual(new Set(Object.keys(statements)));
+  await showCode(cell);
   await cell.getByRole("group", { name: /^Player/ }).press("Home");
-  for (const { at, ...counts } of counted) {
+  for (const [step, { at, ...counts }] of counted.entries()) {
+    await poll(() => markedIn(cell)).toEqual(ran[step]);
     expect(await Promise.all([drawnIn(cell), spokenIn(cell)])).toEqual([{ at, ...counts }, counts]);
     await cell.page().keyboard.press("ArrowRight");
   }

@@ -3,6 +3,7 @@ import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { copyOfTheCourse, type CourseFolder } from "./course";
 import { launch, newContext, open, poll, scrollTo, serve } from "./harness";
+import { panelOf } from "./lines-parts";
 import { countedFromTrace, drawnIn, queueIn, stepsThroughQueue } from "./machines-parts";
 import type { CourseServer } from "./place";
 import { buttonOf, chooseFromMenu, isInWindow, momentOf } from "./player-parts";
@@ -47,8 +48,11 @@ async function placesOfFirstUpload(): Promise<readonly string[]> {
   return places;
 }
 
-test("at each step, the stacks and the dots are those of a plain count, in the picture and in words", async () => {
+test("at each step, the stacks and the dots are those of a plain count, also in words, beside the lines that ran", async () => {
   await stepsThroughQueue(cell);
+  const [picture, code] = await Promise.all([cell.locator(".dlm").boundingBox(), panelOf(cell).boundingBox()]);
+  expect(picture!.x + picture!.width).toBeLessThanOrEqual(code!.x + 1);
+  await buttonOf(cell, "Hide code").click();
 });
 
 test("a message glides; with reduced motion, the run goes from step to step", async () => {

@@ -18,7 +18,6 @@ import {
   textOf,
   type as typeInto,
 } from "./harness";
-import { queueIn, stepsThroughQueue } from "./machines-parts";
 import { sharedSite } from "./shared-site";
 import { serveFolder, type StaticServer } from "./static-server";
 
@@ -51,12 +50,6 @@ test("a result follows its slider", async () => {
   await cellOf(page, "bad-day")
     .getByRole("button", { name: /^Reset to/ })
     .click();
-  expect(faults).toEqual([]);
-});
-
-test("the machines show chapter 04's queue as a plain count has it", async () => {
-  const { page, faults } = await open(context, site, "04-back-pressure");
-  await stepsThroughQueue(await queueIn(page));
   expect(faults).toEqual([]);
 });
 

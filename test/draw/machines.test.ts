@@ -85,8 +85,14 @@ describe("places", () => {
   });
 
   test.each(Object.entries(runs))("%s: no box touches another or the edge, on a phone or a desk", (_, run) => {
-    for (const room of [280, 357, 480, 867, 1400]) {
-      const { boxes, width, height } = placesOf(modelOf(run), room);
+    for (const [room, isLow] of [280, 357, 480, 867, 1400].flatMap(
+      (one) =>
+        [
+          [one, false],
+          [one, true],
+        ] as const,
+    )) {
+      const { boxes, width, height } = placesOf(modelOf(run), room, { isLow });
       for (const [lane, { x, y, width: wide, height: high }] of boxes.entries()) {
         expect(Math.min(x - wide / 2, y - high / 2, width - x - wide / 2, height - y - high / 2)).toBeGreaterThan(0);
         for (const other of boxes.slice(lane + 1)) {

@@ -1,6 +1,7 @@
 /** How the picture of the machines looks, within the player's shadow root, and what gives way to it. */
 export const machinesStyle = `
-.dlp[data-machines]:not([data-offer]) .dlp-panes{max-height:none;min-height:0;margin-right:0}
+.dlp.dlp[data-machines]:not([data-offer]) .dlp-panes{height:auto;max-height:none;min-height:0}
+[data-code] .dlm-key{display:none}
 .dlp[data-machines] .dlp-body.dlp-body{--side:0px}
 .dlp[data-machines] :is(.dlp-side.dlp-side,.dlp-legend,.dlp-notes:not(:has(.bad)),.dlp-notes p:not(.bad)),.dlp[data-machines] .dlp-foot:not(:has(>:not(.dlp-legend,[hidden]))){display:none}
 .dlm{--tall:999em;flex:1;min-width:0;display:flex;flex-direction:column}
@@ -19,11 +20,13 @@ export const machinesStyle = `
 .dlm-sliders input{flex:1;min-width:0;height:32px;margin:0;accent-color:var(--dl-accent)}
 .dlm-sliders label>span{width:3.6em;font-weight:400}
 @container (min-width:621px){
+.dlp.dlp[data-machines][data-code] .dlp-panes{min-height:var(--player-height)}
 [data-machines] .dlp-play{display:flex;align-items:center;gap:5px;width:5.9em}
 [data-machines] .dlp-play::after{content:attr(aria-label);flex:1;font-weight:650}}
 @container (max-width:620px){
 .dlm-sliders label{max-width:none;display:grid;grid-template-columns:4em 1fr auto}
+.dlm-key{display:var(--machines-key,block)}
 .dlm-sliders label[hidden]{display:none}
-[data-offer] .dlm{--tall:30vh}
-[data-offer] :is(.dlm-key,.dlm-sliders){display:none}}
+:is([data-offer],[data-code]) .dlm{--tall:30vh;--low:1}
+:is([data-offer],[data-code]) :is(.dlm-key,.dlm-sliders){display:none}}
 @media print{.dlm-sliders{display:none}}`;

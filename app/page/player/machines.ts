@@ -55,6 +55,7 @@ export class Machines {
   readonly #usual: number;
   #model!: MachinesModel;
   #places!: Places;
+  #wasLow = false;
   #moment!: MachinesMoment;
   #arrows: ReadonlySet<Arrow> = new Set();
   #position: Position = { index: -1, at: 0, isMoving: false };
@@ -86,6 +87,16 @@ export class Machines {
     );
   }
 
+  /** On a phone, it shares the window with the code or the choices: its style says so. */
+  get #isLow(): boolean {
+    return getComputedStyle(this.element).getPropertyValue("--low") !== "";
+  }
+
+  /** Whether it was drawn for more or less height than it has now. */
+  get isOutgrown(): boolean {
+    return this.#isLow !== this.#wasLow;
+  }
+
   /** The time that is shown. */
   get at(): number {
     return this.#position.at;
@@ -97,7 +108,8 @@ export class Machines {
     if (model !== this.#model) this.#played = undefined;
     this.#model = model;
     this.#arrows = new Set(arrows);
-    this.#places = placesOf(model, Math.max(280, room), this.original.machines);
+    this.#wasLow = this.#isLow;
+    this.#places = placesOf(model, Math.max(280, room), { order: this.original.machines, isLow: this.#wasLow });
     this.#position = { ...this.#position, index: -1 };
     const { width, height, boxes } = this.#places;
     this.#drawing.setAttribute("viewBox", `0 0 ${width} ${height}`);

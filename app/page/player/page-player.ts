@@ -330,7 +330,8 @@ export class PagePlayer extends Player {
   }
 
   private refit(): void {
-    if (this.root.isConnected && this.room !== `${this.panes.clientWidth} ${this.zoom}`) this.redraw(true);
+    const hasOtherRoom = this.room !== `${this.panes.clientWidth} ${this.zoom}` || this.pictures.machines?.isOutgrown;
+    if (this.root.isConnected && hasOtherRoom) this.redraw(true);
   }
 
   /** Draws the same moment anew. */

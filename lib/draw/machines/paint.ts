@@ -185,8 +185,13 @@ function labelPlace(point: Point, text: string, places: Places, taken: readonly 
   const size = { width: textWidth(text, 10.5, true) + 6, height: 15 };
   const [dx, dy] = [Math.abs(to.x - from.x), Math.abs(to.y - from.y)];
   const aside = lane + 7 + (dy * size.width + dx * size.height) / (2 * Math.sqrt(dx * dx + dy * dy));
-  for (let nearer = 0; nearer <= 1; nearer += 0.025) {
-    const place = { ...between(from, to, point.share + nearer * (0.5 - point.share), aside), ...size };
+  const beside = Array.from({ length: 41 }, (_, nearer) =>
+    between(from, to, point.share + (nearer / 40) * (0.5 - point.share), aside),
+  );
+  // Between two boxes that stand close together, it goes above or below them.
+  const clear = dy === 0 ? [between(from, to, 0.5, Math.max(from.height, to.height) / 2 + 16)] : [];
+  for (const spot of [...beside, ...clear]) {
+    const place = { ...spot, ...size };
     const isInside = place.x > size.width / 2 && place.x < places.width - size.width / 2;
     if (!isInside || places.boxes.some((box) => overlap(box, { ...place, width: size.width + 8 }))) continue;
     return taken.some((other) => overlap(other, place)) ? undefined : place;

@@ -82,12 +82,17 @@ export function rowsOf({ names, sources, links }: Scene): readonly (readonly num
 const sum = (sizes: readonly number[]): number => sizes.reduce((all, size) => all + size, 0);
 
 /** Each row as a column, from left to right. */
-function across(boxes: readonly Box[], rows: readonly (readonly number[])[], width: number): Places | undefined {
+function across(
+  boxes: readonly Box[],
+  rows: readonly (readonly number[])[],
+  width: number,
+  isLow: boolean,
+): Places | undefined {
   const size = boxes[0]!.width;
-  const gap = Math.min(260, (width - 3 * margin - rows.length * size) / Math.max(1, rows.length - 1));
+  const gap = Math.min(260, (width - (isLow ? 1 : 3) * margin - rows.length * size) / Math.max(1, rows.length - 1));
   const heights = rows.map((row) => sum(row.map((lane) => boxes[lane]!.height + 44)) - 44);
-  const height = Math.max(150, ...heights) + 4 * margin;
-  if (gap < 110 || height > heightMost) return undefined;
+  const height = Math.max(isLow ? 0 : 150, ...heights) + 4 * margin;
+  if (gap < (isLow ? 24 : 110) || height > heightMost) return undefined;
   const placed = [...boxes];
   for (const [at, row] of rows.entries()) {
     let top = (height - heights[at]!) / 2;
@@ -102,7 +107,7 @@ function across(boxes: readonly Box[], rows: readonly (readonly number[])[], wid
 
 /** One row below the other. */
 function downwards(boxes: readonly Box[], rows: readonly (readonly number[])[], width: number): Places | undefined {
-  const gap = rows.length > 2 ? 64 : 104;
+  const gap = rows.length > 2 ? 64 : 84;
   const placed = [...boxes];
   let top = margin;
   for (const row of rows) {
@@ -141,18 +146,23 @@ function ring(boxes: readonly Box[], width: number, most: number): Places | unde
   return undefined;
 }
 
-/**
- * @param width the room that there is; where that is too little for names alone, the picture is wider, and has to shrink
- * @param order the scene that decides who stands where, so that a changed run looks like its original
- */
-export function placesOf(model: MachinesModel, width: number, order: Scene = model.machines): Places {
+export interface PlaceWishes {
+  /** The scene that decides who stands where, so that a changed run looks like its original. */
+  readonly order?: Scene;
+  /** Whether height is scarce: then the rows stay side by side, with short links. */
+  readonly isLow?: boolean;
+}
+
+/** @param width the room that there is; where that is too little for names alone, the picture is wider, and has to shrink */
+export function placesOf(model: MachinesModel, width: number, wishes: PlaceWishes = {}): Places {
+  const { order = model.machines, isLow = false } = wishes;
   const rows = rowsOf(order);
   // A ring needs its height for the links.
   const sized = details.map((detail) =>
     boxesOf(model, rows ? detail : { ...detail, stackHeight: Math.min(30, detail.stackHeight) }),
   );
   for (const boxes of rows ? sized : []) {
-    const places = across(boxes, rows!, width) ?? downwards(boxes, rows!, width);
+    const places = across(boxes, rows!, width, isLow) ?? (isLow ? undefined : downwards(boxes, rows!, width));
     if (places) return places;
   }
   for (let wider = 1; ; wider *= 1.25) {

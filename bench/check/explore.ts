@@ -2,8 +2,6 @@
  * How fast the exhaustive checker is, through its public interface, on Gray and Lamport's two-phase commit with a
  * persistent network: 7 and 9 resource managers as a protocol, 7 as a plain model. Beside it, the plain search of
  * `plain-search.ts` in the same process. `value` and `baseline` are seconds; `ratio` is how many times faster.
- *
- * Spin's compiled C takes 0.33 s for 7 managers on the machine where `docs/decisions` says what the rest is spent on.
  */
 import { resourceManagers, twoPhaseModel, twoPhaseSpecification } from "../../lib/protocols/two-phase-specification";
 import type { TwoPhaseModelState } from "../../lib/protocols/two-phase-specification";

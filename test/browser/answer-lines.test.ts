@@ -39,7 +39,7 @@ function plainCount(requests: readonly { readonly from: string; readonly message
   return requests.map(({ from, message }) => {
     ran = [];
     receive(state, message, from, { send: () => {} });
-    return ran;
+    return [...ran];
   });
 }
 

@@ -28,7 +28,7 @@ function unreadable(svg: string): readonly string[] {
   const faults: string[] = [];
   const first = root.children.find(({ tag }) => !["title", "desc"].includes(tag));
   if (first?.tag !== "rect" || first.attributes["fill"] !== ground) faults.push("no ground");
-  const look = (read: Read, inherited: { readonly fill?: string; readonly stroke?: string }): void => {
+  const look = (read: Read, inherited: { readonly fill?: string; readonly stroke?: string }, before?: Read): void => {
     const { fill = inherited.fill, stroke = inherited.stroke } = read.attributes;
     const isShape = ["path", "rect", "circle", "line", "text"].includes(read.tag);
     // A line without a fill is one that encloses nothing.
@@ -36,13 +36,23 @@ function unreadable(svg: string): readonly string[] {
     if (isShape && fill === undefined && (stroke === undefined || encloses))
       faults.push(`black: ${describeShape(read)}`);
     if (read.tag === "text" && read.text !== "") {
-      if (fill !== undefined && contrast(fill, ground) < 4.5) faults.push(`faint: ${read.text}`);
+      if (fill !== undefined && contrast(fill, behind(read, before)) < 4.5) faults.push(`faint: ${read.text}`);
       if (stroke !== undefined && stroke !== "none") faults.push(`letters under a stroke: ${read.text}`);
     }
-    for (const child of read.children) look(child, { ...(fill && { fill }), ...(stroke && { stroke }) });
+    for (const [at, child] of read.children.entries())
+      look(child, { ...(fill && { fill }), ...(stroke && { stroke }) }, read.children[at - 1]);
   };
   look(root, {});
   return faults;
+}
+
+/** The colour that a text stands on: that of an opaque box around it which is drawn just before it, or the ground. */
+function behind(text: Read, box: Read | undefined): string {
+  if (box?.tag !== "rect") return ground;
+  const { x, y, width, height, fill = "none", opacity, "fill-opacity": fillOpacity } = box.attributes;
+  const [across, down] = [Number(text.attributes["x"]) - Number(x), Number(text.attributes["y"]) - Number(y)];
+  const isInside = across >= 0 && across <= Number(width) && down >= 0 && down <= Number(height);
+  return isInside && fill.startsWith("#") && (opacity ?? fillOpacity) === undefined ? fill : ground;
 }
 
 function describeShape({ tag, attributes, text }: Read): string {
@@ -75,6 +85,17 @@ describe("without any style", () => {
       for (const drawing of drawings) expect(unreadable(drawing)).toEqual([]);
     },
   );
+
+  test("a text on a box is compared with that box", () => {
+    const box = `<rect fill="${ground}"/><rect fill="#222222" x="0" y="0" width="20" height="20"/>`;
+    const faults = (fill: string, x: number) =>
+      unreadable(`<svg>${box}<text fill="${fill}" x="${x}" y="9">a</text></svg>`);
+    expect([faults("#ffffff", 9), faults("#ffffff", 30), faults("#000000", 9)]).toEqual([
+      [],
+      ["faint: a"],
+      ["faint: a"],
+    ]);
+  });
 
   test("colours that come from classes alone would be seen", () => {
     const faults = unreadable(

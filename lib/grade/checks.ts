@@ -196,7 +196,7 @@ function asMistake(run: ScheduledRun | Counterexample): string {
   if (linesAfter(run).length === 0)
     return `the run below is stuck: after its last event, ${way} to the goal "${property}"`;
   const when = lines.length === 0 ? "from the start" : `after event ${lines.length}`;
-  return `the run below is stuck: ${when}, ${way} to the goal "${property}"; its further events show one way to go on`;
+  return `the run below is stuck: ${when}, ${way} to the goal "${property}"; the remaining events show one way the run could continue`;
 }
 
 /** The name of our own error says nothing to a learner, nor does where a check failed on what the answer returned. */

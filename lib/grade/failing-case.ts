@@ -19,7 +19,7 @@ export const callsMost = 50;
 export const memoryNote = "Your code remembers something from earlier calls: the same input gives different results.";
 
 const afterOthersNote =
-  "This result comes only after other calls: a fresh copy of your answer gives another one. Your code remembers something from earlier calls.";
+  "This result occurs only after other calls: a fresh copy of your answer gives a different result. Your code remembers something from earlier calls.";
 
 const memoryHint =
   "Which of your variables still has its value when the next call begins? Servers share no memory, and a restart clears it.";
@@ -274,7 +274,7 @@ function afterOthers(story: readonly Call[], alone: readonly Call[], all: readon
     const changed = firstChanged(alone, played.slice(before.length));
     if (changed === undefined) continue;
     const result = returnedBy(alone[changed]!);
-    const text = `without the calls before${story.length > 1 ? ` call ${before.length + 1}` : " it"}, this gives ${result === undefined ? "another result" : codeText(result)}`;
+    const text = `without the calls before${story.length > 1 ? ` call ${before.length + 1}` : " it"}, this gives ${result === undefined ? "a different result" : codeText(result)}`;
     return toldCase(played.slice(0, before.length + changed + 1), { at: before.length + changed, text });
   }
   return undefined;
@@ -283,5 +283,5 @@ function afterOthers(story: readonly Call[], alone: readonly Call[], all: readon
 /** Calls, and then some of them again, up to the one whose result differs. The objects of the second time are others. */
 function linesOfTwo(first: readonly Call[], second: readonly Call[]): ToldCase {
   const calls = [...first, ...second.map((call) => ({ ...call, objectId: -call.objectId || 0 }))];
-  return toldCase(calls, { at: calls.length - 1, text: "the same input as before, but another result" });
+  return toldCase(calls, { at: calls.length - 1, text: "the same input as before, but a different result" });
 }

@@ -90,7 +90,8 @@ export function longCase(wrong: SimulateOptions, moves: readonly Move[]): Case {
   const failing = attempt(participants, {}, played);
   const needed = failing ? new Shrinker(participants, failing, shrinkMovesMax).shrink().lines : played;
   if (needed.length === played.length) {
-    const note = "No move can simply be left out here: a shorter schedule reaches the goal in another way.";
+    const note =
+      "You cannot shorten this schedule just by removing a move. A shorter one has to reach the goal in a different way.";
     return { note, calls: numberedSteps(lines) };
   }
   const first = played.findIndex((line) => !needed.includes(line));

@@ -90,7 +90,7 @@ describe("an answer that remembers something between calls", () => {
     expect(checks[0]!.note).toContain("only after other calls");
     expect(checks[0]!.calls).toEqual([
       "  1. f(2) → 2",
-      "  2. f(2) → 3   ✗ the same input as before, but another result",
+      "  2. f(2) → 3   ✗ the same input as before, but a different result",
     ]);
     expect(printed).toEqual(["1", "2"]);
   });

@@ -10,7 +10,7 @@ import { nearest } from "../suggest";
 
 export function define(command: Command, context: Context): void {
   command
-    .argument("[protocol]", "for example raft; without one, all are listed")
+    .argument("[protocol]", "the protocol to print, such as raft; omit it to list all protocols")
     .action((typed: string | undefined) => read(typed, context));
 }
 

@@ -4,11 +4,11 @@ export const newNames: ReadonlyMap<string, string> = new Map([
   ["there is a reason", "a reason is given"],
   [
     "progress is saved before the next request is sent",
-    "the order goes on after an answer, and a crash does not lose track of it",
+    "the order moves on after each answer, and its progress survives a crash",
   ],
   [
     "if a service before the pivot is silent, the order turns back, and that service's step is undone first",
-    "silence before the pivot turns the order back, and leaves no step in effect",
+    "if a service is silent before the pivot, the order is rolled back and no step stays in effect",
   ],
   [
     "each grant has a higher token, which is saved before it is sent",
@@ -20,10 +20,13 @@ export const newNames: ReadonlyMap<string, string> = new Map([
     "the outcome is saved before it is acknowledged, and acknowledged every time",
     "the outcome is acknowledged every time, and still known after a crash",
   ],
-  ["an order and its message are saved together", "a crash while an order is placed neither loses nor invents it"],
+  [
+    "an order and its message are saved together",
+    "a crash while an order is being placed neither loses an order nor invents one",
+  ],
   [
     "the relay sends every order in the outbox, and leaves it there",
-    "the relay sends every waiting order, and a lost message loses none",
+    "the relay sends every waiting order, even if a message is lost",
   ],
   [
     "one precommitted node is enough to commit, but first the uncertain nodes must become precommitted",
@@ -48,11 +51,11 @@ export const newNames: ReadonlyMap<string, string> = new Map([
   ["higher numbers are passed on, lower ones are not", "a node passes on only the candidates that can still win"],
   [
     "a node whose own number comes back is the leader, and announces it once",
-    "the winner finds out that it has won, and the others learn it",
+    "the winner finds out that it has won, and so do the others",
   ],
   [
     "it proposes the value that was accepted under the highest ballot",
-    "it never proposes against a value that may have been chosen",
+    "the proposer never contradicts a value that may have been chosen",
   ],
   [
     "an entry from an older term is not committed by counting",
@@ -60,20 +63,20 @@ export const newNames: ReadonlyMap<string, string> = new Map([
   ],
   [
     "a receiver continues from the larger number",
-    "an arrival comes after its sending, and after the receiver's earlier events",
+    "a message arrives after it is sent, and after the receiver's earlier events",
   ],
   ["a message carries the number that it was sent with", "what a sender does later does not affect the arrival"],
   ["times are compared before counters, and as numbers", "stamps stay in order when many events share a time"],
   [
     "one exchange allows offsets within half its delay of the estimate",
-    "the range for one exchange has all offsets that fit it, and no others",
+    "the range contains exactly the offsets that are consistent with one exchange",
   ],
   ["the machines with the most slots get the larger shares", "few slots move when they cannot be divided evenly"],
   ["a payment between the recording and the sender's marker was in transit", "payments in transit are recorded"],
   ["a marker closes only its sender's link", "after one marker, each payment is still counted exactly once"],
   ["a transaction without a decision is aborted", "a transaction without a decision gets a safe outcome"],
-  ["both accounts are locked first", "a transfer is safe from other transfers from the start"],
-  ["with both locks, the next step is the decision", "a transfer that holds both accounts goes on"],
+  ["both accounts are locked first", "right from the start, a transfer is protected against other transfers"],
+  ["with both locks, the next step is the decision", "a transfer that has locked both accounts makes progress"],
   ["both accounts are finished before the customer is told", "a transfer that has an outcome leaves no account locked"],
   [
     "the recorded outcome counts, and after an abort the transfer begins again",

@@ -17,7 +17,7 @@ function linesIn(answer: WhatIfAnswer): RunLines | string {
   const known = answer.files.map((file) => (typeof file === "string" ? files[file] : file));
   return known.every((file) => file !== undefined)
     ? { ...answer, files: known }
-    : "The kernel runs another version of the course than this page. Reload the page and restart the kernel.";
+    : "The kernel and this page are running different versions of the course. Reload the page and restart the kernel.";
 }
 
 /** Which run a player shows, and which part of it. */
@@ -62,7 +62,7 @@ export function CodeBeside({ player, shown, whatIf, given, isSimulated }: Beside
     return (
       <section class="code-panel" aria-label="The code of this step" aria-busy={lines === null}>
         <p class="code-silence" role="status">
-          {lines ?? "Playing the run again to find its lines …"}
+          {lines ?? "Replaying the run to find out which lines ran …"}
         </p>
       </section>
     );

@@ -187,10 +187,10 @@ function Moments({
 function silenceOf({ differsAt, silence }: RunLines, step: StepLines | undefined, event: number): string {
   if (silence !== undefined) return silence;
   if (differsAt !== undefined && event >= differsAt)
-    return "When this run was played again to find its lines, it went another way, so they cannot be shown from here on. A handler probably uses something that is not in its state.";
+    return "This run behaved differently when it was replayed, so the lines that ran cannot be shown from here on. A handler probably uses something that is not in its state.";
   return step
-    ? "The code of this step is not in a cell or in one of the course's protocols."
-    : "No rule of a protocol ran in this step.";
+    ? "The code for this step cannot be shown, because it is neither in a cell nor in one of the course's protocols."
+    : "No protocol rule ran in this step.";
 }
 
 /** Scrolls the code so that what matters most is in view: the chosen line, or else the condition that decided. */

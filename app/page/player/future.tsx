@@ -19,7 +19,9 @@ function partingOf({ partsAt, model }: Future): string {
 
 function nothingOf({ changes }: Future): string {
   const same = "Every node receives the same messages as before, and the results are the same.";
-  return changes.at(-1)?.kind === "without" ? `${same} With a fault, the guard may matter: try “What if …”.` : same;
+  return changes.at(-1)?.kind === "without"
+    ? `${same} The guard may matter once a fault occurs: try “What if …”.`
+    : same;
 }
 
 /** What a screen reader says of a future. */

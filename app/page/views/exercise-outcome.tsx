@@ -104,7 +104,7 @@ function Failure({ check, chapter, cellId }: Place & { readonly check: Check }):
       {note === undefined ? null : <p>{note}</p>}
       {isCaseWithCode ? <CaseWithCode stepped={stepped} title={callsTitle} /> : null}
       {calls === undefined || stepped?.kind === "retold" ? null : (
-        <Lines title={isCaseWithCode ? "The case in words" : callsTitle} lines={calls} />
+        <Lines title={isCaseWithCode ? "The failing case as text" : callsTitle} lines={calls} />
       )}
       {run === undefined || run.bundle !== undefined || stepped?.kind === "run" ? null : (
         <Lines title={runTitle(run.size, kind)} lines={shortened(run.lines)} />

@@ -136,7 +136,7 @@ export function RunWithCode({ stepped, bundle, drawing }: RunProperties): JSX.El
   if (shown !== undefined) return <PlayerOutput {...shown} />;
   return (
     <>
-      <CaseWithCode stepped={stepped} title="Its events, with your code" />
+      <CaseWithCode stepped={stepped} title="The run's events, next to your code" />
       {drawing}
     </>
   );

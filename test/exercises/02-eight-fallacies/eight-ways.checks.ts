@@ -295,7 +295,7 @@ export default grading.exercise({
   hints: [
     'For each program, read what "broken" means. In which order must messages arrive for that to happen? No message needs to be lost.',
     "Messages are counted from 1 for each pair of sender and receiver. An answer can be delivered only after its request.",
-    "`reliable`: both requests of the till arrive. `latency`: request, answer, request, answer. `topology`: first the timer fires, then the till's request and the message with the count arrive.",
+    "`reliable`: both of the till's requests arrive. `latency`: request, answer, request, answer. `topology`: first the timer fires, then the till's request and the message with the count arrive.",
   ],
   difference:
     "The reference solution needs 26 moves for all eight, which is the minimum. The correct versions show the remedies: remember request ids, let the store decide, send only when there is room, authenticate the sender, forward requests, number the versions, notify instead of polling, and read the unit.",

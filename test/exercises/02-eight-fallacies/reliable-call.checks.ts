@@ -130,7 +130,7 @@ export default grading.exercise({
     "Which id does the till use when it sends a request again? And how does it know which sale an answer belongs to?",
     "The number of outcomes so far can serve as the id: it grows when a sale ends, and not before.",
     "Store: keep `memory[from] = { id, left }`. A request with a higher id is new, one with the same id gets the same answer, and one with a lower id is an old copy. Till: count the attempts, from 0 for each sale.",
-    "Use `Object.hasOwn(memory, from)` to check whether a till is known. The till ignores an answer whose id is not that of its current sale, and `left: 0` is an answer like any other.",
+    "Use `Object.hasOwn(memory, from)` to check whether a till is known. The till ignores any answer whose id does not match the current sale, and `left: 0` is an answer like any other.",
   ],
   difference:
     "The reference solution does not answer old copies. If a till had several requests open at once, it would have to tell the store which answers it has received, so that the store may forget them.",

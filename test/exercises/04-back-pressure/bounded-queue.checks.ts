@@ -186,7 +186,7 @@ export default grading.exercise({
   stateless: true,
   exports: ["receive"],
   hints: [
-    "When an upload arrives: is the worker idle, or is there a place? When a job is done, who must be told, and is another job waiting?",
+    "When an upload arrives, is the worker idle? If not, is there a free place in the queue? When a job is done, who must be told, and is another job waiting?",
     "An upload that finds the worker idle goes straight to it and needs no place. Only jobs that wait need one.",
     "Keep each job together with its app in `waiting`. After accepting an upload or receiving `done`, check whether the worker is idle and any jobs are waiting. If so, move the first job to `state.atWork` and send it.",
   ],

@@ -97,7 +97,7 @@ function missedNight(options: PlanOptions): Pick<grading.Outcome, "note"> {
   )
     .toSorted((one, other) => one.length - other.length)
     .filter((caught) => plan.play(caught).A !== plan.play(caught).B);
-  return { note: `This plan does have such a night: ${nightText(options, lost!)}.` };
+  return { note: `With this plan, the generals do disagree on one night: ${nightText(options, lost!)}.` };
 }
 
 function judge(answer: grading.Answer, options: PlanOptions): void {
@@ -135,7 +135,7 @@ export default grading.exercise({
   hints: [
     "Make a series of nights that begins with the one on which all messengers arrive and ends with the one on which none does. Let each differ from the next by as little as possible.",
     "The sender of the last messenger never notices its loss. So catch the last one first, then the last two, and so on.",
-    "Let `first` count down from the number of the last messenger to 1. Each time, catch messenger `first` and all later ones. Return the list for the first night on which the generals differ.",
+    "Let `first` count down from the number of the last messenger to 1. Each time, catch messenger `first` and all later ones. Return the list for the first night on which the generals disagree.",
   ],
   difference:
     "The reference solution adds one messenger at a time, from the last to the first. The opposite order works as well, and so does binary search.",

@@ -46,7 +46,7 @@ function expectEachAlarm(answer: grading.Answer): void {
   for (let alarms = 1; alarms <= 12; alarms++) {
     const limit = 250 + alarms * config.growthMs;
     state = silent(answer, state, "B").state;
-    grading.expectEqual(state.suspected, ["B"], `the nodes that A suspects after B's silence number ${alarms}`);
+    grading.expectEqual(state.suspected, ["B"], `the nodes that A suspects after timeout ${alarms} for B`);
     for (const after of [`after false alarm ${alarms}`, `after the heartbeat that follows false alarm ${alarms}`]) {
       const tried = heard(answer, state, "B");
       state = tried.state;
@@ -59,7 +59,7 @@ function expectEachAlarm(answer: grading.Answer): void {
 }
 
 const eachAlarm: grading.SmallCase = {
-  hint: "Compare the state before and after the marked call with what the task says about it.",
+  hint: "Compare the state before and after the marked call with what the task says about that call.",
   run: expectEachAlarm,
 };
 
@@ -178,7 +178,7 @@ export default grading.exercise({
         check(run) {
           const alarms = (run.states["A"] as HeartbeatState).falseAlarms;
           const what =
-            "a heartbeat takes up to 400 ms, the limit begins at 120 ms and growthMs is 50: false alarms at A in five minutes";
+            "the number of false alarms at A in five minutes (heartbeats take up to 400 ms, the limit starts at 120 ms, and growthMs is 50)";
           grading.expectBetween(alarms, 2, 10, what);
           return true;
         },

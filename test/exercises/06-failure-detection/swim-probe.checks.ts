@@ -94,7 +94,7 @@ function expectEachRound(answer: grading.Answer): void {
       for (const repeats of [1, 2]) {
         const asked = isLate(answer, begun.state, 2, repeats).sent.map(({ to }) => to);
         const helpers = new Set(asked.filter((node) => node !== target && node !== "A"));
-        const draws = repeats === 1 ? "" : ", where out.choose takes the first of its list twice in a row";
+        const draws = repeats === 1 ? "" : ", with out.choose returning the first item of its list twice in a row";
         const what = `A probes ${target}${draws}, and asks ${asked.join(" and ") || "nobody"}: the number of different helpers`;
         grading.expectEqual(helpers.size, 2, what);
       }
@@ -254,7 +254,10 @@ export default grading.exercise({
       name: "with five members, a broken link and a crash, only the crashed member is suspected",
       points: 3,
       hint: "A and B cannot reach each other, so their pings need a helper. Look at the last round of the run: which message was not sent, not answered or not forwarded?",
-      smallCase: { hint: "Compare what the marked call does with what the task says about it.", run: expectEachRound },
+      smallCase: {
+        hint: "Compare what the marked call does with what the task says about that call.",
+        run: expectEachRound,
+      },
       seeds: 30,
       simulate: (answer) => ({
         run: (seed) => ({

@@ -86,7 +86,7 @@ export default grading.exercise({
   exports: ["createClock", "compare", "read"],
   hints: [
     "A stamp needs only two numbers: the highest known time, and a counter for events that share it.",
-    "When a message arrives, take the highest of three values: the time in the last stamp, the time in the message, and the time on the physical clock. The first two have a counter.",
+    "When a message arrives, take the highest of three values: the time in the last stamp, the time in the message, and the time on the physical clock. The first two each come with a counter.",
     "If the last stamp or the message has the highest time, add 1 to its counter; if both have it, add 1 to the larger counter. If neither has it, the counter is 0.",
   ],
   difference:
@@ -221,7 +221,7 @@ export default grading.exercise({
           JSON.stringify(stamp).length,
           1,
           60,
-          `after 200 messages a stamp is ${grading.codeText(stamp)}; its length in characters`,
+          `the length in characters of the stamp after 200 messages (${grading.codeText(stamp)})`,
         );
       },
     }),

@@ -83,7 +83,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "the range for one exchange has all offsets that fit it, and no others",
+      name: "the range contains exactly the offsets that are consistent with one exchange",
       points: 2,
       hint: "Try each end of your range as the offset. How long did the request and the answer take then?",
       run: (answer) => expectPossible(answer, [exchange(5, 35, 5, { servedMs: 20 })], [0, 40]),

@@ -48,7 +48,7 @@ export default grading.exercise({
   exports: ["record", "marker", "payment"],
   hints: [
     "`record` stores the present `state.money` and waits for a marker from every other branch. It sends its own markers at once.",
-    "A link delivers messages in the order in which they were sent. If a payment arrives ahead of the sender's marker, it was sent before the sender recorded its money, so the recorded amount does not include it. A payment after the marker is still in the sender's recorded money.",
+    "A link delivers messages in the order in which they were sent. If a payment arrives ahead of the sender's marker, it was sent before the sender recorded its money, so the recorded amount does not include it. A payment that arrives after the marker is still included in the amount that the sender recorded.",
     "`payment` always raises `state.money`. If this branch has recorded its state and is still waiting for the sender's marker, also append the amount to the sender's list in `links`.",
     "`record` sets `state.recorded` to `{ money, links, awaiting }` and sends a marker to every other branch. `marker` removes only its sender from `awaiting`, and sends nothing.",
   ],

@@ -82,7 +82,7 @@ function stretches(keys: readonly string[], found: readonly string[], marked: st
       ({ from, to, owner, count }) =>
         `hashes from ${from.toFixed(3)} to ${to.toFixed(3)}: ${grading.counted(count, "key")} on "${owner}"${owner === marked ? "   ←" : ""}`,
     );
-    const head = `in the order of their hashes, the keys form ${parts.length} stretches with one owner each; "${marked}" has ${own} of them`;
+    const head = `sorted by hash, the keys form ${parts.length} ranges, each with a single owner; "${marked}" has ${own} of them`;
     return [head, ...lines.slice(0, 24), ...(lines.length > 24 ? ["… and so on"] : [])];
   }
   return undefined;
@@ -247,7 +247,7 @@ export default grading.exercise({
             ([before], [after]) =>
               after === before || after === "D"
                 ? undefined
-                : `moves from ${before} to ${after} when D is added; it may only stay, or move to D`,
+                : `moves from ${before} to ${after} when D is added; it must either stay where it is or move to D`,
           ),
       },
       run(answer, { seedOffset }) {

@@ -75,7 +75,7 @@ export default grading.exercise({
   stateless: true,
   exports: ["rebalance"],
   hints: [
-    "How many slots should each machine have? If they cannot be divided evenly, some machines get one more. Which machines should get the extra slot, so that as few slots as possible move?",
+    "How many slots should each machine have? If the slots cannot be divided evenly, some machines get one more. Which machines should get the extra slot, so that as few slots as possible move?",
     "Each machine keeps its slots, up to its share. All other slots move to machines that have less than their share.",
     "A share is floor(slots / machines). The remainder says how many machines get one more: choose those that have the most slots now. Go through the slots twice: first each machine keeps slots until it has its share, then the remaining slots go to machines with room.",
   ],

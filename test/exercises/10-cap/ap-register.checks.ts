@@ -95,7 +95,7 @@ function storyOf(
   const note = (at: number, what: string): void => {
     told[at]!.push(replicas[at]!.call("tell"));
     const [text, tells] = [replicas[at]!.call("read"), told[at]!.at(-1)].map((one) => grading.codeText(one));
-    lines.push(`${what} → it reads ${text}, and would tell ${tells}`);
+    lines.push(`${what} → read() returns ${text}, and tell() returns ${tells}`);
   };
   const hear = (at: number, from: number, news: Data): void => {
     replicas[at]!.call("hear", news);
@@ -116,7 +116,7 @@ function storyOf(
     for (const at of others(0)) hear(at, 0, told[0]!.at(-1)!);
   }
   const found = replicas.map((replica, at) => `${names[at]} reads ${grading.codeText(replica.call("read"))}`);
-  return [...lines, `all have heard from all: ${found.join(", ")}`];
+  return [...lines, `after every replica has heard from all the others: ${found.join(", ")}`];
 }
 
 const inWords = (step: Step, names: readonly string[]): string => {

@@ -107,7 +107,7 @@ export default grading.exercise({
         ),
     }),
     grading.example({
-      name: "it never proposes against a value that may have been chosen",
+      name: "the proposer never contradicts a value that may have been chosen",
       points: 3,
       hint: "Which of these values may have been chosen already?",
       run(answer) {

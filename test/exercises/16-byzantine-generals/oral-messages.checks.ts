@@ -107,7 +107,7 @@ function expectRelayed(
         grading.expectEqual(
           letters.map(({ to, report }) => `${report.order} via ${report.path.join(" → ")} to ${to}`).toSorted(),
           others.map((to) => `${order} via ${[...path, self].join(" → ")} to ${to}`).toSorted(),
-          `what ${self} passes on of a report via ${path.join(" → ")}, with traitorsTolerated ${tolerated}`,
+          `what ${self} forwards after receiving a report via ${path.join(" → ")}, with traitorsTolerated ${tolerated}`,
         );
       }
     }

@@ -84,7 +84,11 @@ function treasonOf(answer: grading.Answer, rule: Rule): Treason {
 function expectHarm(answer: grading.Answer, rule: Rule): string {
   const treason = treasonOf(answer, rule);
   const liars = [...new Set(treason.lies.map(({ from }) => from))];
-  grading.expectEqual(liars.length, 1, `${liars.join(" and ")} lie for the rule "${rule}": the number of traitors`);
+  grading.expectEqual(
+    liars.length,
+    1,
+    `the number of traitors for the rule "${rule}" (lies come from ${liars.join(" and ")})`,
+  );
   const decide = ([mine, theirs]: readonly Order[]): Order =>
     mine === theirs ? mine! : inDoubt(rule, [mine!, theirs!]);
   const done = harm(treason, ["B", "C"], decide);
@@ -142,7 +146,7 @@ export default grading.exercise({
             treasonOf(answer, rule).lies.length,
             1,
             par,
-            `the lies for the rule "${rule}" are ${grading.codeText(treasonOf(answer, rule).lies)}; their number`,
+            `the number of lies for the rule "${rule}" (${grading.codeText(treasonOf(answer, rule).lies)})`,
           );
         }
         return "one lie for each rule";

@@ -171,7 +171,7 @@ export default grading.exercise({
     "In the reference solution only the relay sends orders. If `place` also sends the order, after saving it, the warehouse hears of it sooner.",
   checks: [
     grading.example({
-      name: "a crash while an order is placed neither loses nor invents it",
+      name: "a crash while an order is being placed neither loses an order nor invents one",
       points: 2,
       hint: "Suppose the shop crashes between any two of these effects. What is on its disk, and what has the warehouse heard?",
       run(answer) {
@@ -192,7 +192,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "the relay sends every waiting order, and a lost message loses none",
+      name: "the relay sends every waiting order, even if a message is lost",
       points: 1,
       hint: "Suppose one of these messages is lost. How does the warehouse ever hear of that order?",
       run(answer) {

@@ -175,7 +175,7 @@ export default grading.exercise({
   difference: "The reference solution also saves when it starts, though nothing has changed then.",
   checks: [
     grading.example({
-      name: "the order goes on after an answer, and a crash does not lose track of it",
+      name: "the order moves on after each answer, and its progress survives a crash",
       points: 2,
       hint: "Suppose the orchestrator crashes right after its request. What does it know after the restart?",
       run(answer) {
@@ -184,7 +184,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "silence before the pivot turns the order back, and leaves no step in effect",
+      name: "if a service is silent before the pivot, the order is rolled back and no step stays in effect",
       points: 1,
       hint: "What may the silent service have done, and what would the orchestrator know after a crash?",
       run(answer) {

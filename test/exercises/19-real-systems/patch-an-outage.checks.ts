@@ -70,7 +70,7 @@ function followFire(seconds: number, acceptedMs: number | undefined): readonly s
   const accepted = acceptedMs === undefined ? [] : [`${inSeconds(acceptedMs)}: the west accepts the visitor's write`];
   return grading.numberedSteps([
     "second 20: the east burns down, and with it the primary",
-    "second 140: two minutes have passed; the west is still a backup, and has refused every write of the visitor   ✗ too late",
+    "second 140: two minutes have passed; the west is still a backup, and has refused all of the visitor's writes   ✗ too late",
     `second ${20 + seconds}: the east has been silent for promoteAfterSeconds = ${seconds}, and the west takes over`,
     ...accepted,
   ]);
@@ -222,7 +222,7 @@ export default grading.exercise({
   exports: ["promoteAfterSeconds", "acknowledgement", "preVote", "electionTimeoutMs"],
   hints: [
     "For the first setting, the task names two times. Choose a value between them.",
-    "An acknowledged write is safe if at least one of the servers that elect the next primary has acknowledged it. And writes must not need every server.",
+    "An acknowledged write is safe if at least one of the servers that elect the next primary has acknowledged it. Writes must also succeed when a server is down.",
     "An election timeout must be longer than the heartbeat interval plus the delay of a slow message. But silence, an election and perhaps a second election must fit into one second.",
   ],
   difference:
@@ -276,7 +276,7 @@ export default grading.exercise({
     grading.example({
       name: "no acknowledged write is lost when the primary and one other server are cut off",
       points: 3,
-      hint: "Follow this write. Which servers have it when it is acknowledged, and which elect the next primary?",
+      hint: "Follow this write. Which servers have the write when it is acknowledged, and which servers elect the next primary?",
       run(answer) {
         const { told, lost, ...story } = sentinel(modeOf(answer), [cutInTwo], true);
         grading.expectTrue(lost === 0, `of ${told} acknowledged writes, the store has lost ${lost}`, story);

@@ -123,7 +123,7 @@ export default grading.exercise({
   difference: "The reference solution has one line for each field, in the order of the task.",
   checks: [
     grading.example({
-      name: "a transfer is safe from other transfers from the start",
+      name: "right from the start, a transfer is protected against other transfers",
       points: 2,
       hint: "Which accounts can another transfer still change at this point?",
       run(answer) {
@@ -132,7 +132,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "a transfer that holds both accounts goes on",
+      name: "a transfer that has locked both accounts makes progress",
       points: 2,
       hint: "Is the outcome certain at this point?",
       run(answer) {

@@ -109,7 +109,7 @@ export default grading.exercise({
     grading.example({
       name: "in another run, two clients have the lock",
       points: 3,
-      hint: "The tests never try a copy or a second turn. What does your server do with each of them, and could that ever give the lock to a second client?",
+      hint: "The tests never try a duplicate message or a second turn. What does your server do in each case, and could that ever give the lock to a second client?",
       run(answer, { seedOffset }) {
         for (const [clients, turns] of [
           [3, 1],
@@ -125,7 +125,7 @@ export default grading.exercise({
         }
 
         grading.expectTrue(false, "in 360 other runs, no two clients had the lock at the same time", {
-          note: "These runs had three or four clients, up to five turns, and sometimes copies of messages. The case shows what your server does in a short run with copies.",
+          note: "These runs had three or four clients, up to five turns, and sometimes duplicate messages. The case shows what your server does in a short run with duplicates.",
           calls: serverLines(play(answer, 1, 2, 2, 0.4)),
           expected: "a server that is wrong in some run",
           happened: "a server that is right in every run that was tried",

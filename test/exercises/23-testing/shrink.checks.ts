@@ -18,7 +18,7 @@ function failsWith({ needed, requires, callsMax }: Fault): (steps: string[]) => 
     if (calls <= 12) sizes.push(steps.length);
     if (calls > callsMax)
       throw new Error(
-        `fails was called more than ${callsMax} times: with ${sizes.join(", ")} steps and so on, and last with ${steps.length}`,
+        `fails() was called more than ${callsMax} times. The first calls had ${sizes.join(", ")} steps, and the last had ${steps.length}`,
       );
     if (requires.some(([step, other]) => steps.includes(step) && !steps.includes(other))) return false;
     let found = 0;
@@ -155,7 +155,7 @@ export default grading.exercise({
   hints: [
     "Leave out one step. If the run still fails, go on with the shorter run. If it passes, put the step back.",
     "One step at a time needs 1,000 calls for 1,000 steps. Leave out half of the steps first, then a quarter, and so on.",
-    "Leaving out a step can make another one superfluous. Once you are leaving out one step at a time, keep going through the list until a whole pass changes nothing.",
+    "Leaving out a step can make another one superfluous. When you are down to removing single steps, keep going through the list until a whole pass changes nothing.",
   ],
   difference:
     "The solution halves the size of the pieces until they are single steps, and then repeats. This is close to delta debugging, which also tries each piece alone.",

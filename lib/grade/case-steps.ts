@@ -4,6 +4,7 @@
  */
 import type { Data } from "../data";
 import { stepsOf } from "../draw/player/build";
+import { timeText } from "../draw/words";
 import { changesBetween } from "../lines/hits";
 import type { FieldChange, Hit } from "../lines/model";
 import type { NodeId } from "../protocol";
@@ -180,6 +181,7 @@ function runPlan(run: Traced): Plan {
       calls,
       event,
       node: isOneNode ? node : "",
+      when: timeText(run.trace.time, first.at),
       title: text,
       given: [
         ...(before === null || calls.length === 0 ? [] : [`state = ${codeText(before)}`]),

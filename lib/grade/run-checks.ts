@@ -12,6 +12,7 @@ import type { Check, Exercise, FailingRun, Outcome, Setting } from "./exercise";
 import { memoryNote, remembering, withCase, withStoppedCall } from "./failing-case";
 import type { CaseOutcome, Memory } from "./failing-case";
 import { watched } from "./pure";
+import { TakesTooLong } from "./realm";
 import { replayText } from "./replay-text";
 import type { AnswerPlace } from "./replay-text";
 import type { CheckResult, ShownRun } from "./result";
@@ -54,7 +55,7 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
   const wanted = checks.filter(({ name }) => options.only === undefined || name === options.only);
   const isBrief = options.verdictOf !== undefined;
   let [isCaught, hasPassed] = [false, false];
-  const found = wanted.flatMap((check) => {
+  const verdicts = wanted.flatMap((check) => {
     if (isCaught && hasPassed) return [];
     let isCalled = false;
     let failedLog: CallLog | undefined;
@@ -64,18 +65,24 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
       const first = logged(log, () => judged(one, seen, { seedOffset, exports, isBrief: brief }, () => isCalled, log));
       const [outcome, known] = reviewed(one, first, log, answer, memory, brief);
       memory = known;
-      if (!outcome.passed) failedLog = log;
+      if (!outcome.passed) failedLog = log.trimmed();
       return outcome;
     };
-    const whole = tried(check, isBrief);
-    const outcome = isBrief ? whole : orSmaller(check, whole, (small) => tried(small, false));
+    const outcome = tried(check, isBrief);
     hasPassed ||= outcome.passed;
     isCaught ||= !outcome.passed && check.name === options.verdictOf;
     const number = checks.indexOf(check) + 1;
     const replay = replayText({ id, exports, number, seedOffset, place: options.place ?? "file" });
     options.onResult?.(resultOf(check, outcome, replay));
-    if (failedLog !== undefined) options.onFailure?.({ name: check.name, outcome, log: failedLog.trimmed() });
-    return [{ check, outcome, replay }];
+    return [{ check, outcome, replay, tried, failedLog: () => failedLog }];
+  });
+  // Small cases come after all verdicts, so that their calls cannot change any.
+  const found = verdicts.map(({ check, outcome: whole, replay, tried, failedLog }) => {
+    const outcome = isBrief ? whole : orSmaller(check, whole, (small) => tried(small, false));
+    const log = failedLog();
+    if (outcome !== whole) options.onResult?.(resultOf(check, outcome, replay));
+    if (log !== undefined) options.onFailure?.({ name: check.name, outcome, log });
+    return { check, outcome, replay };
   });
   const failing = found.flatMap(({ outcome }) => (outcome.passed || !outcome.run ? [] : [outcome.run]));
   const smallest = failing.toSorted((one, other) => one.size - other.size)[0];
@@ -159,9 +166,7 @@ function judged(check: Check, answer: Answer, setting: Setting, isCalled: () => 
   }
 }
 
-/** By name: a tab has no realms, and so it has no class for their time limit. */
-const isLimit = (error: unknown): boolean =>
-  error instanceof OutOfMemory || (error as Partial<Error> | null)?.name === "TakesTooLong";
+const isLimit = (error: unknown): boolean => error instanceof OutOfMemory || error instanceof TakesTooLong;
 
 /** @param drawnOf the answer, where the run is to be drawn */
 function resultOf(check: Check, outcome: Outcome, replay: string, drawnOf?: Answer): CheckResult {

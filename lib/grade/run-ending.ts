@@ -13,10 +13,13 @@ const statesMost = 1000;
 type States = { readonly [node: NodeId]: unknown };
 
 /** The states at the end of a run, as far as they are short. Of a long one, the fields that its protocol draws. */
-export function statesNote({ protocols }: Traced, states: States): Pick<Outcome, "note"> {
+export function statesNote({ protocols, trace }: Traced, states: States): Pick<Outcome, "note"> {
   const texts = Object.entries(protocols).flatMap(([node, protocol]) => {
     const state = (states[node] ?? null) as Data;
-    if (state === null) return [`${node} is down`];
+    if (state === null) {
+      const last = trace.events.findLast((one) => (one.kind === "crash" || one.kind === "start") && one.node === node);
+      return last?.kind === "crash" ? [`${node} is down`] : [];
+    }
     const whole = dataText(state);
     const text = whole.length <= stateMost ? whole : dataText((protocol.view?.(state as never).fields ?? {}) as Data);
     return text === "{}" || text.length > stateMost ? [] : [`${node} has ${text}`];

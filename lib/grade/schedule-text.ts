@@ -94,9 +94,13 @@ export function longCase(wrong: SimulateOptions, moves: readonly Move[]): Case {
       "You cannot shorten this schedule just by removing a move. A shorter one has to reach the goal in a different way.";
     return { note, calls: numberedSteps(lines) };
   }
-  const first = played.findIndex((line) => !needed.includes(line));
+  // The shrinker also replaces moves, so one that it has not kept may still be needed.
+  const first = played.findIndex(
+    (line, at) => !needed.includes(line) && attempt(participants, {}, played.toSpliced(at, 1)),
+  );
+  const marked = first < 0 ? lines : lines.with(first, `${lines[first]}   ✗ the goal does not depend on this`);
   return {
     note: `The goal does not depend on ${counted(played.length - needed.length, "move")} of this schedule.`,
-    calls: numberedSteps(lines.with(first, `${lines[first]}   ✗ the goal does not depend on this`)),
+    calls: numberedSteps(marked),
   };
 }

@@ -83,6 +83,7 @@ export function boundedStep(step: Unknown<CaseStep>, sites: number): CaseStep {
   return {
     event: isIndex(step.event, Infinity) ? step.event : 0,
     node: textOf(step.node),
+    ...(step.when === undefined ? {} : { when: textOf(step.when) }),
     hits,
     changes,
     title: textOf(step.title),

@@ -2,6 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { checkText } from "../../app/grade/reports/formats";
 import { shortened } from "../../lib/grade/explain";
+import { statesNote } from "../../lib/grade/run-ending";
+import { crash, simulate } from "../../lib/sim";
 import { answersTo, fromCell, fromFile, grading, root } from "./both-ways";
 
 type Exercise = ReturnType<typeof grading.loadExercise>;
@@ -171,6 +173,19 @@ describe("a check of a total", () => {
   test("gives its points whatever the small case says", async () => {
     expect(await judged("(n === 2 ? 3 : n === 3 ? 2 : n)")).toMatchObject({ passed: true, points: 1 });
   });
+
+  test("changes no later verdict by its small case", async () => {
+    const later = grading.example({ name: "later", points: 1, run: (answer) => void answer.call("f", [2]) });
+    const first = grading.example({
+      name: "first",
+      points: 1,
+      run: (answer) => grading.expectEqual(answer.call("f", []), 1, "f([])"),
+      smallCase: { run: (answer) => void answer.call("f", [1]) },
+    });
+    const both = { ...exercise, pure: ["f"], checks: [first, later] };
+    const { checks } = await fromFile(both, "export const f = (list) => (list.length > 0 && list.pop(), 0);");
+    expect(checks.map(({ passed }) => passed)).toEqual([false, false]);
+  });
 });
 
 test("a result that an earlier call has left behind is shown after that call", async () => {
@@ -179,4 +194,10 @@ test("a result that an earlier call has left behind is shown after that call", a
   expect(calls).toHaveLength(2);
   expect(calls![0]).toBe("  1. kOfN(2, [0.5, 0.5, 0.5]) → 0.5");
   expect(calls![1]).toContain("kOfN(2, [0.9, 0.9, 0.9]) → 0.5   ✗ without the calls before it, this gives 0.97");
+});
+
+test("a node without a state is said to be down only if it has crashed", () => {
+  const protocol = { name: "idle", start: () => null, onMessage: () => null };
+  const run = simulate({ protocol, nodes: ["A", "B"], faults: [crash("B", { atMs: 1 })] });
+  expect(statesNote(run, { A: null, B: null })).toEqual({ note: "At the end of the run below, B is down." });
 });

@@ -59,7 +59,7 @@ export async function comesFirst(work: Promise<unknown>): Promise<void> {
 }
 
 /** Not every browser says when it is idle. */
-function whenIdle(act: () => void): void {
+export function whenIdle(act: () => void): void {
   if (awaited > 0) putOff.push(act);
   else if ("requestIdleCallback" in globalThis) requestIdleCallback(act);
   else setTimeout(act, 60);

@@ -15,11 +15,13 @@ export interface Line {
 const known = new WeakMap<CodeFile, readonly Line[]>();
 
 export function linesOf(file: CodeFile): readonly Line[] {
-  let start = 0;
+  let [start, next] = [0, 0];
   const lines =
     known.get(file) ??
     file.text.split("\n").map((text, index): Line => {
-      const line = { number: index + 1, start, text, sites: sitesIn(file, index + 1, start, text) };
+      const begun: number[] = [];
+      while (next < file.sites.length && file.sites[next]!.start < start + text.length) begun.push(next++);
+      const line = { number: index + 1, start, text, sites: sitesIn(file, index + 1, start, text, begun) };
       start += text.length + 1;
       return line;
     });
@@ -27,15 +29,19 @@ export function linesOf(file: CodeFile): readonly Line[] {
   return lines;
 }
 
-function sitesIn({ sites, rules }: CodeFile, line: number, start: number, text: string): readonly number[] {
+function sitesIn(
+  { sites, rules }: CodeFile,
+  line: number,
+  start: number,
+  text: string,
+  begun: readonly number[],
+): readonly number[] {
   if (/^\s*(?:$|\/\/|\/?\*)/.test(text)) return [];
-  const begun = sites.flatMap((site, number) =>
-    site.start >= start && site.start < start + text.length ? number : [],
-  );
+  if (begun.length > 0) return begun;
   // A statement that makes a function does not run that function's lines.
   const rule = rules.findLastIndex(({ from, to }) => from <= line && line <= to);
   const continued = sites.findLastIndex((site) => site.rule === rule && site.start < start && site.end > start);
-  return begun.length > 0 || continued < 0 ? begun : [continued];
+  return continued < 0 ? [] : [continued];
 }
 
 /** A rule that ran in a step: indexes into the files and their rules, and the numbers of its lines that ran. */

@@ -60,10 +60,11 @@ export function withOneMore(before: Changed, change: RunChange): Changed {
     const other = changedAt(run, change.at, change);
     replayFrom(run, other, eventFrom(other, change.at));
     const words = changeText(change, possibilitiesAt(run, change.at), ` at ${timeText("ms", change.at)}`);
-    // Of a slider that is moved again at the same moment, only the last position counts.
-    const last = changes.at(-1);
-    const stay = "factor" in change && last?.kind === change.kind && last.at === change.at ? -1 : changes.length;
-    return { run: other, changes: [...changes.slice(0, stay), change], story: [...story.slice(0, stay), words] };
+    // A slider takes back its own later positions, unless another kind of change has built on them.
+    const built = changes.findLastIndex((one) => !("factor" in one));
+    const stays = (_: unknown, at: number): boolean =>
+      at <= built || changes[at]!.kind !== change.kind || changes[at]!.at < change.at;
+    return { run: other, changes: [...changes.filter(stays), change], story: [...story.filter(stays), words] };
   }
   if (!isPlayable(run)) throw new RangeError("This run is a recording, so you cannot change it.");
   if (!isHandMove(change)) throw new RangeError("In a run that counts steps, choose what happens next.");

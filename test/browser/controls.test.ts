@@ -239,7 +239,7 @@ if (keepsWork) {
     await drag(page, [30]);
     await poll(() => shown(other, "b")).toBe("60");
     await poll(() => slider(other).inputValue()).toBe("30");
-    expect(await cellOf(other, "b").locator(".run-note").count()).toBe(0);
+    await poll(() => cellOf(other, "b").locator(".run-note").allTextContents()).toEqual([]);
     await savedIs(page, "saved");
     await page.reload();
     await poll(() => slider(page).inputValue()).toBe("30");

@@ -107,7 +107,7 @@ export const countOfBlocked = (): Promise<PlainCount> =>
     untilMs: 450,
   }));
 
-export const panelOf = (place: Locator): Locator => place.getByRole("region", { name: "The code of this step" });
+export const panelOf = (place: Locator): Locator => place.getByRole("group", { name: "The code of this step" });
 
 export async function showCode(place: Locator): Promise<void> {
   await scrollTo(place.locator(".outputs"));

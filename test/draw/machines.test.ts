@@ -124,6 +124,8 @@ test("where nothing can be played, it is a picture of a busy moment, with the sa
   expect(drawing.toSvg().match(/data-(?:machine|point)=/g)).toHaveLength(3);
   expect(drawing.toSvg()).not.toMatch(/<b>|NaN| id=|url\(/);
   expect(drawing.toMimeBundle()["text/html"]).toMatch(/^<div data-distlab-machines="\w+"><img alt="The machines at 30/);
+  // In an attribute, a browser would turn &lt; into markup of the picture.
+  expect(/ src="([^"]*)"/.exec(drawing.toMimeBundle()["text/html"] as string)![1]).not.toContain("&");
   expect(`${player(run, { picture: "machines", begin: 5 })}`).not.toContain("Reply");
   expect(() => player(run, { picture: "ring" as "machines" })).toThrow(/picture is "ring".*machines/);
 });

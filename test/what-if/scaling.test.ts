@@ -65,7 +65,7 @@ test("a change lasts to the end, and of two at one moment the second counts", ()
     { at: 11, kind: "load", factor: 0.5 },
   ]);
   expect(sentTo(run as Run, "B")).toEqual([10, 20, 40, 60]);
-  expect(story).toEqual(["the load is 4 times as high from 41 ms on", "the load is only 50% as high from 11 ms on"]);
+  expect(story).toEqual(["the load is only 50% as high from 11 ms on"]);
   expect(withChanges(runWith(), changes).run.trace.events).toEqual(run.trace.events);
   expect((run as Run).options.faults!.map(faultText)).toEqual(["scaleLoad({ atMs: 11, factor: 0.5 })"]);
 });

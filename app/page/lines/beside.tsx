@@ -60,11 +60,11 @@ export function CodeBeside({ player, shown, whatIf, given, isSimulated }: Beside
   const [wanted, setWanted] = useState(-1);
   if (lines === null || typeof lines === "string") {
     return (
-      <section class="code-panel" aria-label="The code of this step" aria-busy={lines === null}>
+      <div role="group" class="code-panel" aria-label="The code of this step" aria-busy={lines === null}>
         <p class="code-silence" role="status">
           {lines ?? "Replaying the run to find out which lines ran …"}
         </p>
-      </section>
+      </div>
     );
   }
   const without = (guard: string): void => {

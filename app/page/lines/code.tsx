@@ -1,22 +1,29 @@
 /** Lines of a file in colour, with what ran of them. Each line that can run is a button; the arrow keys lead through them. */
 import { typescriptLanguage } from "@codemirror/lang-javascript";
 import { highlightTree } from "@lezer/highlight";
+import { signal, type ReadonlySignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import type { CodeFile, Hit } from "../../../lib/lines/model";
 import { linesOf, type Line } from "../../../lib/lines/reading";
 import { codeColours } from "../editor/theme";
+import { whenIdle } from "../near";
 
-const knownColours = new WeakMap<CodeFile, readonly string[]>();
+const knownColours = new WeakMap<CodeFile, ReadonlySignal<readonly string[]>>();
 
-/** The class of each letter. */
+/** The class of each letter. Parsing a file takes longer than showing its lines, so the colours follow later. */
 function coloursOf(file: CodeFile): readonly string[] {
   const known = knownColours.get(file);
-  if (known) return known;
-  const colours = Array.from({ length: file.text.length }, () => "");
-  const tree = typescriptLanguage.parser.parse(file.text);
-  highlightTree(tree, codeColours, (from, to, classes) => void colours.fill(classes, from, to));
+  if (known) return known.value;
+  const colours = signal<readonly string[]>([]);
+  const parse = (): void => {
+    const found = Array.from({ length: file.text.length }, () => "");
+    const tree = typescriptLanguage.parser.parse(file.text);
+    highlightTree(tree, codeColours, (from, to, classes) => void found.fill(classes, from, to));
+    colours.value = found;
+  };
   knownColours.set(file, colours);
-  return colours;
+  whenIdle(parse);
+  return colours.value;
 }
 
 /** How a site came out. `both`: a condition that was tested more than once. */
@@ -91,7 +98,7 @@ function piecesOf(line: Line, reading: Reading): JSX.Element[] {
     const around = isMarked ? here.filter(([, site]) => site.start <= at && at < site.end) : [];
     const isSkipped = around.length > 0 && !outcomes!.has(around.at(-1)![0]);
     const isDecided = around.some(([number]) => number === decided);
-    return `${isSkipped ? "is-skipped" : colours[at]}${isDecided ? " is-decided" : ""}`;
+    return `${isSkipped ? "is-skipped" : (colours[at] ?? "")}${isDecided ? " is-decided" : ""}`;
   };
   const ends = new Set(here.map(([, site]) => site.end));
   const pieces: JSX.Element[] = [];

@@ -252,7 +252,7 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
     setChosen(null);
   };
   return (
-    <section class="code-panel" aria-label="The code of this step" data-event={event} onKeyDown={onKeyDown}>
+    <div role="group" class="code-panel" aria-label="The code of this step" data-event={event} onKeyDown={onKeyDown}>
       <div class="code-head">
         <strong>{[step?.node, first?.rules[rules[0]!.rule]!.name].filter(Boolean).join(" · ")}</strong>
         {onRead && files.length > 0 ? (
@@ -286,6 +286,6 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
       </div>
       {step && (step.node !== "" || step.changes.length > 0) ? <Changes {...step} /> : null}
       {chosen ? <Moments {...{ lines, chosen, moments, event, onGo }} onClose={() => setChosen(null)} /> : null}
-    </section>
+    </div>
   );
 }

@@ -19,7 +19,8 @@ import type { LongRuns, PageAdditions, PagePlayer, Runs } from "./page-player";
 import { ThingMenu, type Clicked } from "./thing-menu";
 import { WhatIfOffer } from "./what-if";
 
-const CodeBeside = later(async () => (await import("../lines/beside")).CodeBeside);
+const loadCode = (): Promise<typeof import("../lines/beside")> => import("../lines/beside");
+const CodeBeside = later(async () => (await loadCode()).CodeBeside);
 
 /** How high a run's diagram is, in pixels. */
 function heightOf(model: unknown): number {
@@ -211,7 +212,9 @@ function useCode({ value, run, lines }: Properties, whole: RefObject<HTMLDivElem
   };
   const onCode = (): void => {
     isAsked.current = !wish!.peek();
-    wish!.value = isAsked.current;
+    if (lines) ofGiven.value = isAsked.current;
+    else whatIf!.showCode(isAsked.current);
+    if (isAsked.current) void loadCode().catch(() => undefined);
   };
   return {
     isShown,

@@ -90,6 +90,12 @@ export type Errand =
   /** A click on the still picture, in its own pixels. */
   | { readonly kind: "touch"; readonly x: number; readonly y: number; readonly byFinger: boolean };
 
+/** A request that was sent before its answer is needed. */
+interface Asked {
+  readonly request: string;
+  readonly answer: Promise<WhatIfAnswer>;
+}
+
 /** A pointer that leaves a choice sooner has only passed over it. */
 const restsMs = 40;
 
@@ -114,7 +120,8 @@ export class WhatIf {
   #shown = { player: "", event: 0, at: 0 };
   #asked = 0;
   /** The future of the change that the reader has pointed at last. */
-  #prepared: { readonly request: string; readonly answer: Promise<WhatIfAnswer> } | undefined;
+  #prepared: Asked | undefined;
+  #firstLines: Asked | undefined;
   #preparing: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -150,6 +157,9 @@ export class WhatIf {
   noteRun(player: string): void {
     const [before, future] = [this.#shown.player, this.#future.peek()];
     this.#shown = { ...this.#shown, player };
+    // Code that acts differently only after a fault gives a run of the same name.
+    clearTimeout(this.#preparing);
+    this.#prepared = undefined;
     if (before !== "" && before !== player && future !== null && future.original !== player) this.#become([null]);
   }
 
@@ -229,10 +239,24 @@ export class WhatIf {
     return answer.kind === "found" ? answer : null;
   }
 
-  /** The lines that ran in the run that is shown; of a long one, around an event. */
+  /** Shows the code beside the run, or hides it. The kernel finds the lines while the page makes room for them. */
+  showCode(isShown: boolean): void {
+    this.#firstLines = undefined;
+    if (isShown) {
+      const request = { ...this.momentAt(), lines: true } as const;
+      this.#waiting.value += 1;
+      const answer = this.ask(request).finally(() => (this.#waiting.value -= 1));
+      this.#firstLines = { request: JSON.stringify(request), answer };
+    }
+    this.showsCode.value = isShown;
+  }
+
+  /** The lines that ran in the run that is shown; of a long one, around an event. Only `showCode` runs the cell for them. */
   async lines(event: number): Promise<WhatIfAnswer> {
-    this.#waiting.value += 1;
-    return this.ask({ ...this.momentAt(event), lines: true }).finally(() => (this.#waiting.value -= 1));
+    const [request, first] = [{ ...this.momentAt(event), lines: true } as const, this.#firstLines];
+    const answer = await first?.answer;
+    if (this.#firstLines === first) this.#firstLines = undefined;
+    return answer && first?.request === JSON.stringify(request) ? answer : this.ask(request, true);
   }
 
   /** Asks whether the run can still go wrong from the moment that is offered. */

@@ -95,8 +95,9 @@ async function objectionsTo({ kernel, freshness }: OpenChapter, { id, source }: 
 function useObjections(chapter: OpenChapter, cell: Cell, editor: LazyEditor): void {
   const written = useRef(cell.source);
   const isIdle = useComputed(() => chapter.kernel.state.value.kind === "idle").value;
-  // A cell that has run has the marks of its result.
-  useEffect(() => void (written.current = cell.source), [cell.executionCount, cell.outputs]);
+  const isRunning = useComputed(() => chapter.runner.runs.value.get(cell.id)?.kind === "running").value;
+  // The text that runs gets the marks of its result.
+  useEffect(() => void (isRunning && (written.current = cell.source)), [isRunning]);
   useEffect(() => {
     if (written.current === cell.source || !isIdle || editor.current?.hasFocus !== true) return;
     const look = async (): Promise<void> => {

@@ -68,7 +68,7 @@ export function playerName(model: PlayerModel): string {
 }
 
 function imageOf(svg: string, words: string): string {
-  const picture = `data:image/svg+xml,${svg.replace(/[%#"<>]/g, (character) => encodeURIComponent(character)).replace(/\s+/g, " ")}`;
+  const picture = `data:image/svg+xml,${svg.replace(/[%#"<>&]/g, (character) => encodeURIComponent(character)).replace(/\s+/g, " ")}`;
   return `<img alt="${escaped(words)}" src="${picture}" style="max-width:100%">`;
 }
 

@@ -47,3 +47,23 @@ test("a click on something else gets its own future", async () => {
   await whatIf.change(crashOf("B"));
   expect(whatIf.future.value!.changes).toMatchObject([crashOf("B")]);
 });
+
+test("a future is worked out anew after the cell has run again", async () => {
+  const { whatIf, changes } = await offered(3);
+  whatIf.prepare(crashOf("A"));
+  await vi.runAllTimersAsync();
+  whatIf.noteRun(whatIf.momentAt().player);
+  await whatIf.change(crashOf("A"));
+  expect(changes).toHaveLength(2);
+});
+
+test("only the click on Show code runs the cell for the lines of a run that the kernel does not know", async () => {
+  const mayRun: boolean[] = [];
+  const whatIf = new WhatIf((_, peeks) => {
+    mayRun.push(!peeks);
+    return Promise.resolve({ kind: "unknown" });
+  });
+  whatIf.showCode(true);
+  expect([await whatIf.lines(0), await whatIf.lines(0)]).toEqual([{ kind: "unknown" }, { kind: "unknown" }]);
+  expect(mayRun).toEqual([true, false]);
+});

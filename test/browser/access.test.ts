@@ -46,15 +46,14 @@ afterEach(async () => {
 });
 
 async function openIn(options: BrowserContextOptions, at: string): Promise<Page> {
-  // axe is put into the page from outside, which the page's policy would refuse to anyone else.
-  const context = await newContext(browser, server, { ...options, bypassCSP: true });
+  const context = await newContext(browser, server, options);
   contexts.push(context);
   return (await open(context, server, at)).page;
 }
 
 /** What axe finds, one line each. */
 async function complaints(page: Page): Promise<string[]> {
-  await page.addScriptTag({ content: axe });
+  await page.evaluate(axe);
   const found = (await page.evaluate(
     "axe.run(document, { resultTypes: ['violations'] }).then((r) => r.violations.map((v) => v.id + ': ' + v.nodes.map((n) => n.target.join(' ') + ' ' + n.failureSummary).join(' | ')))",
   )) as string[];

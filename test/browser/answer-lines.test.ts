@@ -115,8 +115,7 @@ async function expectRun(page: Page): Promise<void> {
 test("with a server, by mouse and by keyboard", async () => {
   const course = copyOfTheCourse("committed");
   const server = await serve(course, true);
-  // axe is put into the page from outside, which the page's policy would refuse.
-  const context = await newContext(browser, server, { bypassCSP: true });
+  const context = await newContext(browser, server);
   try {
     const { page, faults } = await open(context, server, "05-two-generals");
     const failure = await firstFailure(page, id, source);
@@ -132,7 +131,7 @@ test("with a server, by mouse and by keyboard", async () => {
     expect(await failure.locator(":focus").getAttribute("aria-current")).toBe("step");
     await page.keyboard.press("Home");
     await expectFirstCall(failure);
-    await page.addScriptTag({ content: axe });
+    await page.evaluate(axe);
     expect(await page.evaluate("axe.run('.stepped-case').then((found) => found.violations)")).toEqual([]);
     await expectRun(page);
     expect(readFileSync(`${course.path}/.distlab/exercises.json`, "utf8")).not.toContain("stepped");

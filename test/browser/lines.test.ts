@@ -38,7 +38,7 @@ let count: PlainCount;
 beforeAll(async () => {
   course = twoChapters();
   [browser, server, count] = await Promise.all([launch(), serve(course), countOfElection()]);
-  const options = { viewport: desk, hasTouch: true, reducedMotion: "reduce", bypassCSP: true } as const;
+  const options = { viewport: desk, hasTouch: true, reducedMotion: "reduce" } as const;
   ({ page, faults } = await open(await newContext(browser, server, options), server, election));
   cell = cellOf(page, "player");
   await showCode(cell);
@@ -81,7 +81,7 @@ test("the rule, what decided and what changed are there in words", async () => {
   expect(await cell.getByRole("list", { name: "Fields that changed" }).textContent()).toContain(
     "currentTerm was 1 →and is now 2",
   );
-  await page.addScriptTag({ content: axe });
+  await page.evaluate(axe);
   const found = `axe.run(".code-panel", { resultTypes: ["violations"] }).then((r) => r.violations.map((v) => v.id + v.nodes[0].html + v.nodes[0].failureSummary))`;
   expect(await page.evaluate(found)).toEqual([]);
 });

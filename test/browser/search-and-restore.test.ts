@@ -51,13 +51,13 @@ afterEach(async () => {
 });
 
 async function page(at: string, options = {}): Promise<Page> {
-  const context = await newContext(browser, server, { bypassCSP: true, ...options });
+  const context = await newContext(browser, server, options);
   contexts.push(context);
   return (await open(context, server, at)).page;
 }
 
 async function complaints(on: Page): Promise<unknown> {
-  await on.addScriptTag({ content: axe });
+  await on.evaluate(axe);
   return on.evaluate(
     "axe.run(document, { resultTypes: ['violations'] }).then((r) => r.violations.map((v) => v.id + ' ' + v.nodes.map((n) => n.target.join(' '))))",
   );

@@ -39,8 +39,7 @@ beforeEach(async () => {
   course.restore();
   mkdirSync(`${course.path}/.distlab`, { recursive: true });
   rmSync(`${course.path}/.distlab/exercises.json`, { force: true });
-  // axe is put into the page from outside, which the page's policy would refuse to anyone else.
-  context = await newContext(browser, server, { bypassCSP: true });
+  context = await newContext(browser, server);
 });
 afterEach(async () => {
   await context.close();
@@ -77,7 +76,7 @@ async function isInView(element: Locator): Promise<boolean> {
 }
 
 async function nothingForAxe(page: Page): Promise<void> {
-  await page.addScriptTag({ content: axe });
+  await page.evaluate(axe);
   const found = (await page.evaluate(
     `axe.run('[data-exercise="${id}"]', { resultTypes: ['violations'] }).then((r) => r.violations.map((v) => v.id + ': ' + v.nodes.map((n) => n.target.join(' ') + ' ' + n.failureSummary).join(' | ')))`,
   )) as string[];
@@ -189,7 +188,6 @@ describe("an exercise in the page", () => {
   test("is whole in the dark and on a phone", async () => {
     await context.close();
     context = await newContext(browser, server, {
-      bypassCSP: true,
       viewport: { width: 390, height: 844 },
       colorScheme: "dark",
     });

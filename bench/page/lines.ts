@@ -1,6 +1,6 @@
 /**
  * From the click on "Show code" to the first lines of a run of 1,000 events, each time in a browser that has loaded
- * nothing of the code yet; beside it, from the click on Run to the player of the same run.
+ * nothing of the code yet (their colours follow later); beside it, from the click on Run to the player of the same run.
  */
 import { rmSync } from "node:fs";
 import { row, type BenchmarkRow } from "../rows";

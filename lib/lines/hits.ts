@@ -39,7 +39,7 @@ function briefly(value: unknown): string | null {
   return words.length > lettersMost ? `${words.slice(0, lettersMost)} …` : words;
 }
 
-function isSame(one: unknown, other: unknown): boolean {
+export function isSame(one: unknown, other: unknown): boolean {
   if (Object.is(one, other)) return true;
   if (!isObject(one) || !isObject(other) || Array.isArray(one) !== Array.isArray(other)) return false;
   const names = Object.keys(one);

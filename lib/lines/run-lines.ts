@@ -9,7 +9,7 @@ import type { Transition } from "../step";
 import { stepAgain } from "../trace/replay";
 import type { Traced } from "../trace/replay";
 import type { TraceEvent } from "../trace/trace";
-import { changesBetween, Hits } from "./hits";
+import { changesBetween, Hits, isSame } from "./hits";
 import { counting } from "./marks";
 import type { CodeFile, RunLines, StepLines } from "./model";
 
@@ -33,16 +33,17 @@ export function linesOfRun(run: Traced, around = 0): RunLines<CountedFile> {
   const states = new Map<NodeId, Data>();
   const steps: StepLines[] = [];
   const lines = { files, steps, ...(events.length > partEvents ? { part: [first, last] as const } : {}) };
-  for (const [index, event] of events.slice(0, last + 1).entries()) {
+  /** @returns whether the handler has done the same as before */
+  const replay = (index: number): boolean => {
+    const event = events[index]!;
     if (event.kind === "crash") states.delete(event.node);
-    if (!isHandled(event) || !ownField(run.protocols, event.node)) continue;
+    if (!isHandled(event) || !ownField(run.protocols, event.node)) return true;
     const { node, at, effectsKept } = event;
     const before = states.get(node) ?? null;
-    const again = (): Transition | undefined => attempt(() => stepAgain(run, before, event));
-    const done = index < first ? again() : counting(count, again);
-    if (!isAsRecorded(events, index, done)) return { ...lines, differsAt: index };
+    const done = attempt(() => stepAgain(run, before, event));
+    if (!isAsRecorded(events, index, done)) return false;
     if (done) states.set(node, done.state);
-    if (index < first) continue;
+    if (index < first) return true;
     const note = !done ? "The handler failed in this step." : effectsKept === undefined ? undefined : crashed(node);
     steps.push({
       event: index,
@@ -52,8 +53,14 @@ export function linesOfRun(run: Traced, around = 0): RunLines<CountedFile> {
       changes: done ? changesBetween(before, done.state) : [],
       ...(note === undefined ? {} : { note }),
     });
-  }
-  return lines;
+    return true;
+  };
+  const firstOther = (from: number, to: number): number | undefined => {
+    for (let index = from; index <= to; index++) if (!replay(index)) return index;
+    return undefined;
+  };
+  const differsAt = firstOther(0, first - 1) ?? counting(count, () => firstOther(first, last));
+  return differsAt === undefined ? lines : { ...lines, differsAt };
 }
 
 const crashed = (node: NodeId): string => `${node} crashed during this step, so only some of its effects took place.`;
@@ -87,5 +94,7 @@ function isAsRecorded(events: readonly TraceEvent[], index: number, done: Transi
   const effects = done.effects.slice(0, effectsKept);
   const sends = effects.flatMap((effect) => (effect.kind === "send" ? [[effect.to, effect.message]] : []));
   const saves = effects.flatMap((effect) => (effect.kind === "save" ? [effect.saved] : []));
-  return sameData(sends, sent) && saved.every((one) => saves.some((other) => sameData(one, other)));
+  // The first test is quicker, and nearly always enough.
+  const isEqual = (one: Data, other: Data): boolean => isSame(one, other) || sameData(one, other);
+  return isEqual(sends, sent) && saved.every((one) => saves.some((other) => isEqual(one, other)));
 }

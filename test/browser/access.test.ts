@@ -20,7 +20,7 @@ import {
   textOf,
   type as typeInto,
 } from "./harness";
-import type { CourseServer } from "./place";
+import { keepsWork, type CourseServer } from "./place";
 
 let browser: Browser;
 let course: CourseFolder;
@@ -79,6 +79,7 @@ describe("axe finds nothing", () => {
     await typeInto(page, "last", "throw new Error('for axe');");
     await run(page, "last");
     expect(await complaints(page)).toEqual([]);
+    if (!keepsWork) return;
     await savedIs(page, "saved");
     // Other browsers of the same reader: a site has her work only in the browser.
     const storageState = await page.context().storageState({ indexedDB: true });
@@ -140,37 +141,41 @@ describe("the keyboard alone", () => {
     // Past the other four servers and the button that pauses them.
     await press(page, ...Array<string>(6).fill("Tab"), "Enter");
     await page.locator(".cell").first().waitFor();
-    await poll(() => page.evaluate("document.activeElement.id")).toBe("main");
+    // Without storage, a page cannot know that a link was followed.
+    if (keepsWork) await poll(() => page.evaluate("document.activeElement.id")).toBe("main");
   });
 
-  test("starts at a chapter's text, whichever script is there first and whether the chapter came with the page", async () => {
-    const page = await openIn({}, "05-two-generals");
-    const scripts = /\/main-[^/]*\.js$/;
-    const toNext = async (): Promise<void> => {
-      const { pathname } = new URL(page.url());
-      await page.locator(".to-next").press("Enter");
-      await page.waitForURL((url) => url.pathname !== pathname);
-      await page.locator(".cell").first().waitFor();
-    };
-    // The link is followed before the page's script is there.
-    await page.route(scripts, (route) => route.abort());
-    await page.reload();
-    await toNext();
-    await page.unroute(scripts);
-    expect(await page.evaluate("sessionStorage.getItem('distlab:followed')")).toBe("");
-    await page.reload();
-    await poll(() => page.evaluate("document.activeElement.id")).toBe("main");
-    // The next page comes without its chapter.
-    await page.route(/\/\d\d-[^/]*\.html$/, async (route) => {
-      const response = await route.fetch();
-      const text = await response.text();
-      const bare = text.replace(/<div id="app">[^]*<\/script>(?=\s*<p id="how)/, '<div id="app"></div>');
-      expect(bare).not.toContain('id="known"');
-      await route.fulfill({ response, body: bare });
-    });
-    await toNext();
-    await poll(() => page.evaluate("document.activeElement.id")).toBe("main");
-  });
+  test.runIf(keepsWork)(
+    "starts at a chapter's text, whichever script is there first and whether the chapter came with the page",
+    async () => {
+      const page = await openIn({}, "05-two-generals");
+      const scripts = /\/main-[^/]*\.js$/;
+      const toNext = async (): Promise<void> => {
+        const { pathname } = new URL(page.url());
+        await page.locator(".to-next").press("Enter");
+        await page.waitForURL((url) => url.pathname !== pathname);
+        await page.locator(".cell").first().waitFor();
+      };
+      // The link is followed before the page's script is there.
+      await page.route(scripts, (route) => route.abort());
+      await page.reload();
+      await toNext();
+      await page.unroute(scripts);
+      expect(await page.evaluate("sessionStorage.getItem('distlab:followed')")).toBe("");
+      await page.reload();
+      await poll(() => page.evaluate("document.activeElement.id")).toBe("main");
+      // The next page comes without its chapter.
+      await page.route(/\/\d\d-[^/]*\.html$/, async (route) => {
+        const response = await route.fetch();
+        const text = await response.text();
+        const bare = text.replace(/<div id="app">[^]*<\/script>(?=\s*<p id="how)/, '<div id="app"></div>');
+        expect(bare).not.toContain('id="known"');
+        await route.fulfill({ response, body: bare });
+      });
+      await toNext();
+      await poll(() => page.evaluate("document.activeElement.id")).toBe("main");
+    },
+  );
 
   test("selects, adds, deletes, moves and brings back cells as in Jupyter", async () => {
     const page = await openIn({}, chapter);
@@ -273,6 +278,7 @@ describe("the theme", () => {
     expect(await themeNow()).toBe("dark");
     await page.getByRole("button", { name: "Light" }).click();
     expect(await themeNow()).toBe("light");
+    if (!keepsWork) return;
     await page.reload();
     await page.locator(".map-row").first().waitFor();
     expect(await themeNow()).toBe("light");

@@ -187,7 +187,11 @@ describe("ways out", () => {
       "a stack written by itself",
       "(Error as any).prepareStackTrace = (_: any, sites: any) => sites; return typeof (new Error('x') as any).stack;",
     ],
-    ["another Error in its place", "(globalThis as any).Error = { prepareStackTrace: () => 1 }; return 'object';"],
+    [
+      "another Error in its place",
+      // Node refuses the assignment with an error or silently, depending on its version.
+      "const first = Error; (globalThis as any).Error = { prepareStackTrace: () => 1 }; return Error === first && globalThis.Error === first ? 'undefined' : 'replaced';",
+    ],
     [
       "an error of the host, caught where the stack ends",
       `let strange = "undefined"; const dive = (): void => { try { dive(); } catch (error) {

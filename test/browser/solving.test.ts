@@ -125,9 +125,10 @@ describe("an exercise in the page", () => {
     // The chapter's own cell says the same, and it is saved with the chapter.
     await cellOf(page, "check-idempotent-receiver").getByText("Checks the answer below · 11 of 11 points").waitFor();
     const saved = `api/contents/notebooks/${chapter}.ipynb?content=1`;
-    await poll(async () =>
-      JSON.stringify(await server.ask(saved)).includes("An idempotent receiver  11 of 11 points"),
-    ).toBe(true);
+    if (keepsWork)
+      await poll(async () => JSON.stringify(await server.ask(saved))).toContain(
+        "An idempotent receiver  11 of 11 points",
+      );
     await picture(page, "right-light");
     await nothingForAxe(page);
     expect(faults).toEqual([]);

@@ -58,10 +58,10 @@ export async function comesFirst(work: Promise<unknown>): Promise<void> {
   if (awaited === 0) for (const act of putOff.splice(0)) whenIdle(act);
 }
 
-/** Not every browser says when it is idle. */
+/** Not every browser says when it is idle, and one that does may stay silent for a long time. */
 export function whenIdle(act: () => void): void {
   if (awaited > 0) putOff.push(act);
-  else if ("requestIdleCallback" in globalThis) requestIdleCallback(act);
+  else if ("requestIdleCallback" in globalThis) requestIdleCallback(act, { timeout: 500 });
   else setTimeout(act, 60);
 }
 

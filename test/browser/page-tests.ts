@@ -31,6 +31,8 @@ export function testPageAt(place: Exclude<Place, "server">): void {
   for (const [name, load] of Object.entries(files)) {
     // Without a connection, scripts in outputs do not run at all.
     if (place === "offline" && name === "hostile") continue;
+    // A talk needs the browser's storage.
+    if (place === "isolated" && name === "presenting") continue;
     describe(name, async () => {
       await load();
     });

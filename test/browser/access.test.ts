@@ -145,9 +145,8 @@ describe("the keyboard alone", () => {
     if (keepsWork) await poll(() => page.evaluate("document.activeElement.id")).toBe("main");
   });
 
-  test.runIf(keepsWork)(
-    "starts at a chapter's text, whichever script is there first and whether the chapter came with the page",
-    async () => {
+  if (keepsWork) {
+    test("starts at a chapter's text, whichever script is there first and whether the chapter came with the page", async () => {
       const page = await openIn({}, "05-two-generals");
       const scripts = /\/main-[^/]*\.js$/;
       const toNext = async (): Promise<void> => {
@@ -174,8 +173,8 @@ describe("the keyboard alone", () => {
       });
       await toNext();
       await poll(() => page.evaluate("document.activeElement.id")).toBe("main");
-    },
-  );
+    });
+  }
 
   test("selects, adds, deletes, moves and brings back cells as in Jupyter", async () => {
     const page = await openIn({}, chapter);

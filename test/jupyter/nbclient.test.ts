@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { gone } from "../app/processes";
 import { runner, useJupyter } from "./support";
 import type { ExecutedCell } from "./support";
 
@@ -13,15 +14,6 @@ async function eventually<X>(ask: () => X): Promise<X> {
     const answer = ask();
     if (answer) return answer;
     await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-}
-
-/** True for a process that is gone, or is a zombie that nobody waits for. */
-function hasEnded(pid: number): boolean {
-  try {
-    return /^State:\s+Z/m.test(readFileSync(`/proc/${pid}/status`, "utf8"));
-  } catch {
-    return true;
   }
 }
 
@@ -129,7 +121,7 @@ test("a kernel whose Jupyter is killed ends by itself", async () => {
   const python = jupyter.python(runner, jupyter.write("killed.ipynb", code));
   const pid = await eventually(() => (existsSync(file) ? Number(readFileSync(file, "utf8")) : 0));
   python.kill("SIGKILL");
-  await eventually(() => hasEnded(pid));
+  await gone(pid);
 });
 
 test("nbconvert executes a notebook, which imports the file beside it, and renders it", async () => {

@@ -8,6 +8,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { formatNotebook } from "../../../app/notebook/nbformat";
 import { fromText } from "../../../app/notebook/text-form";
+import { gone, isAlive } from "../processes";
 
 const main = fileURLToPath(new URL("../../../app/dist/cli/main.js", import.meta.url));
 
@@ -107,15 +108,5 @@ test("Ctrl-C in an endless cell has exit code 130 and leaves no kernel behind", 
   expect(isAlive(kernel)).toBe(true);
   child.kill("SIGINT");
   expect(await ended).toBe(130);
-  while (isAlive(kernel)) await delay(20);
+  await gone(kernel);
 });
-
-/** Asking forever is meant: a kernel that stays makes the test run out of its time. */
-function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch {
-    return false;
-  }
-}

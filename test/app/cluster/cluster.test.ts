@@ -8,6 +8,7 @@ import { Cluster } from "../../../app/cluster/cluster";
 import { judge } from "../../../app/cluster/verdict";
 import { bundled } from "./bundled";
 import type { Bundled } from "./bundled";
+import { isAlive } from "../processes";
 
 let program: Bundled;
 let clusters: Cluster[] = [];
@@ -45,15 +46,6 @@ function leader(cluster: Cluster): string | undefined {
     return cluster.resolve("leader");
   } catch {
     return undefined;
-  }
-}
-
-/** Whether there is such a process: signal 0 asks. */
-function runs(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch {
-    return false;
   }
 }
 
@@ -177,9 +169,9 @@ test("when it ends, no process is left, paused ones neither", async () => {
   const cluster = await start("bully", 3);
   const pids = cluster.all.map(({ pid }) => pid);
   cluster.pause("B");
-  expect(pids.map(runs)).toEqual([true, true, true]);
+  expect(pids.map(isAlive)).toEqual([true, true, true]);
   await cluster.end(false);
-  expect(pids.map(runs)).toEqual([false, false, false]);
+  expect(pids.map(isAlive)).toEqual([false, false, false]);
   await cluster.removeFiles();
   expect(existsSync(cluster.options.folder)).toBe(false);
 }, 120_000);

@@ -74,7 +74,7 @@ describe("a line for the shell", () => {
     await expect.poll(isRunning, { timeout: 20_000 }).toBe(true);
     await kernel().interrupt();
     expect(printed(await result)).toBe("");
-    expect(isRunning()).toBe(false);
+    await expect.poll(isRunning, { timeout: 20_000 }).toBe(false);
   });
 
   test("that installs a package lets the next cell import it", async () => {

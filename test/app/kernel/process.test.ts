@@ -1,7 +1,7 @@
 /** A kernel's process: how it begins, restarts and ends, and that nothing of it is ever left behind. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -11,20 +11,8 @@ import { KernelClient } from "../../../app/kernel/client";
 import { createConnection, readConnectionFile, writeConnectionFile } from "../../../app/kernel/connection";
 import { courseRoot } from "../../../app/course/paths";
 import { KernelProcess } from "../../../app/kernel/process";
+import { gone } from "../processes";
 import { errorOf, useKernel, valueText, whenReady } from "./support";
-
-/** Resolves when a process that is not our child is gone; a zombie that nobody waits for counts as gone. */
-async function gone(pid: number): Promise<void> {
-  for (;;) {
-    try {
-      process.kill(pid, 0);
-      if (/^State:\s+Z/m.test(readFileSync(`/proc/${pid}/status`, "utf8"))) return;
-    } catch {
-      return;
-    }
-    await new Promise((resolve) => setTimeout(resolve, 20));
-  }
-}
 
 /** A cell that starts a process which would live for ever, and prints its number. */
 const startChild =

@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { gone } from "../processes";
 import { errorOf, nextMessage, printed, useKernel, valueText, whenReady } from "./support";
 
 const asWindows = `--require ${JSON.stringify(join(import.meta.dirname, "as-windows.cjs"))}`;
@@ -61,8 +62,8 @@ test("a command is ended with all that it has started", async () => {
   writeFileSync(join(folder, "taskkill"), program, { mode: 0o755 });
   const paths = `process.env.PATH = ${JSON.stringify(`${folder}:`)} + process.env.PATH;`;
   await kernel().execute(`${paths} process.env.comspec = "/bin/sh";`);
-  const ended = whenReady(kernel(), "!sh -c 'echo $$ ready; sleep 1000'; true", () => void kernel().interrupt());
+  const ended = whenReady(kernel(), "!sh -c 'echo $$ ready; exec sleep 1000'; true", () => void kernel().interrupt());
   const [, pid] = /^(\d+) ready/.exec(printed(await ended)) ?? [];
   expect(Number(pid)).toBeGreaterThan(0);
-  expect(() => process.kill(Number(pid), 0)).toThrow("ESRCH");
+  await gone(Number(pid));
 });

@@ -68,12 +68,3 @@ export const soon = (): Promise<void> => new Promise((resolve) => setTimeout(res
 export async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await soon();
 }
-
-export function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch {
-    return false;
-  }
-}

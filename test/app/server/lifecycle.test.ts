@@ -11,7 +11,8 @@ import { browserCommand } from "../../../app/server/browser";
 import { startServer } from "../../../app/server/main";
 import type { CourseServer } from "../../../app/server/main";
 import { defaultPort, requireNode } from "../../../app/server/options";
-import { connectClient, isAlive, run, soon, until } from "./jupyter-client";
+import { isAlive } from "../processes";
+import { connectClient, run, soon, until } from "./jupyter-client";
 import { ask, makeCourse, serve } from "./sample-course";
 import type { Course } from "./sample-course";
 

@@ -42,12 +42,14 @@ let asked = false;
 
 /** How many things there are that the reader waits for, and what is put off until they are done. */
 let awaited = 0;
+let hasAwaited = false;
 const putOff: (() => void)[] = [];
 const putOffAtMostMs = 10_000;
 
 /** Until this is done, or takes very long, nothing is made ahead: a cell that runs has the processor to itself. */
 export async function comesFirst(work: Promise<unknown>): Promise<void> {
   awaited += 1;
+  hasAwaited = true;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const late = new Promise((resolve) => {
     timer = setTimeout(resolve, putOffAtMostMs);
@@ -63,6 +65,12 @@ export function whenIdle(act: () => void): void {
   if (awaited > 0) putOff.push(act);
   else if ("requestIdleCallback" in globalThis) requestIdleCallback(act, { timeout: 500 });
   else setTimeout(act, 60);
+}
+
+/** The same, but only once the reader has run a cell: somebody who only reads does not pay for it. */
+export function whenIdleAfterRun(act: () => void): void {
+  if (hasAwaited) whenIdle(act);
+  else putOff.push(act);
 }
 
 /**

@@ -1,6 +1,7 @@
 /**
- * From the click on "Show code" to the first lines of a run of 1,000 events, each time in a browser that has loaded
- * nothing of the code yet (their colours follow later); beside it, from the click on Run to the player of the same run.
+ * From the click on "Show code" to the first lines of a run of 1,000 events, each time in a new browser profile, a
+ * second after the cell has run. By then the page has loaded the protocols' texts; the colours follow the lines.
+ * Beside it, from the click on Run to the player of the same run.
  */
 import { rmSync } from "node:fs";
 import { row, type BenchmarkRow } from "../rows";

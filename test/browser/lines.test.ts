@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import type { CourseFolder } from "./course";
-import { cellOf, launch, newContext, open, poll, scrollTo, serve } from "./harness";
+import { cellOf, launch, newContext, open, poll, run, scrollTo, serve } from "./harness";
 import {
   compareSteps,
   countOfElection,
@@ -173,4 +173,19 @@ test("the protocol opens from the chapter and from the search", async () => {
   await page.keyboard.press("Enter");
   await reader.getByRole("group", { name: "two-phase-commit.ts" }).waitFor();
   await buttonOf(reader, "Close").click();
+});
+
+test("the code is loaded ahead for a reader who has run a cell, and for nobody else", async () => {
+  const context = await newContext(browser, server);
+  let isLoaded = false;
+  context.on("request", (request) => void (isLoaded ||= request.url().includes("/beside-")));
+  const { page: other } = await open(context, server, election);
+  const player = cellOf(other, "player");
+  await scrollTo(player.locator(".outputs"));
+  await buttonOf(player, "Show code").waitFor();
+  await other.waitForTimeout(1500);
+  expect(isLoaded).toBe(false);
+  await run(other, "player");
+  await poll(() => isLoaded).toBe(true);
+  await context.close();
 });

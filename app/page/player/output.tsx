@@ -9,6 +9,7 @@ import type { PlayerModel } from "../../../lib/draw/player/model";
 import type { RunLines } from "../../../lib/lines/model";
 import { isObject } from "../../notebook/notebook";
 import { announce } from "../announcer";
+import { whenIdleAfterRun } from "../near";
 import { useNear } from "../output/use-near";
 import { isNotLoaded } from "../client/connected";
 import { isPrerendering } from "../state/address";
@@ -20,6 +21,8 @@ import { ThingMenu, type Clicked } from "./thing-menu";
 import { WhatIfOffer } from "./what-if";
 
 const loadCode = (): Promise<typeof import("../lines/beside")> => import("../lines/beside");
+/** If it fails, the page says so when the code is wanted. */
+const loadCodeAhead = (): void => void loadCode().catch(() => undefined);
 const CodeBeside = later(async () => (await loadCode()).CodeBeside);
 
 /** How high a run's diagram is, in pixels. */
@@ -206,6 +209,7 @@ function useCode({ value, run, lines }: Properties, whole: RefObject<HTMLDivElem
   const wish = lines ? ofGiven : whatIf?.showsCode;
   const isShown = wish?.value === true;
   const isAsked = useRef(false);
+  useLayoutEffect(() => whatIf && whenIdleAfterRun(loadCodeAhead), [whatIf]);
   const onEvent = (event: number, at: number): void => {
     whatIf?.noteMoment(event, at);
     shown.value = event;
@@ -214,7 +218,7 @@ function useCode({ value, run, lines }: Properties, whole: RefObject<HTMLDivElem
     isAsked.current = !wish!.peek();
     if (lines) ofGiven.value = isAsked.current;
     else whatIf!.showCode(isAsked.current);
-    if (isAsked.current) void loadCode().catch(() => undefined);
+    if (isAsked.current) loadCodeAhead();
   };
   return {
     isShown,

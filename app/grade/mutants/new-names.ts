@@ -26,7 +26,7 @@ export const newNames: ReadonlyMap<string, string> = new Map([
   ],
   [
     "the relay sends every order in the outbox, and leaves it there",
-    "the relay sends every waiting order, even if a message is lost",
+    "the relay sends every waiting order, and a lost message does not lose the order",
   ],
   [
     "one precommitted node is enough to commit, but first the uncertain nodes must become precommitted",
@@ -51,7 +51,7 @@ export const newNames: ReadonlyMap<string, string> = new Map([
   ["higher numbers are passed on, lower ones are not", "a node passes on only the candidates that can still win"],
   [
     "a node whose own number comes back is the leader, and announces it once",
-    "the winner finds out that it has won, and so do the others",
+    "the winner finds out that it has won, and the others learn who the leader is",
   ],
   [
     "it proposes the value that was accepted under the highest ballot",
@@ -63,13 +63,13 @@ export const newNames: ReadonlyMap<string, string> = new Map([
   ],
   [
     "a receiver continues from the larger number",
-    "a message arrives after it is sent, and after the receiver's earlier events",
+    "an arrival gets a higher number than the send and the receiver's earlier events",
   ],
   ["a message carries the number that it was sent with", "what a sender does later does not affect the arrival"],
   ["times are compared before counters, and as numbers", "stamps stay in order when many events share a time"],
   [
     "one exchange allows offsets within half its delay of the estimate",
-    "the range contains exactly the offsets that are consistent with one exchange",
+    "for a single exchange, the range contains all possible offsets and no others",
   ],
   ["the machines with the most slots get the larger shares", "few slots move when they cannot be divided evenly"],
   ["a payment between the recording and the sender's marker was in transit", "payments in transit are recorded"],

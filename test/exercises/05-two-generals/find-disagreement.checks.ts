@@ -97,7 +97,9 @@ function missedNight(options: PlanOptions): Pick<grading.Outcome, "note"> {
   )
     .toSorted((one, other) => one.length - other.length)
     .filter((caught) => plan.play(caught).A !== plan.play(caught).B);
-  return { note: `With this plan, the generals do disagree on one night: ${nightText(options, lost!)}.` };
+  return {
+    note: `With this plan, the generals can disagree, for example on this night: ${nightText(options, lost!)}.`,
+  };
 }
 
 function judge(answer: grading.Answer, options: PlanOptions): void {

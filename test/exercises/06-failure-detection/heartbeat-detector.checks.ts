@@ -46,7 +46,11 @@ function expectEachAlarm(answer: grading.Answer): void {
   for (let alarms = 1; alarms <= 12; alarms++) {
     const limit = 250 + alarms * config.growthMs;
     state = silent(answer, state, "B").state;
-    grading.expectEqual(state.suspected, ["B"], `the nodes that A suspects after timeout ${alarms} for B`);
+    grading.expectEqual(
+      state.suspected,
+      ["B"],
+      `the nodes that A suspects after B has timed out ${grading.counted(alarms, "time")}`,
+    );
     for (const after of [`after false alarm ${alarms}`, `after the heartbeat that follows false alarm ${alarms}`]) {
       const tried = heard(answer, state, "B");
       state = tried.state;

@@ -44,7 +44,7 @@ export default grading.exercise({
         expectStamps(answer, [local("A"), local("B"), local("A"), send("A", "m"), local("B")], [1, 1, 2, 3, 2]),
     }),
     grading.example({
-      name: "a message arrives after it is sent, and after the receiver's earlier events",
+      name: "an arrival gets a higher number than the send and the receiver's earlier events",
       points: 2,
       hint: "Look at the first number that differs. Which events happened before this one?",
       run(answer) {

@@ -83,7 +83,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "the range contains exactly the offsets that are consistent with one exchange",
+      name: "for a single exchange, the range contains all possible offsets and no others",
       points: 2,
       hint: "Try each end of your range as the offset. How long did the request and the answer take then?",
       run: (answer) => expectPossible(answer, [exchange(5, 35, 5, { servedMs: 20 })], [0, 40]),

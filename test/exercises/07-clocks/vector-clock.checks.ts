@@ -162,7 +162,7 @@ export default grading.exercise({
       points: 2,
       hint: "These clocks were made by your own `tick` and `receive`, starting from `{}`. Find out which of the two clocks shown is wrong.",
       smallCase: {
-        hint: "For each node, how many of its events happened before the marked event? Count the marked event too, on its own node.",
+        hint: "For each node, how many of its events happened before the marked event? For the node of the marked event, add 1.",
         run: expectCounts,
       },
       run(answer) {

@@ -100,7 +100,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "the winner finds out that it has won, and so do the others",
+      name: "the winner finds out that it has won, and the others learn who the leader is",
       points: 2,
       hint: "What does this message prove to the node, and who has yet to learn it?",
       run(answer) {

@@ -47,7 +47,7 @@ export default grading.exercise({
   stateless: true,
   exports: ["silence", "terminate"],
   hints: [
-    "For each phase that a node can be in, write down the outcome that no node can have reached, not even a crashed one.",
+    "Go through the phases. If one node is in this phase, which outcome can no node have reached, not even a crashed one?",
     "A precommitted node must not commit alone: an uncertain node would decide without knowing of the precommit.",
     "If the next node in line is silent too, the node after it takes over.",
     '`silence`: the node after `leader` in `members` takes over, and the others ask it. `terminate`: follow a known commit or abort; otherwise "precommit" if any node is precommitted, and "abort" if none is.',

@@ -192,7 +192,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "the relay sends every waiting order, even if a message is lost",
+      name: "the relay sends every waiting order, and a lost message does not lose the order",
       points: 1,
       hint: "Suppose one of these messages is lost. How does the warehouse ever hear of that order?",
       run(answer) {

@@ -18,7 +18,7 @@ function failsWith({ needed, requires, callsMax }: Fault): (steps: string[]) => 
     if (calls <= 12) sizes.push(steps.length);
     if (calls > callsMax)
       throw new Error(
-        `fails() was called more than ${callsMax} times. The first calls had ${sizes.join(", ")} steps, and the last had ${steps.length}`,
+        `fails() was called more than ${callsMax} times (steps in the first calls: ${sizes.join(", ")}; in the last call: ${steps.length})`,
       );
     if (requires.some(([step, other]) => steps.includes(step) && !steps.includes(other))) return false;
     let found = 0;

@@ -11,7 +11,7 @@ import { simulate as simulateRun } from "../sim";
 import type { Run, SimulateOptions } from "../sim";
 import type { Traced } from "../trace/replay";
 import { traceText } from "../trace/text";
-import { OutOfMemory } from "../verify/counted";
+import { OutOfMemory, unread } from "../verify/counted";
 import { explore } from "../verify/explore";
 import { counted } from "../verify/explore/limits";
 import type { Counterexample, Exploration, ExploreOptions } from "../verify/explore";
@@ -107,7 +107,8 @@ export function seeds({ seeds: count = 200, simulate, wrongAtMs, ...check }: See
       const list = Array.from({ length: count }, (_, index) => seedOffset + index + 1);
       const { check: claim, ...given } = simulate(answer);
       const told = claim && ((run: Run) => verdictOf(() => claim(run)));
-      const options = { ...given, ...(told ? { check: told } : {}), seeds: list, onProgress: () => undefined };
+      const searched = told && ((run: Run) => unread(() => told(run)));
+      const options = { ...given, ...(searched ? { check: searched } : {}), seeds: list, onProgress: () => undefined };
       const brief = isBrief ? { shrink: false, failuresMax: 1 } : {};
       return seedsOutcome(checkSeedsWithin({ ...options, ...brief }, shrinkMovesMax), told, wrongAtMs);
     },

@@ -3,11 +3,14 @@
  * nor the machine's memory may decide: the same answer must get the same points on a busy machine and on an idle one.
  */
 let isOn = false;
+let isUnread = false;
 
 /** Runs `run`, in which searches count their steps and states. */
 export function countedOnly<Result>(run: () => Result): Result {
   const before = isOn;
   isOn = true;
+  // A time limit may have ended `unread` halfway.
+  isUnread = false;
   // An interrupt ends a notebook's cell without what stands in `finally`; this comes before the next one runs.
   void Promise.resolve().then(() => (isOn = false));
   try {
@@ -18,6 +21,21 @@ export function countedOnly<Result>(run: () => Result): Result {
 }
 
 export const isCountedOnly = (): boolean => isOn;
+
+/**
+ * Runs `run`, whose explanations nobody will read: while an answer is judged, many runs fail and only one is shown.
+ * The verdicts are the same, but a history's wrong part is not made as small as it could be.
+ */
+export function unread<Result>(run: () => Result): Result {
+  isUnread = true;
+  try {
+    return run();
+  } finally {
+    isUnread = false;
+  }
+}
+
+export const isExplanationRead = (): boolean => !(isOn && isUnread);
 
 /** A search did not fit into this machine's memory. This says nothing of what was searched. */
 export class OutOfMemory extends Error {

@@ -1,6 +1,6 @@
 /** A bank in bad weather, and what must be true of it: for the checks of the capstone's exercises. */
 import { bankAccounts, checkLinearizable, createRandom, models, randomFaults, shardedBankWith } from "distlab";
-import type { BankOperation, Data, ReplacedBankRules, Run, SimulateOptions } from "distlab";
+import type { BankOperation, CheckSeedsOptions, Data, ReplacedBankRules, Run, SimulateOptions } from "distlab";
 
 /** Whose accounts there are; each holds 100 at first. */
 export const customers = ["Ann", "Bob", "Cyd", "Dan"];
@@ -77,6 +77,11 @@ export function judgeBank(run: Run): true | string {
   if (lock) return `when all is done an account is still locked for the transfer ${lock.transaction}`;
   if (sum !== 100 * customers.length) return `there was ${100 * customers.length} in the bank, and now there is ${sum}`;
   return available(run);
+}
+
+/** For a check by seeds. A storm takes long, above all when it goes wrong, and only the first that fails is shown. */
+export function storms(replaced: ReplacedBankRules): Omit<CheckSeedsOptions, "seeds"> {
+  return { run: (seed) => stormyBank(replaced, seed), properties: [], check: judgeBank, failuresMax: 3 };
 }
 
 /** When the last of the answers that do not fit together was given: whatever comes later need not be shown. */

@@ -6,6 +6,7 @@ import { directAnswer } from "../../lib/grade/direct";
 import type { Check } from "../../lib/grade/exercise";
 import { heartbeatDetector } from "../../lib/protocols/heartbeat";
 import type { Run } from "../../lib/sim";
+import { countedOnly, isExplanationRead } from "../../lib/verify/counted";
 
 /** Wrong as soon as one message is lost; says how many were. */
 const nothingIsLost = ({ counts }: Run): true | string => counts.lost === 0 || `${counts.lost} lost`;
@@ -57,4 +58,14 @@ test("what an expectation throws is said of a run, which is shown", () => {
   const outcome = check.run(directAnswer({}), { seedOffset: 0, exports: [] });
   expect(outcome).toMatchObject({ passed: false, message: "lost messages: expected from 0 to 0, got 1" });
   expect(outcome.run!.traced).toMatchObject({ counts: { lost: 1 } });
+});
+
+test("of all runs that fail, only the one that is shown is explained in full", () => {
+  const explained: Run[] = [];
+  const check = checkOf(undefined, (run) => {
+    if (isExplanationRead()) explained.push(run);
+    return nothingIsLost(run);
+  });
+  const { run } = countedOnly(() => check.run(directAnswer({}), { seedOffset: 0, exports: [] }));
+  expect(explained.map((one) => one === run!.traced)).toEqual([true]);
 });

@@ -1,5 +1,6 @@
 /** Whether a history is linearizable: as if each operation had taken effect at one moment between its call and return. */
 import type { Operation } from "../../protocol";
+import { isExplanationRead } from "../counted";
 import { explaining, untilTime } from "./effort";
 import { searchForward } from "./forward";
 import type { Outcome } from "./forward";
@@ -138,7 +139,8 @@ const shrinkSteps = 12_000_000;
 
 function violation(stuck: Stuck): Found {
   const { part, stuckAt, width, timeLimitMs } = stuck;
-  const limits = { width: Math.max(width, shrinkWidth), effort: explaining(timeLimitMs, shrinkSteps) };
+  const effort = explaining(isExplanationRead() ? timeLimitMs : 0, shrinkSteps);
+  const limits = { width: Math.max(width, shrinkWidth), effort };
   const wrong = smallestWrong(part.problem, stuckAt, limits);
   const why = whyWrong({ ...stuck, wrong }, limits.width);
   const inHistory = (operations: readonly number[]): readonly number[] =>

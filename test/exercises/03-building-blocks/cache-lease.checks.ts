@@ -327,6 +327,8 @@ export default grading.exercise({
             seed,
           }) as unknown as SimulateOptions,
         properties,
+        // Readers that wait in vain ask again for all 20 seconds.
+        failuresMax: 3,
         check({ states }) {
           const open = Object.keys(shop).filter((name) => (states[name] as Reader).asking);
           return open.length === 0 || `after 20 seconds, these readers are still waiting: ${open.join(", ")}`;

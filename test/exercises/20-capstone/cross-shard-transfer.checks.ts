@@ -1,7 +1,7 @@
 /** Judges `20-capstone/cross-shard-transfer`: how far a transfer has come, then whole banks: right, available, cheap. */
 import { grading } from "distlab";
 import type { BankRules, Data, ReplacedBankRules, Run, Transfer } from "distlab";
-import { calmBank, judgeBank, stormyBank, wrongAtMs } from "../bank-storms";
+import { calmBank, storms, wrongAtMs } from "../bank-storms";
 
 const begun: Transfer = {
   transaction: "x.1",
@@ -188,7 +188,7 @@ export default grading.exercise({
       points: 4,
       hint: "Read the run backwards: its last answer does not fit the others.",
       seeds: 20,
-      simulate: (answer) => ({ run: (seed) => stormyBank(transfers(answer), seed), properties: [], check: judgeBank }),
+      simulate: (answer) => storms(transfers(answer)),
       wrongAtMs,
     }),
     grading.seeds({

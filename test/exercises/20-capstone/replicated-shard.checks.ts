@@ -1,7 +1,7 @@
 /** Judges `20-capstone/replicated-shard`: each command by itself, then a bank whose shards carry them out, in a storm. */
 import { grading } from "distlab";
 import type { Account, AccountLock, Data, Outcome, Random, ReplacedBankRules, ShardRules } from "distlab";
-import { judgeBank, stormyBank, wrongAtMs } from "../bank-storms";
+import { storms, wrongAtMs } from "../bank-storms";
 
 const lockOf = (transaction: string, amount: number): AccountLock => ({ transaction, home: "Ann", amount });
 const account = (balance: number, lock: AccountLock | null = null): Account => ({ balance, lock });
@@ -221,7 +221,7 @@ export default grading.exercise({
       points: 4,
       hint: "Either the run ends with an answer that does not fit the others, or the balances do not add up. Which command was applied twice, or to the lock of another transfer?",
       seeds: 20,
-      simulate: (answer) => ({ run: (seed) => stormyBank(shard(answer), seed), properties: [], check: judgeBank }),
+      simulate: (answer) => storms(shard(answer)),
       wrongAtMs,
     }),
   ],

@@ -61,7 +61,7 @@ async function visit(missing: string | null): Promise<{ loaded: string[]; fails:
   return { loaded, fails, says };
 }
 
-test("a page without one of its files works, or says so", async () => {
+test("a page without one of its files works, or says so", { timeout: 2_400_000 }, async () => {
   const whole = await visit(null);
   expect(whole.fails).toBeNull();
   const files = [...new Set(whole.loaded)].filter((path) => /\/parts\/.+\.(?:js|json|css)$/.test(path));

@@ -14,6 +14,7 @@ import { describeEnding } from "./ending";
 const startMsMax = 60_000;
 /** How often a starting kernel is asked whether it is there. */
 const askEveryMs = 50;
+const turnsWhileSilent = 20;
 /** How long a kernel may take to end by itself when it is asked to. */
 const farewellMs = 1000;
 
@@ -126,7 +127,12 @@ export class RunningKernel extends KernelChannels {
   private async waitUntilReady(withinMs: number): Promise<void> {
     const heard = new Set<Channel>();
     const ask = (): void => void this.request("shell", { type: "kernel_info_request", content: {} });
-    const timer = setInterval(ask, askEveryMs);
+    let turn = 0;
+    // Questions pile up until the kernel listens, and hundreds at once are more than tslab can answer.
+    const timer = setInterval(() => {
+      turn += 1;
+      if (heard.has("shell") || turn % turnsWhileSilent === 0) ask();
+    }, askEveryMs);
     let limit: NodeJS.Timeout | undefined;
     try {
       await new Promise<void>((resolve, reject) => {

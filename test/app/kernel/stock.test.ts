@@ -2,7 +2,9 @@
  * The client with unchanged tslab, which the chapters must run on as well. Its faults are pinned here: they are what
  * the course's kernel is for, and the tests of that kernel would find them.
  */
-import { describe, expect, test } from "vitest";
+import { join } from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { KernelClient } from "../../../app/kernel/client";
 import { errorOf, nextMessage, printed, useKernel } from "./support";
 
 const kernel = useKernel({ kernel: "stock" });
@@ -45,6 +47,13 @@ describe("stock tslab", () => {
     const again = setInterval(() => void kernel().interrupt(), 200);
     expect(await ended).toMatchObject({ status: "error" });
     clearInterval(again);
+  });
+
+  test("answers after a slow start, in which the client's questions have piled up", { timeout: 120_000 }, async () => {
+    const NODE_OPTIONS = `--require ${JSON.stringify(join(import.meta.dirname, "late-start.cjs"))}`;
+    const late = await KernelClient.start({ kernel: "stock", env: { NODE_OPTIONS } });
+    onTestFinished(() => late.shutdown());
+    expect(printed(await late.execute("1 + 1"))).toBe("2\n");
   });
 
   test("lets a cell end the kernel, which is reported", async () => {

@@ -71,7 +71,10 @@ describe.for(["server", "site"])("on a %s", (place) => {
     expect(await compareSteps(cell, count)).toBe(count.ran.size);
     await page.getByRole("button", { name: "Chapter actions" }).click();
     await page.getByRole("menuitem", { name: "Present" }).click();
-    while (!(await panelOf(cell).isVisible())) await page.keyboard.press("PageDown");
+    await page.locator(".presenter-step", { hasText: /^1 / }).waitFor();
+    for (let presses = 0; presses < 10 && !(await cell.isVisible()); presses++) await page.keyboard.press("PageDown");
+    // The player is made anew, and a further key could turn the page before it is there.
+    await panelOf(cell).waitFor();
     await cell.locator(".code-line.has-run").first().click();
     const sizes = `[...document.querySelectorAll(".code-panel *")].map((one) => parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom)`;
     expect(Math.min(...(await page.evaluate<number[]>(sizes)))).toBeGreaterThan(17.99);

@@ -16,9 +16,12 @@ const boundary = new Script(`globalThis[Symbol.for("distlab.kernel.guarded")]()`
 
 export class Guard {
   readonly #shared: Int32Array;
+  readonly #afterCutOff: () => void;
 
-  constructor(shared: SharedArrayBuffer) {
+  /** @param afterCutOff clears up what code that was cut off at the boundary has left */
+  constructor(shared: SharedArrayBuffer, afterCutOff: () => void) {
     this.#shared = new Int32Array(shared);
+    this.#afterCutOff = afterCutOff;
   }
 
   /** Changes the phase, unless the wire thread has decided to cut us off: then waits here until it does. */
@@ -70,7 +73,9 @@ export class Guard {
     try {
       boundary.runInThisContext({ breakOnSigint: true });
     } catch (error) {
-      throw wasCutOff(error) ? new Interrupted() : error;
+      if (!wasCutOff(error)) throw error;
+      this.#afterCutOff();
+      throw new Interrupted();
     } finally {
       Atomics.store(this.#shared, slot.phase, phase.kernel);
     }

@@ -84,7 +84,7 @@ export class Host {
   constructor({ root, port, shared, printedBytesMax }: HostOptions) {
     this.#port = port;
     this.#printedBytesMax = printedBytesMax;
-    this.#guard = new Guard(shared);
+    this.#guard = new Guard(shared, () => this.#modules.forgetUnfinished());
     this.#compiler = new Compiler(root, installedParts());
     this.#modules = new CellModules(root, this.#compiler.tslab.publicModule);
     this.#runner = new CellRunner({
@@ -136,6 +136,7 @@ export class Host {
         return this.#guard.takeRequest() ? this.#interrupt() : undefined;
       case "terminated":
         leaveCell();
+        this.#modules.forgetUnfinished();
         this.#tellEnd?.();
         this.#interrupt();
         return this.#doTasks();

@@ -9,6 +9,7 @@ import type { SideOutput } from "./tslab";
 /** A compiled file that has been loaded, or is being loaded. */
 interface Loaded {
   readonly exports: unknown;
+  readonly loaded: boolean;
 }
 
 export class CellModules {
@@ -50,6 +51,20 @@ export class CellModules {
     }
   }
 
+  /**
+   * An interrupt runs no `finally`, so a file that was being loaded would stay known with half of its exports. It is
+   * loaded anew the next time, and so are the files that have imported it meanwhile.
+   */
+  forgetUnfinished(): void {
+    for (const [path] of sinceUnfinished([...this.#loaded])) this.#loaded.delete(path);
+    const { cache } = this.require;
+    const since = sinceUnfinished(Object.entries(cache) as [string, NodeJS.Module][]);
+    const spoiled = new Set(since.map(([, module]) => module).filter(({ loaded }) => !loaded));
+    // The loop also visits what it adds.
+    for (const one of spoiled) for (const [, module] of since) if (module.children.includes(one)) spoiled.add(module);
+    for (const [path, module] of since) if (spoiled.has(module)) delete cache[path];
+  }
+
   #wrap(real: NodeJS.Require, folder: string): NodeJS.Require {
     return new Proxy(real, {
       apply: (target, self, args: [string]) => {
@@ -87,11 +102,18 @@ export class CellModules {
       this.#loaded.delete(path);
       throw error;
     }
+    module.loaded = true;
     // The compiler leaves this mark out, as for cells. Without it, a default import would be the whole module.
     if (Object.hasOwn(Object(module.exports), "default"))
       Reflect.defineProperty(module.exports, "__esModule", { value: true });
     return module;
   }
+}
+
+/** Of files in the order in which their loading began: the first that is unfinished, and all after it. */
+function sinceUnfinished<File extends Loaded>(files: readonly [string, File][]): readonly [string, File][] {
+  const first = files.findIndex(([, { loaded }]) => !loaded);
+  return first < 0 ? [] : files.slice(first);
 }
 
 /** Loads the library with the protocols that have counters (app/bin/count-protocols.mjs) in place of the plain ones. */

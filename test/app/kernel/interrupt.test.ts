@@ -1,6 +1,9 @@
 /** Interrupts: whatever a cell does, it ends with an error, and the kernel goes on with its variables. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import type { ExecuteResult } from "../../../app/kernel/client";
 import { errorOf, printed, useKernel, valueText, whenReady } from "./support";
 
@@ -92,6 +95,37 @@ describe("what an interrupted cell leaves running", onceMore, () => {
       const first = valueText(await kernel().execute(wait));
       expect(valueText(await kernel().execute(wait))).toBe(first);
     }
+  });
+});
+
+describe("a file that was being loaded is loaded anew", onceMore, () => {
+  const slowOnce = `if (!Reflect.has(globalThis, "began")) { Reflect.set(globalThis, "began", 1); console.log("ready"); for (;;); }`;
+  beforeEach(() => kernel().execute('Reflect.deleteProperty(globalThis, "began");'));
+
+  test.each([
+    ["at once", ""],
+    ["after an await", "await null;"],
+  ])("a package, %s, with the parts of it that know it, and no others", async (_when, before) => {
+    const folder = mkdtempSync(join(tmpdir(), "distlab-package-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const files = {
+      "index.js": `require("./whole"); exports.part = require("./part"); ${slowOnce} exports.answer = 42;`,
+      "part.js": 'const index = require("./index"); exports.ask = () => index.answer;',
+      "whole.js": "globalThis.loads = (globalThis.loads ?? 0) + 1;",
+    };
+    for (const [name, code] of Object.entries(files)) writeFileSync(join(folder, name), code);
+    const load = `require(${JSON.stringify(folder)})`;
+    await expectInterrupted(whenReady(kernel(), `Reflect.set(globalThis, "loads", 0); ${before} ${load};`, byMessage));
+    const asked = await kernel().execute(`[${load}.answer, ${load}.part.ask(), Reflect.get(globalThis, "loads")]`);
+    expect(valueText(asked)).toBe("[ 42, 42, 1 ]");
+  });
+
+  test("a cell's own module", async () => {
+    const made = await kernel().execute(`/** @module slow */\n${slowOnce}\nexport const answer = 42;`);
+    expect(made.status).toBe("ok");
+    const code = 'import { answer } from "./slow";\nanswer';
+    await expectInterrupted(whenReady(kernel(), code, byMessage));
+    expect(valueText(await kernel().execute(code))).toBe("42");
   });
 });
 

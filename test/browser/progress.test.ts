@@ -108,6 +108,16 @@ if (keepsWork) {
     expect(faults).toEqual([]);
   });
 
+  test("a link leads to a result that is held back, also from the question right above it", async () => {
+    const { page } = await open(context, server, chapter, "held back");
+    await cellOf(page, "answers").focus();
+    await page.waitForTimeout(400);
+    // With words, as the search names a place: the browser itself does not know it, and opens nothing.
+    await page.evaluate("location.hash = '#cell-answered/line'");
+    await cellOf(page, "answered").waitFor({ timeout: 10_000 });
+    await poll(() => cellOf(page, "answered").getAttribute("aria-current")).toBe("true");
+  });
+
   test('"Continue" comes back to the cell and the line where one was, also inside a long one', async () => {
     const { page } = await open(context, server, chapter);
     const topOf = (id: string): Promise<number> =>

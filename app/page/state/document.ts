@@ -19,6 +19,8 @@ export interface FocusWish {
   readonly caret?: "start" | "end";
   /** False when the cell should not be scrolled into view. */
   readonly scroll: boolean;
+  /** The direction, if the reader walks there from the cell beside it. */
+  readonly step?: -1 | 1;
 }
 
 export class ChapterDocument {
@@ -86,7 +88,7 @@ export class ChapterDocument {
     const next = this.cells[at + step];
     if (next === undefined) return false;
     const canEdit = mode === "edit" && (next.kind === "code" || this.sourcesShown.peek().has(next.id));
-    this.select(next.id, canEdit ? { mode, caret: step === 1 ? "start" : "end" } : {});
+    this.select(next.id, canEdit ? { step, mode, caret: step === 1 ? "start" : "end" } : { step });
     return true;
   }
 

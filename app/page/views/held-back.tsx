@@ -36,9 +36,10 @@ export function useHeldBack(chapter: OpenChapter): ReadonlyMap<string, string> {
       before.current = selected;
       return;
     }
+    const wish = document.focusWish.peek();
+    const step = wish?.id === selected && before.current !== selected ? wish.step : undefined;
+    if (before.current === null || step === undefined) return letGo(chapter, holder);
     const ids = document.cells.map(({ id }) => id);
-    const step = ids.indexOf(selected) - ids.indexOf(before.current ?? "");
-    if (before.current === null || Math.abs(step) !== 1) return letGo(chapter, holder);
     const beyond = step === 1 ? ids.slice(ids.indexOf(selected)) : ids.slice(0, ids.indexOf(selected)).toReversed();
     announce("A result is held back here until you have predicted it.");
     document.select(beyond.find((id) => !held.has(id)) ?? before.current);

@@ -3,13 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import { runInThisContext } from "node:vm";
-
-/** The part of esbuild that is used. */
-interface Bundler {
-  buildSync(options: { readonly [option: string]: unknown }): {
-    readonly outputFiles: readonly { readonly text: string }[];
-  };
-}
+import { scriptOf } from "../bundler";
 
 /**
  * The text of a module that loads a file with checks, and exports its exercise. The file's place is the exercise's id,
@@ -35,20 +29,13 @@ function titleOf(stub: string): string {
 
 /** A module's text: everything that it imports is in it, but for the library itself. @param contents of the module */
 export function bundled(root: string, contents: string): string {
-  const { buildSync } = createRequire(join(root, "package.json"))("esbuild") as Bundler;
-  const { outputFiles } = buildSync({
+  return scriptOf(join(root, "package.json"), {
     stdin: { contents, resolveDir: root, loader: "ts" },
-    bundle: true,
-    write: false,
     platform: "node",
     format: "cjs",
     target: "node20.19",
     external: ["distlab"],
-    // The paths of the course's own configuration would lead to the library's sources.
-    tsconfigRaw: {},
-    logLevel: "silent",
   });
-  return outputFiles[0]!.text;
 }
 
 /** Runs the text of a module that `bundled` made. @param file how it is called in stack traces */

@@ -2,18 +2,11 @@
  * A player as HTML that stands on its own: a picture of the diagram, and a script that puts the player in its place.
  * Where scripts are taken out, the picture stays.
  */
-import { createRequire } from "node:module";
 import { join } from "node:path";
+import { scriptOf } from "../../bundler";
 import { escaped } from "../element";
 import type { Still } from "../machines/still";
 import type { PlayerModel } from "./model";
-
-/** The part of esbuild that is used. */
-interface Bundler {
-  buildSync(options: { readonly [option: string]: unknown }): {
-    readonly outputFiles: readonly { readonly text: string }[];
-  };
-}
 
 /** The view is for browsers and is not compiled with the library: it is bundled from its source. */
 const viewFolder = __dirname.replace(/([\\/])dist([\\/]draw[\\/]player)$/, "$2");
@@ -27,23 +20,15 @@ export function setViewScript(script: string): void {
 
 /** The view as one script that defines `distlabPlayer`. */
 export function viewScript(): string {
-  if (bundled === undefined) {
-    const { buildSync } = createRequire(__filename)("esbuild") as Bundler;
-    const { outputFiles } = buildSync({
-      entryPoints: [join(viewFolder, "view/standalone.ts")],
-      bundle: true,
-      minify: true,
-      write: false,
-      format: "iife",
-      globalName: "distlabPlayer",
-      target: ["es2022"],
-      charset: "utf8",
-      legalComments: "none",
-      tsconfigRaw: {},
-      logLevel: "silent",
-    });
-    bundled = outputFiles[0]!.text.trim();
-  }
+  bundled ??= scriptOf(__filename, {
+    entryPoints: [join(viewFolder, "view/standalone.ts")],
+    minify: true,
+    format: "iife",
+    globalName: "distlabPlayer",
+    target: ["es2022"],
+    charset: "utf8",
+    legalComments: "none",
+  }).trim();
   return bundled;
 }
 

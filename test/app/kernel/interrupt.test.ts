@@ -129,6 +129,16 @@ describe("a file that was being loaded is loaded anew", onceMore, () => {
   });
 });
 
+test("an interrupt while a script is being bundled does not spoil the next one", onceMore, async () => {
+  const bundler = JSON.stringify(join(import.meta.dirname, "../../../lib/dist/bundler.js"));
+  const bundle = (contents: string) => `require(${bundler}).scriptOf(${bundler}, { stdin: { contents: ${contents} } })`;
+  const long = bundle('"f();".repeat(1e5)');
+  const again = `for (let round = 0; ; round++) { ${long}; if (round === 1) console.log("ready"); }`;
+  await expectInterrupted(whenReady(kernel(), again, () => void setTimeout(byMessage, 30)));
+  // The build that was left has ended by the time that another long one has.
+  expect(valueText(await kernel().execute(`${long}; ${bundle('"next();"')}`))).toContain("next();");
+});
+
 test("interrupts at any moment lose no cell and no answer", onceMore, async () => {
   const code = 'await null; { const start = performance.now(); while (performance.now() - start < 3); } "done"';
   const ends = new Set<unknown>();

@@ -128,6 +128,18 @@ describe("a chapter", () => {
       await editorOf(page, "predict").waitFor();
     });
 
+    test("keeps the chosen answer while the question is shown anew", async () => {
+      const { page } = await open(context, server, chapter);
+      await run(page, "first");
+      const question = cellOf(page, "predict").getByRole("region", { name: "Prediction" });
+      await question.getByRole("button", { name: "never" }).click();
+      await cellOf(page, "predict").focus();
+      await page.keyboard.press("o");
+      await question.waitFor({ state: "detached" });
+      await page.keyboard.press("Control+Enter");
+      await question.getByRole("button", { name: "never", pressed: true }).waitFor({ timeout: 10_000 });
+    });
+
     test("holds back what happens until one has predicted it or passes it over", async () => {
       const { page } = await open(context, server, chapter, "held back");
       const [player, line] = [cellOf(page, "player"), page.locator(".held-back")];

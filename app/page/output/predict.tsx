@@ -2,6 +2,7 @@
  * A question before a surprising run: the reader picks an answer and how sure she is. The answer goes to the server,
  * which keeps the first one; nothing waits for it, and without an answer the chapter goes on.
  */
+import { signal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import { confidences } from "../../course/calibration";
@@ -82,8 +83,11 @@ function spoken(answer: string, settlement: Settlement | null): string {
   return `${isRight ? "That is right." : `The answer is: ${settlement.right}.`} ${settlement.why}`;
 }
 
+/** Answers that wait for "how sure", by question. They outlast the output, which goes and comes when its cell runs. */
+const chosen = signal<ReadonlyMap<string, string>>(new Map());
+
 function Ask({ question, settlement }: { question: Question; settlement: Settlement | null }): JSX.Element {
-  const [answer, setAnswer] = useState<string | null>(null);
+  const answer = question.choices.find((choice) => choice === chosen.value.get(question.id)) ?? null;
   const [failed, setFailed] = useState("");
   const made = predictionsMade.value.get(question.id);
   const send = async (confidence: number): Promise<void> => {
@@ -111,7 +115,7 @@ function Ask({ question, settlement }: { question: Question; settlement: Settlem
                 key={choice}
                 class={choice === answer ? "primary" : ""}
                 aria-pressed={choice === answer}
-                onClick={() => setAnswer(choice)}
+                onClick={() => (chosen.value = new Map(chosen.peek()).set(question.id, choice))}
               >
                 <Words text={choice} />
               </button>

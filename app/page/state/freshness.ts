@@ -23,6 +23,9 @@ interface KernelRecord {
   readonly running: CellCode | null;
 }
 
+/** What a run saw, and when that was noted. Without a time it is only assumed, from the code that came with the result. */
+type Noted = Seen & { readonly at?: number };
+
 /** Marks follow this long after the last key, or a result. */
 const restMs = 200;
 
@@ -34,11 +37,11 @@ export class Freshness {
   /** Why results are out of date, by their cells. */
   readonly marks: ReadonlySignal<ReadonlyMap<string, Reason>> = computed(() => this.#marks());
   /** What the runs saw whose results are shown. */
-  readonly #seen = signal<ReadonlyMap<string, Seen>>(new Map());
+  readonly #seen = signal<ReadonlyMap<string, Noted>>(new Map());
   /** What a run of each cell would see now. */
   readonly #right = signal<ReadonlyMap<string, Snapshot>>(new Map());
   /** The same for the next visit; good for the text that it is about. */
-  readonly #kept: Kept<{ readonly text: string; readonly seen: ReadonlyMap<string, Seen> }>;
+  readonly #kept: Kept<{ readonly text: string; readonly seen: ReadonlyMap<string, Noted> }>;
   readonly #keptValues: Kept<KernelRecord>;
   /** Cells that run again while a control moves: no mark comes and goes there meanwhile. */
   readonly #redrawn = signal<ReadonlySet<string>>(new Set());
@@ -46,10 +49,10 @@ export class Freshness {
   #analysis: Analysis | null = null;
   #knowsLoaded = false;
   /** What runs of this visit saw, until this browser keeps it. */
-  readonly #unkept = new Map<string, Seen>();
+  readonly #unkept = new Map<string, Noted>();
   #loaded: readonly CellCode[] = [];
   /** What was noted on an earlier visit about the runs of what was loaded. */
-  #loadedSeen: ReadonlyMap<string, Seen> = new Map();
+  #loadedSeen: ReadonlyMap<string, Noted> = new Map();
   #text = "";
   #timer: ReturnType<typeof setTimeout> | null = null;
 
@@ -137,10 +140,16 @@ export class Freshness {
     return analysis;
   }
 
-  /** Takes over what was noted before a reload, or by another tab, if it is about this very text. */
+  /**
+   * Takes over what was noted before a reload, or by another tab, if it is about this very text. Two tabs may write at
+   * the same moment: the one that knows of a later run then writes again.
+   */
   #takeKept(): void {
     const kept = this.#kept.value;
-    if (kept?.text === fingerprintOf(this.#text)) this.#seen.value = new Map([...this.#seen.peek(), ...kept.seen]);
+    if (kept?.text !== fingerprintOf(this.#text)) return;
+    const later = [...this.#seen.peek()].filter(([id, { at = 0 }]) => at > (kept.seen.get(id)?.at ?? 0));
+    this.#seen.value = new Map([...this.#seen.peek(), ...kept.seen, ...later]);
+    if (later.length > 0) this.#keep();
   }
 
   #keep(): void {
@@ -239,8 +248,9 @@ export class Freshness {
     for (const id of ids) {
       const snapshot = there.get(id);
       if (snapshot === undefined) continue;
-      seen.set(id, seenBy(snapshot));
-      this.#unkept.set(id, seenBy(snapshot));
+      const noted = { ...seenBy(snapshot), at: Date.now() };
+      seen.set(id, noted);
+      this.#unkept.set(id, noted);
     }
     this.#seen.value = seen;
     await this.#update();
@@ -287,7 +297,7 @@ export class Freshness {
     this.#hold(outcome === "lost" ? new Map() : values, null);
     const seen = seenBy(snapshot);
     const isWhole = outcome === "ok" || outcome === "error";
-    const noted = isWhole ? seen : stopped(seen);
+    const noted = { ...(isWhole ? seen : stopped(seen)), at: Date.now() };
     this.#seen.value = new Map(this.#seen.peek()).set(id, noted);
     this.#unkept.set(id, noted);
     this.#keep();

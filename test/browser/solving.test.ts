@@ -148,7 +148,7 @@ describe("an exercise in the page", () => {
       await check(first.page).click();
       await verdictIs(first.page, /^4 of 11 points/);
       await exerciseOf(first.page).getByRole("button", { name: "Hint 1 of" }).click();
-      await exerciseOf(first.page).getByText("Hint 1 of").first().waitFor();
+      await exerciseOf(first.page).getByRole("list", { name: "Hints" }).getByText("Hint 1 of").waitFor();
       await first.page.close();
       const { page } = await open(context, server, chapter);
       await exerciseOf(page).getByRole("button", { name: "Hint 2 of" }).waitFor();

@@ -22,7 +22,7 @@ const computing = ["protocols", "verify", "sim", "draw", "figures", "structures"
 const starting = ["cli", "kernel", "server", "cluster", "browser-kernel", "etcd", "grade"].map(
   (folder) => `test/app/${folder}/**/*.test.ts`,
 );
-starting.push("test/net/**/*.test.ts");
+starting.push("test/real/**/*.test.ts");
 
 /** Tests of the page that take a minute or more, and run with `full`. The others have a quick case of each part. */
 const longInBrowser = [

@@ -6,7 +6,7 @@
  * an operation that is not replicated, one request and its reply, is the baseline.
  */
 import { raft } from "../lib/protocols/raft/complete";
-import { raftClient } from "../lib/protocols/raft-client";
+import { raftClient } from "../lib/protocols/raft/raft-client";
 import { simulate } from "../lib/sim";
 import type { AnyProtocol, KeyValueOperation, Protocol, RaftClientState } from "distlab";
 import { raftHour } from "./protocols/raft-hour";

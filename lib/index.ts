@@ -1,8 +1,8 @@
 /** The library that notebooks import as `distlab`. */
 export type * from "./structures/newer-arrays";
-export * from "./data";
+export * from "./model/data";
 export * from "./protocol";
-export type { Nodes, ProtocolOrProtocols, StateOf, StatesOf, WorldOf } from "./node-states";
+export type { Nodes, ProtocolOrProtocols, StateOf, StatesOf, WorldOf } from "./model/node-states";
 export * from "./step";
 export * from "./trace/trace";
 export * from "./trace/replay";
@@ -12,7 +12,7 @@ export * from "./trace/history";
 export * from "./structures";
 export * from "./sim";
 export * from "./protocols";
-export { broadcast, everybodyHears, nothingInvented, topologyOf } from "./protocols/broadcast";
+export { broadcast, everybodyHears, nothingInvented, topologyOf } from "./protocols/messaging/broadcast";
 export type {
   Broadcast,
   BroadcastOptions,
@@ -20,9 +20,9 @@ export type {
   BroadcastState,
   Topology,
   TopologyName,
-} from "./protocols/broadcast";
+} from "./protocols/messaging/broadcast";
 export * from "./grade/predict";
-export type * from "./grade/answers";
+export type * from "./exercise-types";
 export { capstone } from "./grade/capstone";
 export type { Capstone, CapstonePart } from "./grade/capstone";
 export { check, hint } from "./grade/check";
@@ -51,9 +51,8 @@ export { despiteCrashes, judgeRescue } from "./what-if/rescue";
 export type { Witnesses } from "./what-if/rescue";
 export { contractCard, whatIf, withChanges } from "./what-if";
 export type { ContractCardOptions, Intervention, OtherFuture, RunChange, WhatIfAnswer, WhatIfRequest } from "./what-if";
-export * from "./net";
 export * from "./real";
-export { openPostgres } from "./net/postgres";
-export type { PostgresDatabase } from "./net/postgres";
-export { weather } from "./former-names";
-export type { WeatherOptions } from "./former-names";
+export { openPostgres } from "./real/postgres/embedded";
+export type { PostgresDatabase } from "./real/postgres/embedded";
+export { weather } from "./aliases/names";
+export type { WeatherOptions } from "./aliases/names";

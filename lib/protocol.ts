@@ -32,10 +32,10 @@
  * - No `Math.random`, no `Date.now`, no `async`: chance is `out.choose`, time is `out.localTime` and timers.
  * - A timer that fires is cleared before its handler runs. Setting a timer again replaces it.
  */
-import type { Data } from "./data";
-import type { AnyKind, StatesOf } from "./node-states";
+import type { Data } from "./model/data";
+import type { AnyKind, StatesOf } from "./model/node-states";
 
-export type { Data } from "./data";
+export type { Data } from "./model/data";
 
 /** A node's name. It must not look like an integer, so that a record of nodes keeps its order. */
 export type NodeId = string;

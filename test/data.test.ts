@@ -3,8 +3,8 @@ import { runInNewContext } from "node:vm";
 import { assert, jsonValue, property } from "fast-check";
 import type { Arbitrary } from "fast-check";
 import { describe, expect, test } from "vitest";
-import { canonical, checkPlain, cloneDraft, frozenCopy, PlainDataError, sameData, thawedCopy } from "../lib/data";
-import type { Data } from "../lib/data";
+import { canonical, checkPlain, cloneDraft, frozenCopy, PlainDataError, sameData, thawedCopy } from "../lib/model/data";
+import type { Data } from "../lib/model/data";
 
 const sameEveryTime = { seed: 7, numRuns: 300 };
 

@@ -15,7 +15,7 @@ const place = "/course/lib/dist";
 const nameOf = (path) => relative(library, path).replaceAll("\\", "/");
 
 /** Their exports come later, and so does everything that only these need. */
-const isLater = (name) => /^(?:grade|net|real|seeds|verify|what-if)\//.test(name) && name !== "grade/predict.js";
+const isLater = (name) => /^(?:aliases|grade|real|seeds|verify|what-if)\//.test(name) && name !== "grade/predict.js";
 
 /** Cells print functions of these, so they keep their lines. */
 const isPrinted = (name) => /^(?:protocols|structures)\//.test(name);

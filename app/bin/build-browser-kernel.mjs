@@ -170,7 +170,7 @@ async function exerciseModules(loader) {
 /** What a tab needs of the exercises: their checks as modules, their stubs, their outlines, and what answers may import. */
 async function writeExercises() {
   const loader = require(join(root, "lib/dist/grade/loader.js"));
-  const { libraryValues } = require(join(root, "lib/dist/grade/bundle.js"));
+  const { libraryValues } = require(join(root, "lib/dist/grade/compiler/bundle.js"));
   const entries = (await exerciseModules(loader)).map(async ({ id, text }) => {
     const { checks: path, stub } = loader.exerciseFiles(root, id);
     const { hints: _hints, checks, ...about } = loader.exerciseOf({ id, path, text });

@@ -3,7 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
+import { dirname, join, posix } from "node:path";
 import { build } from "esbuild";
 import { buildBrowserKernel } from "./build-browser-kernel.mjs";
 import { buildPage, buildPrerender } from "./build-page.mjs";
@@ -21,6 +21,17 @@ function buildLibrary() {
   for (const built of readdirSync(at("lib/dist"), { recursive: true })) {
     const source = built.replace(/\.(?:d\.ts|js)(?:\.map)?$/, ".ts");
     if (source !== built && !existsSync(at(`lib/${source}`))) rmSync(at(`lib/dist/${built}`));
+  }
+}
+
+/** Programs that import a file of the library by its path find it where an earlier release had it. */
+function forwardMovedFiles() {
+  const { movedFiles } = createRequire(import.meta.url)(at("lib/dist/aliases/files.js"));
+  for (const [former, present] of Object.entries(movedFiles)) {
+    const path = JSON.stringify(`./${posix.relative(posix.dirname(former), present)}`);
+    mkdirSync(dirname(at(`lib/dist/${former}`)), { recursive: true });
+    writeFileSync(at(`lib/dist/${former}.js`), `module.exports = require(${path});\n`);
+    writeFileSync(at(`lib/dist/${former}.d.ts`), `export * from ${path};\n`);
   }
 }
 
@@ -91,6 +102,7 @@ try {
   mkdirSync(at("app/dist"), { recursive: true });
   rmSync(at("app/dist/.built"), { force: true });
   buildLibrary();
+  forwardMovedFiles();
   countProtocols();
   const inNode = [await buildApp(), await buildPrerender(at("app/dist/prerender/main.js"))];
   const inBrowsers = [await buildPage(), ...(await buildBrowserKernel())];

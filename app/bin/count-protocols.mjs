@@ -36,7 +36,7 @@ function compiled(ts, text) {
 /** Needs the built library. A file that has not changed since the last build is taken from there. */
 export function countProtocols() {
   const counters = join(root, "lib/dist/lines/counters.js");
-  const { isProtocolFile } = require(join(root, "lib/dist/lines/names.js"));
+  const { isProtocolFile, protocolName } = require(join(root, "lib/dist/lines/names.js"));
   const tools = [counters, join(root, "lib/lines/marks.ts"), new URL(import.meta.url)].map(textOf).join("");
   const [oldCode, oldFiles] = [codePath, filesPath].every(existsSync) ? [read(codePath), read(filesPath)] : [{}, {}];
   const [code, files] = [{}, {}];
@@ -50,7 +50,12 @@ export function countProtocols() {
       continue;
     }
     const ts = require("typescript");
-    const counted = require(counters).withCounters(ts, { name: path, text }, "__code", compiled(ts, text));
+    const counted = require(counters).withCounters(
+      ts,
+      { name: `${protocolName(path)}.ts`, text },
+      "__code",
+      compiled(ts, text),
+    );
     code[name] = counted.code.replace('"use strict";', `$& const __code = ${JSON.stringify(key)};`);
     files[key] = counted.file;
   }
@@ -59,7 +64,7 @@ export function countProtocols() {
   writeFileSync(filesPath, JSON.stringify(files));
 }
 
-/** JavaScript by the protocol's name. */
+/** JavaScript by its path below `protocols/`, without the ending. */
 export const countedProtocols = () => read(codePath);
 
 /** Gives the page the modules that app/page/lines/built.d.ts declares. */

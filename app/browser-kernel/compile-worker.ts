@@ -1,9 +1,9 @@
 /** The worker that compiles cells and answers what an editor asks. Its first message holds the types that cells see. */
-import { answerText } from "../../lib/grade/answer-text";
+import { answerText } from "../../lib/grade/compiler/answer-text";
 import type { BundleOptions } from "../../lib/grade/check-answer";
-import { compileAnswer } from "../../lib/grade/compile";
-import type { Bundled } from "../../lib/grade/compile";
-import { faultsBy } from "../../lib/grade/type-service";
+import { compileAnswer } from "../../lib/grade/compiler/compile";
+import type { Bundled } from "../../lib/grade/compiler/compile";
+import { faultsBy } from "../../lib/grade/compiler/type-service";
 import { Compiler } from "../kernel/compiler";
 import { completeReply, inspectReply } from "../kernel/language";
 import { setCompilerFiles } from "./compiler-system";

@@ -1,9 +1,9 @@
 /** What the library's grader is handed in a tab, which has no threads, realms or bundler: the page compiles and judges. */
 import type { TypeFault } from "../../lib/grade/check-answer";
-import type { Bundled, Program } from "../../lib/grade/compile";
-import type { Confinement } from "../../lib/grade/judge";
+import type { Bundled, Program } from "../../lib/grade/compiler/compile";
+import type { Confinement } from "../../lib/grade/processes/judge";
 import type { GraderParts } from "../../lib/grade/parts";
-import type { Found, Task } from "../../lib/grade/told";
+import type { Found, Task } from "../../lib/grade/processes/messages";
 import { evaluate } from "./evaluate";
 import { mkdirSync, readFileSync, writeFileSync } from "./node/fs";
 import { requireFrom } from "./node/require";
@@ -74,8 +74,8 @@ export function writeAnswer(path: string, content: string): void {
 
 /** Judges an answer. This worker was started for it, and the page ends it when the time is over. */
 export function judge({ checks: module, judgement }: Task): void {
-  const { judgeScript } = library("./judge") as typeof import("../../lib/grade/judge");
-  const { compiledAnswer } = library("./direct") as typeof import("../../lib/grade/direct");
+  const { judgeScript } = library("./processes/judge") as typeof import("../../lib/grade/processes/judge");
+  const { compiledAnswer } = library("./realm/direct") as typeof import("../../lib/grade/realm/direct");
   const inThisWorker: Confinement = {
     load: (script) => compiledAnswer(evaluate(`(${script}\n)`, "answer.js") as Program),
     withTimeLimit: (_limitMs, run) => run(),

@@ -1,8 +1,8 @@
 /** What the page and its two workers say to each other: one worker compiles cells, the other runs them. */
 import type { BundleOptions, TypedFile, TypeFault } from "../../lib/grade/check-answer";
-import type { Bundled } from "../../lib/grade/compile";
+import type { Bundled } from "../../lib/grade/compiler/compile";
 import type { Outline } from "../../lib/grade/score";
-import type { Found, JudgeLimits, Task, Told } from "../../lib/grade/told";
+import type { Found, JudgeLimits, Task, Told } from "../../lib/grade/processes/messages";
 import type { Draft } from "../kernel/asked";
 import type { PreparedCell } from "../kernel/prepared";
 

@@ -1,2 +1,2 @@
 /** "Did you mean …?": the library asks the same of its options. */
-export { nearest } from "../../lib/nearest";
+export { nearest } from "../../lib/options/nearest";

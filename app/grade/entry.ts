@@ -7,7 +7,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
 import type { Plugin } from "esbuild";
-import { onlyWhatIsUsed } from "../../lib/grade/bundle";
+import { onlyWhatIsUsed } from "../../lib/grade/compiler/bundle";
 import type { Exercise } from "../../lib/grade/exercise";
 import { exerciseModule } from "../../lib/grade/modules";
 import { digest } from "../work/disk/files";

@@ -6,8 +6,8 @@ import { readFileSync, writeSync } from "node:fs";
 import { performance } from "node:perf_hooks";
 import { getHeapStatistics, setFlagsFromString } from "node:v8";
 import type { Exercise } from "../../lib/grade/exercise";
-import { judgeScript } from "../../lib/grade/judge";
-import type { Judgement, Told } from "../../lib/grade/judge";
+import { judgeScript } from "../../lib/grade/processes/judge";
+import type { Judgement, Told } from "../../lib/grade/processes/judge";
 
 /** What a judge is told to do. */
 export interface Task extends Omit<Judgement, "script"> {

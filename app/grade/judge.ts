@@ -2,11 +2,11 @@
 import { randomBytes } from "node:crypto";
 import { performance } from "node:perf_hooks";
 import { isDeepStrictEqual } from "node:util";
-import { bundleAnswer } from "../../lib/grade/bundle";
+import { bundleAnswer } from "../../lib/grade/compiler/bundle";
 import type { Exercise } from "../../lib/grade/exercise";
 import type { CheckResult, ExerciseResult } from "../../lib/grade/result";
 import { exerciseResult } from "../../lib/grade/score";
-import { saysOutOfMemory, tookLonger, tookMemory } from "../../lib/grade/told";
+import { saysOutOfMemory, tookLonger, tookMemory } from "../../lib/grade/processes/messages";
 import type { Judge } from "./entry";
 import type { Answered, Line, Task } from "./inside";
 import { runJudge } from "./process";

@@ -1,5 +1,5 @@
 /** Which exercise a code cell belongs to: its metadata says so, or it checks one. */
-import { checkMimeType } from "../../lib/grade/shown-result";
+import { checkMimeType } from "../../lib/grade/feedback/shown-result";
 import type { Cell } from "./notebook";
 import { isObject } from "./notebook";
 

@@ -3,8 +3,12 @@
  * persistent network: 7 and 9 resource managers as a protocol, 7 as a plain model. Beside it, the plain search of
  * `plain-search.ts` in the same process. `value` and `baseline` are seconds; `ratio` is how many times faster.
  */
-import { resourceManagers, twoPhaseModel, twoPhaseSpecification } from "../../lib/protocols/two-phase-specification";
-import type { TwoPhaseModelState } from "../../lib/protocols/two-phase-specification";
+import {
+  resourceManagers,
+  twoPhaseModel,
+  twoPhaseSpecification,
+} from "../../lib/protocols/commit/two-phase-specification";
+import type { TwoPhaseModelState } from "../../lib/protocols/commit/two-phase-specification";
 import { explore } from "../../lib/verify/explore";
 import type { Exploration } from "../../lib/verify/explore";
 import type { BenchmarkRow } from "../rows";

@@ -3,7 +3,7 @@
  * and something breaks every ten seconds. A test judges what the clients saw; a benchmark takes the time.
  */
 import { raft } from "../../lib/protocols/raft/complete";
-import { raftClient } from "../../lib/protocols/raft-client";
+import { raftClient } from "../../lib/protocols/raft/raft-client";
 import { crash, partition, pause, simulate } from "../../lib/sim";
 import type { Run } from "../../lib/sim";
 import type { AnyProtocol, Fault, KeyValueOperation, NodeId } from "distlab";

@@ -4,13 +4,13 @@
  * figures are exact, the same in every run, and the price of the protocol alone. What a node sends to itself counts too,
  * as Multi-Paxos does.
  */
-import { abdRegister } from "../../lib/protocols/abd-register";
-import { multiPaxos } from "../../lib/protocols/multi-paxos";
-import { multiLeader } from "../../lib/protocols/multi-leader";
-import { primaryBackup } from "../../lib/protocols/primary-backup";
-import { quorumStore } from "../../lib/protocols/quorum-store";
+import { abdRegister } from "../../lib/protocols/replication/abd-register";
+import { multiPaxos } from "../../lib/protocols/paxos/multi-paxos";
+import { multiLeader } from "../../lib/protocols/replication/multi-leader";
+import { primaryBackup } from "../../lib/protocols/replication/primary-backup";
+import { quorumStore } from "../../lib/protocols/replication/quorum-store";
 import { raft } from "../../lib/protocols/raft/complete";
-import { raftClient } from "../../lib/protocols/raft-client";
+import { raftClient } from "../../lib/protocols/raft/raft-client";
 import { simulate } from "../../lib/sim";
 import type { AnyProtocol, KeyValueOperation, Protocol, RaftOptions } from "distlab";
 

@@ -10,7 +10,7 @@ import {
   OptionError,
   optionNames,
   refuseUnknown,
-} from "../option-error";
+} from "../options/errors";
 import { textual } from "./drawing";
 import type { Drawing } from "./drawing";
 import { show } from "./show";

@@ -1,5 +1,5 @@
 /** `player`: a run that can be played, stepped through and scrubbed, with each node's state and log beside it. */
-import { checkOneOf } from "../option-error";
+import { checkOneOf } from "../options/errors";
 import type { Traced } from "../trace/replay";
 import type { MimeBundle, Picture } from "./drawing";
 import { picture } from "./drawing";

@@ -1,7 +1,7 @@
 /** `spaceTime`: a run as a diagram in which time runs down and each node is a line. */
-import { optionNames, refuseUnknown } from "../option-error";
+import { optionNames, refuseUnknown } from "../options/errors";
 import type { NodeId } from "../protocol";
-import type { Data } from "../data";
+import type { Data } from "../model/data";
 import type { Traced } from "../trace/replay";
 import type { Picture } from "./drawing";
 import { picture } from "./drawing";

@@ -1,12 +1,12 @@
 /** Tables: rows of named values, with units in the heads and numbers aligned at the right. */
-import { ownField } from "../data";
-import { optionNames, refuseUnknown } from "../option-error";
+import { ownField } from "../model/data";
+import { optionNames, refuseUnknown } from "../options/errors";
 import type { Drawing } from "./drawing";
 import { textual } from "./drawing";
 import { escaped } from "./element";
 import { columns as widthOf, padEnd, padStart } from "./measure";
 import { data, list, number } from "./words";
-import type { Data } from "../data";
+import type { Data } from "../model/data";
 
 /** What may stand in a row. `undefined` is an empty cell. */
 export type TableCell = Data | undefined;

@@ -1,5 +1,5 @@
 /** `timeline`: the operations of clients as bars from call to return, with what is wrong marked. */
-import { optionNames, refuseUnknown } from "../option-error";
+import { optionNames, refuseUnknown } from "../options/errors";
 import type { Operation } from "../protocol";
 import type { Picture } from "./drawing";
 import { picture } from "./drawing";

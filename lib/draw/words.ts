@@ -1,5 +1,5 @@
 /** Numbers and plain data in a reader's words, alike on every machine. */
-import type { Data } from "../data";
+import type { Data } from "../model/data";
 import { kindOf } from "../step/types";
 
 /** A number with as many digits as help: `1,234`, `0.0315`, `2.5e-7`. */

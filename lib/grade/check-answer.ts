@@ -2,13 +2,13 @@
  * The steps of a check: compile the answer, judge it, add up the points. It needs nothing of Node, so the page of a site
  * takes the same steps as the terminal. What compiles and what judges is handed in.
  */
-import type { Bundled } from "./compile";
+import type { Bundled } from "./compiler/compile";
 import type { CheckResult, ExerciseResult } from "./result";
 import { exerciseResult, notJudged } from "./score";
 import type { Outline } from "./score";
-import { steppedCase } from "./stepped-case";
-import { nothingYet } from "./told";
-import type { ChecksModule, Found, JudgeLimits, Task } from "./told";
+import { steppedCase } from "./feedback/stepped-case";
+import { nothingYet } from "./processes/messages";
+import type { ChecksModule, Found, JudgeLimits, Task } from "./processes/messages";
 
 /** An answer that is to be compiled. */
 export interface BundleOptions {

@@ -1,12 +1,12 @@
 /** `check` and `hint`: what a chapter's cells call. */
 import { textual } from "../draw/drawing";
 import { show } from "../draw/show";
-import type { AnswerTo, ExerciseId } from "./answers";
+import type { AnswerTo, ExerciseId } from "../exercise-types";
 import { checkFile } from "./check-file";
 import { judgeImplementation } from "./implementation";
 import { courseRoot, learnersAnswer, loadExercise } from "./loader";
 import type { ExerciseResult } from "./result";
-import { resultBundles } from "./shown-result";
+import { resultBundles } from "./feedback/shown-result";
 
 /**
  * Checks an exercise and shows the result: the answer in your file, or one that was written in a cell.

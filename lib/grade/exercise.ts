@@ -4,7 +4,7 @@
  */
 import type { SimulateOptions } from "../sim/options";
 import type { Traced } from "../trace/replay";
-import type { Answer } from "./answer";
+import type { Answer } from "./realm/answer";
 import type { CheckKind } from "./result";
 
 /** `write` it, `break` it, `predict` it, `measure` it. */

@@ -1,14 +1,14 @@
 /** Judges functions that a notebook's cell declares: for `check`, and for `points`, which nbgrader's cells end with. */
 import { performance } from "node:perf_hooks";
-import { directAnswer } from "./direct";
+import { directAnswer } from "./realm/direct";
 import type { Exercise } from "./exercise";
-import { withLimits } from "./limited-checks";
+import { withLimits } from "./realm/limited-checks";
 import { graderParts } from "./parts";
 import type { ExerciseResult } from "./result";
-import { runChecks } from "./run-checks";
-import type { RunOptions } from "./run-checks";
+import { runChecks } from "./checks/run-checks";
+import type { RunOptions } from "./checks/run-checks";
 import { exerciseResult, notJudged } from "./score";
-import { tookLonger } from "./told";
+import { tookLonger } from "./processes/messages";
 
 /** How functions of a cell are judged. */
 export interface ImplementationOptions extends Pick<RunOptions, "drawings" | "only" | "seedOffset"> {

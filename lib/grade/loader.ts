@@ -7,7 +7,7 @@ import { dirname, join, resolve } from "node:path";
 import type { Exercise } from "./exercise";
 import { runModule } from "./modules";
 import { graderParts } from "./parts";
-import type { ChecksModule } from "./told";
+import type { ChecksModule } from "./processes/messages";
 
 /** Where the parts of an exercise are. */
 export interface ExerciseFiles {

@@ -3,10 +3,10 @@
  * unless a host hands in its own, as the kernel in a browser's tab does (app/browser-kernel/grade.ts).
  */
 import type { CheckParts } from "./check-answer";
-import { bundledInThread, startCompiler, typeFaultsInThread } from "./compiler-thread";
+import { bundledInThread, startCompiler, typeFaultsInThread } from "./compiler/thread";
 import { bundled, exerciseModule, runModule } from "./modules";
-import { judgedApart, prepareJudge } from "./processes";
-import { withTimeLimit } from "./realm";
+import { judgedApart, prepareJudge } from "./processes/pool";
+import { withTimeLimit } from "./realm/realm";
 
 export interface GraderParts extends CheckParts {
   /** Says that a check is coming: the compiler and the judge can load meanwhile. */

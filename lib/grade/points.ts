@@ -1,5 +1,5 @@
 /** `points`: what a cell that is graded by another program, such as nbgrader, ends with. */
-import type { AnswerTo, ExerciseId } from "./answers";
+import type { AnswerTo, ExerciseId } from "../exercise-types";
 import { judgeImplementation } from "./implementation";
 import { courseRoot, loadExercise } from "./loader";
 

@@ -1,9 +1,9 @@
 /** `replay`: the run in which one check fails, again, as large as it is. Feedback prints the cell that calls it. */
 import { textual } from "../draw/drawing";
 import { show } from "../draw/show";
-import type { AnswerTo, ExerciseId } from "./answers";
+import type { AnswerTo, ExerciseId } from "../exercise-types";
 import { checkFile } from "./check-file";
-import { explainCheck } from "./explain";
+import { explainCheck } from "./feedback/explain";
 import { judgeImplementation } from "./implementation";
 import { courseRoot, learnersAnswer, loadExercise } from "./loader";
 import type { CheckResult } from "./result";

@@ -3,7 +3,7 @@
  * drawing, the page, JSON, and the formats of others.
  */
 import type { MimeBundle } from "../draw/drawing";
-import type { SteppedCase } from "./stepped-case";
+import type { SteppedCase } from "./feedback/stepped-case";
 
 /** How a check goes about it. */
 export type CheckKind = "example" | "seeds" | "exhaustive" | "schedule" | "prediction" | "measurement";

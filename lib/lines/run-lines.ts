@@ -2,7 +2,7 @@
  * The lines of a run. Its handlers are called again with what the trace says they were given, and this time their
  * counters count. A kernel has loaded the protocols with counters; elsewhere a step has no hits.
  */
-import { ownField, sameData } from "../data";
+import { ownField, sameData } from "../model/data";
 import type { Data, NodeId } from "../protocol";
 import { HandlerError } from "../step";
 import type { Transition } from "../step";

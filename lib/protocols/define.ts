@@ -5,7 +5,7 @@
  * a caller writes (`OptionsOf`), the type of what the rules see (`ConfigOf`), the defaults, the checks and the errors.
  * Where tables are joined, say the type (`typeof one & typeof other`): an inferred one loses the options' comments.
  */
-import { checkOneOf, refuseUnknown, replaceRules } from "../option-error";
+import { checkOneOf, refuseUnknown, replaceRules } from "../options/errors";
 import { members } from "../protocol";
 import type { Contract, Data, Millis, NodeId } from "../protocol";
 

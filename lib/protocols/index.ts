@@ -1,5 +1,5 @@
 /** The protocols' public names. Each one's properties are on its contract card, and in its file. */
-export { abdHandlers, abdRegister, abdRegisterWith, compareAbdTags } from "./abd-register";
+export { abdHandlers, abdRegister, abdRegisterWith, compareAbdTags } from "./replication/abd-register";
 export type {
   AbdClientState,
   AbdConfig,
@@ -12,8 +12,8 @@ export type {
   AbdState,
   AbdTag,
   AbdTagged,
-} from "./abd-register";
-export { acknowledgedIsKept, lostWrites, primaryBackup } from "./primary-backup";
+} from "./replication/abd-register";
+export { acknowledgedIsKept, lostWrites, primaryBackup } from "./replication/primary-backup";
 export type {
   LogPosition,
   PrimaryBackupMessage,
@@ -21,8 +21,13 @@ export type {
   PrimaryBackupOptions,
   PrimaryBackupState,
   ReplicationMode,
-} from "./primary-backup";
-export { causalBroadcast, causalBroadcastHandlers, causalBroadcastWith, deliverLine } from "./causal-broadcast";
+} from "./replication/primary-backup";
+export {
+  causalBroadcast,
+  causalBroadcastHandlers,
+  causalBroadcastWith,
+  deliverLine,
+} from "./messaging/causal-broadcast";
 export type {
   CausalBroadcastConfig,
   CausalBroadcastHandlers,
@@ -32,23 +37,23 @@ export type {
   ChatLine,
   Received,
   Speech,
-} from "./causal-broadcast";
-export type { Intention, Outcome, Votes } from "./atomic-commitment";
-export { bully } from "./bully";
-export type { BullyMessage, BullyOptions, BullyState } from "./bully";
-export { byzantine } from "./byzantine";
-export type { ByzantineOptions, ByzantineState } from "./byzantine";
-export { chainInOrder, chainReplication } from "./chain-replication";
+} from "./messaging/causal-broadcast";
+export type { Intention, Outcome, Votes } from "./commit/atomic-commitment";
+export { bully } from "./election/bully";
+export type { BullyMessage, BullyOptions, BullyState } from "./election/bully";
+export { byzantine } from "./byzantine/byzantine";
+export type { ByzantineOptions, ByzantineState } from "./byzantine/byzantine";
+export { chainInOrder, chainReplication } from "./replication/chain-replication";
 export type {
   ChainMessage,
   ChainOperation,
   ChainReplicationOptions,
   ChainState,
   ChainWrite,
-} from "./chain-replication";
-export { changRoberts } from "./chang-roberts";
-export type { ChangRobertsMessage, ChangRobertsOptions, ChangRobertsState } from "./chang-roberts";
-export { chandyLamport, chandyLamportHandlers, chandyLamportWith, snapshotTotal } from "./chandy-lamport";
+} from "./replication/chain-replication";
+export { changRoberts } from "./election/chang-roberts";
+export type { ChangRobertsMessage, ChangRobertsOptions, ChangRobertsState } from "./election/chang-roberts";
+export { chandyLamport, chandyLamportHandlers, chandyLamportWith, snapshotTotal } from "./messaging/chandy-lamport";
 export type {
   ChandyLamport,
   ChandyLamportConfig,
@@ -58,8 +63,8 @@ export type {
   ChandyLamportState,
   RecordedPart,
   SnapshotMessage,
-} from "./chandy-lamport";
-export { consumerGroup, resultsInOrder } from "./consumer-group";
+} from "./messaging/chandy-lamport";
+export { consumerGroup, resultsInOrder } from "./streams/consumer-group";
 export type {
   ConsumerGroup,
   ConsumerGroupOptions,
@@ -68,12 +73,12 @@ export type {
   GroupMessage,
   GroupPartition,
   GroupState,
-} from "./consumer-group";
-export { dnsPlans } from "./dns-plans";
-export type { DnsPlansMessage, DnsPlansOptions, DnsPlansState } from "./dns-plans";
-export { fencedLease } from "./fenced-lease";
-export type { FencedLeaseOptions, LeaseMessage, LeaseState } from "./fenced-lease";
-export { gossip } from "./gossip";
+} from "./streams/consumer-group";
+export { dnsPlans } from "./services/dns-plans";
+export type { DnsPlansMessage, DnsPlansOptions, DnsPlansState } from "./services/dns-plans";
+export { fencedLease } from "./election/fenced-lease";
+export type { FencedLeaseOptions, LeaseMessage, LeaseState } from "./election/fenced-lease";
+export { gossip } from "./replication/gossip";
 export type {
   Gossip,
   GossipEntries,
@@ -82,8 +87,8 @@ export type {
   GossipOptions,
   GossipOut,
   GossipState,
-} from "./gossip";
-export { heartbeatDetector, heartbeatDetectorWith, heartbeatHandlers } from "./heartbeat";
+} from "./replication/gossip";
+export { heartbeatDetector, heartbeatDetectorWith, heartbeatHandlers } from "./failure-detection/heartbeat";
 export type {
   HeartbeatConfig,
   HeartbeatHandlers,
@@ -91,8 +96,8 @@ export type {
   HeartbeatOptions,
   HeartbeatOut,
   HeartbeatState,
-} from "./heartbeat";
-export { lookAsideCache, noOldPriceStays } from "./look-aside-cache";
+} from "./failure-detection/heartbeat";
+export { lookAsideCache, noOldPriceStays } from "./services/look-aside-cache";
 export type {
   CacheAnswer,
   CacheRequest,
@@ -107,8 +112,8 @@ export type {
   PriceDatabaseState,
   PriceReaderState,
   PriceStep,
-} from "./look-aside-cache";
-export { multiLeader, multiLeaderRules, multiLeaderWith } from "./multi-leader";
+} from "./services/look-aside-cache";
+export { multiLeader, multiLeaderRules, multiLeaderWith } from "./replication/multi-leader";
 export type {
   ConflictRule,
   LeaderState,
@@ -120,8 +125,14 @@ export type {
   MultiLeaderOut,
   MultiLeaderRules,
   MultiLeaderState,
-} from "./multi-leader";
-export { acknowledgedIsMet, isNewerVersion, quorumRules, quorumStore, quorumStoreWith } from "./quorum-store";
+} from "./replication/multi-leader";
+export {
+  acknowledgedIsMet,
+  isNewerVersion,
+  quorumRules,
+  quorumStore,
+  quorumStoreWith,
+} from "./replication/quorum-store";
 export type {
   QuorumClientState,
   QuorumHeld,
@@ -132,8 +143,8 @@ export type {
   QuorumState,
   QuorumStoreOptions,
   QuorumVersion,
-} from "./quorum-store";
-export { multiPaxos, multiPaxosHandlers, multiPaxosWith } from "./multi-paxos";
+} from "./replication/quorum-store";
+export { multiPaxos, multiPaxosHandlers, multiPaxosWith } from "./paxos/multi-paxos";
 export type {
   MultiPaxos,
   MultiPaxosConfig,
@@ -145,25 +156,25 @@ export type {
   MultiPaxosState,
   SlotEntry,
   SlotVote,
-} from "./multi-paxos";
-export { oralMessageCount, oralMessages } from "./oral-messages";
-export type { OralMessagesOptions, Order, Report } from "./oral-messages";
-export { outbox, outboxRules, outboxWith } from "./outbox";
-export type { Outbox, OutboxMessage, OutboxOptions, OutboxRules, OutboxState } from "./outbox";
-export { compareBallots, paxos, paxosHandlers, paxosWith } from "./paxos";
-export type { Ballot, PaxosHandlers, PaxosMessage, PaxosOptions, PaxosOut, PaxosState } from "./paxos";
+} from "./paxos/multi-paxos";
+export { oralMessageCount, oralMessages } from "./byzantine/oral-messages";
+export type { OralMessagesOptions, Order, Report } from "./byzantine/oral-messages";
+export { outbox, outboxRules, outboxWith } from "./sagas/outbox";
+export type { Outbox, OutboxMessage, OutboxOptions, OutboxRules, OutboxState } from "./sagas/outbox";
+export { compareBallots, paxos, paxosHandlers, paxosWith } from "./paxos/paxos";
+export type { Ballot, PaxosHandlers, PaxosMessage, PaxosOptions, PaxosOut, PaxosState } from "./paxos/paxos";
 export { paxosPromisesOnly } from "./paxos/bounds";
-export { paxosCommit } from "./paxos-commit";
+export { paxosCommit } from "./commit/paxos-commit";
 export type {
   PaxosCommit,
   PaxosCommitMessage,
   PaxosCommitOptions,
   PaxosCommitState,
   PreparedOrAborted,
-} from "./paxos-commit";
-export { pbft } from "./pbft";
-export type { Pbft, PbftMessage, PbftOptions, PbftState, PreparedCertificate } from "./pbft";
-export { phiDetector, phiDetectorHandlers, phiDetectorWith } from "./phi-detector";
+} from "./commit/paxos-commit";
+export { pbft } from "./byzantine/pbft";
+export type { Pbft, PbftMessage, PbftOptions, PbftState, PreparedCertificate } from "./byzantine/pbft";
+export { phiDetector, phiDetectorHandlers, phiDetectorWith } from "./failure-detection/phi-detector";
 export type {
   PhiDetectorConfig,
   PhiDetectorHandlers,
@@ -173,7 +184,7 @@ export type {
   PhiDetectorState,
   PhiHeartbeat,
   PhiHistory,
-} from "./phi-detector";
+} from "./failure-detection/phi-detector";
 export { raft, raftHandlers, raftWith } from "./raft/complete";
 export { raftSafety, raftUpTo } from "./raft/properties";
 export type {
@@ -190,13 +201,13 @@ export type {
 export type { RaftBounds } from "./raft/properties";
 export { raftServers } from "./raft/inspect";
 export type { RaftServer } from "./raft/inspect";
-export { raftClient, withClients } from "./raft-client";
-export type { ClientOptions, RaftClient, RaftClientOptions, RaftClientState } from "./raft-client";
+export { raftClient, withClients } from "./raft/raft-client";
+export type { ClientOptions, RaftClient, RaftClientOptions, RaftClientState } from "./raft/raft-client";
 export { emptyMachine, readValue } from "./raft/key-value";
 export type { ChangeMembers, Command, KeyValueOperation, Machine, ProcedureCall, Session } from "./raft/key-value";
 export type { MembersRequest } from "./raft/membership";
 export type { ReadRequest } from "./raft/reads";
-export { electionSafety, raftElection, raftElectionHandlers, raftElectionWith } from "./raft-election";
+export { electionSafety, raftElection, raftElectionHandlers, raftElectionWith } from "./raft/raft-election";
 export type {
   RaftElectionConfig,
   RaftElectionHandler,
@@ -205,15 +216,20 @@ export type {
   RaftElectionOptions,
   RaftElectionOut,
   RaftElectionState,
-} from "./raft-election";
-export type { RequestVote } from "./raft";
-export { outcomeIsKnown, paidAtMostOnce, paymentService } from "./payment-service";
-export type { PaymentKey, PaymentServiceMessage, PaymentServiceOptions, PaymentServiceState } from "./payment-service";
-export { remoteCall } from "./remote-call";
-export type { ClientState, RemoteCallMessage, RemoteCallOptions, ServerState } from "./remote-call";
-export { sagaSteps } from "./order-saga";
-export type { Deed, SagaStep, ServiceBooks, ServiceOptions, ServiceRules, Willingness } from "./order-saga";
-export { choreographyRules, sagaChoreographed, sagaChoreographedWith } from "./saga-choreographed";
+} from "./raft/raft-election";
+export type { RequestVote } from "./raft/raft";
+export { outcomeIsKnown, paidAtMostOnce, paymentService } from "./services/payment-service";
+export type {
+  PaymentKey,
+  PaymentServiceMessage,
+  PaymentServiceOptions,
+  PaymentServiceState,
+} from "./services/payment-service";
+export { remoteCall } from "./services/remote-call";
+export type { ClientState, RemoteCallMessage, RemoteCallOptions, ServerState } from "./services/remote-call";
+export { sagaSteps } from "./sagas/order-saga";
+export type { Deed, SagaStep, ServiceBooks, ServiceOptions, ServiceRules, Willingness } from "./sagas/order-saga";
+export { choreographyRules, sagaChoreographed, sagaChoreographedWith } from "./sagas/saga-choreographed";
 export type {
   ChoreographyRules,
   ChoreographySaved,
@@ -221,8 +237,8 @@ export type {
   SagaChoreographed,
   SagaChoreographedOptions,
   SagaEventMessage,
-} from "./saga-choreographed";
-export { sagaOrchestrated, sagaOrchestratedWith, sagaRules } from "./saga-orchestrated";
+} from "./sagas/saga-choreographed";
+export { sagaOrchestrated, sagaOrchestratedWith, sagaRules } from "./sagas/saga-orchestrated";
 export type {
   SagaMessage,
   SagaOrchestrated,
@@ -231,14 +247,19 @@ export type {
   SagaRules,
   SagaSaved,
   SagaState,
-} from "./saga-orchestrated";
-export { bankAccounts, bankMap, bankRules, shardedBank, shardedBankWith } from "./sharded-bank";
-export type { ReplacedBankRules, ShardedBank, ShardedBankOptions } from "./sharded-bank";
+} from "./sagas/saga-orchestrated";
+export { bankAccounts, bankMap, bankRules, shardedBank, shardedBankWith } from "./sharded-bank/sharded-bank";
+export type { ReplacedBankRules, ShardedBank, ShardedBankOptions } from "./sharded-bank/sharded-bank";
 export type { RouterRules, RoutingTable } from "./sharded-bank/routing";
 export type { Account, AccountLock, LockAnswer, ShardRules } from "./sharded-bank/shard";
 export type { Transfer, TransferStep } from "./sharded-bank/transfer";
 export type { BankOperation, BankRules } from "./sharded-bank/types";
-export { signedMessageCount, signedMessages, signedMessagesRules, signedMessagesWith } from "./signed-messages";
+export {
+  signedMessageCount,
+  signedMessages,
+  signedMessagesRules,
+  signedMessagesWith,
+} from "./byzantine/signed-messages";
 export type {
   Signature,
   SignedGeneralState,
@@ -248,9 +269,9 @@ export type {
   SignedMessagesOut,
   SignedMessagesRules,
   SignedOrder,
-} from "./signed-messages";
-export { storedValues } from "./stored-values";
-export { atMostOneMail, eachCountedOnce, streamCounter } from "./stream-counter";
+} from "./byzantine/signed-messages";
+export { storedValues } from "./replication/stored-values";
+export { atMostOneMail, eachCountedOnce, streamCounter } from "./streams/stream-counter";
 export type {
   SavingOrder,
   StreamCounter,
@@ -260,8 +281,8 @@ export type {
   StreamMailState,
   StreamMessage,
   StreamState,
-} from "./stream-counter";
-export { swim, swimHandlers, swimWith } from "./swim";
+} from "./streams/stream-counter";
+export { swim, swimHandlers, swimWith } from "./failure-detection/swim";
 export type {
   SwimBelief,
   SwimRumour,
@@ -272,12 +293,19 @@ export type {
   SwimOptions,
   SwimOut,
   SwimState,
-} from "./swim";
-export { anomalies, statements, transactionalStore } from "./transactional-store";
-export type { Anomaly, Locked, Seen, Step, TransactionalStore, TransactionalStoreOptions } from "./transactional-store";
-export { twoGenerals } from "./two-generals";
-export type { GeneralState, Messenger, TwoGeneralsOptions } from "./two-generals";
-export { threePhaseCommit, threePhaseCommitWith, threePhaseRules } from "./three-phase-commit";
+} from "./failure-detection/swim";
+export { anomalies, statements, transactionalStore } from "./transactional-store/transactional-store";
+export type {
+  Anomaly,
+  Locked,
+  Seen,
+  Step,
+  TransactionalStore,
+  TransactionalStoreOptions,
+} from "./transactional-store/transactional-store";
+export { twoGenerals } from "./messaging/two-generals";
+export type { GeneralState, Messenger, TwoGeneralsOptions } from "./messaging/two-generals";
+export { threePhaseCommit, threePhaseCommitWith, threePhaseRules } from "./commit/three-phase-commit";
 export type {
   TerminationRule,
   ThreePhaseCommitOptions,
@@ -286,8 +314,8 @@ export type {
   ThreePhaseOut,
   ThreePhaseRules,
   ThreePhaseState,
-} from "./three-phase-commit";
-export { twoPhaseCommit, twoPhaseCommitWith, twoPhaseRules } from "./presumed-abort";
+} from "./commit/three-phase-commit";
+export { twoPhaseCommit, twoPhaseCommitWith, twoPhaseRules } from "./commit/presumed-abort";
 export type {
   CoordinatorState,
   ParticipantState,
@@ -295,9 +323,9 @@ export type {
   TwoPhaseOut,
   TwoPhaseSaved,
   TwoPhaseState,
-} from "./two-phase-commit";
-export type { TwoPhaseCommitOptions, TwoPhaseConfig, TwoPhaseRules } from "./presumed-abort";
-export { resourceManagers, twoPhaseModel, twoPhaseSpecification } from "./two-phase-specification";
-export type { SpecificationState, TwoPhaseModelState } from "./two-phase-specification";
+} from "./commit/two-phase-commit";
+export type { TwoPhaseCommitOptions, TwoPhaseConfig, TwoPhaseRules } from "./commit/presumed-abort";
+export { resourceManagers, twoPhaseModel, twoPhaseSpecification } from "./commit/two-phase-specification";
+export type { SpecificationState, TwoPhaseModelState } from "./commit/two-phase-specification";
 export { brokenProtocols } from "./broken";
 export type { BrokenProtocol } from "./broken";

@@ -1,8 +1,17 @@
-/** What the simulator predicts beside what real processes do. */
-export { clusterFigures } from "./figures";
-export type { ClusterFigures, FailOver } from "./figures";
-export { measureCluster } from "./measure";
-export type { MeasureClusterOptions, MeasuredCluster } from "./measure";
-export { predictCluster } from "./predict";
-export type { PredictClusterOptions } from "./predict";
-export { measuredClient, measuredPauseMs, measuredRaft, paperTimeouts } from "./setting";
+/** Protocols as real processes: the fourth host. */
+export { machineClock } from "./clock";
+export { decrypt, encrypt } from "./network/encryption";
+export { RealHost, traceFileName } from "./host";
+export type { HostStatus, RealHostOptions } from "./host";
+export type { Address } from "./network/link";
+export { mergeTraces } from "./merge";
+export type { MergeOptions } from "./merge";
+export type { OutboxLimits } from "./network/outbox";
+export { CorruptSaveError } from "./storage/save-format";
+export { measureEtcd } from "./programs";
+export type { EtcdFigures, MeasureEtcdOptions, ProgramAnswer, ProgramRequest } from "./programs";
+export { parseTraceFile, traceFileText, TraceFileError } from "./trace-file";
+export type { ProcessTrace, TraceHead } from "./trace-file";
+export type { Directory } from "./network/transport";
+export type { Disk, OpenFile } from "./storage/disk";
+export * from "./compare";

@@ -1,5 +1,5 @@
 /** `checkSeeds`: the same simulation under many seeds, and the smallest run that shows what went wrong. */
-import { refuseUnknown } from "../option-error";
+import { refuseUnknown } from "../options/errors";
 import { simulate } from "../sim";
 import type { Run, SimulateOptions } from "../sim";
 import { fewestFaults } from "./fewest-faults";

@@ -1,5 +1,5 @@
 /** The messages of an exactly scheduled run: which are on their way, and how one is named. */
-import { canonical } from "../data";
+import { canonical } from "../model/data";
 import type { Data, Envelope, NodeId } from "../protocol";
 import { kindOf } from "../step";
 import type { Which } from "./schedule";

@@ -1,7 +1,7 @@
 /** What `checkSeeds` may be told. */
-import { checkProperties } from "../common-options";
-import type { ProtocolOrProtocols, StatesOf } from "../node-states";
-import { OptionError, optionNames } from "../option-error";
+import { checkProperties } from "../options/common";
+import type { ProtocolOrProtocols, StatesOf } from "../model/node-states";
+import { OptionError, optionNames } from "../options/errors";
 import type { AnyProtocol, Data, NodeId, Property } from "../protocol";
 import type { Run, SimulateOptions } from "../sim";
 import { checkOptions } from "../sim/validate";

@@ -1,5 +1,5 @@
 /** Who takes part in an exactly scheduled run, and how it can go wrong. */
-import type { Script } from "../clients";
+import type { Script } from "../model/clients";
 import type { AnyProtocol, Data, Millis, NodeId, Property } from "../protocol";
 import { SimulatedNode } from "../sim/node";
 import type { Range, Timing } from "./timing";

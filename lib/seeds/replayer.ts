@@ -3,7 +3,7 @@
  * simulation. A move that is not possible is refused and changes nothing, which is what lets a schedule be shrunk by
  * leaving moves out.
  */
-import { ownField } from "../data";
+import { ownField } from "../model/data";
 import type { Data, Envelope, Millis, NodeId, Operation, World } from "../protocol";
 import { Cluster } from "../sim/cluster";
 import { Properties, SimulatedWorld } from "../sim/properties";

@@ -3,7 +3,7 @@
  * Mild seeds and rough ones alternate, because different mistakes show under different faults (Groce and others 2012).
  */
 import type { Millis, NodeId } from "../protocol";
-import { OptionError, optionNames, refuseUnknown } from "../option-error";
+import { OptionError, optionNames, refuseUnknown } from "../options/errors";
 import { crash, createRandom, partition, pause } from "../sim";
 import type { Fault, LinkOptions, NetworkOptions, Random, SimulateOptions, Window } from "../sim";
 

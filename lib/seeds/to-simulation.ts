@@ -1,5 +1,5 @@
 /** One description of a system for the checker and the simulator: what `explore` is given, as options of `simulate`. */
-import type { ProtocolOrProtocols } from "../node-states";
+import type { ProtocolOrProtocols } from "../model/node-states";
 import type { NetworkOptions, SimulateOptions } from "../sim";
 import { withoutGuards } from "../verify/explore";
 import type { ExploreOptions, Network } from "../verify/explore";

@@ -2,7 +2,7 @@
  * From what happened in a simulation to an exact schedule: every delivery, firing, crash and loss in its order, with
  * nothing left to chance and no clock but those that handlers read.
  */
-import { sameData } from "../data";
+import { sameData } from "../model/data";
 import type { Data, NodeId } from "../protocol";
 import type { Survives } from "../sim";
 import type { Trace, TraceEvent } from "../trace/trace";

@@ -1,7 +1,7 @@
 /** Faults that cannot both be meant: a node that crashes while it is down, a message that is dropped and delayed. */
 import type { Millis, NodeId } from "../protocol";
 import type { CrashFault, Fault, MessageFault, RestartFault } from "./faults";
-import { OptionError } from "../option-error";
+import { OptionError } from "../options/errors";
 
 type Placed<Of extends Fault> = { readonly fault: Of; readonly path: string };
 

@@ -1,5 +1,5 @@
 /** Faults within bounds: so many of each, as for `explore`, at moments that the seed draws. Early ones are as likely as late ones. */
-import type { Bound, FaultBounds } from "../fault-bounds";
+import type { Bound, FaultBounds } from "../options/fault-bounds";
 import type { Millis, NodeId } from "../protocol";
 import { crash, drop, duplicate } from "./faults";
 import type { Fault } from "./faults";

@@ -3,7 +3,7 @@
  * and has the cluster handle it; what a node sends, and the timers that it sets, go back into the queue. Time jumps from
  * event to event; order is (time, order of scheduling).
  */
-import { ownField } from "../data";
+import { ownField } from "../model/data";
 import type { Data, Envelope, Millis, NodeId, World } from "../protocol";
 import type { HandlerError } from "../step";
 import type { Trace } from "../trace/trace";

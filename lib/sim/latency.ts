@@ -1,5 +1,5 @@
 /** How long messages take: distributions as plain data, and how they are drawn. All in milliseconds. */
-import { checkList, checkPositive, checkTime, OptionError } from "../option-error";
+import { checkList, checkPositive, checkTime, OptionError } from "../options/errors";
 import type { Random } from "./random";
 
 /** Plain data, made by `latency.exponential(10)` and its siblings. */

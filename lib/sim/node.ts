@@ -1,5 +1,5 @@
 /** One node of a run: its state, its disk and its clock, and what it is in the middle of. */
-import type { Script } from "../clients";
+import type { Script } from "../model/clients";
 import type { AnyProtocol, Data, NodeId, Millis } from "../protocol";
 import type { ScriptState } from "./scripts";
 import type { Boot, Delivery, TimerFiring } from "./event-queue";

@@ -1,8 +1,8 @@
 /** What a simulation may be told. Everything is checked by `validate.ts` before anything runs. */
-import type { MessageOf, ProtocolOrProtocols, StatesOf } from "../node-states";
+import type { MessageOf, ProtocolOrProtocols, StatesOf } from "../model/node-states";
 import type { AnyProtocol, Data, Millis, NodeId, Property, World } from "../protocol";
-import type { Script } from "../clients";
-import type { FaultBounds } from "../fault-bounds";
+import type { Script } from "../model/clients";
+import type { FaultBounds } from "../options/fault-bounds";
 import type { Fault } from "./faults";
 import type { Latency } from "./latency";
 

@@ -1,5 +1,5 @@
 /** One machine, one year: when it fails, and how long each repair takes. */
-import { checkPositive, optionNames, refuseUnknown } from "../option-error";
+import { checkPositive, optionNames, refuseUnknown } from "../options/errors";
 import { createRandom } from "./random";
 
 /** The machine, and the random numbers. */

@@ -2,7 +2,7 @@
 import type { Millis, NodeId } from "../protocol";
 import { clock, crash, partition, pause, slow } from "./faults";
 import type { Fault } from "./faults";
-import { checkCount, checkList, refuseUnknown, checkTime, optionNames } from "../option-error";
+import { checkCount, checkList, refuseUnknown, checkTime, optionNames } from "../options/errors";
 import { createRandom } from "./random";
 import type { Random } from "./random";
 

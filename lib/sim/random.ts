@@ -5,9 +5,9 @@
  * Source: Baagøe's Alea, by the package seedrandom: fast, and the same on every machine.
  */
 import seedrandom from "seedrandom";
-import type { Random } from "../clients";
+import type { Random } from "../model/clients";
 
-export type { Random } from "../clients";
+export type { Random } from "../model/clients";
 
 class Alea implements Random {
   constructor(readonly next: () => number) {}

@@ -1,8 +1,8 @@
 /** Runs clients that are scripts. */
-import { isReply, scriptContext } from "../clients";
-import type { Call, Script, Wish } from "../clients";
-import { frozenCopy } from "../data";
-import { checkTime, OptionError } from "../option-error";
+import { isReply, scriptContext } from "../model/clients";
+import type { Call, Script, Wish } from "../model/clients";
+import { frozenCopy } from "../model/data";
+import { checkTime, OptionError } from "../options/errors";
 import type { Data, Millis } from "../protocol";
 import { HandlerError } from "../step";
 import type { Arrival } from "./cluster";

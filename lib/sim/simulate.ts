@@ -1,5 +1,5 @@
 /** `simulate`: runs a protocol on simulated nodes, in virtual time, under a schedule of faults. */
-import type { Nodes, StatesOf } from "../node-states";
+import type { Nodes, StatesOf } from "../model/node-states";
 import type { AnyProtocol, Data, Millis, NodeId, NodeStates, Operation } from "../protocol";
 import { watchingMachine } from "../step/machine";
 import type { Scalings, Traced } from "../trace/replay";

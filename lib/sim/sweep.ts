@@ -1,6 +1,6 @@
 /** `sweep`: one measurement over many seeds and settings, as rows for a chart. */
 import type { Data } from "../protocol";
-import { checkCount, checkList, OptionError } from "../option-error";
+import { checkCount, checkList, OptionError } from "../options/errors";
 
 /** Settings to go through; `seeds` is how many seeds, from 1 on, or which. Default: the seed 1. */
 export type Grid = { readonly seeds?: number | readonly number[] } & {

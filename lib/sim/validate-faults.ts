@@ -3,7 +3,15 @@ import type { NodeId } from "../protocol";
 import { checkContradictions } from "./contradictions";
 import { roles } from "./faults";
 import type { Fault } from "./faults";
-import { checkCount, refuseUnknown, checkFinite, checkList, checkOneOf, checkTime, OptionError } from "../option-error";
+import {
+  checkCount,
+  refuseUnknown,
+  checkFinite,
+  checkList,
+  checkOneOf,
+  checkTime,
+  OptionError,
+} from "../options/errors";
 import { checkLink } from "./validate-network";
 import type { LinkOptions } from "./options";
 

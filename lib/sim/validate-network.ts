@@ -1,7 +1,7 @@
 /** Checks what a simulation is told about its network. */
 import type { NodeId } from "../protocol";
 import { checkLatency } from "./latency";
-import { checkBoolean, checkChance, refuseUnknown, checkPositive, checkTime, OptionError } from "../option-error";
+import { checkBoolean, checkChance, refuseUnknown, checkPositive, checkTime, OptionError } from "../options/errors";
 import type { LinkOptions, NetworkOptions } from "./options";
 
 const linkOptions: { readonly [Name in keyof Required<LinkOptions>]: (option: string, value: unknown) => void } = {

@@ -1,8 +1,8 @@
 /** Checks a simulation's options before anything runs. */
-import { ownField } from "../data";
+import { ownField } from "../model/data";
 import type { AnyProtocol, NodeId } from "../protocol";
 import { members } from "../protocol";
-import { checkClients, checkProperties } from "../common-options";
+import { checkClients, checkProperties } from "../options/common";
 import {
   checkBoolean,
   checkCount,
@@ -12,10 +12,10 @@ import {
   checkTime,
   optionNames,
   OptionError,
-} from "../option-error";
+} from "../options/errors";
 import { defaultUntilMs } from "./options";
 import type { CheckedOptions, SimulateOptions } from "./options";
-import { checkFaultBounds } from "../fault-bounds";
+import { checkFaultBounds } from "../options/fault-bounds";
 import { drawnFaults } from "./drawn-faults";
 import type { Scope } from "./drawn-faults";
 import type { Fault } from "./faults";

@@ -1,6 +1,6 @@
 /** The `out` that handlers are given: it checks and freezes what they ask for. */
-import type { Data } from "../data";
-import { checkPlain, frozenCopy, PlainDataError, thawedCopy } from "../data";
+import type { Data } from "../model/data";
+import { checkPlain, frozenCopy, PlainDataError, thawedCopy } from "../model/data";
 import type { AnyProtocol, Millis, NodeId, Out } from "../protocol";
 import { machine } from "./machine";
 import { HandlerError, Refusal } from "./types";

@@ -1,5 +1,5 @@
 /** The words of a step: what a node is given, what it asks for, who supplies what, and how it fails. */
-import type { Data } from "../data";
+import type { Data } from "../model/data";
 import type { Millis, NodeId } from "../protocol";
 
 /** What happens to a node. */

@@ -8,7 +8,7 @@
  * Source: Brooker, "Exponential backoff and jitter", AWS Architecture Blog, 2015, and the simulator published with it:
  * base 5 ms, cap 2000 ms, each way over the network |N(10, 2)| ms, the first retry counted as attempt 1.
  */
-import { optionNames, refuseUnknown } from "../option-error";
+import { optionNames, refuseUnknown } from "../options/errors";
 import { backoffMs } from "./flow";
 import type { Backoff } from "./flow";
 

@@ -13,7 +13,7 @@
  * "Streaming Systems", 2018, chapter 2, whose figures the tests reproduce. Simplified: windows of one length without
  * overlap, sums only, one key.
  */
-import { checkPositive, optionNames, refuseUnknown } from "../option-error";
+import { checkPositive, optionNames, refuseUnknown } from "../options/errors";
 
 /** A value of a stream. All times are numbers in one unit of your choice, such as seconds. */
 export interface TimedValue {

@@ -6,7 +6,7 @@
  * "Release it!", 2007, chapter 5 (circuit breaker); Turner, "New directions in communications", IEEE
  * Communications 24(10), 1986 (leaky and token buckets).
  */
-import { optionNames, refuseUnknown } from "../option-error";
+import { optionNames, refuseUnknown } from "../options/errors";
 
 /** Tokens drip in at a rate, up to a limit; a request takes some or is refused. */
 export type TokenBucket = {

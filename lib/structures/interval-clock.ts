@@ -7,7 +7,7 @@
  *
  * Source: Corbett et al., "Spanner: Google's globally-distributed database", OSDI 2012, section 3 (TrueTime).
  */
-import { optionNames, refuseUnknown } from "../option-error";
+import { optionNames, refuseUnknown } from "../options/errors";
 
 /** The true time is within it. Milliseconds. */
 export type TimeInterval = { readonly earliestMs: number; readonly latestMs: number };

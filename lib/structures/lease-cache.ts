@@ -9,7 +9,7 @@
  * Source: Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, section 3.2.1.
  */
 
-import { ownField } from "../data";
+import { ownField } from "../model/data";
 import { withoutField } from "./record";
 
 /** Plain data. `nextLease` only grows, also when entries are evicted: a number is never given out twice. */

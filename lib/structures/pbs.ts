@@ -9,7 +9,7 @@
  * Source: Bailis, Venkataraman, Franklin, Hellerstein and Stoica, "Probabilistically bounded staleness for practical
  * partial quorums", PVLDB 5(8), 2012, section 5 and the fits of table 3.
  */
-import { optionNames, refuseUnknown } from "../option-error";
+import { optionNames, refuseUnknown } from "../options/errors";
 /** A Pareto distribution with this chance, an exponential one otherwise: the shape of the paper's fits. */
 export interface PbsLeg {
   /** 0 to 1. */

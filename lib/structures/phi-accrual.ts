@@ -8,7 +8,7 @@
  * Source: Hayashibara, Défago, Yared and Katayama, "The phi accrual failure detector", SRDS 2004, section 4. Akka's
  * detector replaces the normal distribution's tail by a logistic approximation; both are here, named as such.
  */
-import { refuseUnknown } from "../option-error";
+import { refuseUnknown } from "../options/errors";
 
 /** The last intervals between heartbeats, oldest first, and when the last heartbeat came (null before the first). */
 export type PhiDetector = {

@@ -6,7 +6,7 @@
  * (rendezvous); Lamping and Veach, "A fast, minimal memory, consistent hash algorithm", 2014, figure 1 (jump);
  * Cidon et al., "Copysets: reducing the frequency of data loss in cloud storage", USENIX ATC 2013, section 3.
  */
-import { optionNames, refuseUnknown } from "../option-error";
+import { optionNames, refuseUnknown } from "../options/errors";
 import { hash32, hash53 } from "./hash";
 
 /**

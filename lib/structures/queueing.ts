@@ -5,7 +5,7 @@
  * Sources: Kleinrock, "Queueing systems", volume 1, 1975, section 3.2 (M/M/1); Dean and Barroso, "The tail at scale",
  * CACM 56(2), 2013; Mitzenmacher, "The power of two choices in randomized load balancing", IEEE TPDS 12(10), 2001.
  */
-import { optionNames, refuseUnknown } from "../option-error";
+import { optionNames, refuseUnknown } from "../options/errors";
 import type { LoadBalancer } from "./load-balancers";
 
 /**

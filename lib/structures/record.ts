@@ -1,5 +1,5 @@
 /** Records of counts, and others whose names come from outside: only what a record itself holds counts (`ownField`). */
-import { ownField } from "../data";
+import { ownField } from "../model/data";
 
 /** The count of this name; 0 where there is none. */
 export function countOf(counts: { readonly [name: string]: number }, name: string): number {

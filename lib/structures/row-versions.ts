@@ -15,7 +15,7 @@
  * a query counts the rows whose names begin alike, and old versions are kept for ever. PostgreSQL's serializable level
  * refuses fewer transactions: Cahill and others, "Serializable isolation for snapshot databases", SIGMOD 2008.
  */
-import { ownField } from "../data";
+import { ownField } from "../model/data";
 
 /** From the weakest to the strongest; the last two allow the same results. */
 export const isolationLevels = [

@@ -11,7 +11,7 @@
  * tables 1 and 2. As there, a call's usefulness is judged by what the called knew when the cycle began, and a useful
  * call sets the counter back.
  */
-import { optionNames, refuseUnknown } from "../option-error";
+import { optionNames, refuseUnknown } from "../options/errors";
 /** When a caller loses interest. */
 export interface RumourOptions {
   /** How many nodes, 2 or more. Default 1000. */

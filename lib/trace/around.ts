@@ -1,5 +1,5 @@
 /** What a run's violation changed: the states just before the event that it came with, and just after. */
-import { ownField, sameData } from "../data";
+import { ownField, sameData } from "../model/data";
 import type { Data, NodeId } from "../protocol";
 import { dataText, eventText } from "./text";
 import { snapshots, viewOf } from "./replay";

@@ -1,5 +1,5 @@
 /** Finds the states that a trace does not hold, by running each node's handlers again on what the trace says it was given. */
-import { ownField } from "../data";
+import { ownField } from "../model/data";
 import type { AnyProtocol, Data, NodeId, NodeView, Property } from "../protocol";
 import { step } from "../step";
 import type { Environment, Input, Transition } from "../step";

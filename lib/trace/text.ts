@@ -7,7 +7,7 @@
  *      12.41  B ← A  RequestVote term=1
  *      14.02  A ✕ C  RequestVote term=1 (lost)
  */
-import { optionNames, refuseUnknown } from "../option-error";
+import { optionNames, refuseUnknown } from "../options/errors";
 import type { Data } from "../protocol";
 import { kindOf } from "../step";
 import type { Trace, TraceEvent } from "./trace";

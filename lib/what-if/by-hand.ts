@@ -2,7 +2,7 @@
  * A run that its reader takes further by hand: nothing happens by itself, and at each step the reader chooses what comes
  * next. It begins in any run that counts steps, such as a counterexample, or in one that has only just begun.
  */
-import { canonical } from "../data";
+import { canonical } from "../model/data";
 import { gist } from "../draw/words";
 import type { Data, Property } from "../protocol";
 import { nextMoves } from "../seeds/next-moves";

@@ -1,7 +1,7 @@
 /** A run with a reader's changes. They are plain data, and may come from anybody: each is checked before it is made. */
 import { replayFrom } from "../draw/space/changes";
 import { brief, list, timeText } from "../draw/words";
-import { checkFinite, checkList, checkOneOf, checkPositive, checkTime, OptionError } from "../option-error";
+import { checkFinite, checkList, checkOneOf, checkPositive, checkTime, OptionError } from "../options/errors";
 import type { Millis, NodeId } from "../protocol";
 import { prefixOf } from "../seeds/prefix";
 import type { Prefix } from "../seeds/prefix";

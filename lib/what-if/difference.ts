@@ -3,7 +3,7 @@
  * property that fails. Only where all these are the same do times and states count, and then single messages: they differ
  * in every second run and say little.
  */
-import { canonical } from "../data";
+import { canonical } from "../model/data";
 import { changes } from "../draw/space/changes";
 import { brief, data, operation as called, timeText } from "../draw/words";
 import type { Data, NodeId, NodeView } from "../protocol";

@@ -1,7 +1,7 @@
 /** Whether a change to a run that fails has prevented the failure, or has only removed the node that would show it. */
 import type { FutureVerdict } from "../draw/player/model";
 import { timeText } from "../draw/words";
-import { OptionError } from "../option-error";
+import { OptionError } from "../options/errors";
 import type { Data, NodeId, Property, World } from "../protocol";
 import type { Traced } from "../trace/replay";
 import type { FailureEvent } from "../trace/trace";

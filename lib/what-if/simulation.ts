@@ -2,8 +2,8 @@
  * A simulation that goes another way from one moment on. Because a run is its options and its seed, the other future is
  * another simulation with one more fault; every event before that moment is the same.
  */
-import { sameData } from "../data";
-import { OptionError } from "../option-error";
+import { sameData } from "../model/data";
+import { OptionError } from "../options/errors";
 import type { Millis } from "../protocol";
 import { simulate } from "../sim";
 import { defaultUntilMs } from "../sim/options";

@@ -19,7 +19,7 @@ import type { CourseServer } from "./place";
 import { answerIsInWindow, buttonOf, isInWindow, momentOf } from "./player-parts";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-const raft = readFileSync(join(import.meta.dirname, "../../lib/protocols/raft.ts"), "utf8").split("\n");
+const raft = readFileSync(join(import.meta.dirname, "../../lib/protocols/raft/raft.ts"), "utf8").split("\n");
 const lineWith = (text: string): number => raft.findIndex((line) => line.includes(text)) + 1;
 const oncePerTerm = "Run without the guard “votes once per term”";
 const [desk, phone] = [

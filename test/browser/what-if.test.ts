@@ -1,8 +1,8 @@
 /** A reader takes hold of a run that a chapter shows, and sees what would have happened. */
 import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import type { Data } from "../../lib/data";
-import { sameData } from "../../lib/data";
+import type { Data } from "../../lib/model/data";
+import { sameData } from "../../lib/model/data";
 import { playSchedule } from "../../lib/seeds";
 import type { Move } from "../../lib/seeds";
 import { prefixOf } from "../../lib/seeds/prefix";

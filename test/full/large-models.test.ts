@@ -1,8 +1,8 @@
 /** Every run of protocols with up to a million states. `npm test` checks smaller ones, and the mistakes that these catch. */
 import { expect, test } from "vitest";
 import { explore, paxos, raftClient } from "distlab";
-import { multiPaxos, sameMachine, slotAgreement } from "../../lib/protocols/multi-paxos";
-import { agreement } from "../../lib/protocols/paxos";
+import { multiPaxos, sameMachine, slotAgreement } from "../../lib/protocols/paxos/multi-paxos";
+import { agreement } from "../../lib/protocols/paxos/paxos";
 
 test("Multi-Paxos, A leads and C takes over: one entry a slot, and equal machines", () => {
   const server = multiPaxos({ firstLeader: "A" });

@@ -9,10 +9,10 @@ import type ts from "@tslab/typescript-for-tslab";
 import type * as distlab from "distlab";
 import { variantsOf } from "../../app/grade/mutants/examine";
 import { readMutants } from "../../app/grade/mutants/read";
-import type * as bundle from "../../lib/grade/bundle";
+import type * as bundle from "../../lib/grade/compiler/bundle";
 import type * as implementation from "../../lib/grade/implementation";
-import type * as judge from "../../lib/grade/judge";
-import type * as told from "../../lib/grade/told";
+import type * as judge from "../../lib/grade/processes/judge";
+import type * as told from "../../lib/grade/processes/messages";
 
 export const root = join(__dirname, "..", "..");
 const load = createRequire(__filename);

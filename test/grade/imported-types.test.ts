@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type * as distlab from "distlab";
 import ts from "typescript";
 import { expect, test } from "vitest";
-import { importedNames, importedTypes, wholeLibrary } from "../../lib/grade/imported-types";
+import { importedNames, importedTypes, wholeLibrary } from "../../lib/grade/compiler/imported-types";
 
 const root = join(import.meta.dirname, "../..");
 const index = join(root, "lib/dist/index.d.ts");

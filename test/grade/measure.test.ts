@@ -1,9 +1,9 @@
 /** Exercises in which numbers are measured, and budgets: both sides of every bound. */
 import { describe, expect, test } from "vitest";
-import { expectBudget, memoryBudget, messageBudget, sizeOf } from "../../lib/grade/budgets";
-import { directAnswer } from "../../lib/grade/direct";
-import { measure } from "../../lib/grade/measure";
-import { runChecks } from "../../lib/grade/run-checks";
+import { expectBudget, memoryBudget, messageBudget, sizeOf } from "../../lib/grade/checks/budgets";
+import { directAnswer } from "../../lib/grade/realm/direct";
+import { measure } from "../../lib/grade/checks/measure";
+import { runChecks } from "../../lib/grade/checks/run-checks";
 import type { World } from "../../lib/protocol";
 
 const seconds = {

@@ -8,21 +8,21 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { readMutants } from "../../app/grade/mutants/read";
 import type { Mutant } from "../../app/grade/mutants/read";
-import type * as bundle from "../../lib/grade/bundle";
-import type * as caseSteps from "../../lib/grade/case-steps";
-import type * as failingCase from "../../lib/grade/failing-case";
-import type { JudgedAnswer } from "../../lib/grade/guest-answer";
-import type * as realm from "../../lib/grade/realm";
-import type { Failure } from "../../lib/grade/run-checks";
-import type { SteppedCase } from "../../lib/grade/stepped-case";
+import type * as bundle from "../../lib/grade/compiler/bundle";
+import type * as caseSteps from "../../lib/grade/feedback/case-steps";
+import type * as failingCase from "../../lib/grade/feedback/failing-case";
+import type { JudgedAnswer } from "../../lib/grade/realm/guest-answer";
+import type * as realm from "../../lib/grade/realm/realm";
+import type { Failure } from "../../lib/grade/checks/run-checks";
+import type { SteppedCase } from "../../lib/grade/feedback/stepped-case";
 import { rulesOf } from "../../lib/lines/reading";
 import { grading, root } from "./both-ways";
 
 const built = (name: string): unknown => createRequire(__filename)(join(root, "lib/dist/grade", name));
-const { bundleAnswer } = built("bundle.js") as typeof bundle;
-const { plansOf } = built("case-steps.js") as typeof caseSteps;
-const { sameReply } = built("failing-case.js") as typeof failingCase;
-const { realmAnswer, withTimeLimit } = built("realm.js") as typeof realm;
+const { bundleAnswer } = built("compiler/bundle.js") as typeof bundle;
+const { plansOf } = built("feedback/case-steps.js") as typeof caseSteps;
+const { sameReply } = built("feedback/failing-case.js") as typeof failingCase;
+const { realmAnswer, withTimeLimit } = built("realm/realm.js") as typeof realm;
 
 export interface WrongAnswer extends Mutant {
   readonly id: string;

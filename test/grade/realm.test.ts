@@ -1,10 +1,10 @@
 /** An answer in a realm of its own: data crosses, nothing else does, and nothing it does gets out. */
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { randomFrom } from "../../lib/grade/answer";
-import { bundleAnswer } from "../../lib/grade/bundle";
-import type { JudgedAnswer } from "../../lib/grade/guest-answer";
-import { TakesTooLong, withTimeLimit, realmAnswer } from "../../lib/grade/realm";
+import { randomFrom } from "../../lib/grade/realm/answer";
+import { bundleAnswer } from "../../lib/grade/compiler/bundle";
+import type { JudgedAnswer } from "../../lib/grade/realm/guest-answer";
+import { TakesTooLong, withTimeLimit, realmAnswer } from "../../lib/grade/realm/realm";
 
 const root = join(import.meta.dirname, "../..");
 

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { KernelClient } from "../../app/kernel/client";
 import { readMutant } from "../../app/grade/mutants/read";
-import { replayText } from "../../lib/grade/replay-text";
+import { replayText } from "../../lib/grade/feedback/replay-text";
 
 const repository = fileURLToPath(new URL("../..", import.meta.url));
 const id = "05-two-generals/idempotent-receiver";

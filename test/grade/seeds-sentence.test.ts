@@ -1,10 +1,10 @@
 /** What a check by seeds says of a run must be true of the run that it shows. */
 import { expect, test } from "vitest";
-import { expectBetween, seeds } from "../../lib/grade/checks";
-import type { SeedsOptions } from "../../lib/grade/checks";
-import { directAnswer } from "../../lib/grade/direct";
+import { expectBetween, seeds } from "../../lib/grade/checks/kinds";
+import type { SeedsOptions } from "../../lib/grade/checks/kinds";
+import { directAnswer } from "../../lib/grade/realm/direct";
 import type { Check } from "../../lib/grade/exercise";
-import { heartbeatDetector } from "../../lib/protocols/heartbeat";
+import { heartbeatDetector } from "../../lib/protocols/failure-detection/heartbeat";
 import type { Run } from "../../lib/sim";
 import { countedOnly, isExplanationRead } from "../../lib/verify/counted";
 

@@ -1,9 +1,9 @@
 /** The lines of a learner's answer in its failing case. What the page makes of them is in test/browser/answer-lines.test.ts. */
 import { describe, expect, test } from "vitest";
 import { readMutant } from "../../app/grade/mutants/read";
-import { steppedCase } from "../../lib/grade/stepped-case";
-import type { SteppedCase } from "../../lib/grade/stepped-case";
-import { note, nothingYet } from "../../lib/grade/told";
+import { steppedCase } from "../../lib/grade/feedback/stepped-case";
+import type { SteppedCase } from "../../lib/grade/feedback/stepped-case";
+import { note, nothingYet } from "../../lib/grade/processes/messages";
 import { rulesOf } from "../../lib/lines/reading";
 import { grading, root } from "./both-ways";
 

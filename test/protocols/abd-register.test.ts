@@ -9,7 +9,7 @@ import {
   compareAbdTags,
   completeAbd,
   storeAtMajority,
-} from "../../lib/protocols/abd-register";
+} from "../../lib/protocols/replication/abd-register";
 import { expectTrace } from "../traces";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { bully, crash, explore, nodeNames, simulate } from "distlab";
 import type { BullyState, Run } from "distlab";
-import { canAgree, oneCoordinator } from "../../lib/protocols/bully";
+import { canAgree, oneCoordinator } from "../../lib/protocols/election/bully";
 import { expectTrace } from "../traces";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { causalBroadcast, causalBroadcastWith, explore, simulate } from "distlab";
 import type { CausalBroadcastState, Run, Speech } from "distlab";
-import { causalOrderIsKept, deliverLine } from "../../lib/protocols/causal-broadcast";
+import { causalOrderIsKept, deliverLine } from "../../lib/protocols/messaging/causal-broadcast";
 import { expectTrace } from "../traces";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 

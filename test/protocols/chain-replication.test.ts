@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { chainInOrder, chainReplication, checkLinearizable, explore, linearizable, models, simulate } from "distlab";
 import type { ChainOperation, Property, Run } from "distlab";
-import { chainAnswers } from "../../lib/protocols/chain-replication";
+import { chainAnswers } from "../../lib/protocols/replication/chain-replication";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const write = (value: number): ChainOperation => ({ kind: "write", value });

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { changRoberts, createRandom, explore, simulate } from "distlab";
 import type { ChangRobertsState, Run } from "distlab";
-import { everybodyKnows, highestWins } from "../../lib/protocols/chang-roberts";
+import { everybodyKnows, highestWins } from "../../lib/protocols/election/chang-roberts";
 import { expectTrace } from "../traces";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 

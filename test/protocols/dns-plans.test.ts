@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { dnsPlans, explore, pause, simulate } from "distlab";
 import type { Run } from "distlab";
-import { endpointHasAddresses, newestPlanIsInForce } from "../../lib/protocols/dns-plans";
+import { endpointHasAddresses, newestPlanIsInForce } from "../../lib/protocols/services/dns-plans";
 import { expectTrace } from "../traces";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 

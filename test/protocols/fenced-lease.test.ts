@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { explore, fencedLease, pause, simulate } from "distlab";
 import type { AnyProtocol, LeaseMessage, Protocol, Run } from "distlab";
-import { bothHoldersWrite, noWriteByAnOldHolder } from "../../lib/protocols/fenced-lease";
-import type { LeaseSaved, StorageState } from "../../lib/protocols/fenced-lease";
+import { bothHoldersWrite, noWriteByAnOldHolder } from "../../lib/protocols/election/fenced-lease";
+import type { LeaseSaved, StorageState } from "../../lib/protocols/election/fenced-lease";
 import { expectTrace } from "../traces";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { crash, explore, gossip, simulate, storedValues } from "distlab";
 import type { GossipMessage, GossipOptions, GossipState, Run } from "distlab";
-import { allCanKnow, nobodyForgets, somethingSpreads } from "../../lib/protocols/gossip";
+import { allCanKnow, nobodyForgets, somethingSpreads } from "../../lib/protocols/replication/gossip";
 import { expectTrace } from "../traces";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 

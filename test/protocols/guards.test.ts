@@ -22,9 +22,9 @@ import {
   threePhaseCommit,
 } from "distlab";
 import type { ExploreOptions, PrimaryBackupState, Property } from "distlab";
-import { agreement } from "../../lib/protocols/atomic-commitment";
-import { noWriteByAnOldHolder } from "../../lib/protocols/fenced-lease";
-import { loyalAgree, loyalObey } from "../../lib/protocols/oral-messages";
+import { agreement } from "../../lib/protocols/commit/atomic-commitment";
+import { noWriteByAnOldHolder } from "../../lib/protocols/election/fenced-lease";
+import { loyalAgree, loyalObey } from "../../lib/protocols/byzantine/oral-messages";
 import { expectTrace } from "../traces";
 
 interface Case {

@@ -7,7 +7,7 @@ import {
   livingAreTrusted,
   nobodyAliveIsSuspected,
   someoneIsSuspected,
-} from "../../lib/protocols/heartbeat";
+} from "../../lib/protocols/failure-detection/heartbeat";
 import { expectTrace } from "../traces";
 import { manySeeds, stormFaults } from "./storm";
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { always, explore, multiLeader, multiLeaderRules, multiLeaderWith, partition, simulate } from "distlab";
 import type { LeaderState, LeaderVersion, MultiLeaderOptions, MultiLeaderState, Run } from "distlab";
-import { quietMeansEqual, replicasCanAgree, somethingIsStored } from "../../lib/protocols/multi-leader";
+import { quietMeansEqual, replicasCanAgree, somethingIsStored } from "../../lib/protocols/replication/multi-leader";
 import { expectTrace } from "../traces";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 

@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { checkLinearizable, crash, createRandom, explore, partition, raftClient, simulate } from "distlab";
 import type { AnyProtocol, ExploreOptions, KeyValueOperation, RaftClientOptions, Run } from "distlab";
-import { multiPaxos, sameMachine, slotAgreement } from "../../lib/protocols/multi-paxos";
-import type { MultiPaxos, MultiPaxosState } from "../../lib/protocols/multi-paxos";
+import { multiPaxos, sameMachine, slotAgreement } from "../../lib/protocols/paxos/multi-paxos";
+import type { MultiPaxos, MultiPaxosState } from "../../lib/protocols/paxos/multi-paxos";
 import { expectTrace } from "../traces";
 import { inStorm, manySeeds } from "./storm";
 

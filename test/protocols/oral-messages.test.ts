@@ -1,11 +1,11 @@
 /** Byzantine generals with oral messages: 3m + 1 generals withstand m traitors, and 3m do not. */
 import { describe, expect, test } from "vitest";
 import { explore, oralMessageCount, oralMessages, simulate } from "distlab";
-import { canonical } from "../../lib/data";
+import { canonical } from "../../lib/model/data";
 import { always, nodeNames } from "../../lib/protocol";
 import type { World } from "../../lib/protocol";
-import { everybodyDecides, loyalAgree, loyalObey } from "../../lib/protocols/oral-messages";
-import type { GeneralState } from "../../lib/protocols/oral-messages";
+import { everybodyDecides, loyalAgree, loyalObey } from "../../lib/protocols/byzantine/oral-messages";
+import type { GeneralState } from "../../lib/protocols/byzantine/oral-messages";
 import { expectTrace } from "../traces";
 import { manySeeds } from "./storm";
 

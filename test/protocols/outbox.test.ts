@@ -1,7 +1,7 @@
 /** The outbox: every order is heard of once, whatever crashes; and the dual write, which loses or invents orders. */
 import { describe, expect, test } from "vitest";
-import { nothingIsLost, outbox, outboxWith } from "../../lib/protocols/outbox";
-import type { ConsumerState, Outbox, OutboxRules } from "../../lib/protocols/outbox";
+import { nothingIsLost, outbox, outboxWith } from "../../lib/protocols/sagas/outbox";
+import type { ConsumerState, Outbox, OutboxRules } from "../../lib/protocols/sagas/outbox";
 import { simulate } from "../../lib/sim";
 import { explore } from "../../lib/verify/explore";
 import type { Exploration } from "../../lib/verify/explore";

@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { crash, explore, simulate, twoPhaseCommit } from "distlab";
 import type { Exploration, ExploreOptions, Run, World } from "distlab";
-import { managersAgree, paxosCommit } from "../../lib/protocols/paxos-commit";
-import type { PaxosCommitOptions, PaxosCommitState } from "../../lib/protocols/paxos-commit";
+import { managersAgree, paxosCommit } from "../../lib/protocols/commit/paxos-commit";
+import type { PaxosCommitOptions, PaxosCommitState } from "../../lib/protocols/commit/paxos-commit";
 import { expectTrace } from "../traces";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 

@@ -7,7 +7,7 @@
 import { describe, expect, test } from "vitest";
 import { compareBallots, explore, paxos, paxosPromisesOnly, paxosWith, simulate } from "distlab";
 import type { Exploration, ExploreOptions, PaxosHandlers, PaxosOptions, PaxosState, Run } from "distlab";
-import { agreement, choiceIsPossible, paxosHandlers, somethingIsChosen } from "../../lib/protocols/paxos";
+import { agreement, choiceIsPossible, paxosHandlers, somethingIsChosen } from "../../lib/protocols/paxos/paxos";
 import { without } from "../../lib/protocols/broken/broken-protocol";
 import { expectTrace } from "../traces";
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { compareBallots, partition, paxos, paxosWith, simulate } from "distlab";
 import type { PaxosHandlers, PaxosState, Run } from "distlab";
-import { paxosHandlers, agreement, somethingIsChosen } from "../../lib/protocols/paxos";
+import { paxosHandlers, agreement, somethingIsChosen } from "../../lib/protocols/paxos/paxos";
 import { expectTrace } from "../traces";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 

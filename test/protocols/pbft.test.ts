@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { byzantine, crash, explore, simulate } from "distlab";
 import type { Data, Exploration, ExploreOptions, NodeId, Protocol, Run, World } from "distlab";
-import { pbft, sameOrder, somethingIsExecuted } from "../../lib/protocols/pbft";
-import type { PbftMessage, PbftOptions, PbftState, PreparedCertificate } from "../../lib/protocols/pbft";
+import { pbft, sameOrder, somethingIsExecuted } from "../../lib/protocols/byzantine/pbft";
+import type { PbftMessage, PbftOptions, PbftState, PreparedCertificate } from "../../lib/protocols/byzantine/pbft";
 import { expectTrace } from "../traces";
 import { failingSeeds, manySeeds, stormFaults } from "./storm";
 

@@ -23,7 +23,7 @@ import type {
   QuorumStoreOptions,
   Run,
 } from "distlab";
-import type { QuorumReplica } from "../../lib/protocols/quorum-store";
+import type { QuorumReplica } from "../../lib/protocols/replication/quorum-store";
 import { expectTrace } from "../traces";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 

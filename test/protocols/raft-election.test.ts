@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { crash, explore, partition, raftElection, raftElectionHandlers, raftElectionWith, simulate } from "distlab";
 import type { Exploration, ExploreOptions, RaftElectionState, Run, World } from "distlab";
-import { electionSafety, leaderIsElected, leaderIsPossible } from "../../lib/protocols/raft-election";
-import type { RaftElection } from "../../lib/protocols/raft-election";
+import { electionSafety, leaderIsElected, leaderIsPossible } from "../../lib/protocols/raft/raft-election";
+import type { RaftElection } from "../../lib/protocols/raft/raft-election";
 import { expectTrace } from "../traces";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 

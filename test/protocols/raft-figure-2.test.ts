@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 import { checkLinearizable, crash, explore, raftSafety, raftUpTo, simulate, withClients } from "distlab";
 import type { ExploreOptions, NodeId, Protocol } from "distlab";
-import { Server, stateAtBoot } from "../../lib/protocols/raft";
-import type * as raft from "../../lib/protocols/raft";
-import { boot } from "../../lib/protocols/raft-election";
+import { Server, stateAtBoot } from "../../lib/protocols/raft/raft";
+import type * as raft from "../../lib/protocols/raft/raft";
+import { boot } from "../../lib/protocols/raft/raft-election";
 
 type Message =
   | raft.RequestVote

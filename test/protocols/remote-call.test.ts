@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { crash, drop, explore, remoteCall, simulate } from "distlab";
 import type { Exploration, Protocol, RemoteCallOptions, Run, ServerState } from "distlab";
-import { atMostOnce, noLie } from "../../lib/protocols/remote-call";
+import { atMostOnce, noLie } from "../../lib/protocols/services/remote-call";
 import { expectTrace } from "../traces";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 

@@ -1,7 +1,11 @@
 /** The order saga as a chain of services: done or undone as a whole, whoever crashes when; and its broken twins. */
 import { describe, expect, test } from "vitest";
-import { sagaChoreographed, sagaChoreographedWith } from "../../lib/protocols/saga-choreographed";
-import type { ChoreographyRules, ChoreographyState, SagaChoreographed } from "../../lib/protocols/saga-choreographed";
+import { sagaChoreographed, sagaChoreographedWith } from "../../lib/protocols/sagas/saga-choreographed";
+import type {
+  ChoreographyRules,
+  ChoreographyState,
+  SagaChoreographed,
+} from "../../lib/protocols/sagas/saga-choreographed";
 import { simulate } from "../../lib/sim";
 import type { Run } from "../../lib/sim";
 import { explore } from "../../lib/verify/explore";

@@ -1,14 +1,14 @@
 /** The order saga with an orchestrator: done or undone as a whole, whatever crashes when; and its broken twins. */
 import { describe, expect, test } from "vitest";
-import { isWhole } from "../../lib/protocols/order-saga";
-import { sagaOrchestrated, sagaOrchestratedWith, sagaRules } from "../../lib/protocols/saga-orchestrated";
+import { isWhole } from "../../lib/protocols/sagas/order-saga";
+import { sagaOrchestrated, sagaOrchestratedWith, sagaRules } from "../../lib/protocols/sagas/saga-orchestrated";
 import type {
   OrchestratorState,
   SagaOrchestrated,
   SagaOrchestratedOptions,
   SagaRules,
   SagaServiceState,
-} from "../../lib/protocols/saga-orchestrated";
+} from "../../lib/protocols/sagas/saga-orchestrated";
 import { crash, simulate } from "../../lib/sim";
 import type { Run } from "../../lib/sim";
 import { explore } from "../../lib/verify/explore";

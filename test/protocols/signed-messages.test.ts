@@ -1,8 +1,8 @@
 /** Byzantine generals with signed messages: three generals are enough, and what each rule of theirs is good for. */
 import { describe, expect, test } from "vitest";
-import { signedMessageCount, signedMessages, signedMessagesWith } from "../../lib/protocols/signed-messages";
-import type { SignedMessages, SignedMessagesOptions } from "../../lib/protocols/signed-messages";
-import { everybodyDecides, loyalAgree, loyalObey } from "../../lib/protocols/oral-messages";
+import { signedMessageCount, signedMessages, signedMessagesWith } from "../../lib/protocols/byzantine/signed-messages";
+import type { SignedMessages, SignedMessagesOptions } from "../../lib/protocols/byzantine/signed-messages";
+import { everybodyDecides, loyalAgree, loyalObey } from "../../lib/protocols/byzantine/oral-messages";
 import { simulate } from "../../lib/sim";
 import { explore } from "../../lib/verify/explore";
 import type { Exploration } from "../../lib/verify/explore";

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { always, crash, cutLinks, explore, pause, simulate, swim, swimHandlers, swimWith } from "distlab";
 import type { SwimRumour, Run, SwimMessage, SwimOptions, SwimState, World } from "distlab";
-import { nobodyAliveIsDeclaredDead, overrides, someoneDenies } from "../../lib/protocols/swim";
+import { nobodyAliveIsDeclaredDead, overrides, someoneDenies } from "../../lib/protocols/failure-detection/swim";
 import { expectTrace } from "../traces";
 import { manySeeds, stormFaults } from "./storm";
 

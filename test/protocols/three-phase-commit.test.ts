@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { threePhaseCommit, threePhaseCommitWith, threePhaseRules } from "../../lib/protocols";
 import type { ThreePhaseRules, ThreePhaseState } from "../../lib/protocols";
-import { agreement, nobodyIsBlocked } from "../../lib/protocols/atomic-commitment";
-import { terminate } from "../../lib/protocols/three-phase-commit";
+import { agreement, nobodyIsBlocked } from "../../lib/protocols/commit/atomic-commitment";
+import { terminate } from "../../lib/protocols/commit/three-phase-commit";
 import { crash, createRandom, simulate } from "../../lib/sim";
 import type { Run } from "../../lib/sim";
 import { explore } from "../../lib/verify/explore";

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { drop, explore, simulate, twoGenerals } from "distlab";
 import type { GeneralState, Run } from "distlab";
-import { agreement, attackIsPossible } from "../../lib/protocols/two-generals";
+import { agreement, attackIsPossible } from "../../lib/protocols/messaging/two-generals";
 import { expectTrace } from "../traces";
 import { failingSeeds, inStorm, manySeeds } from "./storm";
 

@@ -4,7 +4,7 @@ import { always } from "../../lib/protocol";
 import type { World } from "../../lib/protocol";
 import { twoPhaseCommit, twoPhaseCommitWith, twoPhaseRules } from "../../lib/protocols";
 import type { TwoPhaseCommitOptions, TwoPhaseRules, TwoPhaseState } from "../../lib/protocols";
-import { agreement, nobodyIsBlocked } from "../../lib/protocols/atomic-commitment";
+import { agreement, nobodyIsBlocked } from "../../lib/protocols/commit/atomic-commitment";
 import { crash, cutLinks, restart, simulate } from "../../lib/sim";
 import type { Run } from "../../lib/sim";
 import { traceText } from "../../lib/trace/text";

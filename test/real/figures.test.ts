@@ -1,7 +1,7 @@
 /** What is read from a run of Raft: on a trace written by hand, and on the simulator's. */
 import { describe, expect, test } from "vitest";
 import type { Trace, TraceEvent } from "../../lib/trace/trace";
-import { clusterFigures, predictCluster } from "../../lib/real";
+import { clusterFigures, predictCluster } from "../../lib/real/compare";
 
 const heartbeat = (term: number) => ({ kind: "AppendEntries", term, entries: [] });
 const entry = (term: number) => ({ kind: "AppendEntries", term, entries: [{ term, command: null }] });

@@ -9,7 +9,7 @@ import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { sameData } from "../../lib/data";
+import { sameData } from "../../lib/model/data";
 import { simulate } from "../../lib/sim";
 import type { Run } from "../../lib/sim";
 import { snapshots } from "../../lib/trace/replay";

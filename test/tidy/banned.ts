@@ -25,7 +25,7 @@ export const exceptions: readonly Exception[] = [
     names: ["Math", "Date", "performance", "crypto"],
     why: "it watches them, to refuse a handler that uses them",
   },
-  { path: "lib/grade/clocks.ts", names: ["Math"], why: "keeps answers from the machine's chance" },
+  { path: "lib/grade/realm/clocks.ts", names: ["Math"], why: "keeps answers from the machine's chance" },
   { path: "lib/sim/sweep.ts", names: ["performance"], why: "a line on a terminal says how long a sweep will take" },
   {
     path: "lib/verify/explore/explore.ts",
@@ -35,7 +35,7 @@ export const exceptions: readonly Exception[] = [
 ];
 
 /** Real hosts live in real time. */
-const realTime = ["lib/net/", "lib/grade/"];
+const realTime = ["lib/real/", "lib/grade/"];
 
 const names: Readonly<Record<string, string>> = {
   Intl: "depends on the machine's language",

@@ -3,49 +3,44 @@ import { posix } from "node:path";
 import { importsOf, problemAt } from "./source";
 import type { Problem, TextFile } from "./source";
 
-/** The bottom layer, which everyone stands on: plain data, what a protocol is, its nodes' types, one step of it. */
-const bottom = ["data", "option-error", "clients", "common-options", "fault-bounds", "protocol", "node-states", "step"];
+/** What every layer stands on: what a protocol is, plain data, one step of a node, and the checks of options. */
+const bottom = ["protocol", "model", "step", "options"];
 
 /** Each layer of lib/ and the layers below it that it may import; its own files always. */
 const layers: Readonly<Record<string, readonly string[]>> = {
-  data: [],
-  nearest: [],
   bundler: [],
-  "option-error": ["data", "nearest"],
-  clients: ["data", "option-error", "protocol"],
-  "common-options": ["option-error", "protocol"],
-  "fault-bounds": ["option-error", "protocol"],
-  protocol: ["data", "node-states"],
-  "node-states": ["data", "protocol"],
-  step: ["data", "protocol"],
-  structures: ["data", "option-error"],
+  protocol: ["model"],
+  model: ["protocol", "options"],
+  options: ["protocol", "model"],
+  step: ["protocol", "model"],
+  structures: ["model", "options"],
   protocols: [...bottom, "structures"],
   trace: bottom,
   lines: [...bottom, "trace"],
   sim: [...bottom, "trace"],
   // It stands beside the layers: those with renamed names import it, and it names what they stand for today.
-  "former-names": ["seeds", "grade"],
-  verify: [...bottom, "nearest", "trace", "former-names"],
-  net: [...bottom, "trace"],
+  aliases: ["seeds", "grade"],
+  verify: [...bottom, "trace", "aliases"],
   seeds: [...bottom, "trace", "sim", "verify"],
   draw: [...bottom, "bundler", "trace"],
   "what-if": [...bottom, "trace", "sim", "verify", "seeds", "draw", "lines"],
-  real: [...bottom, "structures", "protocols", "trace", "sim", "net"],
+  real: [...bottom, "structures", "protocols", "trace", "sim"],
+  "exercise-types": [...bottom, "structures", "protocols", "sim", "verify", "seeds"],
   grade: [
     ...bottom,
+    "aliases",
     "bundler",
-    "former-names",
     "structures",
     "protocols",
     "trace",
     "sim",
     "verify",
-    "net",
     "seeds",
     "draw",
     "real",
     "what-if",
     "lines",
+    "exercise-types",
   ],
 };
 
@@ -72,14 +67,17 @@ const packages: readonly { readonly path: string; readonly names: readonly strin
   { path: "draw/", names: ["vega", "vega-lite"], why: "charts are drawn as SVG without a browser" },
   { path: "draw/chart/render.ts", names: ["node:module"], why: "vega is heavy: loaded when the first chart is drawn" },
   { path: "draw/show.ts", names: ["node:module"], why: "finds the kernel among the modules that are loaded" },
-  { path: "bundler.ts", names: ["node:module"], why: "esbuild is loaded when the first script is made" },
+  { path: "bundler/", names: ["node:module"], why: "esbuild is loaded when the first script is made" },
   { path: "draw/player/html.ts", names: ["node:path"], why: "finds the source of the player's view" },
   { path: "verify/explore/limits.ts", names: ["node:os", "node:v8"], why: "how much memory a search may take" },
   { path: "lines/counters.ts", names: ["@tslab/typescript-for-tslab"], why: "types of the parser that it is given" },
-  { path: "net/", names: ["node:"], why: "sockets, files and processes" },
-  { path: "seeds/", names: ["node:os", "node:path", "node:worker_threads"], why: "many seeds on all cores" },
+  { path: "real/", names: ["node:"], why: "sockets, files and processes" },
   { path: "grade/", names: ["node:"], why: "finds an exercise's file and runs it aside" },
-  { path: "grade/bundle.ts", names: ["esbuild"], why: "what an answer may import of the library becomes a script" },
+  {
+    path: "grade/compiler/bundle.ts",
+    names: ["esbuild"],
+    why: "what an answer may import of the library becomes a script",
+  },
   {
     path: "grade/",
     names: ["@tslab/typescript-for-tslab"],
@@ -142,8 +140,8 @@ export function appLayers(file: TextFile): Problem[] {
 }
 
 function libraryByPath(file: TextFile, to: string, page: boolean): string | undefined {
-  if (to === "lib/nearest" || to === "lib/net/rename" || to.startsWith("lib/lines/")) return undefined;
-  if (file.path.startsWith("app/notebook/") && (to === "lib/draw/units" || to === "lib/grade/shown-result"))
+  if (to === "lib/options/nearest" || to === "lib/real/storage/rename" || to.startsWith("lib/lines/")) return undefined;
+  if (file.path.startsWith("app/notebook/") && (to === "lib/draw/units" || to === "lib/grade/feedback/shown-result"))
     return undefined;
   if (/^app\/(?:grade|browser-kernel)\//.test(file.path) && to.startsWith("lib/grade/")) return undefined;
   // The page's types come with the contract's, and must not bring Node's along, as all of the library would.
@@ -152,7 +150,7 @@ function libraryByPath(file: TextFile, to: string, page: boolean): string | unde
   if (file.path === "app/page/model/first-run.ts" && /^lib\/(?:sim|protocols)\//.test(to)) return undefined;
   if (
     page &&
-    /^lib\/(?:draw|trace|data|protocol|grade\/(?:check-answer|compile|explain|shown-result|told)$|what-if\/(?:choices|messages|intervention)$)(?:\/|$)/.test(
+    /^lib\/(?:draw|trace|model\/data|protocol|grade\/(?:check-answer|compiler\/compile|feedback\/(?:explain|shown-result)|processes\/messages)$|what-if\/(?:choices|messages|intervention)$)(?:\/|$)/.test(
       to,
     )
   )

@@ -41,23 +41,23 @@ const s = 'import "nor-this"';`;
 describe("layers of the library", () => {
   test.each([
     ["lib/protocol.ts", "./step"],
-    ["lib/data.ts", "./protocol"],
+    ["lib/model/data.ts", "../step"],
     ["lib/structures/a.ts", "../protocol"],
-    ["lib/protocols/raft.ts", "../sim/simulate"],
+    ["lib/protocols/raft/raft.ts", "../../sim/simulate"],
     ["lib/trace/text.ts", "../draw/theme"],
     ["lib/sim/simulate.ts", "../protocols/raft"],
     ["lib/sim/simulate.ts", "../verify/explore/explore"],
     ["lib/verify/explore/explore.ts", "../../sim/random"],
     ["lib/verify/explore/explore.ts", "../../protocols/raft"],
-    ["lib/net/host.ts", "../sim/simulate"],
+    ["lib/real/host.ts", "../sim/simulate"],
     ["lib/draw/chart.ts", "../sim/simulate"],
     ["lib/seeds/shrink.ts", "../draw/chart"],
     ["lib/sim/simulate.ts", "../index"],
     ["lib/sim/simulate.ts", "../../app/cli/main"],
     ["lib/sim/simulate.ts", "./queue.js"],
     ["lib/sim/simulate.ts", "seedrandom"],
-    ["lib/protocols/raft.ts", "vega"],
-    ["lib/protocols/raft.ts", "node:fs"],
+    ["lib/protocols/raft/raft.ts", "vega"],
+    ["lib/protocols/raft/raft.ts", "node:fs"],
     ["lib/sim/engine.ts", "lodash"],
     ["lib/mystery/a.ts", "./b"],
   ])("%s may not import %s", (path, specifier) => {
@@ -67,14 +67,14 @@ describe("layers of the library", () => {
   });
 
   test.each([
-    ["lib/step.ts", "./protocol"],
-    ["lib/structures/a.ts", "../data"],
+    ["lib/step/index.ts", "../protocol"],
+    ["lib/structures/a.ts", "../model/data"],
     ["lib/structures/a.ts", "./b"],
-    ["lib/protocols/raft.ts", "../structures/quorum"],
+    ["lib/protocols/raft/raft.ts", "../../structures/quorum"],
     ["lib/sim/random.ts", "seedrandom"],
     ["lib/draw/chart.ts", "vega-lite"],
     ["lib/draw/space/a.ts", "../../trace/trace"],
-    ["lib/net/host.ts", "node:net"],
+    ["lib/real/host.ts", "node:net"],
     ["lib/grade/check.ts", "../protocols/raft"],
     ["lib/seeds/shrink.ts", "../sim/simulate"],
     ["lib/index.ts", "./grade/check"],
@@ -152,8 +152,8 @@ describe("banned calls", () => {
   });
 
   test("real hosts may live in real time, but not draw numbers", () => {
-    expect(bannedCalls(file("lib/net/host.ts", "setTimeout(f, Date.now())"), [])).toEqual([]);
-    expect(bannedCalls(file("lib/net/host.ts", "Math.random()"), [])).toHaveLength(1);
+    expect(bannedCalls(file("lib/real/host.ts", "setTimeout(f, Date.now())"), [])).toEqual([]);
+    expect(bannedCalls(file("lib/real/host.ts", "Math.random()"), [])).toHaveLength(1);
   });
 
   test("an exception holds for its file and its name only, and must be needed", () => {
@@ -170,7 +170,7 @@ describe("banned calls", () => {
     "a protocol with %s",
     (code) => {
       expect(asynchrony(file("lib/protocols/a.ts", code)).length).toBeGreaterThan(0);
-      expect(asynchrony(file("lib/net/a.ts", code))).toEqual([]);
+      expect(asynchrony(file("lib/real/a.ts", code))).toEqual([]);
     },
   );
 });

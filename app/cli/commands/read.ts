@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
-import { isProtocolFile, summaryOf } from "../../../lib/lines/names";
+import { isProtocolFile, protocolName, summaryOf } from "../../../lib/lines/names";
 import { libraryFolder } from "../../course/paths";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
@@ -24,14 +24,16 @@ const asName = (typed: string): string =>
 function read(typed: string | undefined, { out }: Context): void {
   const folder = join(libraryFolder(), "protocols");
   const paths = readdirSync(folder, { recursive: true }).map((path) => String(path).replaceAll("\\", "/"));
-  const names = paths.flatMap((path) => (isProtocolFile(path) ? asName(path) : [])).toSorted();
-  const textOf = (name: string): string => readFileSync(join(folder, `${name}.ts`), "utf8");
+  const pathsByName = new Map(paths.filter(isProtocolFile).map((path) => [protocolName(path), path]));
+  const names = [...pathsByName.keys()].toSorted();
+  const textOf = (name: string): string => readFileSync(join(folder, pathsByName.get(name)!), "utf8");
   if (typed === undefined) {
     const width = Math.max(...names.map((name) => name.length));
     for (const name of names) out.line(`${name.padEnd(width)}  ${out.style("dim", summaryOf(textOf(name)))}`);
     return;
   }
-  if (names.includes(asName(typed))) return out.write(textOf(asName(typed)));
+  const wanted = names.find((name) => [name, asName(pathsByName.get(name)!)].includes(asName(typed)));
+  if (wanted !== undefined) return out.write(textOf(wanted));
   const meant = nearest(asName(typed), names);
   const guess = meant === undefined ? "" : `Did you mean ${meant}? `;
   throw new UsageError(

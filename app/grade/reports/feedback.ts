@@ -1,5 +1,5 @@
 /** What a learner reads of their submission. */
-import { predictionVerdict } from "../../../lib/grade/explain";
+import { predictionVerdict } from "../../../lib/grade/feedback/explain";
 import type { CheckResult, ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import { checkText } from "./formats";
 import { xml } from "../../course/xml";

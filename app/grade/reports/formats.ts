@@ -1,5 +1,5 @@
 /** The result of a submission in the formats that other programs read. Each is a pure function from our own model. */
-import { caseLines, expectation, plainHint, runTitle, shortened } from "../../../lib/grade/explain";
+import { caseLines, expectation, plainHint, runTitle, shortened } from "../../../lib/grade/feedback/explain";
 import type { CheckResult, ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import { xml } from "../../course/xml";
 

@@ -1,5 +1,5 @@
 /** The summary of a class as Markdown and as a page. */
-import { cutInTheMiddle } from "../../../lib/grade/explain";
+import { cutInTheMiddle } from "../../../lib/grade/feedback/explain";
 import { xml } from "../../course/xml";
 import { fenced, page, plain } from "./frame";
 import type { FrequentMistake } from "./frequent";

@@ -1,7 +1,7 @@
 /** Checks answers in this tab, by the same steps and the same checks as everywhere. */
 import { checkAnswer, type CheckParts } from "../../../lib/grade/check-answer";
-import type { Bundled } from "../../../lib/grade/compile";
-import { note, nothingYet, tookLonger, type Found, type Task } from "../../../lib/grade/told";
+import type { Bundled } from "../../../lib/grade/compiler/compile";
+import { note, nothingYet, tookLonger, type Found, type Task } from "../../../lib/grade/processes/messages";
 import type { FromCells, PublishedExercises, ToCells } from "../../browser-kernel/messages";
 import { courseRoot as root } from "../../browser-kernel/scope";
 import type { ExerciseResult } from "../../course/contract";

@@ -3,7 +3,7 @@
  * installed course. An interrupt ends the worker, and with it all variables; the page then runs again what a cell needs.
  */
 import { signal, type ReadonlySignal } from "@preact/signals";
-import { tookLonger } from "../../../lib/grade/told";
+import { tookLonger } from "../../../lib/grade/processes/messages";
 import type { FromCells, PageReply, PageRequest, PartName, RunMessage, ToCells } from "../../browser-kernel/messages";
 import { courseRoot } from "../../browser-kernel/scope";
 import { namesToForget, objectionsTarget, type Draft } from "../../kernel/asked";

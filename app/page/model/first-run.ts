@@ -1,5 +1,5 @@
 /** The run on the first page: five servers elect a leader, in the course's own simulator, and the reader crashes them. */
-import { raftElection } from "../../../lib/protocols/raft-election";
+import { raftElection } from "../../../lib/protocols/raft/raft-election";
 import type { Fault } from "../../../lib/sim/faults";
 import { simulate } from "../../../lib/sim/simulate";
 import { snapshots, viewOf } from "../../../lib/trace/replay";

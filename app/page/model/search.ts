@@ -1,5 +1,5 @@
 /** Finds what was typed among the names of chapters, sections, exercises, terms and functions, and in the text. */
-import { nearest } from "../../../lib/nearest";
+import { nearest } from "../../../lib/options/nearest";
 import type { Findable } from "../../course/contract";
 
 /**

@@ -1,6 +1,6 @@
 /** What the course's grader says about an exercise that is open in a chapter: points, result, hints, solution, types. */
 import { signal, type Signal } from "@preact/signals";
-import { predictionVerdict } from "../../../lib/grade/explain";
+import { predictionVerdict } from "../../../lib/grade/feedback/explain";
 import { announce } from "../announcer";
 import * as course from "../client/course";
 import { reasonOf, type Mark } from "../model/errors";

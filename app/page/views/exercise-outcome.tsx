@@ -1,7 +1,13 @@
 /** Below an exercise's editor: what a check found, the run that shows it, hints, and the way to the solution. */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { callsTitle, expectation, predictionVerdict, shortened, tellingFailures } from "../../../lib/grade/explain";
+import {
+  callsTitle,
+  expectation,
+  predictionVerdict,
+  shortened,
+  tellingFailures,
+} from "../../../lib/grade/feedback/explain";
 import { openingComment } from "../../course/task";
 import type { ExerciseResult, LastCheck } from "../client/course";
 import { when } from "../model/dates";

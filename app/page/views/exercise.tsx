@@ -3,7 +3,7 @@ import type { EditorView } from "@codemirror/view";
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { resultBundles } from "../../../lib/grade/shown-result";
+import { resultBundles } from "../../../lib/grade/feedback/shown-result";
 import { perform, showMarks } from "../editor/editor";
 import type { MimeBundle, Output } from "../../notebook/notebook";
 import { setOutputs } from "../model/operations";

@@ -4,7 +4,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, open, readdir, readFile, stat, unlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { renameWithPatience } from "../../../lib/net/rename";
+import { renameWithPatience } from "../../../lib/real/storage/rename";
 import { isVersionOf, keptPlace } from "../kept";
 import { errorCode } from "../store";
 

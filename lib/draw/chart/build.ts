@@ -1,5 +1,5 @@
 /** From rows and options to a figure: groups, middles, bins, distributions. */
-import { ownField } from "../../data";
+import { ownField } from "../../model/data";
 import { captionOf, descriptionOf } from "./caption";
 import { axisOf, categoryAxis } from "./domain";
 import type { Axis, ChartKind, Figure, Point, PublishedPoint, Series } from "./figure";

@@ -1,6 +1,6 @@
 /** What charts can be told, and the checks of it. */
-import { ownField } from "../../data";
-import { optionNames, refuseUnknown } from "../../option-error";
+import { ownField } from "../../model/data";
+import { optionNames, refuseUnknown } from "../../options/errors";
 import { list } from "../words";
 import { titleOf } from "../table";
 

@@ -1,5 +1,5 @@
 /** What the picture of the machines needs of a run, beyond the states and arrows that a player's model has. Plain JSON. */
-import { ownField } from "../../data";
+import { ownField } from "../../model/data";
 import type { Data, NodeId } from "../../protocol";
 import type { Scalings, Traced } from "../../trace/replay";
 import { changes } from "../space/changes";

@@ -1,5 +1,5 @@
 /** What each node shows after each event of a run: its handlers are replayed, since a trace has no states. */
-import { ownField } from "../../data";
+import { ownField } from "../../model/data";
 import type { Data, NodeId, NodeView } from "../../protocol";
 import type { Traced } from "../../trace/replay";
 import { snapshots, viewOf } from "../../trace/replay";

@@ -1,9 +1,9 @@
 /** Commit protocols with a mistake. */
-import { agreement, agreement as threePhaseAgreement } from "../atomic-commitment";
-import { threePhaseCommit, threePhaseCommitWith } from "../three-phase-commit";
-import { twoPhaseCommitWith, twoPhaseRules } from "../presumed-abort";
-import type { TwoPhaseCommit } from "../two-phase-commit";
-import type { TwoPhaseCommitOptions, TwoPhaseRules } from "../presumed-abort";
+import { agreement, agreement as threePhaseAgreement } from "../commit/atomic-commitment";
+import { threePhaseCommit, threePhaseCommitWith } from "../commit/three-phase-commit";
+import { twoPhaseCommitWith, twoPhaseRules } from "../commit/presumed-abort";
+import type { TwoPhaseCommit } from "../commit/two-phase-commit";
+import type { TwoPhaseCommitOptions, TwoPhaseRules } from "../commit/presumed-abort";
 import { without } from "./broken-protocol";
 import type { BrokenProtocol } from "./broken-protocol";
 

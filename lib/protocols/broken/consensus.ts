@@ -1,6 +1,6 @@
 /** Paxos with a mistake. */
-import { agreement, paxosHandlers, paxosWith } from "../paxos";
-import type { Paxos, PaxosHandlers } from "../paxos";
+import { agreement, paxosHandlers, paxosWith } from "../paxos/paxos";
+import type { Paxos, PaxosHandlers } from "../paxos/paxos";
 import { without } from "./broken-protocol";
 import type { BrokenProtocol } from "./broken-protocol";
 

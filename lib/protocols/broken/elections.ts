@@ -1,6 +1,6 @@
 /** Elections with a mistake. */
-import { electionSafety, raftElectionHandlers, raftElectionWith } from "../raft-election";
-import type { RaftElection, RaftElectionHandlers } from "../raft-election";
+import { electionSafety, raftElectionHandlers, raftElectionWith } from "../raft/raft-election";
+import type { RaftElection, RaftElectionHandlers } from "../raft/raft-election";
 import { without } from "./broken-protocol";
 import type { BrokenProtocol } from "./broken-protocol";
 

@@ -1,8 +1,8 @@
 /** Remote calls and locks with a mistake. */
 import type { AnyProtocol, NodeId, Protocol } from "../../protocol";
-import { fencedLease, noWriteByAnOldHolder } from "../fenced-lease";
-import { atMostOnce, remoteCall } from "../remote-call";
-import type { RemoteCallMessage, ServerSaved, ServerState } from "../remote-call";
+import { fencedLease, noWriteByAnOldHolder } from "../election/fenced-lease";
+import { atMostOnce, remoteCall } from "../services/remote-call";
+import type { RemoteCallMessage, ServerSaved, ServerState } from "../services/remote-call";
 import type { BrokenProtocol } from "./broken-protocol";
 
 type Nodes = { readonly [node: NodeId]: AnyProtocol };

@@ -1,6 +1,6 @@
 /** Which runs of Paxos the checker follows: those with the majorities that matter are few enough to check quickly. */
 import type { NodeId, World } from "../../protocol";
-import type { PaxosMessage, PaxosState } from "../paxos";
+import type { PaxosMessage, PaxosState } from "./paxos";
 
 /**
  * For `explore`'s option `within`: only runs in which no acceptor refuses a request, and each acceptor promises only

@@ -5,15 +5,15 @@
  * `snapshots.ts`, `membership.ts`. The state machine is `key-value.ts`, the properties of figure 3 are `properties.ts`,
  * and the client is `protocols/raft-client.ts`.
  */
-import { frozenCopy, thawedCopy } from "../../data";
+import { frozenCopy, thawedCopy } from "../../model/data";
 import type { Data, Millis, NodeId, NodeView, Out, Protocol } from "../../protocol";
 import { entriesFrom, lastIndex } from "../../structures/log";
 import type { ChunkedLog } from "../../structures/log";
 import { byKind, crashRecovery, option, protocolWith } from "../define";
 import type { ConfigOf, Handler, HandlersOf, OptionsOf, With } from "../define";
-import { stateAtBoot } from "../raft";
-import type * as figure2 from "../raft";
-import { boot, electionOptions } from "../raft-election";
+import { stateAtBoot } from "./raft";
+import type * as figure2 from "./raft";
+import { boot, electionOptions } from "./raft-election";
 import { applyCommand, emptyMachine } from "./key-value";
 import type { AnyCommand, Command, Machine } from "./key-value";
 import { WithMembership } from "./membership";

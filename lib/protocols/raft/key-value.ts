@@ -8,7 +8,7 @@
  * Source: Ongaro and Ousterhout 2014, section 8; Ongaro, "Consensus: bridging theory and practice", 2014, section 6.3.
  * Simplified: a client's name is its session, and sessions are never forgotten.
  */
-import { sameData } from "../../data";
+import { sameData } from "../../model/data";
 import type { Data, NodeId } from "../../protocol";
 
 /** The shapes of the history's key-value model. Keys and values are the caller's. */

@@ -17,12 +17,12 @@
  * single-server membership changes", raft-dev, July 2015. Simplified: catching up is one round, to where the log ended
  * when the request came; it has no time limit, and the next request takes its place.
  */
-import { ownField } from "../../data";
+import { ownField } from "../../model/data";
 import type { Data, NodeId } from "../../protocol";
 import { entryAt, lastIndex } from "../../structures/log";
 import { hasMajority } from "../../structures/quorum";
 import { countOf } from "../../structures/record";
-import type { ClientRequest, Entry } from "../raft";
+import type { ClientRequest, Entry } from "./raft";
 import type { AnyCommand, ChangeMembers } from "./key-value";
 import { WithSnapshots } from "./snapshots";
 import type { Snapshot } from "./snapshots";

@@ -9,7 +9,7 @@ import type { NodeId } from "../../protocol";
 import { hasMajority } from "../../structures/quorum";
 import { option } from "../define";
 import type { ConfigOf } from "../define";
-import { isUpToDate, Server } from "../raft";
+import { isUpToDate, Server } from "./raft";
 
 /** Would you vote for me in term `proposed`? Nobody's term changes by being asked. */
 export type PreVote = { kind: "PreVote"; proposed: number; lastLogIndex: number; lastLogTerm: number };

@@ -5,13 +5,13 @@
  * Logs are compared in pairs. They are frozen and change one entry at a time, so what was found out about a pair is
  * kept until one of the two changes.
  */
-import { sameData } from "../../data";
+import { sameData } from "../../model/data";
 import { always, canAlwaysReach, sometimes } from "../../protocol";
 import type { NodeId, Property, World } from "../../protocol";
 import { entryAt, lastIndex } from "../../structures/log";
 import type { ChunkedLog } from "../../structures/log";
-import type { Entry } from "../raft";
-import { electionSafety } from "../raft-election";
+import type { Entry } from "./raft";
+import { electionSafety } from "./raft-election";
 import type { RaftState } from "./complete";
 
 type Log = ChunkedLog<Entry>;

@@ -23,7 +23,7 @@ import { committedIndex } from "../../structures/quorum";
 import { countOf } from "../../structures/record";
 import { option } from "../define";
 import type { Range } from "../define";
-import type { AppendEntries, AppendEntriesReply, ClientRequest, RequestVote, Server } from "../raft";
+import type { AppendEntries, AppendEntriesReply, ClientRequest, RequestVote, Server } from "./raft";
 import { isRead, readValue, sessionOf } from "./key-value";
 import type { KeyValueOperation } from "./key-value";
 import { WithPreVote } from "./pre-vote";

@@ -7,13 +7,13 @@
  *
  * Source: Ongaro and Ousterhout 2014, section 7 and figure 13. Simplified: a snapshot is one message.
  */
-import { frozenCopy, thawedCopy } from "../../data";
+import { frozenCopy, thawedCopy } from "../../model/data";
 import type { NodeId } from "../../protocol";
 import { emptyLog, forgetUpTo } from "../../structures/log";
 import { countOf } from "../../structures/record";
 import { option } from "../define";
 import type { ConfigOf } from "../define";
-import type { Entry } from "../raft";
+import type { Entry } from "./raft";
 import type { Machine } from "./key-value";
 import { WithReads } from "./reads";
 

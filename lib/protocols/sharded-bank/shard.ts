@@ -5,11 +5,11 @@
  * down. Money moves only when the lock is *finished* with what was *decided*; and a decision, once written, is never
  * written again: whoever comes second is told the first one.
  */
-import { ownField } from "../../data";
+import { ownField } from "../../model/data";
 import type { Data } from "../../protocol";
 import { sessionOf } from "../raft/key-value";
 import type { Command, Machine } from "../raft/key-value";
-import type { Outcome } from "../atomic-commitment";
+import type { Outcome } from "../commit/atomic-commitment";
 
 /** What a transfer intends with an account, and the account at whose shard its outcome is recorded. */
 export type AccountLock = { readonly transaction: string; readonly home: string; readonly amount: number };

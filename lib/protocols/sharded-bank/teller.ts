@@ -7,8 +7,8 @@
  */
 import type { Data, NodeId, Protocol } from "../../protocol";
 import { hash32 } from "../../structures/hash";
-import type { Outcome } from "../atomic-commitment";
-import type { ClientReply } from "../raft";
+import type { Outcome } from "../commit/atomic-commitment";
+import type { ClientReply } from "../raft/raft";
 import type { Account, AccountLock } from "./shard";
 import type { TransferStep } from "./transfer";
 import type {

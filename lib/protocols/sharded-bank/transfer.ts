@@ -4,7 +4,7 @@
  * Lock both accounts, have the outcome recorded, finish both. The record is the commit point: before it anybody may
  * still have the transfer aborted, after it nobody can. So what counts is what the record *says*, not what was proposed.
  */
-import type { Outcome } from "../atomic-commitment";
+import type { Outcome } from "../commit/atomic-commitment";
 
 /** A transfer, and what its teller has been answered so far. */
 export type Transfer = {

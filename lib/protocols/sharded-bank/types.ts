@@ -1,8 +1,8 @@
 /** The bank's words: what tellers ask for, keep and save, and what can be replaced. */
 import type { Millis, NodeId, Out } from "../../protocol";
-import type { Outcome } from "../atomic-commitment";
+import type { Outcome } from "../commit/atomic-commitment";
 import type { KeyValueOperation } from "../raft/key-value";
-import type { ClientReply, ClientRequest } from "../raft";
+import type { ClientReply, ClientRequest } from "../raft/raft";
 import type { RouterRules, RoutingTable } from "./routing";
 import type { Account, AccountLock, ShardRules } from "./shard";
 import type { Transfer, TransferStep } from "./transfer";

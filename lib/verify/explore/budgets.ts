@@ -2,9 +2,9 @@
  * What may still go wrong in a run. A budget is a list of counters, one for each bound that is neither 0 nor
  * infinite, and has a number; a cost is what one event takes from it.
  */
-import { ownField } from "../../data";
+import { ownField } from "../../model/data";
 import type { NodeId } from "../../protocol";
-import type { Bound, FaultBounds } from "../../fault-bounds";
+import type { Bound, FaultBounds } from "../../options/fault-bounds";
 import { PairMap, Sequences } from "./tables";
 
 /** What a bound counts. */

@@ -2,7 +2,7 @@
  * What the nodes of one exploration share: the numbers of values, messages, inboxes, timers, budgets and histories,
  * the handlers' remembered runs, and bundles of effects that reach beyond the node that has them.
  */
-import { canonical } from "../../data";
+import { canonical } from "../../model/data";
 import type { Data, Envelope, NodeId, Operation } from "../../protocol";
 import type { Effect } from "../../step";
 import { Budgets } from "./budgets";

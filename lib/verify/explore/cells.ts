@@ -2,7 +2,7 @@
  * A node's part of a state, as one number: its cell. A cell is a slot and an inbox; a slot is what the node remembers
  * (its state, unless it is down, and what it saved) and its timers.
  */
-import type { Data } from "../../data";
+import type { Data } from "../../model/data";
 import type { Effect } from "../../step";
 import type { Catalogue } from "./catalogue";
 import type { Network, Time } from "./options";

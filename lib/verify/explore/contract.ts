@@ -2,12 +2,12 @@
  * Contract cards that run: a protocol's properties under its own assumptions, and again with each assumption switched
  * off, to see which property dies first, and how.
  */
-import { optionNames, refuseUnknown } from "../../option-error";
+import { optionNames, refuseUnknown } from "../../options/errors";
 import type { AnyProtocol, Contract } from "../../protocol";
 import { explore } from "./explore";
 import type { Exploration } from "./exploration";
 import { howFar, Printed } from "./exploration";
-import type { FaultBounds } from "../../fault-bounds";
+import type { FaultBounds } from "../../options/fault-bounds";
 import type { ExploreOptions, Network, Time } from "./options";
 import { protocolOptions, settingOf } from "./options";
 

@@ -5,7 +5,7 @@
  * timer may fire, each node may crash, as far as the options allow. Every distinct state is judged by the properties.
  * Breadth first, the first wrong run that it finds is a shortest one.
  */
-import type { ProtocolOrProtocols } from "../../node-states";
+import type { ProtocolOrProtocols } from "../../model/node-states";
 import { HandlerError } from "../../step";
 import { explorationOf, stopText } from "./exploration";
 import type { Conclusion, Exploration, ExplorationFailure, Verdict } from "./exploration";

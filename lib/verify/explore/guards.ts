@@ -1,6 +1,6 @@
 /** Guards that are out of force, and their names. */
-import { formerGuardNames } from "../../former-names";
-import { nearest } from "../../nearest";
+import { formerGuardNames } from "../../aliases/guards";
+import { nearest } from "../../options/nearest";
 import type { AnyProtocol, Data, Out } from "../../protocol";
 import { Refusal } from "../../step";
 

@@ -2,8 +2,8 @@
  * Handlers, each run once for every distinct state and input of a node, and watched while they run: a handler that
  * reads the clock, changes what it was given, or does not do the same thing twice is named.
  */
-import { canonical, PlainDataError, thawedCopy } from "../../data";
-import type { Data } from "../../data";
+import { canonical, PlainDataError, thawedCopy } from "../../model/data";
+import type { Data } from "../../model/data";
 import { HandlerError, Recorder } from "../../step";
 import type { Effect, Environment, Input } from "../../step";
 import { namesGuard, slipFor } from "./guards";

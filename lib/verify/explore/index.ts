@@ -1,5 +1,5 @@
 /** The exhaustive checker: what notebooks import of it. */
-export type { Bound, FaultBounds } from "../../fault-bounds";
+export type { Bound, FaultBounds } from "../../options/fault-bounds";
 export { checkContract } from "./contract";
 export type { Assumption, ContractOptions, ContractReport, SwitchedOff } from "./contract";
 export { explore, exploreInSlices, interruptedExploration } from "./explore";

@@ -7,7 +7,7 @@ import type { Exploration } from "./exploration";
 import { namesGuard } from "./guards";
 import { howFar, Printed } from "./exploration";
 import { counted } from "./limits";
-import { refuseUnknown } from "../../option-error";
+import { refuseUnknown } from "../../options/errors";
 import type { ExploreOptions } from "./options";
 import { protocolOptions } from "./options";
 

@@ -2,8 +2,8 @@
  * A plain model as the subject of an exploration. Its states are rows of integers, with a column for each field. What
  * `next` leaves as it was, it shares with the state that it was given, and what is shared needs no second look.
  */
-import { canonical, frozenCopy, PlainDataError, thawedCopy } from "../../data";
-import type { Data } from "../../data";
+import { canonical, frozenCopy, PlainDataError, thawedCopy } from "../../model/data";
+import type { Data } from "../../model/data";
 import type { AnyProtocol } from "../../protocol";
 import type { TraceEvent } from "../../trace/trace";
 import { PrintedRun, withConclusion } from "./exploration";

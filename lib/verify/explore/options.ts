@@ -2,13 +2,13 @@
  * What can be asked of `explore`. Each option stands here once, as a function that reads it: its parameter is the
  * option's type and default, and its body refuses what is not allowed, before anything runs.
  */
-import type { Script } from "../../clients";
-import { checkClients, checkProperties } from "../../common-options";
-import { ownField } from "../../data";
-import { checkBound, checkFaultBounds } from "../../fault-bounds";
-import type { FaultBounds } from "../../fault-bounds";
-import type { ProtocolOrProtocols, WorldOf } from "../../node-states";
-import { optionNames, refuseUnknown } from "../../option-error";
+import type { Script } from "../../model/clients";
+import { checkClients, checkProperties } from "../../options/common";
+import { ownField } from "../../model/data";
+import { checkBound, checkFaultBounds } from "../../options/fault-bounds";
+import type { FaultBounds } from "../../options/fault-bounds";
+import type { ProtocolOrProtocols, WorldOf } from "../../model/node-states";
+import { optionNames, refuseUnknown } from "../../options/errors";
 import { members as namesOf } from "../../protocol";
 import type { AnyProtocol, Data, NodeId, Property, World } from "../../protocol";
 import { scripted } from "./scripted";

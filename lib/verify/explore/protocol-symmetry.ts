@@ -1,6 +1,6 @@
 /** Interchangeable nodes of a protocol: exchanging two of them exchanges their cells, and their names everywhere. */
-import { canonical, ownField } from "../../data";
-import type { Data } from "../../data";
+import { canonical, ownField } from "../../model/data";
+import type { Data } from "../../model/data";
 import type { NodeId } from "../../protocol";
 import type { Effect, Input } from "../../step";
 import { down } from "./cells";

@@ -1,6 +1,6 @@
 /** A protocol's run in words, and as a trace: the same that a simulation writes, with steps for time. */
-import { sameData } from "../../data";
-import type { Bound, FaultBounds } from "../../fault-bounds";
+import { sameData } from "../../model/data";
+import type { Bound, FaultBounds } from "../../options/fault-bounds";
 import type { Data, NodeId } from "../../protocol";
 import type { Effect, HandlerError } from "../../step";
 import { snapshots, viewOf } from "../../trace/replay";

@@ -3,9 +3,9 @@
  * handed so far, and the script runs anew up to there whenever something happens to it. All that it can draw is gone
  * through, as for a handler.
  */
-import { isReply, scriptContext } from "../../clients";
-import type { Random, Script, Wish } from "../../clients";
-import { OptionError } from "../../option-error";
+import { isReply, scriptContext } from "../../model/clients";
+import type { Random, Script, Wish } from "../../model/clients";
+import { OptionError } from "../../options/errors";
 import type { AnyProtocol, Data, NodeId, Out } from "../../protocol";
 
 type ScriptedState = {

@@ -6,7 +6,7 @@
  * state as it is), so that their order makes no difference, or every order is tried and the least row is taken. So
  * the orbits are the true ones, not merely fewer states.
  */
-import type { Data } from "../../data";
+import type { Data } from "../../model/data";
 import type { Subject } from "./subject";
 import type { Renaming } from "./values";
 

@@ -2,8 +2,8 @@
  * Plain data as small integers. Equal data (by canonical form: the order of an object's fields does not count) has
  * one number, and a number has one frozen value with its fields sorted.
  */
-import { canonical } from "../../data";
-import type { Data } from "../../data";
+import { canonical } from "../../model/data";
+import type { Data } from "../../model/data";
 import { Integers, PairMap, Pairs } from "./tables";
 
 /** Thrown inwardly where a value is not plain data; `intern` turns it into an error that names the place. */

@@ -1,5 +1,5 @@
 /** Reads and writes of values, key by key: what the weaker checks are about. */
-import { canonical } from "../../data";
+import { canonical } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import { comesBefore } from "./events";
 import { fieldsOf } from "./operations";

@@ -1,5 +1,5 @@
 /** Eventual convergence: when nothing is written any more, all clients come to read the same. */
-import { canonical, ownField } from "../../data";
+import { canonical, ownField } from "../../model/data";
 import type { Data, NodeId, Operation } from "../../protocol";
 import { accessesOf, describedAccess, sourcesOf } from "./accesses";
 import type { Access } from "./accesses";

@@ -5,7 +5,7 @@
  * state of each part of the object. Operations that never change a state are taken as soon as they can be; a place is
  * given up at once where a client waits for a value that nobody is left to bring.
  */
-import { canonical } from "../../data";
+import { canonical } from "../../model/data";
 import type { Operation } from "../../protocol";
 import { stepsOfAsking } from "./effort";
 import type { Effort } from "./effort";

@@ -1,6 +1,6 @@
 /** The models that the library brings. `model.ts` lists their operations and results. */
-import { canonical, ownField, sameData } from "../../data";
-import { refuseUnknown } from "../../option-error";
+import { canonical, ownField, sameData } from "../../model/data";
+import { refuseUnknown } from "../../options/errors";
 import type { Data } from "../../protocol";
 import { changesNothing, fieldsOf } from "./operations";
 import type { Fields } from "./operations";

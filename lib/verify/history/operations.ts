@@ -1,5 +1,5 @@
 /** The vocabulary of `model.ts`, read from plain data. */
-import { canonical } from "../../data";
+import { canonical } from "../../model/data";
 import type { Data } from "../../protocol";
 
 export type Fields = { readonly [field: string]: Data };

@@ -1,5 +1,5 @@
 /** What all checks of histories have in common. */
-import { optionNames, refuseUnknown } from "../../option-error";
+import { optionNames, refuseUnknown } from "../../options/errors";
 import type { Operation } from "../../protocol";
 import { wasRefused } from "./events";
 import type { TimeUnit } from "./sentences";

@@ -5,7 +5,7 @@
  * together: if the others are wrong, so is the whole. For a queue that is the difference between a thousand operations
  * and three.
  */
-import { canonical } from "../../data";
+import { canonical } from "../../model/data";
 import { fewest } from "./fewest";
 import { searchForward } from "./forward";
 import type { Limits, Problem } from "./forward";

@@ -1,5 +1,5 @@
 /** Linearizability as a property of a protocol: what its clients have been answered so far is always right. */
-import { canonical } from "../../data";
+import { canonical } from "../../model/data";
 import { always } from "../../protocol";
 import type { Operation, Property } from "../../protocol";
 import { eventsOf } from "./events";

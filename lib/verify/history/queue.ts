@@ -11,8 +11,8 @@
  * and putting x in at that moment, and y right after it, suits all others as well. Compare Henzinger, Sezgin and
  * Vafeiadis, "Aspect-oriented linearizability proofs", CONCUR 2013.
  */
-import { refuseUnknown } from "../../option-error";
-import { canonical, sameData } from "../../data";
+import { refuseUnknown } from "../../options/errors";
+import { canonical, sameData } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import { comesBefore } from "./events";
 import type { DeterministicModel, ModelBase, NondeterministicModel, PreparedModel } from "./model";

@@ -4,7 +4,7 @@
  * For a given history, all values that no operation sees are one: nobody can tell which of them is there. A text that
  * is appended to counts as seen where one that was read begins with it.
  */
-import { canonical, sameData } from "../../data";
+import { canonical, sameData } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import type { DeterministicModel, HistoryModel, NondeterministicModel, PreparedModel, ValueFlow } from "./model";
 import { changesNothing, fieldsOf } from "./operations";

@@ -1,5 +1,5 @@
 /** Words for operations, values and times. */
-import { canonical } from "../../data";
+import { canonical } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import type { AnyModel } from "./model";
 

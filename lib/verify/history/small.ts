@@ -3,7 +3,7 @@
  * through the returns, and lets operations take effect as late as they can. It only ever finds an order: where it
  * finds none within a few steps for each operation, that proves nothing.
  */
-import { checkPlain, sameData } from "../../data";
+import { checkPlain, sameData } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import { eventsOf } from "./events";
 import type { AnyModel, DeterministicModel } from "./model";

@@ -2,8 +2,8 @@
  * A model's states and steps as small integers. The model is asked once for each pair of a state and an operation
  * with its result; after that a step is one look-up in a table.
  */
-import { canonical, frozenCopy, sameData, thawedCopy } from "../../data";
-import { printed } from "../../option-error";
+import { canonical, frozenCopy, sameData, thawedCopy } from "../../model/data";
+import { printed } from "../../options/errors";
 import type { Data, NodeId } from "../../protocol";
 import type { AnyModel, DeterministicModel } from "./model";
 import { PairTable, missing } from "./pair-table";

@@ -1,6 +1,6 @@
 /** What a history must have to be judged, and what is remarked on: records that clients can hardly have made so. */
-import { canonical, sameData } from "../../data";
-import { printed } from "../../option-error";
+import { canonical, sameData } from "../../model/data";
+import { printed } from "../../options/errors";
 import type { Data, Operation } from "../../protocol";
 
 /** @throws RangeError or TypeError that names the first operation that is wrong, and what is wrong with it */

@@ -1,7 +1,7 @@
 /** Why operations do not fit together, in a sentence. */
-import { canonical, sameData } from "../../data";
+import { canonical, sameData } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
-import { instead, insteadNamed } from "./instead";
+import { instead, insteadNamed } from "./possible-results";
 import type { AnyModel } from "./model";
 import type { Part } from "./parts";
 import { atTime, described, fromTo, shown } from "./sentences";

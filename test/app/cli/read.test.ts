@@ -9,10 +9,11 @@ const fileOf = (name: string): string =>
 const read = (...typed: string[]) => commandLine({ chapters: {} }).type("read", ...typed);
 
 test.each([
-  ["raft", "raft"],
+  ["raft", "raft/raft"],
   ["raft/pre-vote", "raft/pre-vote"],
-  ["twoPhaseCommit", "two-phase-commit"],
-  ["paxos.ts", "paxos"],
+  ["twoPhaseCommit", "commit/two-phase-commit"],
+  ["commit/two-phase-commit", "commit/two-phase-commit"],
+  ["paxos.ts", "paxos/paxos"],
 ])("%s prints its file, and nothing else", async (typed, name) => {
   expect(await read(typed)).toMatchObject({ exitCode: 0, out: fileOf(name), error: "" });
 });

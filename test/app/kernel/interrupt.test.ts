@@ -130,7 +130,7 @@ describe("a file that was being loaded is loaded anew", onceMore, () => {
 });
 
 test("an interrupt while a script is being bundled does not spoil the next one", onceMore, async () => {
-  const bundler = JSON.stringify(join(import.meta.dirname, "../../../lib/dist/bundler.js"));
+  const bundler = JSON.stringify(join(import.meta.dirname, "../../../lib/dist/bundler/index.js"));
   const bundle = (contents: string) => `require(${bundler}).scriptOf(${bundler}, { stdin: { contents: ${contents} } })`;
   const long = bundle('"f();".repeat(1e5)');
   const again = `for (let round = 0; ; round++) { ${long}; if (round === 1) console.log("ready"); }`;

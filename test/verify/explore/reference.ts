@@ -2,8 +2,8 @@
  * A checker that is too simple to be wrong: whole states as plain objects, found again by their canonical text, every
  * handler run anew. It knows the rules of `explore`'s options and nothing of its tricks.
  */
-import { canonical } from "../../../lib/data";
-import type { Data } from "../../../lib/data";
+import { canonical } from "../../../lib/model/data";
+import type { Data } from "../../../lib/model/data";
 import type { AnyProtocol, NodeId } from "../../../lib/protocol";
 import { outcomes } from "../../../lib/step";
 import type { Effect, Input, Transition } from "../../../lib/step";

@@ -1,6 +1,6 @@
 /** Symmetry: true orbits, the same verdicts, and nothing believed that is not so. */
 import { describe, expect, test } from "vitest";
-import { canonical } from "../../../lib/data";
+import { canonical } from "../../../lib/model/data";
 import { always, sometimes } from "../../../lib/protocol";
 import type { Data, NodeId, Protocol, World } from "../../../lib/protocol";
 import { resourceManagers, twoPhaseModel, twoPhaseSpecification } from "../../../lib/protocols";

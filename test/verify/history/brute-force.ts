@@ -1,5 +1,5 @@
 /** The definition of linearizability, tried out: every order of every choice of the operations that may be left out. */
-import { sameData } from "../../../lib/data";
+import { sameData } from "../../../lib/model/data";
 import type { Data, Operation } from "../../../lib/protocol";
 import type { HistoryModel } from "../../../lib/verify/history/model";
 

@@ -1,9 +1,9 @@
 /** An answer in a notebook is judged as the notebook runs: with what other cells declare, and as it stands last. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { bundleAnswer } from "../../../../lib/grade/bundle";
+import { bundleAnswer } from "../../../../lib/grade/compiler/bundle";
 import { fileOfCells } from "../../../../app/grade/submissions/cells";
-import { realmAnswer } from "../../../../lib/grade/realm";
+import { realmAnswer } from "../../../../lib/grade/realm/realm";
 
 const root = join(import.meta.dirname, "../../../..");
 

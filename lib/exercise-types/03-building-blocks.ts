@@ -1,0 +1,60 @@
+/** What answers to the exercises of chapter 03 look like. */
+import type { Data } from "../model/data";
+import type { NodeId, Out } from "../protocol";
+
+/** A cache that evicts the least recently used entry. */
+export interface SmallCache {
+  /** Returns the value, or undefined if there is none. Counts as a use. */
+  get(key: string): string | number | boolean | undefined;
+  /** Stores the value. Counts as a use. Returns the evicted key, or null. */
+  set(key: string, value: string | number | boolean): string | null;
+  /** Whether there is an entry. Does not count as a use. */
+  has(key: string): boolean;
+  /** Removes the entry. Returns whether there was one. */
+  remove(key: string): boolean;
+}
+
+/** An answer to `03-building-blocks/lru-cache`. */
+export interface LruCacheAnswer {
+  /** @param capacity how many entries it holds, from 1 */
+  createCache(capacity: number): SmallCache;
+}
+
+/** An answer to `03-building-blocks/two-choices`. */
+export interface TwoChoicesAnswer {
+  /** @param random draws from 0 up to, but not including, 1 */
+  createBalancer(random: () => number): {
+    /**
+     * Which server gets the next request, from 0 to `servers` − 1.
+     * @param loadOf asks one server for its load, which costs a message
+     */
+    pick(servers: number, loadOf: (server: number) => number): number;
+  };
+}
+
+/** A reader asks for a value. It gets a hit, or a lease to fill the cache with, or must wait for another reader. */
+export type CacheAsk = { kind: "Get"; key: string };
+/** A reader has fetched the value from the database. */
+export type CacheFill = { kind: "Fill"; key: string; lease: number; value: number };
+/** A writer has changed the database. */
+export type CacheDelete = { kind: "Delete"; key: string };
+/** What the cache answers. Nobody waits for an answer to a fill. */
+export type CacheReply =
+  | { kind: "Hit"; key: string; value: number }
+  | { kind: "Miss"; key: string; lease: number }
+  | { kind: "Wait"; key: string }
+  | { kind: "Deleted"; key: string };
+/** The cache's state. */
+export type LeasedCache = {
+  /** What a `Get` is answered with. */
+  entries: { [key: string]: number };
+  /** Whatever else it wants to remember. */
+  memory: { [key: string]: Data };
+};
+
+/** An answer to `03-building-blocks/cache-lease`. */
+export interface CacheLease {
+  receive(state: LeasedCache, message: CacheAsk | CacheFill | CacheDelete, from: NodeId, out: Out<CacheReply>): void;
+  /** Room is needed: the entry must go. The database has not changed. */
+  evict(state: LeasedCache, key: string): void;
+}

@@ -1,0 +1,216 @@
+/** Runs an exercise's checks on an answer. What comes of it is plain data. */
+import { playerModel } from "../../draw/player";
+import { playerMimeType } from "../../draw/player/model";
+import { spaceTime } from "../../draw/space-time";
+import { countedOnly, OutOfMemory } from "../../verify/counted";
+import type { Answer } from "../realm/answer";
+import { AnswerError } from "../realm/answer";
+import { CallLog, logged } from "../feedback/call-log";
+import { example } from "./kinds";
+import { isOtherForm, otherForm, ownFault, Wrong } from "../exercise";
+import type { Check, Exercise, FailingRun, Outcome, Setting } from "../exercise";
+import { memoryNote, remembering, withCase, withStoppedCall } from "../feedback/failing-case";
+import type { CaseOutcome, Memory } from "../feedback/failing-case";
+import { watched } from "./pure";
+import { TakesTooLong } from "../realm/realm";
+import { replayText } from "../feedback/replay-text";
+import type { AnswerPlace } from "../feedback/replay-text";
+import type { CheckResult, ShownRun } from "../result";
+
+/** How the checks are run. */
+export interface RunOptions extends Partial<Pick<Setting, "seedOffset">> {
+  /** Whether failing runs are drawn. Default: the smallest one. */
+  readonly drawings?: "none" | "smallest" | "all";
+  /** Called with each result as soon as it is there: what has been earned is not lost if a later check never
+   *  ends. A result with a drawing is told again when it is drawn. */
+  readonly onResult?: (result: CheckResult) => void;
+  /** The name of the one check that is to be run. Default: all of them. */
+  readonly only?: string;
+  /**
+   * The name of a check of which only the verdict is wanted. No failure is explained, and the checks end as soon as
+   * this one has failed and another has passed. Default: all are run and explained.
+   */
+  readonly verdictOf?: string;
+  /** Where the answer is, for the cell that shows a failing run again. Default: in its file. */
+  readonly place?: AnswerPlace;
+  /** Called for each check that fails, with what it takes to play its case again. */
+  readonly onFailure?: (failure: Failure) => void;
+}
+
+/** A check that has failed, and the calls that it has made. */
+export interface Failure {
+  readonly name: string;
+  readonly outcome: CaseOutcome;
+  readonly log: CallLog;
+}
+
+/** One result for each check, in order. Never throws, whatever the answer does. */
+export function runChecks(exercise: Exercise, answer: Answer, options: RunOptions = {}): readonly CheckResult[] {
+  const { drawings = "smallest", seedOffset = 0 } = options;
+  const { id, exports, checks } = exercise;
+  // The check that sees a changed argument first fails for it; those after it judge what the answer does otherwise.
+  let pure = exercise.pure ?? [];
+  // Likewise, one check fails for an answer that remembers something between calls.
+  let memory: Memory = exercise.stateless === true ? "not seen" : "allowed";
+  const wanted = checks.filter(({ name }) => options.only === undefined || name === options.only);
+  const isBrief = options.verdictOf !== undefined;
+  let [isCaught, hasPassed] = [false, false];
+  const verdicts = wanted.flatMap((check) => {
+    if (isCaught && hasPassed) return [];
+    let isCalled = false;
+    let failedLog: CallLog | undefined;
+    const seen = watched(answer, pure, { onCall: () => (isCalled = true), onFault: () => (pure = []) });
+    const tried = (one: Check, brief: boolean): Outcome => {
+      const log = new CallLog();
+      const first = logged(log, () => judged(one, seen, { seedOffset, exports, isBrief: brief }, () => isCalled, log));
+      const [outcome, known] = reviewed(one, first, log, answer, memory, brief);
+      memory = known;
+      if (!outcome.passed) failedLog = log.trimmed();
+      return outcome;
+    };
+    const outcome = tried(check, isBrief);
+    hasPassed ||= outcome.passed;
+    isCaught ||= !outcome.passed && check.name === options.verdictOf;
+    const number = checks.indexOf(check) + 1;
+    const replay = replayText({ id, exports, number, seedOffset, place: options.place ?? "file" });
+    options.onResult?.(resultOf(check, outcome, replay));
+    return [{ check, outcome, replay, tried, failedLog: () => failedLog }];
+  });
+  // Small cases come after all verdicts, so that their calls cannot change any.
+  const found = verdicts.map(({ check, outcome: whole, replay, tried, failedLog }) => {
+    const outcome = isBrief ? whole : orSmaller(check, whole, (small) => tried(small, false));
+    const log = failedLog();
+    if (outcome !== whole) options.onResult?.(resultOf(check, outcome, replay));
+    if (log !== undefined) options.onFailure?.({ name: check.name, outcome, log });
+    return { check, outcome, replay };
+  });
+  const failing = found.flatMap(({ outcome }) => (outcome.passed || !outcome.run ? [] : [outcome.run]));
+  const smallest = failing.toSorted((one, other) => one.size - other.size)[0];
+  return found.map(({ check, outcome, replay }) => {
+    const drawn = drawings === "all" || (drawings === "smallest" && outcome.run === smallest);
+    const result = resultOf(check, outcome, replay, drawn ? answer : undefined);
+    if (result.run?.bundle) options.onResult?.(result);
+    return result;
+  });
+}
+
+/** A failure as the check's small case shows it, if the answer fails there too. */
+function orSmaller({ name, points, smallCase }: Check, outcome: Outcome, tried: (small: Check) => Outcome): Outcome {
+  if (outcome.passed || smallCase === undefined) return outcome;
+  const small = tried(example({ name, points, run: (answer) => void smallCase.run(answer) }));
+  if (small.passed) return outcome;
+  const { hint } = smallCase;
+  return {
+    ...(hint === undefined ? {} : { hint }),
+    ...small,
+    ...(outcome.coverage === undefined ? {} : { coverage: outcome.coverage }),
+    ...(outcome.points === undefined ? {} : { points: outcome.points }),
+  };
+}
+
+/** With a budget in steps, for the answer and for whatever searches its runs. */
+function inOneCheck<Result>(answer: Answer, run: () => Result): Result {
+  return countedOnly(() => (answer.inOneCheck === undefined ? run() : answer.inOneCheck(run)));
+}
+
+/**
+ * An outcome after some of its calls have been made again, with steps of their own.
+ * @param before what earlier checks have shown of the answer's memory
+ */
+function reviewed(
+  check: Check,
+  outcome: Outcome,
+  log: CallLog,
+  answer: Answer,
+  before: Memory,
+  isBrief: boolean,
+): readonly [Outcome, Memory] {
+  if (log.first.length === 0) return [outcome, before];
+  try {
+    if (log.isCutOff) return [withStoppedCall(outcome, log), before];
+    return inOneCheck(answer, () => {
+      const found = before === "not seen" ? remembering(log) : undefined;
+      const memory = found === undefined ? before : "seen";
+      if (outcome.passed) return [found === undefined ? outcome : { ...found, passed: false }, memory];
+      if (check.kind === "example" && !isBrief) return [withCase(outcome, log, memory), memory];
+      return [memory === "seen" ? { ...found, ...outcome, note: memoryNote } : outcome, memory];
+    });
+  } catch {
+    // An answer can reply in any form. It is judged already, and only the explanation is lost.
+    return [outcome, before];
+  }
+}
+
+const copyHint = "The caller still needs what it passed in. Which of your lines changes it, or something inside it?";
+
+const returnHint = "Does the function reach a `return` in every case, and does it return what the task describes?";
+
+/** @param isCalled whether the check has used a function of the answer, whose result it can have failed on */
+function judged(check: Check, answer: Answer, setting: Setting, isCalled: () => boolean, log: CallLog): Outcome {
+  try {
+    return inOneCheck(answer, () => check.run(answer, setting));
+  } catch (error) {
+    if (error instanceof Wrong) return { ...error.found, passed: false };
+    log.isCutOff = error instanceof AnswerError ? error.fault === "out of time" : isLimit(error);
+    if (error instanceof AnswerError) {
+      const isChange = error.fault === "changed an argument";
+      return { passed: false, message: error.message, ...(isChange ? { hint: copyHint } : {}) };
+    }
+    const message = error instanceof Error ? error.message : String(error);
+    if (isOtherForm(error)) {
+      if (!isCalled()) return { ...ownFault(check.name, error), passed: false };
+      const hint = `${returnHint} JavaScript says: ${message}`;
+      return { passed: false, message: `the answer returned ${otherForm}`, hint };
+    }
+    return { passed: false, message: message.replace("threw AnswerError: ", "failed: ") };
+  }
+}
+
+const isLimit = (error: unknown): boolean => error instanceof OutOfMemory || error instanceof TakesTooLong;
+
+/** @param drawnOf the answer, where the run is to be drawn */
+function resultOf(check: Check, outcome: Outcome, replay: string, drawnOf?: Answer): CheckResult {
+  const { name, kind, points: maxPoints } = check;
+  const { passed, message, coverage, run, calls, note, hint = check.hint } = outcome;
+  // Two equal texts would say that nothing is wrong.
+  const { expected, happened }: Partial<Outcome> = outcome.expected === outcome.happened ? {} : outcome;
+  const points = passed ? maxPoints : Math.max(0, Math.min(outcome.points ?? 0, maxPoints - 1));
+  return {
+    name,
+    kind,
+    points,
+    maxPoints,
+    passed,
+    message,
+    ...(expected === undefined ? {} : { expected }),
+    ...(happened === undefined ? {} : { happened }),
+    ...(coverage === undefined ? {} : { coverage }),
+    ...(run === undefined ? {} : { run: shownRun(run, passed ? undefined : drawnOf) }),
+    ...(calls === undefined || calls.length === 0 ? {} : { calls }),
+    ...(note === undefined ? {} : { note }),
+    ...(run === undefined || passed ? {} : { replay }),
+    ...(hint === undefined || passed ? {} : { hint }),
+  };
+}
+
+/** More than this fills several screens, and what goes wrong is among the last events. */
+const eventsDrawnMost = 60;
+
+/** A run that cannot be drawn, because the answer behaves otherwise the second time, is told in words. */
+function shownRun({ traced, sentence, lines, size }: FailingRun, drawnOf: Answer | undefined): ShownRun {
+  const words = { sentence, lines, size };
+  if (drawnOf === undefined) return { ...words, diagram: "" };
+  try {
+    // To draw a run is to play it again.
+    return inOneCheck(drawnOf, () => {
+      // What goes wrong is at the end; of an enormous run nothing else is drawn.
+      const part = "end";
+      const diagram = spaceTime(traced, { part, maxEvents: eventsDrawnMost });
+      // The player's own HTML is left out: it is a hundred times as large, and the page has a player already.
+      const bundle = { [playerMimeType]: playerModel(traced, { part, begin: "end" }), ...diagram.toMimeBundle() };
+      return { ...words, diagram: diagram.toString(), bundle };
+    });
+  } catch {
+    return { ...words, diagram: "" };
+  }
+}

@@ -1,0 +1,101 @@
+/** Makes one script of an answer's file, with the compiler and the library that the course has here. */
+import { existsSync, realpathSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join, sep, win32 } from "node:path";
+import type { Plugin } from "esbuild";
+import { answerText } from "./answer-text";
+import type { BundleOptions } from "../check-answer";
+import { compileAnswer } from "./compile";
+import type { Bundled, Compiler } from "./compile";
+
+/** Makes a script of an answer. It never throws for what the answer is. */
+export async function bundleAnswer(options: BundleOptions): Promise<Bundled> {
+  const text = answerText(options);
+  if (typeof text !== "string") return text;
+  const { root, imports = [] } = options;
+  const library = imports.length === 0 ? undefined : await libraryValues(root, imports);
+  return compileAnswer(compilerOf(root), {
+    ...options,
+    source: text,
+    ...(library === undefined ? {} : { library }),
+  });
+}
+
+/** The compiler inside tslab: the one that a browser's tab has, too, so that an answer is the same program there. */
+export function compilerOf(root: string): Compiler {
+  const course = createRequire(join(root, "package.json"));
+  return createRequire(course.resolve("tslab/dist/converter.js"))("@tslab/typescript-for-tslab") as Compiler;
+}
+
+/** By folder and names: most exercises allow none, and the others a few small functions. */
+const libraries = new Map<string, Promise<string>>();
+
+/** An expression that makes an object of values of the library. */
+export function libraryValues(root: string, names: readonly string[]): Promise<string> {
+  const key = [root, ...names].join("\n");
+  const made = libraries.get(key) ?? bundledValues(root, names);
+  libraries.set(key, made);
+  return made;
+}
+
+async function bundledValues(root: string, names: readonly string[]): Promise<string> {
+  const { build } = await import("esbuild");
+  const { outputFiles } = await build({
+    stdin: {
+      contents: `export { ${names.join(", ")} } from ${JSON.stringify(join(root, "lib/index.ts"))};`,
+      loader: "ts",
+      resolveDir: root,
+    },
+    plugins: [withoutPackages, onlyWhatIsUsed(root)],
+    bundle: true,
+    write: false,
+    format: "iife",
+    globalName: "values",
+    platform: "neutral",
+    target: "es2022",
+    charset: "utf8",
+    legalComments: "none",
+    tsconfigRaw: {},
+    logLevel: "silent",
+  });
+  return `(() => {\n${outputFiles[0]!.text}\nreturn values; })()`;
+}
+
+/**
+ * Of the library's files only those count whose values are used. Two do something when they are loaded:
+ * `what-if/requests.ts` and `grade/play-exercise.ts` each set a global function that a page calls in its kernel. Where
+ * answers are judged there is no page, so they may be left out, too.
+ */
+export const onlyWhatIsUsed = (root: string): Plugin => ({
+  name: "only-what-is-used",
+  setup({ onResolve }) {
+    const library = join(root, "lib");
+    // esbuild names some importers by the real path.
+    const folders = [library, realpathSync.native(library)].map((folder) => folder + sep);
+    onResolve({ filter: /^\./ }, ({ path, importer }) =>
+      folders.some((folder) => importer.startsWith(folder))
+        ? { path: fileOf(path, importer), sideEffects: false }
+        : undefined,
+    );
+  },
+});
+
+/** Whether an import names a package, and not a file: `seedrandom`, but neither `./ring` nor `C:\\course\\lib\\index.ts`. */
+export const isPackage = (path: string): boolean => !path.startsWith(".") && !win32.isAbsolute(path);
+
+/** Answers may import small functions of the library, which need no packages. */
+const withoutPackages: Plugin = {
+  name: "without-packages",
+  setup({ onResolve }) {
+    onResolve({ filter: /^[^./]/ }, ({ path, kind }) =>
+      kind === "entry-point" || !isPackage(path) ? undefined : { path, external: true, sideEffects: false },
+    );
+  },
+};
+
+/** The library's files import each other without extensions. */
+function fileOf(path: string, importer: string): string {
+  const base = join(importer, "..", path);
+  const found = [`${base}.ts`, join(base, "index.ts"), base].find((candidate) => existsSync(candidate));
+  return found ?? base;
+}

@@ -1,0 +1,250 @@
+/**
+ * Makes a script of an answer: types are taken away, its steps are counted, and what it may not load is refused, in words
+ * that say what is allowed. The compiler is given, and nothing of Node's is needed: a browser's tab has both as well.
+ */
+import type ts from "@tslab/typescript-for-tslab";
+import type { CodeFile } from "../../lines/model";
+import { observed, observerName, observerSource } from "./observer";
+import type { Seen } from "./observer";
+import { counterName, countingSteps, stopName } from "./steps";
+
+/** TypeScript's own module: the one inside tslab, which is the only one that is everywhere. */
+export type Compiler = typeof ts;
+
+/** What is compiled. */
+export interface CompileOptions {
+  readonly source: string;
+  /** How problems name the file: `idempotent-receiver.ts`. */
+  readonly name: string;
+  /** What the exercise asks for: declared at the top, it counts as exported. Default: nothing. */
+  readonly exports?: readonly string[];
+  /** The values that may be imported from `distlab`. Types may always be. Default: none. */
+  readonly imports?: readonly string[];
+  /** An expression that makes an object of those values where the answer runs. Default: an empty object. */
+  readonly library?: string;
+  /** Whether there is to be a second script, which notes the lines that run. Default false. */
+  readonly lines?: boolean;
+}
+
+/** An answer that can be loaded, or why it cannot. */
+export type Bundled =
+  /** The script is an expression that makes a `Program`. */
+  | { readonly kind: "bundled"; readonly script: string; readonly counted?: CountedAnswer }
+  | { readonly kind: "refused"; readonly problems: readonly string[] };
+
+/** The same answer with counters, and what their numbers stand for. */
+export interface CountedAnswer {
+  readonly script: string;
+  readonly file: CodeFile;
+}
+
+/** What a compiled answer is, where it runs. */
+export interface Program {
+  /** Runs the answer's file. @returns what it exports */
+  run(): object;
+  /** Sets how many steps it may take from now on. */
+  grant(steps: number): void;
+  /** Takes steps for what was done for it. */
+  spend(steps: number): void;
+  /** Below 0 when it has tried to take more than it may. */
+  left(): number;
+  /** Only with counters. @param object what the answer exports, or what one of its functions has made */
+  look?(object: object): Seen;
+}
+
+/** Compiles an answer. It never throws for what the answer is. */
+export function compileAnswer(typescript: Compiler, options: CompileOptions): Bundled {
+  try {
+    const plain = compiled(typescript, options);
+    return plain.kind === "bundled" && options.lines === true ? { ...plain, ...counted(typescript, options) } : plain;
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    return refused(`${options.name} is not TypeScript that can be read: it is nested too deeply`);
+  }
+}
+
+export function refused(...problems: readonly string[]): Bundled {
+  return { kind: "refused", problems: [...new Set(problems)] };
+}
+
+/** With counters a text is many times as long, and the compiler's time is limited. */
+const countedLettersMost = 30_000;
+
+/** An answer that cannot take counters is judged all the same. */
+function counted(typescript: Compiler, options: CompileOptions): { readonly counted?: CountedAnswer } {
+  if (options.source.length > countedLettersMost) return {};
+  try {
+    const { name, source: text } = options;
+    const { file, code } = observed(typescript, { name, text }, (statement) => declaredBy(typescript, statement));
+    const made = compiled(typescript, { ...options, source: code }, true);
+    return made.kind === "bundled" ? { counted: { script: made.script, file } } : {};
+  } catch {
+    return {};
+  }
+}
+
+function compiled(typescript: Compiler, options: CompileOptions, isObserved = false): Bundled {
+  const { name, imports = [], library = "{}" } = options;
+  const file = typescript.createSourceFile("answer.ts", options.source, typescript.ScriptTarget.ES2022);
+  const survey = surveyed(typescript, file, name);
+  const left = survey.isPlainScript ? [] : (options.exports ?? []).filter((wanted) => survey.hidden.has(wanted));
+  const source = left.length === 0 ? options.source : `${options.source}\nexport { ${left.join(", ")} };\n`;
+  const { outputText, diagnostics = [] } = typescript.transpileModule(source, {
+    fileName: "answer.ts",
+    reportDiagnostics: true,
+    compilerOptions: {
+      target: typescript.ScriptTarget.ES2022,
+      module: typescript.ModuleKind.CommonJS,
+      alwaysStrict: true,
+      removeComments: true,
+    },
+    transformers: { after: [countingSteps(typescript)] },
+  });
+  if (diagnostics.length > 0) {
+    const told = diagnostics.slice(0, 5).map(({ start = 0, messageText }) => {
+      const line = file.getLineAndCharacterOfPosition(Math.min(start, file.end)).line + 1;
+      return `${name}, line ${line} is not TypeScript: ${typescript.flattenDiagnosticMessageText(messageText, " ")}`;
+    });
+    return refused(...told);
+  }
+  const rule = `an answer may import from "distlab": ${imports.length === 0 ? "types only" : `types, and these values: ${imports.join(", ")}`}`;
+  const problems = [
+    ...survey.problems.map((problem) => problem.replace("{rule}", rule)),
+    ...loadingFaults(typescript, outputText, options, survey.loaded, rule),
+  ];
+  return problems.length > 0
+    ? refused(...problems)
+    : { kind: "bundled", script: programText(outputText, library, isObserved) };
+}
+
+/** What is read from the answer before its types are gone. */
+interface Survey {
+  /** Declared at the top, and not exported. */
+  readonly hidden: ReadonlySet<string>;
+  /** It sets `exports` itself. */
+  readonly isPlainScript: boolean;
+  /** What it would load while it runs. */
+  readonly loaded: ReadonlySet<string>;
+  readonly problems: readonly string[];
+}
+
+function surveyed(typescript: Compiler, file: ts.SourceFile, name: string): Survey {
+  const hidden = new Set<string>();
+  const loaded = new Set<string>();
+  const problems: string[] = [];
+  let isPlainScript = false;
+  const exported = new Set<string>();
+  for (const statement of file.statements) {
+    const isExported =
+      typescript.canHaveModifiers(statement) &&
+      statement.modifiers?.some(({ kind }) => kind === typescript.SyntaxKind.ExportKeyword) === true;
+    for (const declared of declaredBy(typescript, statement)) (isExported ? exported : hidden).add(declared);
+    if (typescript.isExportDeclaration(statement) && statement.exportClause !== undefined) {
+      if (typescript.isNamedExports(statement.exportClause)) {
+        for (const { name: alias } of statement.exportClause.elements) exported.add(alias.text);
+      }
+    }
+  }
+  const walk = (node: ts.Node, isWaiting: boolean): void => {
+    if (typescript.isAwaitExpression(node) && !isWaiting) {
+      const line = file.getLineAndCharacterOfPosition(node.getStart(file)).line + 1;
+      problems.push(`${name}, line ${line} waits ("await"): everything happens at once, without async`);
+    }
+    if (typescript.isCallExpression(node)) {
+      const [argument] = node.arguments;
+      const { expression } = node;
+      const isLoading =
+        expression.kind === typescript.SyntaxKind.ImportKeyword ||
+        (typescript.isIdentifier(expression) && expression.text === "require");
+      if (isLoading && argument !== undefined && typescript.isStringLiteralLike(argument)) {
+        loaded.add(argument.text);
+        problems.push(`${name} loads "${argument.text}" while it runs; {rule}`);
+      }
+    }
+    if (typescript.isPropertyAccessExpression(node) && typescript.isIdentifier(node.expression)) {
+      const of = node.expression.text;
+      if (of === "exports" || (of === "module" && node.name.text === "exports")) isPlainScript = true;
+    }
+    const inside = isWaiting || typescript.isFunctionLike(node);
+    typescript.forEachChild(node, (child) => walk(child, inside));
+  };
+  walk(file, false);
+  for (const one of exported) hidden.delete(one);
+  return { hidden, isPlainScript, loaded, problems };
+}
+
+/** The names of values that a statement declares. */
+export function declaredBy(typescript: Compiler, statement: ts.Statement): readonly string[] {
+  if (typescript.isVariableStatement(statement)) {
+    return statement.declarationList.declarations.flatMap(({ name }) => boundBy(typescript, name));
+  }
+  const isNamed =
+    typescript.isFunctionDeclaration(statement) ||
+    typescript.isClassDeclaration(statement) ||
+    typescript.isEnumDeclaration(statement);
+  return isNamed && statement.name !== undefined ? [statement.name.text] : [];
+}
+
+/** The names that a pattern binds. */
+export function boundBy(typescript: Compiler, name: ts.BindingName): readonly string[] {
+  if (typescript.isIdentifier(name)) return [name.text];
+  return name.elements.flatMap((element) =>
+    typescript.isOmittedExpression(element) ? [] : boundBy(typescript, element.name),
+  );
+}
+
+/** What is left of imports when types are gone is what the answer would use. */
+function loadingFaults(
+  typescript: Compiler,
+  output: string,
+  { name, imports = [] }: CompileOptions,
+  told: ReadonlySet<string>,
+  rule: string,
+): readonly string[] {
+  const file = typescript.createSourceFile("answer.js", output, typescript.ScriptTarget.ES2022);
+  const problems: string[] = [];
+  const walk = (node: ts.Node): void => {
+    if (typescript.isCallExpression(node) && typescript.isIdentifier(node.expression)) {
+      const [argument] = node.arguments;
+      if (node.expression.text === "require" && argument !== undefined && typescript.isStringLiteral(argument)) {
+        const { text } = argument;
+        if (text !== "distlab" && !told.has(text)) problems.push(`${name} imports "${text}"; ${rule}`);
+      }
+    }
+    // This is how the compiler writes the use of an import.
+    if (typescript.isPropertyAccessExpression(node) && typescript.isIdentifier(node.expression)) {
+      const value = node.name.text;
+      if (/^distlab_\d+$/.test(node.expression.text) && !imports.includes(value)) {
+        const allowed =
+          imports.length === 0 ? "only types may be" : `types may be, and these values: ${imports.join(", ")}`;
+        problems.push(`${name}: the value ${value} may not be imported from "distlab" here; ${allowed}`);
+      }
+    }
+    typescript.forEachChild(node, walk);
+  };
+  walk(file);
+  return problems;
+}
+
+/** A `Program`, as text. The answer's own names are in a function of their own, and may be any. */
+function programText(output: string, library: string, isObserved: boolean): string {
+  return `(() => {
+  let ${counterName} = 0;
+  const ${stopName} = () => { throw new RangeError("the answer has no steps left"); };
+  ${isObserved ? observerSource : ""}
+  return {
+    ${isObserved ? `look: ${observerName}.look,` : ""}
+    grant: (steps) => { ${counterName} = steps; },
+    spend: (steps) => { ${counterName} -= steps; },
+    left: () => ${counterName},
+    run() {
+      const library = ${library};
+      const module = { exports: {} };
+      ((exports, module, require) => { (() => {
+${output}
+      })(); })(module.exports, module, () => library);
+      return module.exports;
+    },
+  };
+})()`;
+}

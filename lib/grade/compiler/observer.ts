@@ -1,0 +1,125 @@
+/**
+ * What is added to a second copy of an answer, so that a learner can see it run: counters between its statements, and a
+ * way to read the variables that last from one call to the next. This copy decides no points.
+ */
+import type ts from "@tslab/typescript-for-tslab";
+import { withCounters } from "../../lines/counters";
+import type { Counted } from "../../lines/counters";
+import { Hits } from "../../lines/hits";
+import type { CodeFile, Hit } from "../../lines/model";
+import type { Compiler } from "./compile";
+
+/** Variables by name, with their values in words. */
+export type Variables = readonly (readonly [name: string, value: string])[];
+
+/** What has run since the last look, and what the answer holds now. */
+export interface Seen {
+  readonly hits: readonly Hit[];
+  /** Of the object: its fields, and the variables of the function that made it. */
+  readonly own: Variables;
+  /** At the top of the file. */
+  readonly shared: Variables;
+}
+
+/** The name of the observer in a compiled answer. */
+export const observerName = "distlab$observer";
+
+/** Statements that set it up there. */
+export const observerSource = `const ${observerName} = (${makeObserver.toString()})(new (${Hits.toString()})(), (${makeWords.toString()})());
+  const __ran = ${observerName}.ran;`;
+
+/** An answer's text with all that is added. No line moves. */
+export function observed(typescript: Compiler, file: Pick<CodeFile, "name" | "text">, declaredBy: Declared): Counted {
+  const counted = withCounters(typescript, file, "0");
+  const tree = typescript.createSourceFile("answer.ts", counted.code, typescript.ScriptTarget.ES2022);
+  const readers = ({ statements }: ts.Block | ts.SourceFile): string => {
+    const names = statements.filter((one) => typescript.isVariableStatement(one)).flatMap((one) => declaredBy(one));
+    return `[${names.map((name) => `[${JSON.stringify(name)}, () => ${name}]`).join(", ")}]`;
+  };
+  let code = `${counted.code}\n;${observerName}.top(${readers(tree)});\n`;
+  for (const body of outermostBodies(typescript, tree).toReversed()) {
+    const at = body.getStart(tree) + 1;
+    code = `${code.slice(0, at)}${observerName}.enter(() => ${readers(body)});${code.slice(at)}`;
+  }
+  return { file: counted.file, code };
+}
+
+type Declared = (statement: ts.Statement) => readonly string[];
+
+/** Of the functions that can make an object: those at the top of the file. */
+function outermostBodies(typescript: Compiler, tree: ts.SourceFile): readonly ts.Block[] {
+  const bodies: ts.Block[] = [];
+  const visit = (node: ts.Node): void => {
+    if (typescript.isClassLike(node)) return;
+    if (!typescript.isFunctionLike(node)) return typescript.forEachChild(node, visit);
+    const { body } = node as ts.FunctionLikeDeclaration;
+    if (body !== undefined && typescript.isBlock(body)) bodies.push(body);
+  };
+  visit(tree);
+  return bodies;
+}
+
+type Readers = readonly (readonly [name: string, read: () => unknown])[];
+
+/** Crosses to the answer as text, so it needs nothing from around it. */
+function makeObserver(hits: Hits, inWords: (value: unknown) => string) {
+  let top: Readers = [];
+  let entered: (() => Readers) | undefined;
+  const makers = new Map<unknown, Readers>();
+  const read = (readers: Readers, but?: object): Variables =>
+    readers.slice(0, 40).flatMap(([name, reader]) => {
+      try {
+        const value = reader();
+        return typeof value === "function" || (but && value === but) ? [] : [[name, inWords(value)] as const];
+      } catch {
+        // The function returned before it declared this variable.
+        return [];
+      }
+    });
+  return {
+    ran: (file: number, site: number, outcome?: 0 | 1): void => hits.add(file, site, outcome),
+    top: (readers: Readers): void => void (top = readers),
+    enter: (readers: () => Readers): void => void (entered ??= readers),
+    /** An object is first looked at when it has just been made, by the first function that was entered. */
+    look(object: object): Seen {
+      if (!makers.has(object)) makers.set(object, entered?.() ?? []);
+      entered = undefined;
+      const fields = Object.entries(Object.getOwnPropertyDescriptors(object)).flatMap(([name, field]): Readers =>
+        field.enumerable === true && "value" in field ? [[`this.${name}`, () => field.value]] : [],
+      );
+      return { hits: hits.take(), own: read([...makers.get(object)!, ...fields], object), shared: read(top) };
+    },
+  };
+}
+
+/** Any value as it is written in code, of a large one the beginning. It calls no getter. Crosses as text, too. */
+function makeWords(): (value: unknown) => string {
+  let left = 0;
+  const list = <Item>(items: Iterable<Item>, each: (item: Item) => string): string => {
+    const parts: string[] = [];
+    for (const item of items) {
+      parts.push(left > 0 ? each(item) : "…");
+      if (parts.at(-1) === "…") break;
+    }
+    return parts.join(", ");
+  };
+  const braced = (text: string): string => (text === "" ? "{}" : `{ ${text} }`);
+  const written = (value: unknown, depth: number): string => {
+    left -= 1;
+    if (typeof value === "string") return JSON.stringify(value.slice(0, 100));
+    if (typeof value === "function") return "a function";
+    if (typeof value !== "object" || value === null) return String(value);
+    if (depth > 4) return "{ … }";
+    const inner = (item: unknown): string => written(item, depth + 1);
+    if (Array.isArray(value)) return `[${list(value, inner)}]`;
+    if (value instanceof Set) return `Set ${braced(list(value, inner))}`;
+    if (value instanceof Map) return `Map ${braced(list(value, ([key, item]) => `${inner(key)} => ${inner(item)}`))}`;
+    const field = (name: string): string =>
+      `${name.slice(0, 100)}: ${inner(Object.getOwnPropertyDescriptor(value, name)?.value)}`;
+    return braced(list(Object.keys(value), field));
+  };
+  return (value) => {
+    left = 300;
+    return written(value, 0);
+  };
+}

@@ -1,0 +1,137 @@
+/**
+ * TypeScript's opinion of answers, by any of its compilers. Nothing of Node's is needed: a site's page asks, too. The
+ * second answer takes a tenth of the time of the first.
+ */
+import { dirname, join } from "node:path";
+import type ts from "@tslab/typescript-for-tslab";
+import type { Compiler } from "./compile";
+import { importedNames, importedTypes, wholeLibrary } from "./imported-types";
+import type { TypeFault } from "../check-answer";
+
+/** By the compiler's version and the course's folder. */
+const services = new Map<string, Service>();
+
+interface Service {
+  readonly typescript: Compiler;
+  readonly service: ts.LanguageService;
+  set(path: string, content?: string): void;
+}
+
+/** What a file holds while it is looked at, if not what is on the disk; each text has a number of its own. */
+interface Held {
+  readonly content: string | undefined;
+  readonly version: number;
+}
+
+function serviceOf(root: string, typescript: Compiler): Service {
+  const key = `${typescript.version} ${root}`;
+  const known = services.get(key);
+  if (known) return known;
+  const held = new Map<string, Held>();
+  const library = new ImportedLibrary(root, typescript.sys);
+  const host = hostOf(typescript, root, held, library);
+  const made = {
+    typescript,
+    service: typescript.createLanguageService(host),
+    set(path: string, content?: string) {
+      library.add(content ?? typescript.sys.readFile(path) ?? "");
+      const old = held.get(path);
+      if (old === undefined || old.content !== content) held.set(path, { content, version: (old?.version ?? 0) + 1 });
+    },
+  };
+  services.set(key, made);
+  return made;
+}
+
+/** Answers have no types of Node's, yet may print: guest.ts gives them this much of a console. No such file exists. */
+const printing = {
+  name: "what-answers-may-print-with.d.ts",
+  text: `declare const console: { readonly [way in "log" | "info" | "warn" | "error" | "debug" | "table" | "trace"]: (...given: unknown[]) => void };`,
+};
+
+/** The library as the answers see it that have been looked at so far. No such file exists. */
+class ImportedLibrary {
+  readonly path: string;
+  readonly #files: ts.System;
+  readonly #names = new Set<string>();
+  #isWhole = false;
+  text = "";
+  version = 0;
+
+  constructor(root: string, files: ts.System) {
+    this.#files = files;
+    this.path = join(root, "lib", "dist", "what-answers-import.d.ts");
+  }
+
+  add(answer: string): void {
+    const names = importedNames(answer);
+    const isNew = names === null ? !this.#isWhole : names.some((name) => !this.#names.has(name));
+    if (!isNew && this.version > 0) return;
+    for (const name of names ?? []) this.#names.add(name);
+    this.#isWhole ||= names === null;
+    this.text = this.#isWhole ? wholeLibrary : this.#typesOf(this.#names);
+    this.version += 1;
+  }
+
+  #typesOf(names: ReadonlySet<string>): string {
+    return importedTypes(this.#files, join(dirname(this.path), "index.d.ts"), names);
+  }
+}
+
+function hostOf(
+  typescript: Compiler,
+  root: string,
+  held: ReadonlyMap<string, Held>,
+  library: ImportedLibrary,
+): ts.LanguageServiceHost {
+  const { sys } = typescript;
+  const options = {
+    // ES2022, ESNext, bundler: the numbers of TypeScript's own enumerations.
+    target: 9,
+    module: 99,
+    moduleResolution: 100,
+    lib: ["lib.es2023.d.ts"],
+    strict: true,
+    noUncheckedIndexedAccess: true,
+    exactOptionalPropertyTypes: true,
+    skipLibCheck: true,
+    noEmit: true,
+    types: [],
+    paths: { distlab: [library.path] },
+  };
+  return {
+    readFile: (path) => sys.readFile(path),
+    directoryExists: (path) => sys.directoryExists(path),
+    getDirectories: (path) => sys.getDirectories(path),
+    useCaseSensitiveFileNames: () => sys.useCaseSensitiveFileNames,
+    getCompilationSettings: () => options,
+    getScriptFileNames: () => [join(root, printing.name), ...held.keys()],
+    fileExists: (path: string) => path === library.path || sys.fileExists(path),
+    getScriptVersion(path: string) {
+      if (path === library.path) return String(library.version);
+      return `${held.get(path)?.version ?? 0} ${sys.getModifiedTime?.(path)?.getTime() ?? 0}`;
+    },
+    getScriptSnapshot(path: string) {
+      const made = { [join(root, printing.name)]: printing.text, [library.path]: library.text };
+      const text = made[path] ?? held.get(path)?.content ?? sys.readFile(path);
+      if (text === undefined) return undefined;
+      // Declarations have long comments for editors, which would be parsed as well.
+      const read = path.endsWith(".d.ts") ? text.replaceAll(/\/\*\*[^]*?\*\//g, "") : text;
+      return typescript.ScriptSnapshot.fromString(read);
+    },
+    getCurrentDirectory: () => root,
+    getDefaultLibFileName: (settings) => typescript.getDefaultLibFilePath(settings),
+  };
+}
+
+/** @param content stands for what is in the file */
+export function faultsBy(compiler: Compiler, root: string, path: string, content?: string): readonly TypeFault[] {
+  const { typescript, service, set } = serviceOf(root, compiler);
+  set(path, content);
+  const found = [...service.getSyntacticDiagnostics(path), ...service.getSemanticDiagnostics(path)];
+  return found.map(({ file, start, length = 0, messageText }) => {
+    const line = file && start !== undefined ? file.getLineAndCharacterOfPosition(start).line + 1 : 0;
+    const message = typescript.flattenDiagnosticMessageText(messageText, " ");
+    return { from: start ?? 0, to: (start ?? 0) + length, line, message };
+  });
+}

@@ -1,0 +1,186 @@
+/** A result in words, for a terminal and for whoever has no pictures. */
+import type { CheckResult, ExerciseResult, ShownRun } from "../result";
+
+/** How words are set off; plain by default. */
+export interface Emphasis {
+  good(text: string): string;
+  bad(text: string): string;
+  quiet(text: string): string;
+  strong(text: string): string;
+}
+
+const same = (text: string): string => text;
+const plain: Emphasis = { good: same, bad: same, quiet: same, strong: same };
+
+/** How a result is told. */
+export interface ExplainOptions {
+  /** Default: none. */
+  readonly emphasis?: Emphasis;
+  /** Whether long runs are told whole, instead of their beginning and their end. Default false. */
+  readonly full?: boolean;
+  /** Whether diagrams are drawn as text. Default true. */
+  readonly diagram?: boolean;
+  /** What to do to see all of a run that is told in part. Default: the command that tells it. */
+  readonly seeAll?: string;
+}
+
+type Manner = Required<ExplainOptions>;
+
+/** All of an exercise's result: a line for each check, and the first that failed in full. */
+export function explainResult(result: ExerciseResult, options: ExplainOptions = {}): string {
+  const { id, title, score, maxScore, checks, problems, typeErrors, printed, difference } = result;
+  const manner = mannerOf(options, `distlab check ${id} --full`);
+  const { emphasis } = manner;
+  const head = `${emphasis.strong(title)}  ${score} of ${maxScore} points  ${emphasis.quiet(id)}`;
+  const lines = [head, ...problems.map((problem) => `  ${emphasis.bad("!")} ${problem}`)];
+  for (const check of checks) lines.push(checkLine(check, emphasis));
+  // A check that a problem kept from running has nothing of its own to say; what came before it was found, and is told.
+  for (const check of tellingFailures(checks))
+    if (!problems.includes(check.message)) lines.push("", ...failureLines(check, manner));
+  if (typeErrors.length > 0) lines.push("", "TypeScript says:", ...typeErrors.slice(0, 5).map((error) => `  ${error}`));
+  if (printed.length > 0) lines.push("", "Your code printed:", ...beginning(printed).map((line) => `  ${line}`));
+  const lead = predictionVerdict(result) ?? emphasis.quiet("And then:");
+  if (difference !== undefined) lines.push("", `${lead} ${difference}`);
+  return lines.join("\n");
+}
+
+/** Whether a prediction was right, in words that its explanation can follow. Null for other results. */
+export function predictionVerdict({ prediction }: Pick<ExerciseResult, "prediction">): string | null {
+  if (prediction === undefined) return null;
+  const { chosen, right } = prediction;
+  if (chosen === right) return "Your prediction was right.";
+  return `Your prediction was wrong, which costs no points. You chose “${chosen}”, and the answer is “${right}”.`;
+}
+
+/** A longer run explains nothing that the first failure does not say in a sentence. */
+const eventsReadMost = 60;
+/** After a case that can be followed by hand, only a very short run adds something. */
+const eventsAddedMost = 12;
+
+/**
+ * The failures that are told in full: the first, since checks go from simple to hard, and the first with a run that can
+ * be read.
+ */
+export function tellingFailures(checks: readonly CheckResult[]): readonly CheckResult[] {
+  const wrong = checks.filter(({ passed }) => !passed);
+  const most = wrong[0]?.calls === undefined ? eventsReadMost : eventsAddedMost;
+  const shown = wrong.find(({ run }) => run?.bundle !== undefined && run.size <= most);
+  return wrong.filter((check) => check === wrong[0] || check === shown);
+}
+
+const printedShown = 20;
+
+function beginning(printed: readonly string[]): readonly string[] {
+  return printed.length <= printedShown ? printed : [...printed.slice(0, printedShown), "… and more"];
+}
+
+/** One check's result by itself. */
+export function explainCheck(check: CheckResult, options: ExplainOptions = {}): string {
+  const manner = mannerOf(options, "");
+  return check.passed ? checkLine(check, manner.emphasis) : failureLines(check, manner).join("\n");
+}
+
+function mannerOf(options: ExplainOptions, seeAll: string): Manner {
+  return { emphasis: plain, full: false, diagram: true, seeAll, ...options };
+}
+
+function checkLine({ passed, name, points, maxPoints, coverage, message }: CheckResult, emphasis: Emphasis): string {
+  const mark = passed ? emphasis.good("✓") : emphasis.bad("✗");
+  const more = coverage ?? (passed && message !== "as expected" ? message : undefined);
+  return `  ${mark} ${name}  ${emphasis.quiet(`${points}/${maxPoints}${more === undefined ? "" : ` · ${more}`}`)}`;
+}
+
+function failureLines(check: CheckResult, manner: Manner): readonly string[] {
+  const { name, message, run, replay, hint } = check;
+  const { emphasis } = manner;
+  const lines = [`${emphasis.bad("✗")} ${emphasis.strong(name)}`, `  ${message}`];
+  lines.push(...expectation(check).map((line) => `  ${line}`));
+  lines.push(...caseLines(check).map((line) => (line === "" ? line : `  ${line}`)));
+  if (run !== undefined) {
+    lines.push("", ...runLines(run, runTitle(run, check.kind), manner));
+    if (replay !== undefined) {
+      lines.push("", "  To replay it in a notebook cell:", ...replay.split("\n").map((line) => `    ${line}`));
+    }
+  }
+  if (hint !== undefined) lines.push("", `  ${emphasis.quiet("Where to look:")} ${plainHint(hint)}`);
+  return lines;
+}
+
+/** What stands above the calls of a failing case. */
+export const callsTitle = "The case, step by step";
+
+/** The calls that lead to a failure, and what else is said of them. */
+export function caseLines({ calls, note }: CheckResult): readonly string[] {
+  return [...(note === undefined ? [] : [note]), ...(calls === undefined ? [] : ["", `${callsTitle}:`, ...calls])];
+}
+
+/** A hint without the asterisks around stressed words, for readers of plain text. Code stays as it is. */
+export const plainHint = (hint: string): string =>
+  hint
+    .split("`")
+    .map((words, at) => (at % 2 === 1 ? words : words.replaceAll(/\*(\S[^*]*?)\*(?!\w)/g, "$1")))
+    .join("`");
+
+/** What was expected and what happened, unless the sentence says both already. */
+export function expectation({ message, expected, happened }: CheckResult): readonly string[] {
+  if (message.includes(`expected ${expected}, got ${happened}`)) return [];
+  return [
+    ...(expected === undefined ? [] : [`expected: ${expected}`]),
+    ...(happened === undefined ? [] : [`happened: ${happened}`]),
+  ];
+}
+
+function runLines(run: ShownRun, title: string, { full, diagram, seeAll }: Manner): readonly string[] {
+  const lines = [`  ${title}`, ...(full ? numbered(run.lines) : shortened(run.lines, seeAll))];
+  if (!diagram || run.diagram === "") return lines;
+  const rows = run.diagram.split("\n").map((line) => `  ${line}`);
+  return [...lines, "", ...(full ? rows : cutInTheMiddle(rows, seeAll))];
+}
+
+/** What stands above a failing run. A schedule was the learner's choice: it is played as it is, right or wrong. */
+export function runTitle({ size }: Pick<ShownRun, "size">, kind: CheckResult["kind"]): string {
+  const events = `${size} event${size === 1 ? "" : "s"}`;
+  if (kind === "schedule") return `Your schedule, ${events}:`;
+  if (size === 0) return "It fails at start-up, before any message arrives or timer fires.";
+  return `The ${kind === "example" ? "" : "smallest "}run that shows the problem, ${events}:`;
+}
+
+const numbered = (lines: readonly string[]): readonly string[] =>
+  lines.map((line, index) => `  ${String(index + 1).padStart(3)}. ${line}`);
+
+const lineMost = 320;
+/** How many lines may come round again and again, such as a request, its reply and a timer. */
+const roundMost = 8;
+
+/** The numbered lines of a run. What only repeats the lines before it, at later times, is counted instead. */
+export function shortened(lines: readonly string[], seeAll = ""): readonly string[] {
+  const timeless = lines.map((line) => line.replaceAll(/^\s*\d+\.\d+|[\d.,]+ ms\b/g, "").trim());
+  const all = numbered(lines).map((line) => (line.length > lineMost ? `${line.slice(0, lineMost - 1)}…` : line));
+  const kept: string[] = [];
+  for (let at = 0; at < all.length; at++) {
+    let [round, repeated] = [0, 0];
+    for (let length = 1; length <= Math.min(roundMost, at); length++) {
+      let end = at;
+      while (end < all.length && timeless[end] === timeless[end - length]) end += 1;
+      const whole = end - at - ((end - at) % length);
+      if (whole >= Math.max(4, 2 * length) && whole > repeated) [round, repeated] = [length, whole];
+    }
+    const what = round === 1 ? `event ${at} happens` : `events ${at - round + 1} to ${at} happen`;
+    kept.push(repeated === 0 ? all[at]! : `       … ${what} ${repeated / round} more times …${whereAll(seeAll)}`);
+    at += Math.max(0, repeated - 1);
+  }
+  return cutInTheMiddle(kept, seeAll);
+}
+
+const whereAll = (seeAll: string): string => (seeAll === "" ? "" : ` (${seeAll} shows all)`);
+
+const firstKept = 25;
+const lastKept = 15;
+
+/** The first and the last lines of many: how it begins, and what goes wrong. */
+export function cutInTheMiddle(lines: readonly string[], seeAll = ""): readonly string[] {
+  const left = lines.length - firstKept - lastKept;
+  // A line about a few that are missing is no shorter than they are.
+  if (left < 5) return lines;
+  return [...lines.slice(0, firstKept), `       … ${left} more lines …${whereAll(seeAll)}`, ...lines.slice(-lastKept)];
+}

@@ -1,0 +1,38 @@
+/** What the events of a failing run do not show: the states at its end. */
+import type { Data, NodeId } from "../../protocol";
+import { prefixOf } from "../../seeds/prefix";
+import { ScheduleReplayer } from "../../seeds/replayer";
+import type { Traced } from "../../trace/replay";
+import { dataText } from "../../trace/text";
+import type { Outcome } from "../exercise";
+
+/** More than this hides the run. */
+const stateMost = 320;
+const statesMost = 1000;
+
+type States = { readonly [node: NodeId]: unknown };
+
+/** The states at the end of a run, as far as they are short. Of a long one, the fields that its protocol draws. */
+export function statesNote({ protocols, trace }: Traced, states: States): Pick<Outcome, "note"> {
+  const texts = Object.entries(protocols).flatMap(([node, protocol]) => {
+    const state = (states[node] ?? null) as Data;
+    if (state === null) {
+      const last = trace.events.findLast((one) => (one.kind === "crash" || one.kind === "start") && one.node === node);
+      return last?.kind === "crash" ? [`${node} is down`] : [];
+    }
+    const whole = dataText(state);
+    const text = whole.length <= stateMost ? whole : dataText((protocol.view?.(state as never).fields ?? {}) as Data);
+    return text === "{}" || text.length > stateMost ? [] : [`${node} has ${text}`];
+  });
+  const note = `At the end of the run below, ${texts.join("; ")}.`;
+  return texts.length === 0 || note.length > statesMost ? {} : { note };
+}
+
+/** The same for a run by an exact schedule, or from the checker: it is played again. */
+export function endingOf(traced: Traced): Pick<Outcome, "note"> {
+  const { participants, schedule } = prefixOf(traced, traced.trace.events.length - 1);
+  const replay = new ScheduleReplayer({ ...participants, properties: [] }, schedule, { trace: false });
+  if (!schedule.moves.every((move) => replay.play(move)) || replay.isOver) return {};
+  const { world } = replay;
+  return statesNote(traced, Object.fromEntries(world.nodes.map((node) => [node, world.state(node)])));
+}

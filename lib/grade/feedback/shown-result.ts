@@ -1,0 +1,16 @@
+/** A result as the outputs of a notebook's cell: its words, then the run that shows the problem. */
+import type { MimeBundle } from "../../draw/drawing";
+import { explainResult, tellingFailures } from "./explain";
+import type { ExerciseResult } from "../result";
+
+/** Says that an output is a check's: it depends on the reader's answer, so a comparison of chapters leaves it out. */
+export const checkMimeType = "application/vnd.distlab.check+json";
+
+export function resultBundles(result: ExerciseResult): readonly MimeBundle[] {
+  const { id, score, maxScore, checks } = result;
+  const mark = { [checkMimeType]: { id, score, maxScore } };
+  const text = explainResult(result, { diagram: false, seeAll: "the player below" });
+  const run = tellingFailures(checks).find(({ run: shown }) => shown?.bundle !== undefined)?.run?.bundle;
+  const words = { ...mark, "text/plain": text };
+  return run === undefined ? [words] : [words, { ...run, ...mark }];
+}

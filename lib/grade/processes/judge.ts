@@ -1,0 +1,79 @@
+/**
+ * Judges one answer by its exercise's checks, in a realm of its own: in the thread that `check` starts, and in the
+ * sandbox of `distlab grade`. Each result is told as soon as it is there, so that what has been earned is kept whatever
+ * happens next.
+ */
+import { AnswerError } from "../realm/answer";
+import { caseSteps } from "../feedback/case-steps";
+import type { Copies } from "../feedback/case-steps";
+import type { Exercise } from "../exercise";
+import type { JudgedAnswer } from "../realm/guest-answer";
+import { withLimits } from "../realm/limited-checks";
+import { TakesTooLong, withTimeLimit, realmAnswer } from "../realm/realm";
+import { runChecks } from "../checks/run-checks";
+import type { Failure } from "../checks/run-checks";
+import type { Judgement, Told } from "./messages";
+
+export type { Judgement, Told } from "./messages";
+
+/** Where an answer runs while it is judged, and what stops it there. */
+export interface Confinement {
+  load(script: string, options: { readonly millisecondsMax: number }): JudgedAnswer;
+  readonly withTimeLimit: typeof withTimeLimit;
+}
+
+const inRealm: Confinement = { load: realmAnswer, withTimeLimit };
+
+/** Judges, and tells what comes of it. Never throws for what the answer does. */
+export function judgeScript(
+  exercise: Exercise,
+  judgement: Judgement,
+  tell: (told: Told) => void,
+  confinement: Confinement = inRealm,
+): void {
+  const { script, counted, seedOffset, drawings, only, verdictOf, checkMsMax } = judgement;
+  const unfinished = new Set<string>();
+  const limited = withLimits(
+    exercise,
+    (run) => confinement.withTimeLimit(checkMsMax, run),
+    (name, why) => {
+      unfinished.add(name);
+      tell({ kind: "unfinished", what: `"${name}" ${why}` });
+    },
+  );
+  try {
+    const load = (text: string): JudgedAnswer => confinement.load(text, { millisecondsMax: checkMsMax });
+    const answer = confinement.withTimeLimit(checkMsMax, () => load(script));
+    const failures: Failure[] = [];
+    runChecks(limited, answer, {
+      seedOffset,
+      drawings,
+      ...(only === undefined ? {} : { only }),
+      ...(verdictOf === undefined ? {} : { verdictOf }),
+      ...(counted === undefined ? {} : { onFailure: (failure) => failures.push(failure) }),
+      onResult: (result) => {
+        if (!unfinished.has(result.name)) tell({ kind: "result", result });
+      },
+    });
+    tell({ kind: "printed", lines: answer.printed() });
+    if (counted !== undefined && failures.length > 0) {
+      tell({ kind: "judged" });
+      const finished = failures.filter(({ name }) => !unfinished.has(name));
+      confinement.withTimeLimit(checkMsMax, () =>
+        tellCases(finished, { judged: answer, counted: load(counted) }, tell),
+      );
+    }
+  } catch (error) {
+    if (error instanceof AnswerError) tell({ kind: "problem", problem: error.message });
+    else if (error instanceof TakesTooLong) tell({ kind: "unfinished", what: `loading the answer ${error.message}` });
+    else throw error;
+  }
+  tell({ kind: "done" });
+}
+
+function tellCases(failures: readonly Failure[], copies: Copies, tell: (told: Told) => void): void {
+  for (const failure of failures) {
+    const steps = caseSteps(failure, copies);
+    if (steps !== undefined) tell({ kind: "case", check: failure.name, steps });
+  }
+}

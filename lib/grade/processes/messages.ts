@@ -1,0 +1,87 @@
+/**
+ * What is said between whoever wants an answer judged and the thread, process or worker that judges it: plain data, and
+ * the words for what its limits have ended.
+ */
+import type { CheckResult } from "../result";
+
+/** An exercise's checks as one module, which another thread can run as well. */
+export interface ChecksModule {
+  readonly id: string;
+  readonly path: string;
+  readonly text: string;
+}
+
+/** What is judged, and how. */
+export interface Judgement {
+  /** The answer, as `bundleAnswer` made it. */
+  readonly script: string;
+  /** The same with counters, where the lines of failing cases are wanted. */
+  readonly counted?: string;
+  readonly seedOffset: number;
+  readonly drawings: "none" | "smallest" | "all";
+  /** The name of the one check that is to be run. */
+  readonly only?: string;
+  /** The name of the one check whose verdict is wanted, without any explanation. */
+  readonly verdictOf?: string;
+  /** After so many milliseconds a check is given up. This is no verdict: see `TakesTooLong`. */
+  readonly checkMsMax: number;
+}
+
+/** What is told of it. */
+export type Told =
+  | { readonly kind: "result"; readonly result: CheckResult }
+  | { readonly kind: "problem"; readonly problem: string }
+  /** The machine has ended something: what, and why. */
+  | { readonly kind: "unfinished"; readonly what: string }
+  | { readonly kind: "printed"; readonly lines: readonly string[] }
+  /** All that counts has been told. Only cases follow. */
+  | { readonly kind: "judged" }
+  /** The steps of the case in which a check fails, for `steppedCase` to read. */
+  | { readonly kind: "case"; readonly check: string; readonly steps: unknown }
+  | { readonly kind: "done" };
+
+/** What whoever judges is to do. */
+export interface Task {
+  readonly checks: ChecksModule;
+  readonly judgement: Judgement;
+}
+
+/** What judging an answer may take at most. */
+export interface JudgeLimits {
+  readonly timeMsMax: number;
+  readonly memoryMbMax: number;
+}
+
+/** What became known of an answer. */
+export interface Found {
+  readonly results: CheckResult[];
+  readonly problems: string[];
+  readonly printed: string[];
+  /** What the machine's limits ended. */
+  readonly unfinished: string[];
+  /** These two as they were when all verdicts were known. What goes wrong later costs only the cases. */
+  judged?: Pick<Found, "problems" | "unfinished">;
+  /** By the names of the checks. */
+  cases?: ReadonlyMap<string, unknown>;
+}
+
+export const nothingYet = (): Found => ({ results: [], problems: [], printed: [], unfinished: [] });
+
+/** Adds what was told to what is known. */
+export function note(found: Found, told: Exclude<Told, { readonly kind: "done" }>): void {
+  if (told.kind === "result") found.results.push(told.result);
+  else if (told.kind === "problem") found.problems.push(told.problem);
+  else if (told.kind === "unfinished") found.unfinished.push(told.what);
+  else if (told.kind === "judged") found.judged = { problems: [...found.problems], unfinished: [...found.unfinished] };
+  else if (told.kind === "case") found.cases = new Map(found.cases).set(told.check, told.steps);
+  else found.printed.push(...told.lines);
+}
+
+export const tookLonger = (milliseconds: number): string =>
+  `took longer than ${milliseconds < 1000 ? `${milliseconds} ms` : `${Math.round(milliseconds / 100) / 10} s`}`;
+
+export const tookMemory = (megabytes: number): string => `took more than ${megabytes} MB of memory`;
+
+/** Whether a process of Node's ended for want of memory. @param lastWords what it wrote on standard error */
+export const saysOutOfMemory = (lastWords: string): boolean =>
+  /out of memory|allocation failed|bad_alloc|invalid size error/i.test(lastWords);

@@ -1,0 +1,134 @@
+/**
+ * The processes in which answers are judged: whatever an answer does, no more than its process ends. One whose answer
+ * came to its own end is used again, because it has the library ready.
+ */
+import { spawn } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
+import type { Socket } from "node:net";
+import { join } from "node:path";
+import { note, nothingYet, saysOutOfMemory, tookLonger, tookMemory } from "./messages";
+import type { Found, JudgeLimits, Task, Told } from "./messages";
+
+/** A process that judges one answer after the other. */
+interface Judge {
+  /** What it was started with. */
+  readonly kind: string;
+  readonly child: ChildProcess;
+  /** The last that it has written on standard error. */
+  readonly lastWords: () => string;
+}
+
+const kindOf = (root: string, memoryMbMax: number): string =>
+  `${memoryMbMax} ${join(root, "lib", "dist", "grade", "processes", "judge-process.js")}`;
+
+/** Has a process load the library, while whoever calls this prepares what it is to judge. */
+export function prepareJudge(root: string, memoryMbMax: number): void {
+  const kind = kindOf(root, memoryMbMax);
+  if (!idle.some(({ judge }) => judge.kind === kind)) keep(started(kind));
+}
+
+/** Judges an answer in a process of its own. @param root the course's folder, with the built library */
+export function judgedApart(task: Task, { timeMsMax, memoryMbMax }: JudgeLimits, root: string): Promise<Found> {
+  const kind = kindOf(root, memoryMbMax);
+  const judge = takeIdle(kind) ?? started(kind);
+  const { child } = judge;
+  const found = nothingYet();
+  return new Promise((resolve) => {
+    let settled = false;
+    const settle = (isGood: boolean): void => {
+      if (settled) return;
+      settled = true;
+      clearTimeout(timer);
+      forgetAbout(child);
+      if (isGood && found.unfinished.length === 0) keep(judge);
+      else end(child);
+      resolve(found);
+    };
+    const endBy = (what: string): void => {
+      found.unfinished.push(what);
+      settle(false);
+    };
+    // It keeps this process alive until there is a result; the judge does not.
+    const timer = setTimeout(() => endBy(`the answer ${tookLonger(timeMsMax)}`), timeMsMax);
+    child.on("message", (told: Told) => {
+      if (told.kind === "done") settle(true);
+      else note(found, told);
+    });
+    child.on("error", (error) => {
+      found.problems.push(`the answer could not be checked: ${error.message}`);
+      settle(false);
+    });
+    // "close" and not "exit": then its last words have been read.
+    child.on("close", (code, signal) => {
+      const words = judge.lastWords();
+      if (saysOutOfMemory(words)) return endBy(`the answer ${tookMemory(memoryMbMax)}`);
+      endBy(`the process that checked the answer ended (${signal ?? `exit code ${code}`})`);
+    });
+    child.send(task);
+  });
+}
+
+/** A process that waits for work. */
+interface Idle {
+  readonly judge: Judge;
+  readonly timer: ReturnType<typeof setTimeout>;
+  readonly forget: () => void;
+}
+
+const idle: Idle[] = [];
+/** Two answers are rarely checked at the same time, and more never. */
+const idleMax = 2;
+/** A process holds some 120 MB. */
+const idleMsMax = 120_000;
+const lastWordsMax = 8192;
+
+function started(kind: string): Judge {
+  const [megabytes = "", ...path] = kind.split(" ");
+  const child = spawn(process.execPath, [path.join(" "), megabytes], {
+    stdio: ["ignore", "ignore", "pipe", "ipc"],
+    windowsHide: true,
+  });
+  let words = "";
+  const complaints = child.stderr as unknown as Socket;
+  complaints.on("data", (part: Buffer) => (words = (words + part.toString()).slice(-lastWordsMax)));
+  complaints.unref();
+  child.unref();
+  child.channel?.unref();
+  return { kind, child, lastWords: () => words };
+}
+
+/** Works on every system, and whatever the process does. */
+function end(child: ChildProcess): void {
+  child.on("error", () => undefined);
+  child.kill("SIGKILL");
+}
+
+function takeIdle(kind: string): Judge | undefined {
+  // One that has just ended is forgotten a moment later.
+  const at = idle.findIndex(({ judge }) => judge.kind === kind && judge.child.connected);
+  if (at === -1) return undefined;
+  const [{ judge, timer }] = idle.splice(at, 1) as [Idle];
+  clearTimeout(timer);
+  forgetAbout(judge.child);
+  return judge;
+}
+
+function forgetAbout(child: ChildProcess): void {
+  for (const event of ["message", "error", "close"]) child.removeAllListeners(event);
+}
+
+/** It does not keep this process alive. */
+function keep(judge: Judge): void {
+  const { child } = judge;
+  const forget = (): void => {
+    const at = idle.findIndex((one) => one.judge === judge);
+    if (at !== -1) clearTimeout(idle.splice(at, 1)[0]!.timer);
+    end(child);
+  };
+  child.on("error", forget);
+  child.on("close", forget);
+  const timer = setTimeout(forget, idleMsMax);
+  timer.unref();
+  idle.push({ judge, timer, forget });
+  if (idle.length > idleMax) idle[0]!.forget();
+}

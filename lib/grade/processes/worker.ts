@@ -1,0 +1,15 @@
+/** What runs in a thread of judge-process.ts: it judges one answer after the other. */
+import { parentPort } from "node:worker_threads";
+import { judgeScript } from "./judge";
+import { exerciseOf } from "../loader";
+import { library } from "../modules";
+import type { Task } from "./messages";
+
+if (parentPort !== null) {
+  const port = parentPort;
+  port.on("message", ({ checks, judgement }: Task) => {
+    judgeScript(exerciseOf(checks), judgement, (told) => port.postMessage(told));
+  });
+  // Before there is anything to judge.
+  library();
+}

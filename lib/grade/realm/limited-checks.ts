@@ -1,0 +1,46 @@
+/** Checks that are given up when they take too long, or more memory than there is. */
+import { OutOfMemory } from "../../verify/counted";
+import type { Exercise, Outcome, SmallCase } from "../exercise";
+import { TakesTooLong } from "./realm";
+
+/**
+ * The same exercise, with a time limit on each of its checks.
+ * @param limited runs one check under its limit
+ * @param onUnfinished is told which check was given up, and why: "took longer than 10 s". What comes of it is no result
+ */
+export function withLimits(
+  exercise: Exercise,
+  limited: (run: () => Outcome) => Outcome,
+  onUnfinished: (name: string, why: string) => void,
+): Exercise {
+  const checks = exercise.checks.map((check): Exercise["checks"][number] => ({
+    ...check,
+    ...(check.smallCase && { smallCase: withinLimit(check.smallCase, limited) }),
+    run(answer, setting) {
+      try {
+        return limited(() => check.run(answer, setting));
+      } catch (error) {
+        if (error instanceof TakesTooLong || error instanceof OutOfMemory) onUnfinished(check.name, error.message);
+        throw error;
+      }
+    },
+  }));
+  return { ...exercise, checks };
+}
+
+/** A small case that takes too long shows nothing: its check has been judged already. */
+function withinLimit(smallCase: SmallCase, limited: (run: () => Outcome) => Outcome): SmallCase {
+  return {
+    ...smallCase,
+    run(answer) {
+      try {
+        limited(() => {
+          smallCase.run(answer);
+          return { passed: true, message: "as expected" };
+        });
+      } catch (error) {
+        if (!(error instanceof TakesTooLong)) throw error;
+      }
+    },
+  };
+}

@@ -1,0 +1,27 @@
+/** Checks what `simulate`, `explore` and `checkSeeds` are all given: clients and properties. */
+import { checkOneOf, OptionError } from "./errors";
+import type { NodeId } from "../protocol";
+
+/** @throws OptionError unless it is a record of scripts whose names no node has */
+export function checkClients(clients: unknown, nodes: readonly NodeId[]): void {
+  const isRecord = typeof clients === "object" && clients !== null && !Array.isArray(clients);
+  if (!isRecord) throw new OptionError("clients", clients, "a record: { ann: function* (client) { … } }");
+  for (const [name, script] of Object.entries(clients)) {
+    if (nodes.includes(name)) throw new OptionError("clients", name, "a name that no node has");
+    if (typeof script === "function") continue;
+    throw new OptionError(`clients.${name}`, script, "a generator: function* (client) { … }");
+  }
+}
+
+/** @throws OptionError that names the first that is not a property */
+export function checkProperties(properties: unknown): void {
+  if (!Array.isArray(properties)) throw new OptionError("properties", properties, "a list: [always(…), sometimes(…)]");
+  for (const [index, property] of (properties as readonly unknown[]).entries()) {
+    const path = `properties[${index}]`;
+    const { kind, name, holds } = (property ?? {}) as { kind?: unknown; name?: unknown; holds?: unknown };
+    if (typeof holds !== "function" || typeof name !== "string") {
+      throw new OptionError(path, property, 'always("a claim", (world) => …) or sometimes(…)');
+    }
+    checkOneOf(`${path}.kind`, kind, ["always", "sometimes", "canAlwaysReach"]);
+  }
+}

@@ -1,0 +1,54 @@
+/** How often what may go wrong in a run: one way to say it, for `simulate`, `explore` and `checkSeeds`. */
+import { OptionError, optionNames, refuseUnknown } from "./errors";
+import type { NodeId } from "../protocol";
+
+/** At most so many in a run: a number for all nodes together, or a number for each node that is named. */
+export type Bound = number | { readonly [node: NodeId]: number };
+
+/** How often what may go wrong in one run. What is left out does not happen; `Infinity` stands for "any number". */
+export interface FaultBounds {
+  /** A node stops: between two steps, or within one, when only its first effects take place. Default 0. */
+  readonly crashes?: Bound;
+  /** A node that stopped starts again with what it had saved. Default 0. */
+  readonly restarts?: Bound;
+  /** Crashes (they count as crashes as well) that also lose what was saved. Default 0. */
+  readonly lostSaves?: Bound;
+  /** Messages that the network loses. Default 0. */
+  readonly drops?: number;
+  /** Messages that arrive and stay on their way, to arrive again. Default 0. */
+  readonly duplicates?: number;
+}
+
+const knownOptions = optionNames<FaultBounds>({
+  crashes: true,
+  restarts: true,
+  lostSaves: true,
+  drops: true,
+  duplicates: true,
+});
+const ofMessages: readonly string[] = ["drops", "duplicates"];
+
+/** @throws OptionError that names the bound, its value and what is allowed */
+export function checkFaultBounds(faults: FaultBounds, nodes: readonly NodeId[]): void {
+  refuseUnknown("faults", faults, knownOptions);
+  for (const [fault, bound] of Object.entries(faults) as [string, Bound | undefined][]) {
+    if (bound === undefined) continue;
+    if (typeof bound === "number") {
+      checkBound(`faults.${fault}`, bound);
+      continue;
+    }
+    if (ofMessages.includes(fault)) throw new OptionError(`faults.${fault}`, bound, "a number");
+    for (const [node, most] of Object.entries(bound)) {
+      if (!nodes.includes(node)) {
+        throw new RangeError(`faults.${fault} names the node ${node}; the nodes are ${nodes.join(", ")}`);
+      }
+      checkBound(`faults.${fault}.${node}`, most);
+    }
+  }
+}
+
+/** @throws OptionError where `value` is not a count, or Infinity */
+export function checkBound(option: string, value: unknown): void {
+  if (value === Infinity || (Number.isInteger(value) && (value as number) >= 0)) return;
+  throw new OptionError(option, value, "a whole number, 0 or more, or Infinity");
+}

@@ -1,0 +1,102 @@
+/**
+ * Atomic commitment: what every commit protocol promises, however it goes about it, and what their options share.
+ *
+ * Source: Bernstein, Hadzilacos and Goodman, "Concurrency control and recovery in database systems", 1987, section 7.3,
+ * whose rules AC1 to AC5 the properties are.
+ */
+import { ownField } from "../../model/data";
+import { always, canAlwaysReach, sometimes } from "../../protocol";
+import type { NodeId, NodeView, Out, Property, World } from "../../protocol";
+import { option } from "../define";
+
+/** What a transaction has come to. */
+export type Outcome = "commit" | "abort";
+
+/** How a participant votes; `either` leaves it to chance. */
+export type Intention = "yes" | "no" | "either";
+
+/** One intention for all, or one for each participant who is named; the others vote yes. */
+export type Votes = Intention | { readonly [participant: NodeId]: Intention };
+
+export function intentionOf(votes: Votes, participant: NodeId): Intention {
+  return typeof votes === "string" ? votes : (ownField(votes, participant) ?? "yes");
+}
+
+/** Whether this participant is able to commit, as the option `votes` says. */
+export function canCommit(self: NodeId, out: Pick<Out<null>, "choose">, { votes }: { readonly votes: Votes }): boolean {
+  const intention = intentionOf(votes, self);
+  return intention === "either" ? out.choose([true, false]) : intention === "yes";
+}
+
+/** The option that says who takes part, besides the option `coordinator`. */
+export const participantsOption = option
+  .of<number | readonly NodeId[]>()
+  .to((given, _name, { coordinator }: { coordinator: NodeId }) => participantNames(given, coordinator));
+
+export const commitOptions = {
+  /** Default `C`. */
+  coordinator: option.name.or("C"),
+  /** How many participants (`P1`, `P2`, …), or their names. Default 2. */
+  participants: participantsOption.or(2),
+  /** How participants vote; `either` leaves it to chance. Default `yes` for all. */
+  votes: option.of<Votes>().or("yes"),
+};
+
+/**
+ * The participants' names: `P1`, `P2`, … from a number, or the names themselves.
+ * @throws RangeError if there is none, or if one is the coordinator
+ */
+export function participantNames(participants: number | readonly NodeId[], coordinator: NodeId): readonly NodeId[] {
+  const count = typeof participants === "number" ? participants : participants.length;
+  if (!Number.isInteger(count) || count < 1) {
+    throw new RangeError(`participants is ${count}; it must be a whole number, 1 or more, or a list of names`);
+  }
+  const names =
+    typeof participants === "number" ? Array.from({ length: count }, (_, index) => `P${index + 1}`) : participants;
+  if (names.includes(coordinator)) {
+    throw new RangeError(`coordinator is ${coordinator}, which is a participant too; its name must be different`);
+  }
+  return names;
+}
+
+export function isOutcome(phase: string | undefined): phase is Outcome {
+  return phase === "commit" || phase === "abort";
+}
+
+export function commitView(role: string, phase: string): NodeView {
+  return { role, fields: { phase }, ...(isOutcome(phase) ? { decided: phase } : {}) };
+}
+
+/** What a node of a commit protocol looks like from outside. `forgotten`: it had decided, and all have heard. */
+type Committing = { phase: string };
+type Logged = { record: string };
+type CommitWorld = World<Committing, null, Logged>;
+
+/** What a node has decided; of one that is down, what its disk says. */
+function outcomeOf(world: CommitWorld, node: NodeId): string | undefined {
+  return world.state(node)?.phase ?? world.saved(node)?.record;
+}
+
+/** AC1 and AC2: whoever decides, decides alike, the dead included. */
+export const agreement: Property = always<Committing, null, Logged>("no two nodes decide differently", (world) => {
+  const committed = world.nodes.find((node) => outcomeOf(world, node) === "commit");
+  const aborted = world.nodes.find((node) => outcomeOf(world, node) === "abort");
+  return !committed || !aborted || `${committed} has committed, but ${aborted} has aborted`;
+});
+
+/** AC4, as possibility: without it, nodes that always abort would pass. */
+export const commitIsPossible: Property = sometimes<Committing>("every node commits", (world) => {
+  const phases = world.nodes.map((node) => world.state(node)?.phase);
+  return phases.includes("commit") && phases.every((phase) => phase === "commit" || phase === "forgotten");
+});
+
+/** AC5, as possibility: from wherever a run has come to, everybody who lives can still decide. */
+export const nobodyIsBlocked: Property = canAlwaysReach<Committing>("every running node has decided", (world) =>
+  world.nodes.every((node) => {
+    const state = world.state(node);
+    return state === null || state.phase === "forgotten" || isOutcome(state.phase);
+  }),
+);
+
+/** What the contract of every commit protocol promises. */
+export const commitClaims = { safety: [agreement, commitIsPossible], liveness: [nobodyIsBlocked] };

@@ -1,0 +1,209 @@
+/**
+ * Two-phase commit: several databases commit one transaction together, or none does.
+ *
+ * First everybody is asked whether they could commit; then everybody is told. Who says yes makes a promise: the
+ * participant saves what it needs for either outcome *before* it answers, gives up the right to decide by itself, and
+ * waits. The coordinator commits only if all have promised; it saves the decision *before* it tells anybody, because
+ * after a crash it must not decide again. So the two saves, each before the message that depends on it, are what the
+ * protocol is made of.
+ *
+ * Its price is the wait. While the coordinator is down, a participant that has promised can neither commit nor abort:
+ * it holds its locks and asks, again and again. In a partition the promise is kept all the same; two-phase commit does
+ * not tear, it blocks.
+ *
+ * This is the plain protocol, which *presumes nothing*: the coordinator saves that the transaction has begun, and each
+ * outcome, and remembers it until all have acknowledged it. `presumed-abort.ts` saves less, and makes `twoPhaseCommit`.
+ *
+ * What a rule asks of `out` happens in that order, so a save is on the disk before a later message leaves. `out.guard`
+ * returns its condition, unless an experiment has switched off the guard of that name.
+ *
+ * Source: Gray, "Notes on data base operating systems", 1978, section 5.8.3; Bernstein, Hadzilacos and Goodman,
+ * "Concurrency control and recovery in database systems", 1987, section 7.4.
+ * Simplified: there is one transaction, begun when the coordinator first boots, and its work is not shown; a
+ * participant that crashes before its vote has lost that work and aborts; a read-only participant is not treated apart;
+ * a participant asks only the coordinator, not the other participants (there is no cooperative termination).
+ */
+import { ownField } from "../../model/data";
+import type { NodeId, Out, Protocol } from "../../protocol";
+import { canCommit, commitClaims, commitView, isOutcome } from "./atomic-commitment";
+import type { Outcome } from "./atomic-commitment";
+import { crashRecovery } from "../define";
+import type { TwoPhaseConfig as Config } from "./presumed-abort";
+
+// Messages
+
+/** Can you commit? And the answer. */
+type Voting = { kind: "Prepare" } | { kind: "Vote"; yes: boolean };
+/** What was decided, and that it was heard. An Inquiry asks for the Decision again. */
+type Deciding = { kind: "Decision"; outcome: Outcome } | { kind: "Acknowledgement" } | { kind: "Inquiry" };
+/** What coordinator and participants say. */
+export type TwoPhaseMessage = Voting | Deciding;
+/** `votes`: some have not voted. `repeat`: some have not acknowledged. `prepare`: not asked yet. `inquire`: not told yet. */
+type Timer = "votes" | "repeat" | "prepare" | "inquire";
+
+// State
+
+/** A set of participants, kept as a record. */
+type Names = { [participant: NodeId]: true };
+/** The coordinator's state. `votes`: who has voted yes. `acknowledged`: who has heard the outcome. */
+export type CoordinatorState = { role: "coordinator"; phase: Progress; votes: Names; acknowledged: Names };
+type Progress = "collecting votes" | Outcome | "forgotten";
+/** A participant's state. `prepared`: it has voted yes, and does not know the outcome. */
+export type ParticipantState = { role: "participant"; self: NodeId; phase: "working" | "prepared" | Outcome };
+/** A node's state, whichever part it plays. */
+export type TwoPhaseState = CoordinatorState | ParticipantState;
+/**
+ * How far a node's log has come. `nothing` is a log without a word of the transaction: a participant's before its vote,
+ * and the coordinator's when it has forgotten. A node that has never booted has no log at all.
+ */
+export type Log = "nothing" | "begun" | "prepared" | Outcome;
+/** What survives a crash. */
+export type TwoPhaseSaved = { record: Log };
+/** The recorder that handlers get. */
+export type TwoPhaseOut = Out<TwoPhaseMessage, Timer, TwoPhaseSaved>;
+export type TwoPhaseCommit = Protocol<TwoPhaseState, TwoPhaseMessage, Timer, TwoPhaseSaved>;
+
+// Phase 1: the votes
+
+/** The coordinator saves `record`, which says that it has begun, and then asks everybody. */
+export function begin(record: Log, out: TwoPhaseOut, config: Config): CoordinatorState {
+  out.save({ record });
+  for (const participant of config.participants) out.send(participant, { kind: "Prepare" });
+  out.setTimer("votes", [config.voteTimeoutMs, config.voteTimeoutMs]);
+  return { role: "coordinator", phase: "collecting votes", votes: {}, acknowledged: {} };
+}
+
+/** A participant saves its vote, then sends it. A crash in between does no harm: nobody knows of the promise. */
+export function prepare(state: ParticipantState, yes: boolean, out: TwoPhaseOut, config: Config): void {
+  // A late copy of the request: the vote has been counted long ago.
+  if (state.phase === "commit") return;
+  if (state.phase === "working") {
+    out.cancelTimer("prepare");
+    state.phase = yes ? "prepared" : "abort";
+    out.save({ record: state.phase });
+  }
+  out.send(config.coordinator, { kind: "Vote", yes: state.phase === "prepared" });
+  if (state.phase === "prepared") out.setTimer("inquire", [config.retryMs, config.retryMs]);
+}
+
+/** The coordinator hears a vote. One no is an abort; a commit takes a yes from everybody. */
+export function vote(state: CoordinatorState, yes: boolean, from: NodeId, out: TwoPhaseOut, config: Config): void {
+  if (state.phase !== "collecting votes") return;
+  if (!yes) return config.rules.decide(state, "abort", out, config);
+  state.votes[from] = true;
+  const all = config.participants.every((participant) => ownField(state.votes, participant));
+  if (out.guard("commits only if all have voted yes", all)) config.rules.decide(state, "commit", out, config);
+}
+
+// Phase 2: the decision
+
+/** The coordinator saves its decision, then tells everybody. */
+export function decide(state: CoordinatorState, outcome: Outcome, out: TwoPhaseOut, config: Config): void {
+  state.phase = outcome;
+  out.cancelTimer("votes");
+  out.save({ record: outcome });
+  out.setTimer("repeat", [config.retryMs, config.retryMs]);
+  for (const participant of config.participants) out.send(participant, { kind: "Decision", outcome });
+}
+
+/** A participant that had not decided saves the outcome. Then it acknowledges it. */
+export function decision(state: ParticipantState, outcome: Outcome, out: TwoPhaseOut, config: Config): void {
+  learn(state, outcome, out);
+  out.send(config.coordinator, { kind: "Acknowledgement" });
+}
+
+export function learn(state: ParticipantState, outcome: Outcome, out: TwoPhaseOut): void {
+  if (!out.guard("never changes a decision", !isOutcome(state.phase))) return;
+  out.cancelTimer("prepare");
+  out.cancelTimer("inquire");
+  state.phase = outcome;
+  out.save({ record: outcome });
+}
+
+/** The coordinator may forget the outcome, a commit or an abort, when nobody will ask about it any more. */
+function acknowledgement(state: CoordinatorState, from: NodeId, out: TwoPhaseOut, config: Config): void {
+  state.acknowledged[from] = true;
+  const all = config.participants.every((participant) => ownField(state.acknowledged, participant));
+  if (!out.guard("remembers a commit until all have acknowledged it", all)) return;
+  state.phase = "forgotten";
+  out.cancelTimer("repeat");
+  out.save({ record: "nothing" });
+}
+
+// Time-outs
+
+/** The coordinator aborts if a vote is missing, and repeats its decision to those who have not acknowledged it. */
+function coordinatorTimeout(state: CoordinatorState, timer: Timer, out: TwoPhaseOut, config: Config): void {
+  if (timer === "votes") return config.rules.decide(state, "abort", out, config);
+  if (!isOutcome(state.phase)) return;
+  const silent = config.participants.filter((participant) => !ownField(state.acknowledged, participant));
+  for (const participant of silent) out.send(participant, { kind: "Decision", outcome: state.phase });
+  out.setTimer("repeat", [config.retryMs, config.retryMs]);
+}
+
+/** A participant may abort on its own until it votes. After a yes it can only ask: this is where the protocol blocks. */
+export function participantTimeout(state: ParticipantState, timer: Timer, out: TwoPhaseOut, config: Config): void {
+  if (out.guard("waits for the coordinator after voting yes", state.phase === "working")) {
+    state.phase = "abort";
+    out.save({ record: "abort" });
+  } else if (timer === "inquire" && state.phase === "prepared") inquire(out, config);
+}
+
+function inquire(out: TwoPhaseOut, config: Config): void {
+  out.send(config.coordinator, { kind: "Inquiry" });
+  out.setTimer("inquire", [config.retryMs, config.retryMs]);
+}
+
+// Recovery after a crash
+
+/** What the coordinator decides (again), if anything. Begun and not decided is an abort: the votes are lost. */
+export function coordinatorRecovery(record: Log): Outcome | null {
+  return record === "begun" ? "abort" : isOutcome(record) ? record : null;
+}
+
+/**
+ * A participant that has promised asks. One that has neither promised nor decided has lost its work, and aborts. This is
+ * the one decision that is not saved before a Vote or an Acknowledgement: every later recovery comes to it again.
+ */
+export function participantRecovery(record: Log, out: TwoPhaseOut, config: Config): ParticipantState["phase"] {
+  if (record === "prepared") inquire(out, config);
+  return record === "prepared" || isOutcome(record) ? record : "abort";
+}
+
+// The protocol: which rule follows which event. `config.rules` are the rules above, unless a caller has replaced one.
+
+export const plainTwoPhaseCommit = (config: Config): TwoPhaseCommit => ({
+  name: "two-phase-commit",
+  members: [config.coordinator, ...config.participants],
+  start(self, saved, out) {
+    if (self === config.coordinator) return saved ? resume(saved.record, out, config) : begin("begun", out, config);
+    if (saved) return { role: "participant", self, phase: config.rules.participantRecovery(saved.record, out, config) };
+    // Saved so that a later boot is known to follow a crash.
+    out.save({ record: "nothing" });
+    out.setTimer("prepare", [2 * config.voteTimeoutMs, 2 * config.voteTimeoutMs]);
+    return { role: "participant", self, phase: "working" };
+  },
+  onMessage(state, message, from, out) {
+    if (state.role === "participant") {
+      if (message.kind === "Prepare") config.rules.prepare(state, canCommit(state.self, out, config), out, config);
+      if (message.kind === "Decision") config.rules.decision(state, message.outcome, out, config);
+    } else if (message.kind === "Vote") config.rules.vote(state, message.yes, from, out, config);
+    // Until it has decided, and when it has forgotten, the coordinator has no answer.
+    else if (!isOutcome(state.phase)) return;
+    else if (message.kind === "Inquiry") out.send(from, { kind: "Decision", outcome: state.phase });
+    else if (message.kind === "Acknowledgement") acknowledgement(state, from, out, config);
+  },
+  onTimer(state, timer, out) {
+    if (state.role === "coordinator") coordinatorTimeout(state, timer, out, config);
+    else if (timer === "prepare" || timer === "inquire") config.rules.participantTimeout(state, timer, out, config);
+  },
+  view: (state) => commitView(state.role, state.phase),
+  contract: { ...crashRecovery, ...commitClaims, source: "Bernstein, Hadzilacos and Goodman 1987, section 7.4" },
+});
+
+function resume(record: Log, out: TwoPhaseOut, config: Config): CoordinatorState {
+  const state: CoordinatorState = { role: "coordinator", phase: "forgotten", votes: {}, acknowledged: {} };
+  const outcome = config.rules.coordinatorRecovery(record);
+  if (outcome !== null) config.rules.decide(state, outcome, out, config);
+  return state;
+}

@@ -1,0 +1,552 @@
+/**
+ * Multi-Paxos: a log, each slot of which is decided by Paxos, under one leader as long as it lives.
+ *
+ * Phase 1 does not mention a value, so a leader can do it once for all slots, those that nobody has used yet included.
+ * From then on a command costs phase 2 alone: one round trip to a majority. The price is paid by the next leader. Its
+ * promises tell it what has been accepted in slots that it does not know to be decided; each of these may have been
+ * chosen, so it proposes it again under its own ballot, and where a slot between them is empty it proposes nothing
+ * (a *no-op*), because the commands behind it cannot be applied before the gap is closed. Only then come new commands.
+ *
+ * Several nodes may take themselves for the leader at the same time. That costs time, never agreement.
+ *
+ * Source: Lamport, "Paxos made simple", 2001, section 3; van Renesse and Altinbuken, "Paxos made moderately complex",
+ * ACM Computing Surveys 47(3), 2015, sections 2 and 4. Simplified: every node is leader, acceptor and replica; the
+ * members are fixed; nothing is ever forgotten, so that a node that boots again learns the log from its beginning;
+ * reads go through the log; a client's name is its session.
+ */
+import { canonical, ownField, sameData } from "../../model/data";
+import { always, canAlwaysReach, sometimes } from "../../protocol";
+import type { Data, NodeId, Out, Property, Protocol, World } from "../../protocol";
+import { majority } from "../../structures/quorum";
+import { option, protocolWith } from "../define";
+import type { ConfigOf, OptionsOf, Range, With } from "../define";
+import { compareBallots } from "./paxos";
+import type { Ballot } from "./paxos";
+import { applyCommand, emptyMachine, sessionOf } from "../raft/key-value";
+import type { Command, KeyValueOperation, Machine } from "../raft/key-value";
+
+// Messages and state
+
+/** What a slot holds: a command, or null where it was filled to close a gap. */
+export type SlotEntry = Command | null;
+/** What an acceptor has accepted last in a slot. */
+export type SlotVote = { slot: number; ballot: Ballot; entry: SlotEntry };
+
+/** Phase 1, for all slots from `firstSlot` on. */
+export type PrepareSlots = { kind: "Prepare"; ballot: Ballot; firstSlot: number };
+export type PromiseSlots = { kind: "Promise"; ballot: Ballot; accepted: SlotVote[] };
+/** Phase 2, for one slot. */
+export type AcceptSlot = { kind: "Accept"; ballot: Ballot; slot: number; entry: SlotEntry };
+export type AcceptedSlot = { kind: "Accepted"; ballot: Ballot; slot: number };
+/** "I have promised more than that": the leader steps down. */
+export type RefusedBallot = { kind: "Refused"; ballot: Ballot; promised: Ballot };
+/** The leader lives, and has applied so much. */
+export type LeaderAlive = { kind: "Alive"; ballot: Ballot; applied: number };
+/** "I miss what was chosen from this slot on." Its reply is some ChosenSlots. */
+export type CatchUp = { kind: "CatchUp"; firstSlot: number };
+export type ChosenSlot = { kind: "Chosen"; slot: number; entry: SlotEntry };
+/** What a client asks, and what it is told: the messages of `raftClient`. */
+export type SlotRequest = { kind: "ClientRequest"; serial: number; operation: KeyValueOperation };
+export type SlotReply = { kind: "ClientReply"; serial: number; done: boolean; result: Data; leader: NodeId | null };
+/** What servers and clients say. */
+export type MultiPaxosMessage =
+  | PrepareSlots
+  | PromiseSlots
+  | AcceptSlot
+  | AcceptedSlot
+  | RefusedBallot
+  | LeaderAlive
+  | CatchUp
+  | ChosenSlot
+  | SlotRequest
+  | SlotReply;
+
+/** `election`: nothing was heard of a leader. `heartbeat`: a leader shows that it lives. */
+export type MultiPaxosTimer = "election" | "heartbeat";
+
+/** A server's state. */
+export type MultiPaxosState = {
+  self: NodeId;
+  role: "follower" | "preparing" | "leader";
+  /** Whom clients are sent to. */
+  leader: NodeId | null;
+  /** Acceptor: never forgotten. */
+  promised: Ballot | null;
+  accepted: { [slot: string]: SlotVote };
+  /** Leader: its own ballot, the promises for it, and what is on its way to being chosen. */
+  ballot: Ballot | null;
+  promises: { [from: NodeId]: SlotVote[] };
+  proposed: { [slot: string]: { entry: SlotEntry; acceptedBy: { [from: NodeId]: true } } };
+  nextSlot: number;
+  /** Replica: what was chosen, how far it has been applied, and what came of it. */
+  chosen: { [slot: string]: { entry: SlotEntry } };
+  applied: number;
+  machine: Machine;
+};
+
+/** What survives a crash: an acceptor's memory, and which round is taken. */
+export type MultiPaxosSaved = {
+  promised: Ballot | null;
+  accepted: { [slot: string]: SlotVote };
+  round: number;
+};
+
+/** The options with their defaults filled in, as handlers see them. */
+export interface MultiPaxosConfig extends ConfigOf<typeof options> {
+  readonly majority: number;
+  /** The rules in force, for one that leads to another. */
+  readonly rules: MultiPaxosHandlers;
+}
+
+/** The recorder that handlers get. */
+export type MultiPaxosOut = Out<MultiPaxosMessage, MultiPaxosTimer, MultiPaxosSaved>;
+/** What `multiPaxos` returns. */
+export type MultiPaxos = Protocol<MultiPaxosState, MultiPaxosMessage, MultiPaxosTimer, MultiPaxosSaved>;
+/** What a node does with one kind of message. */
+export type MultiPaxosHandler<Message> = (
+  state: MultiPaxosState,
+  message: Message,
+  from: NodeId,
+  out: MultiPaxosOut,
+  config: MultiPaxosConfig,
+) => void;
+
+/** The rules that can be replaced one by one. */
+export interface MultiPaxosHandlers {
+  readonly prepare: MultiPaxosHandler<PrepareSlots>;
+  readonly promise: MultiPaxosHandler<PromiseSlots>;
+  readonly accept: MultiPaxosHandler<AcceptSlot>;
+  readonly accepted: MultiPaxosHandler<AcceptedSlot>;
+  readonly clientRequest: MultiPaxosHandler<SlotRequest>;
+  /** A majority has promised: a new leader proposes again what it has learnt, and closes the gaps. */
+  lead(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void;
+  /** Applies what has been chosen, in the order of the slots. */
+  apply(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void;
+}
+
+// Boot and saves
+
+export function start(
+  self: NodeId,
+  saved: MultiPaxosSaved | null,
+  out: MultiPaxosOut,
+  config: MultiPaxosConfig,
+): MultiPaxosState {
+  const { firstLeader } = config;
+  const isFirstLeader = self === firstLeader && saved === null;
+  const first: Ballot | null = firstLeader === null ? null : { round: 1, proposer: firstLeader };
+  const round = saved?.round ?? (isFirstLeader ? 1 : 0);
+  const state: MultiPaxosState = {
+    self,
+    role: isFirstLeader ? "leader" : "follower",
+    leader: firstLeader,
+    promised: saved?.promised ?? first,
+    accepted: { ...saved?.accepted },
+    ballot: round > 0 ? { round, proposer: self } : null,
+    promises: {},
+    proposed: {},
+    nextSlot: 1,
+    chosen: {},
+    applied: 0,
+    machine: emptyMachine(),
+  };
+  if (saved === null && first !== null) save(state, out);
+  if (isFirstLeader) out.setTimer("heartbeat", [config.heartbeatMs, config.heartbeatMs]);
+  else out.setTimer("election", config.electionTimeoutMs);
+  return state;
+}
+
+export function save(state: MultiPaxosState, out: MultiPaxosOut): void {
+  out.save({ promised: state.promised, accepted: state.accepted, round: state.ballot?.round ?? 0 });
+}
+
+export function roundOf(state: MultiPaxosState): number {
+  return Math.max(state.ballot?.round ?? 0, state.promised?.round ?? 0);
+}
+
+// Properties
+
+/** The servers that are up; clients have states of another shape. */
+function servers(world: World<MultiPaxosState>): { node: NodeId; state: MultiPaxosState }[] {
+  return world.nodes.flatMap((node) => {
+    const state = world.state(node);
+    return state === null || state.chosen === undefined ? [] : [{ node, state }];
+  });
+}
+
+/** Field by field, since equal fields are soon seen to be equal: this is asked of every slot after every event. */
+function sameEntry(one: SlotEntry, other: SlotEntry): boolean {
+  if (one === null || other === null) return one === other;
+  if (one.client !== other.client || one.serial !== other.serial) return false;
+  const [left, right]: readonly { readonly [field: string]: Data }[] = [one.operation, other.operation];
+  const fields = Object.keys(left!);
+  return fields.length === Object.keys(right!).length && fields.every((field) => sameData(left![field], right![field]));
+}
+
+/** Paxos in every slot. */
+export const slotAgreement: Property = always<MultiPaxosState>("at most one entry is chosen per slot", (world) => {
+  const first: { [slot: string]: NodeId } = {};
+  for (const { node, state } of servers(world)) {
+    for (const [slot, { entry }] of Object.entries(state.chosen)) {
+      const other = (first[slot] ??= node);
+      if (!sameEntry(world.state(other)!.chosen[slot]!.entry, entry)) {
+        return `${other} and ${node} have chosen different entries for slot ${slot}`;
+      }
+    }
+  }
+  return true;
+});
+
+/** State machine replication: who has applied as much has come to the same. */
+export const sameMachine: Property = always<MultiPaxosState>("equal logs give equal state machines", (world) => {
+  const first: { [applied: number]: NodeId } = {};
+  for (const { node, state } of servers(world)) {
+    const other = (first[state.applied] ??= node);
+    if (other !== node && canonical(world.state(other)!.machine) !== canonical(state.machine)) {
+      return `${other} and ${node} have applied ${state.applied} slots, but their state machines differ`;
+    }
+  }
+  return true;
+});
+
+export const commandIsApplied: Property = sometimes<MultiPaxosState>("a command is applied", (world) =>
+  servers(world).some(({ state }) => Object.keys(state.machine.sessions).length > 0),
+);
+
+export const progressIsPossible: Property = canAlwaysReach<MultiPaxosState>("a leader can still be elected", (world) =>
+  servers(world).some(({ state }) => state.role === "leader"),
+);
+
+// Rules
+
+/** Phase 1b. What is known to be chosen was accepted, too: nothing must be added. */
+function prepare(
+  state: MultiPaxosState,
+  { ballot, firstSlot }: PrepareSlots,
+  from: NodeId,
+  out: MultiPaxosOut,
+  config: MultiPaxosConfig,
+): void {
+  if (!follow(state, ballot, from, out, config)) return;
+  const known = Object.values(state.accepted).filter(({ slot }) => slot >= firstSlot);
+  out.send(from, { kind: "Promise", ballot, accepted: known });
+}
+
+/** Phase 2b. */
+function accept(
+  state: MultiPaxosState,
+  { ballot, slot, entry }: AcceptSlot,
+  from: NodeId,
+  out: MultiPaxosOut,
+  config: MultiPaxosConfig,
+): void {
+  if (!follow(state, ballot, from, out, config)) return;
+  // Frozen, it is shared from then on, however often the state is copied.
+  state.accepted[slot] = Object.freeze({ slot, ballot, entry });
+  save(state, out);
+  out.send(from, { kind: "Accepted", ballot, slot });
+}
+
+/** Promises a ballot that is not below what was promised already; refuses the others. */
+function follow(
+  state: MultiPaxosState,
+  ballot: Ballot,
+  from: NodeId,
+  out: MultiPaxosOut,
+  config: MultiPaxosConfig,
+): boolean {
+  if (!out.guard("never promises a lower ballot", compareBallots(ballot, state.promised) >= 0)) {
+    out.send(from, { kind: "Refused", ballot, promised: state.promised! });
+    return false;
+  }
+  if (compareBallots(ballot, state.promised) !== 0) {
+    state.promised = ballot;
+    save(state, out);
+  }
+  state.leader = ballot.proposer;
+  if (from !== state.self) stepDown(state, out, config);
+  return true;
+}
+
+function stepDown(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void {
+  if (state.role !== "follower") out.cancelTimer("heartbeat");
+  state.role = "follower";
+  state.promises = {};
+  state.proposed = {};
+  out.setTimer("election", config.electionTimeoutMs);
+}
+
+function stand(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void {
+  state.role = "preparing";
+  state.ballot = { round: roundOf(state) + 1, proposer: state.self };
+  state.promises = {};
+  state.proposed = {};
+  // A ballot must never be used twice, not even after a crash.
+  save(state, out);
+  sendToAll({ kind: "Prepare", ballot: state.ballot, firstSlot: state.applied + 1 }, out, config);
+  out.setTimer("election", config.electionTimeoutMs);
+}
+
+function promise(
+  state: MultiPaxosState,
+  message: PromiseSlots,
+  from: NodeId,
+  out: MultiPaxosOut,
+  config: MultiPaxosConfig,
+): void {
+  if (state.role !== "preparing" || compareBallots(message.ballot, state.ballot) !== 0) return;
+  state.promises[from] = message.accepted;
+  if (Object.keys(state.promises).length < config.majority) return;
+  state.role = "leader";
+  out.cancelTimer("election");
+  config.rules.lead(state, out, config);
+  state.promises = {};
+  showLife(state, out, config);
+}
+
+function lead(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void {
+  const votes = Object.values(state.promises).flat();
+  const isFree = out.guard("proposes accepted entries again", votes.length === 0);
+  const known = [...Object.keys(state.chosen).map(Number), ...(isFree ? [] : votes.map(({ slot }) => slot))];
+  state.nextSlot = Math.max(state.applied, ...known) + 1;
+  for (let slot = state.applied + 1; slot < state.nextSlot; slot++) {
+    if (state.chosen[slot] === undefined) proposeIn(state, slot, highestVote(votes, slot)?.entry ?? null, out, config);
+  }
+}
+
+function highestVote(votes: readonly SlotVote[], slot: number): SlotVote | null {
+  let highest: SlotVote | null = null;
+  for (const vote of votes) {
+    if (vote.slot === slot && compareBallots(vote.ballot, highest?.ballot ?? null) > 0) highest = vote;
+  }
+  return highest;
+}
+
+/** Phase 2a. */
+function proposeIn(
+  state: MultiPaxosState,
+  slot: number,
+  entry: SlotEntry,
+  out: MultiPaxosOut,
+  config: MultiPaxosConfig,
+): void {
+  state.proposed[slot] = { entry, acceptedBy: {} };
+  sendToAll({ kind: "Accept", ballot: state.ballot!, slot, entry }, out, config);
+}
+
+function accepted(
+  state: MultiPaxosState,
+  { ballot, slot }: AcceptedSlot,
+  from: NodeId,
+  out: MultiPaxosOut,
+  config: MultiPaxosConfig,
+): void {
+  const proposal = state.proposed[slot];
+  if (state.role !== "leader" || compareBallots(ballot, state.ballot) !== 0 || proposal === undefined) return;
+  proposal.acceptedBy[from] = true;
+  if (Object.keys(proposal.acceptedBy).length < config.majority) return;
+  delete state.proposed[slot];
+  state.chosen[slot] = Object.freeze({ entry: proposal.entry });
+  const others = config.members.filter((member) => member !== state.self);
+  for (const member of others) out.send(member, { kind: "Chosen", slot, entry: proposal.entry });
+  config.rules.apply(state, out, config);
+}
+
+function apply(state: MultiPaxosState, out: MultiPaxosOut): void {
+  const last = Math.max(0, ...Object.keys(state.chosen).map(Number));
+  while (state.applied < last) {
+    const chosen = state.chosen[state.applied + 1];
+    if (!out.guard("applies no entry after a gap", chosen !== undefined)) return;
+    state.applied += 1;
+    const command = chosen?.entry ?? null;
+    if (command === null) continue;
+    const result = applyCommand(state.machine, command, out);
+    if (state.role === "leader") answer(state, command.client, command.serial, result, out);
+  }
+}
+
+function answer(state: MultiPaxosState, client: NodeId, serial: number, result: Data, out: MultiPaxosOut): void {
+  out.send(client, { kind: "ClientReply", serial, done: true, result, leader: state.self });
+}
+
+/** A command that is on its way is not proposed twice; one that was carried out is answered from its session. */
+function clientRequest(
+  state: MultiPaxosState,
+  { serial, operation }: SlotRequest,
+  client: NodeId,
+  out: MultiPaxosOut,
+  config: MultiPaxosConfig,
+): void {
+  if (state.role !== "leader") {
+    return out.send(client, { kind: "ClientReply", serial, done: false, result: null, leader: state.leader });
+  }
+  const session = sessionOf(state.machine, client);
+  if (session?.serial === serial) return answer(state, client, serial, session.result, out);
+  const waiting = [...Object.values(state.proposed), ...Object.values(state.chosen)];
+  if (waiting.some(({ entry }) => entry?.client === client && entry.serial === serial)) return;
+  state.nextSlot += 1;
+  proposeIn(state, state.nextSlot - 1, Object.freeze({ client, serial, operation }), out, config);
+}
+
+/** The rules of the papers. */
+export const multiPaxosHandlers: MultiPaxosHandlers = {
+  prepare,
+  promise,
+  accept,
+  accepted,
+  clientRequest,
+  lead,
+  apply,
+};
+
+/** A leader says that it lives. */
+function showLife(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void {
+  const message: LeaderAlive = { kind: "Alive", ballot: state.ballot!, applied: state.applied };
+  for (const member of config.members) if (member !== state.self) out.send(member, message);
+  out.setTimer("heartbeat", [config.heartbeatMs, config.heartbeatMs]);
+}
+
+/** And asks again for what has not been accepted: the request or its answer may be lost. */
+function beat(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void {
+  showLife(state, out, config);
+  for (const [slot, { entry, acceptedBy }] of Object.entries(state.proposed)) {
+    for (const member of config.members) {
+      if (ownField(acceptedBy, member)) continue;
+      out.send(member, { kind: "Accept", ballot: state.ballot!, slot: Number(slot), entry });
+    }
+  }
+}
+
+function hearLeader(
+  state: MultiPaxosState,
+  message: LeaderAlive,
+  from: NodeId,
+  out: MultiPaxosOut,
+  config: MultiPaxosConfig,
+): void {
+  if (!follow(state, message.ballot, from, out, config)) return;
+  if (message.applied > state.applied) out.send(from, { kind: "CatchUp", firstSlot: state.applied + 1 });
+}
+
+/** How many slots an answer to CatchUp has at most: the rest is asked for at the next sign of life. */
+const slotsAtOnce = 50;
+
+function catchUp(state: MultiPaxosState, { firstSlot }: CatchUp, from: NodeId, out: MultiPaxosOut): void {
+  for (let slot = firstSlot; slot <= state.applied && slot < firstSlot + slotsAtOnce; slot++) {
+    const known = state.chosen[slot];
+    if (known !== undefined) out.send(from, { kind: "Chosen", slot, entry: known.entry });
+  }
+}
+
+function learn(
+  state: MultiPaxosState,
+  { slot, entry }: ChosenSlot,
+  out: MultiPaxosOut,
+  config: MultiPaxosConfig,
+): void {
+  state.chosen[slot] ??= Object.freeze({ entry });
+  config.rules.apply(state, out, config);
+}
+
+/** Somebody has promised more: the next ballot must be above that. */
+function refused(state: MultiPaxosState, message: RefusedBallot, out: MultiPaxosOut, config: MultiPaxosConfig): void {
+  if (state.role === "follower" || compareBallots(message.ballot, state.ballot) !== 0) return;
+  state.ballot = { round: Math.max(roundOf(state), message.promised.round), proposer: state.self };
+  state.leader = message.promised.proposer;
+  stepDown(state, out, config);
+}
+
+function sendToAll(message: MultiPaxosMessage, out: MultiPaxosOut, config: MultiPaxosConfig): void {
+  for (const member of config.members) out.send(member, message);
+}
+
+const options = {
+  /** How many servers, or their names. Default 3. */
+  members: option.nodes.or(3),
+  /** How long a server waits for a leader before it stands itself. Default [150, 300]. */
+  electionTimeoutMs: option
+    .of<Range>()
+    .where(([min, max]) => min > 0 && min <= max && max < Infinity, "a range of times above 0, the shorter first")
+    .or([150, 300]),
+  /** How often a leader shows that it lives. Default 50 ms. */
+  heartbeatMs: option.time.or(50),
+  /** Begins as the leader of a first ballot that everybody has promised. Default: nobody does. */
+  firstLeader: option.node("members").orNull(),
+};
+
+/** Who takes part, and how patient they are. */
+export interface MultiPaxosOptions extends OptionsOf<typeof options> {}
+
+/** Multi-Paxos with some of its rules replaced: `multiPaxosWith({ lead: mine })({ members: 5 })`. */
+export const multiPaxosWith: With<MultiPaxosHandlers, MultiPaxosOptions, MultiPaxos> = protocolWith(
+  options,
+  multiPaxosHandlers,
+  build,
+);
+
+/**
+ * A key-value store on a log that Multi-Paxos decides; `raftClient` is its client.
+ * @throws RangeError where an option is not allowed
+ */
+export const multiPaxos = multiPaxosWith({});
+
+function build(given: ConfigOf<typeof options>, rules: MultiPaxosHandlers): MultiPaxos {
+  const config = { ...given, majority: majority(given.members.length), rules };
+  return {
+    name: "multi-paxos",
+    members: config.members,
+    start: (self, saved, out) => start(self, saved, out, config),
+    onMessage: (state, message, from, out) => deliver(state, message, from, out, config),
+    onTimer(state, timer, out) {
+      if (timer === "election" && state.role !== "leader") stand(state, out, config);
+      if (timer === "heartbeat" && state.role === "leader") beat(state, out, config);
+    },
+    view: (state) => ({
+      role: state.role,
+      fields: { promised: print(state.promised), applied: state.applied },
+    }),
+    contract: {
+      time: "partially synchronous",
+      failures: "recovery",
+      links: { loss: true, duplication: true, reordering: true },
+      safety: [slotAgreement, sameMachine, commandIsApplied],
+      liveness: [progressIsPossible],
+      source: "Lamport 2001, section 3; van Renesse and Altinbuken 2015",
+    },
+  };
+}
+
+function deliver(
+  state: MultiPaxosState,
+  message: MultiPaxosMessage,
+  from: NodeId,
+  out: MultiPaxosOut,
+  config: MultiPaxosConfig,
+): void {
+  const { rules } = config;
+  switch (message.kind) {
+    case "Prepare":
+      return rules.prepare(state, message, from, out, config);
+    case "Promise":
+      return rules.promise(state, message, from, out, config);
+    case "Accept":
+      return rules.accept(state, message, from, out, config);
+    case "Accepted":
+      return rules.accepted(state, message, from, out, config);
+    case "ClientRequest":
+      return rules.clientRequest(state, message, from, out, config);
+    case "Alive":
+      return hearLeader(state, message, from, out, config);
+    case "CatchUp":
+      return catchUp(state, message, from, out);
+    case "Chosen":
+      return learn(state, message, out, config);
+    case "Refused":
+      return refused(state, message, out, config);
+    case "ClientReply":
+  }
+}
+
+function print(ballot: Ballot | null): string {
+  return ballot === null ? "–" : `${ballot.round}${ballot.proposer}`;
+}

@@ -1,0 +1,191 @@
+/**
+ * Chain replication: the replicas stand in a row. Writes enter at the head, and the tail answers reads.
+ *
+ * Each replica adds a write to its log, saves it, and passes it on. The client is told "done" by the tail, so an
+ * acknowledged write is on every replica, and a read at the tail sees all acknowledged writes. One replica answers all
+ * reads, and none has to ask the others. The price is that a write waits for the whole row.
+ *
+ * A client without an answer sends its request again. The head recognises it by the client's name and number, and does
+ * not write it twice, but passes it on once more: whatever was lost on the way is replaced like this.
+ *
+ * Source: van Renesse and Schneider, "Chain Replication for Supporting High Throughput and Availability", OSDI 2004,
+ * sections 2 and 3. Simplified: one value; a replica that crashes comes back with its disk, so the row never changes,
+ * and there is no master that would shorten it.
+ */
+import { always, sometimes } from "../../protocol";
+import type { Contract, Data, Millis, NodeId, Out, Property, Protocol } from "../../protocol";
+import { crashRecovery, option, readOptions } from "../define";
+import type { OptionsOf } from "../define";
+
+/** What a client does: it writes a value, or reads the newest one. */
+export type ChainOperation = { kind: "write"; value: Data } | { kind: "read" };
+
+/** A write in a log. The client's number tells a repeated request from a new one. */
+export type ChainWrite = { client: NodeId; serial: number; value: Data };
+/** From a client: a write for the head, a read for the tail. */
+export type ChainRequest = { kind: "Write"; serial: number; value: Data } | { kind: "Read"; serial: number };
+/** From the tail. A write's result is null. */
+export type ChainReply = { kind: "Reply"; serial: number; result: Data };
+/** From a replica to the next one: the write at this place of the log. */
+export type ChainCopy = { kind: "Copy"; position: number; write: ChainWrite };
+/** All that replicas and clients send each other. */
+export type ChainMessage = ChainRequest | ChainReply | ChainCopy;
+
+export type ChainReplicaState = { role: "head" | "middle" | "tail"; log: ChainWrite[] };
+export type ChainClientState = { role: "client"; serial: number; operations: number; waiting: boolean };
+/** A node's state; `role` says which kind it is. */
+export type ChainState = ChainReplicaState | ChainClientState;
+
+type ChainSaved = { log: ChainWrite[] };
+type Replica = Protocol<ChainReplicaState, ChainMessage, never, ChainSaved>;
+type Client = Protocol<ChainClientState, ChainMessage, "next" | "retry">;
+
+const options = {
+  /** How many replicas, or their names, from the head to the tail. Default 3. */
+  replicas: option.nodes.or(3),
+  /** What each client does, one operation after the other. */
+  clients: option.byNode<readonly ChainOperation[]>(),
+  /** How long a client waits between two operations. Default 0 to 100 ms. */
+  pauseMs: option.pause.or([0, 100]),
+  /** After how long a client sends its request again. Default 200 ms. */
+  retryMs: option.number.or(200),
+};
+
+/** The row of replicas, and its clients. */
+export interface ChainReplicationOptions extends OptionsOf<typeof options> {}
+
+/**
+ * One protocol for each replica and each client.
+ * @example
+ * const Ann = [{ kind: "write", value: "red" }, { kind: "read" }] as const;
+ * simulate({ protocol: chainReplication({ clients: { Ann } }) }).history.at(-1)!.result; // → "red"
+ * @throws RangeError where an option is not allowed
+ */
+export function chainReplication(given: ChainReplicationOptions): { readonly [node: NodeId]: Replica | Client } {
+  const { replicas: row, clients, pauseMs, retryMs } = readOptions(options, given);
+  const nodes: Record<NodeId, Replica | Client> = {};
+  for (const [index, replica] of row.entries()) nodes[replica] = replicaAt(index, row);
+  for (const [name, operations] of Object.entries(clients)) {
+    if (row.includes(name)) throw new RangeError(`clients has ${name}, which is the name of a replica`);
+    nodes[name] = clientOf(operations, row, pauseMs, retryMs);
+  }
+  return nodes;
+}
+
+function replicaAt(index: number, row: readonly NodeId[]): Replica {
+  const next = row[index + 1];
+  const role = index === 0 ? "head" : next === undefined ? "tail" : "middle";
+
+  /** The next replica gets the write. After the tail there is none, so the client is told. */
+  function passOn(state: ChainReplicaState, position: number, out: Out<ChainMessage, never, ChainSaved>): void {
+    const write = state.log[position]!;
+    if (next !== undefined) out.send(next, { kind: "Copy", position, write });
+    else out.send(write.client, { kind: "Reply", serial: write.serial, result: null });
+  }
+
+  return {
+    name: "chain replica",
+    start: (_self, saved) => ({ role, log: [...(saved?.log ?? [])] }),
+    onMessage(state, message, from, out) {
+      if (message.kind === "Read") {
+        out.send(from, { kind: "Reply", serial: message.serial, result: state.log.at(-1)?.value ?? null });
+      } else if (message.kind === "Write") {
+        const { serial, value } = message;
+        const known = state.log.findIndex((write) => write.client === from && write.serial === serial);
+        const isNew = out.guard("writes a repeated request once", known < 0);
+        if (isNew) {
+          state.log.push({ client: from, serial, value });
+          out.save({ log: state.log });
+        }
+        passOn(state, isNew ? state.log.length - 1 : known, out);
+      } else if (message.kind === "Copy") {
+        // A write that overtakes another one has to come again: its client repeats the request.
+        if (!out.guard("copies writes in order", message.position <= state.log.length)) return;
+        if (message.position >= state.log.length) {
+          state.log.push(message.write);
+          out.save({ log: state.log });
+        }
+        passOn(state, Math.min(message.position, state.log.length - 1), out);
+      }
+    },
+    view: ({ log }) => ({ role, fields: { log: log.map(({ value }) => value) } }),
+    contract,
+  };
+}
+
+function clientOf(
+  operations: readonly ChainOperation[],
+  row: readonly NodeId[],
+  pauseMs: readonly [min: Millis, max: Millis],
+  retryMs: Millis,
+): Client {
+  type ClientOut = Out<ChainMessage, "next" | "retry">;
+  function ask({ serial }: ChainClientState, out: ClientOut): void {
+    const operation = operations[serial - 1]!;
+    if (operation.kind === "write") out.send(row[0]!, { kind: "Write", serial, value: operation.value });
+    else out.send(row.at(-1)!, { kind: "Read", serial });
+    out.setTimer("retry", [retryMs, retryMs]);
+  }
+  function begin(state: ChainClientState, out: ClientOut): void {
+    state.serial += 1;
+    state.waiting = true;
+    out.invoke(operations[state.serial - 1]!);
+    ask(state, out);
+  }
+  return {
+    name: "client of a chain",
+    start(_self, _saved, out) {
+      const state: ChainClientState = { role: "client", serial: 0, operations: operations.length, waiting: false };
+      if (operations.length > 0) begin(state, out);
+      return state;
+    },
+    onTimer(state, timer, out) {
+      if (timer === "next") begin(state, out);
+      else ask(state, out);
+    },
+    onMessage(state, message, _from, out) {
+      if (message.kind !== "Reply" || !state.waiting || message.serial !== state.serial) return;
+      state.waiting = false;
+      out.complete(message.result);
+      out.cancelTimer("retry");
+      if (state.serial < operations.length) out.setTimer("next", pauseMs);
+    },
+    view: ({ serial, waiting }) => ({
+      role: "client",
+      fields: { done: `${waiting ? serial - 1 : serial} of ${operations.length}` },
+    }),
+  };
+}
+
+/** The paper's invariant: a replica has every write of the next one, in the same order. */
+export const chainInOrder: Property = always<ChainState>("each replica has all writes of the next one", (world) => {
+  const logs = world.nodes.flatMap((node) => {
+    const saved = world.saved(node) as { log: ChainWrite[] } | null;
+    const state = world.state(node);
+    const log = state !== null && "log" in state ? state.log : saved?.log;
+    return log === undefined ? [] : [{ node, log }];
+  });
+  for (const [index, { node, log }] of logs.entries()) {
+    const before = logs[index - 1];
+    const missing = log.findIndex((write, position) => {
+      const above = before?.log[position];
+      return before !== undefined && !(above?.client === write.client && above.serial === write.serial);
+    });
+    if (missing >= 0) return `${node} has ${String(log[missing]!.value)}, and ${before!.node} does not have it there`;
+  }
+  return true;
+});
+
+export const chainAnswers: Property = sometimes<ChainState>("a client has all its answers", (world) =>
+  world.nodes.some((node) => {
+    const state = world.state(node);
+    return state?.role === "client" && !state.waiting && state.serial === state.operations;
+  }),
+);
+
+const contract: Contract = {
+  ...crashRecovery,
+  safety: [chainInOrder, chainAnswers],
+  liveness: [],
+  source: "van Renesse and Schneider 2004, sections 2 and 3",
+};

@@ -1,0 +1,292 @@
+/**
+ * Gossip: news that finds its way without anybody in charge.
+ *
+ * Two ways, as in the paper. *Rumour mongering*: who has heard something calls somebody at random in each period and
+ * tells it, until `boredAfter` calls in a row have reached somebody who knew already. Quick and cheap, and some may
+ * never hear. *Anti-entropy*: in each period two replicas compare everything that they hold, and both end up with the
+ * newer of each. Slow and dear, and nobody is left out for ever: a message that is lost, or a node that was down, costs
+ * time only. So one uses rumours for speed and anti-entropy for certainty; `"both"` does.
+ *
+ * Who tells whom when two compare? *Push*: the caller what it holds. *Pull*: the one that is called, what is newer than
+ * what the caller says it has. *Push-pull*: both. Push is quick while few know, since each of them finds somebody who
+ * does not; in the end nearly everybody knows, and the last wait until somebody happens to call them: each round leaves
+ * 1/e of them. By pulling the last call for themselves, and hardly ever in vain: each round squares their share.
+ *
+ * Every entry is a value with a version; the higher version is newer, and whoever hears of an older one keeps its own.
+ *
+ * A deletion is an entry too, a *tombstone*: if a replica just dropped the value, the next comparison would bring it
+ * back. Tombstones take up space, so `tombstoneMs` limits how long they are kept. A replica that is down for longer
+ * misses the deletion, and spreads the deleted value again when it returns.
+ *
+ * Source: Demers and others, "Epidemic algorithms for replicated database maintenance", PODC 1987, sections 1.3 and
+ * 1.4; tombstones, there called death certificates: section 2. Simplified: entries are written before the run begins,
+ * each at one node; anti-entropy sends all entries, or the versions of all, and not a checksum first.
+ */
+import { ownField } from "../../model/data";
+import { always, canAlwaysReach, sometimes } from "../../protocol";
+import type { Data, Millis, NodeId, Out, Property, Protocol, World } from "../../protocol";
+import { crashRecovery, option, readOptions } from "../define";
+import type { ConfigOf, OptionsOf } from "../define";
+
+/** A value and its version: the higher is the newer. A tombstone also says when the value was deleted. */
+export type GossipEntry = { version: number; value: Data; deletedAtMs?: Millis };
+/** All entries of a node, by key. */
+export type GossipEntries = { [key: string]: GossipEntry };
+
+/** Have you heard? */
+export type GossipRumour = { kind: "Rumour"; key: string; entry: GossipEntry };
+/** `knew` is false where it was news. */
+export type RumourReply = { kind: "RumourReply"; key: string; version: number; knew: boolean };
+/** This is all that I hold; what do you? */
+export type Compare = { kind: "Compare"; entries: GossipEntries };
+/** What you have not got, or have an older version of. */
+export type CompareReply = { kind: "CompareReply"; entries: GossipEntries };
+/** This is all that I hold. Nobody waits for a reply. */
+export type Push = { kind: "Push"; entries: GossipEntries };
+/** I hold these versions; what do you? The reply is a `CompareReply`. */
+export type Pull = { kind: "Pull"; versions: { [key: string]: number } };
+/** What nodes say, as request and reply. */
+export type GossipMessage = GossipRumour | RumourReply | Compare | CompareReply | Push | Pull;
+export type GossipTimer = "rumour" | "compare";
+
+/** A node: its entries, and the rumours that it still finds interesting, with the futile calls in a row. */
+export type GossipState = { self: NodeId; entries: GossipEntries; hot: { [key: string]: number } };
+/** What survives a crash: interest does not. */
+export type GossipSaved = { entries: GossipEntries };
+
+/** The recorder that handlers get. */
+export type GossipOut = Out<GossipMessage, GossipTimer, GossipSaved>;
+/** Gossip, as a protocol. */
+export type Gossip = Protocol<GossipState, GossipMessage, GossipTimer, GossipSaved>;
+
+interface Config extends ConfigOf<typeof options> {}
+
+const exchanges = ["push", "pull", "push-pull"];
+
+const options = {
+  /** How many nodes, or their names. Default 3. */
+  members: option.nodes.or(3),
+  /** What each node holds at first, by key. Later versions of a key may be at other nodes. */
+  news: option.byNode<{ readonly [key: string]: GossipEntry }>().naming("members", Object.keys),
+  /** Default "both". */
+  ways: option.oneOf("rumours", "anti-entropy", "both").or("both"),
+  /** Who tells whom when two compare: the caller, the one that is called, or each the other. Default "push-pull". */
+  exchange: option
+    .of<"push" | "pull" | "push-pull">()
+    .where((way) => exchanges.includes(way), `one of ${exchanges.join(", ")}`)
+    .or("push-pull"),
+  /** After so many futile calls in a row a rumour is boring; 1 or more. Default 2. */
+  boredAfter: option.count(1).or(2),
+  /** How often a node with a hot rumour calls somebody. Default 50 ms. */
+  rumourMs: option.time.or(50),
+  /** How often a node compares with somebody. Default 500 ms. */
+  compareMs: option.time.or(500),
+  /**
+   * How long after a deletion its tombstone is kept, by each node's clock. Default: for ever. `explore` has no clocks,
+   * so it checks only gossip that keeps its tombstones.
+   */
+  tombstoneMs: option.number.where((ms) => ms > 0, "a time above 0").or(Infinity),
+};
+
+/** Who gossips, how, and about what. */
+export interface GossipOptions extends OptionsOf<typeof options> {}
+
+/**
+ * Rumours, anti-entropy, or both.
+ * @throws RangeError where an option is not allowed
+ */
+export function gossip(given: GossipOptions): Gossip {
+  const config = readOptions(options, given);
+  return {
+    name: "gossip",
+    members: config.members,
+    start(self, saved, out) {
+      const entries = saved?.entries ?? { ...ownField(config.news, self) };
+      if (saved === null) out.save({ entries });
+      const state: GossipState = { self, entries, hot: {} };
+      // After a crash nobody remembers what was hot: anti-entropy has to find what was missed.
+      for (const key of saved === null ? Object.keys(entries) : []) heat(state, key, out, config);
+      if (config.ways !== "rumours") out.setTimer("compare", [config.compareMs, config.compareMs]);
+      return state;
+    },
+    onMessage(state, message, from, out) {
+      dropOldTombstones(state, out, config);
+      hear(state, message, from, out, config);
+    },
+    onTimer(state, timer, out) {
+      dropOldTombstones(state, out, config);
+      if (timer === "rumour") callAround(state, out, config);
+      else compareWithSomebody(state, out, config);
+    },
+    view: ({ entries, hot }) => ({
+      role: Object.keys(hot).length > 0 ? "gossiping" : "quiet",
+      fields: Object.fromEntries(
+        Object.entries(entries).map(([key, { value, version, deletedAtMs }]) => [
+          key,
+          `${deletedAtMs === undefined ? String(value) : "deleted"} (${version})`,
+        ]),
+      ),
+    }),
+    contract: {
+      ...crashRecovery,
+      safety: [nothingIsMadeUp(config), somethingSpreads],
+      liveness: config.ways === "rumours" ? [] : [allCanKnow],
+      source: "Demers and others 1987, sections 1.3 and 1.4",
+    },
+  };
+}
+
+/** Only a deletion that may be forgotten needs a look at the clock. */
+function isOldTombstone({ deletedAtMs }: GossipEntry, out: GossipOut, { tombstoneMs }: Config): boolean {
+  return deletedAtMs !== undefined && tombstoneMs < Infinity && out.localTime >= deletedAtMs + tombstoneMs;
+}
+
+function dropOldTombstones(state: GossipState, out: GossipOut, config: Config): void {
+  const old = Object.keys(state.entries).filter((key) => isOldTombstone(state.entries[key]!, out, config));
+  if (old.length === 0) return;
+  const isKept = ([key]: readonly [string, unknown]): boolean => !old.includes(key);
+  state.entries = Object.fromEntries(Object.entries(state.entries).filter(isKept));
+  state.hot = Object.fromEntries(Object.entries(state.hot).filter(isKept));
+  out.save({ entries: state.entries });
+}
+
+/** Takes in an entry if it is news; whether it was. */
+function learn(state: GossipState, key: string, entry: GossipEntry, out: GossipOut, config: Config): boolean {
+  if (isOldTombstone(entry, out, config)) return false;
+  const mine = ownField(state.entries, key);
+  if (!out.guard("keeps only newer versions", mine === undefined || entry.version > mine.version)) return false;
+  state.entries = { ...state.entries, [key]: entry };
+  out.save({ entries: state.entries });
+  heat(state, key, out, config);
+  return true;
+}
+
+function learnAll(state: GossipState, entries: GossipEntries, out: GossipOut, config: Config): void {
+  for (const [key, entry] of Object.entries(entries)) learn(state, key, entry, out, config);
+}
+
+function heat(state: GossipState, key: string, out: GossipOut, config: Config): void {
+  if (config.ways === "anti-entropy") return;
+  state.hot[key] = 0;
+  out.setTimer("rumour", [config.rumourMs, config.rumourMs]);
+}
+
+function somebody(state: GossipState, out: GossipOut, config: Config): NodeId {
+  return out.choose(config.members.filter((member) => member !== state.self));
+}
+
+/** One call, about everything that is hot. */
+function callAround(state: GossipState, out: GossipOut, config: Config): void {
+  const other = somebody(state, out, config);
+  for (const key of Object.keys(state.hot)) out.send(other, { kind: "Rumour", key, entry: state.entries[key]! });
+  if (Object.keys(state.hot).length > 0) out.setTimer("rumour", [config.rumourMs, config.rumourMs]);
+}
+
+function compareWithSomebody(state: GossipState, out: GossipOut, config: Config): void {
+  const { entries } = state;
+  const call: { readonly [exchange in Config["exchange"]]: GossipMessage } = {
+    push: { kind: "Push", entries },
+    pull: { kind: "Pull", versions: versionsOf(entries) },
+    "push-pull": { kind: "Compare", entries },
+  };
+  out.send(somebody(state, out, config), call[config.exchange]);
+  out.setTimer("compare", [config.compareMs, config.compareMs]);
+}
+
+function hear(state: GossipState, message: GossipMessage, from: NodeId, out: GossipOut, config: Config): void {
+  switch (message.kind) {
+    case "Rumour": {
+      const { key, entry } = message;
+      const knew = !learn(state, key, entry, out, config);
+      return out.send(from, { kind: "RumourReply", key, version: entry.version, knew });
+    }
+    case "RumourReply":
+      return cool(state, message, config);
+    case "Compare": {
+      const missing = newerThan(state.entries, versionsOf(message.entries));
+      learnAll(state, message.entries, out, config);
+      return out.send(from, { kind: "CompareReply", entries: missing });
+    }
+    case "Pull":
+      return out.send(from, { kind: "CompareReply", entries: newerThan(state.entries, message.versions) });
+    case "Push":
+    case "CompareReply":
+      learnAll(state, message.entries, out, config);
+  }
+}
+
+/** A futile call makes a rumour less interesting; a useful one makes it as interesting as at first. */
+function cool(state: GossipState, { key, version, knew }: RumourReply, config: Config): void {
+  const futile = ownField(state.hot, key);
+  if (futile === undefined || ownField(state.entries, key)?.version !== version) return;
+  const now = knew ? futile + 1 : 0;
+  const { [key]: _, ...others } = state.hot;
+  state.hot = now >= config.boredAfter ? others : { ...others, [key]: now };
+}
+
+function versionsOf(entries: GossipEntries): Pull["versions"] {
+  return Object.fromEntries(Object.entries(entries).map(([key, { version }]) => [key, version]));
+}
+
+function newerThan(mine: GossipEntries, theirs: Pull["versions"]): GossipEntries {
+  return Object.fromEntries(
+    Object.entries(mine).filter(([key, { version }]) => version > (ownField(theirs, key) ?? -Infinity)),
+  );
+}
+
+/** The newest version of each key that any node has been given. */
+function newestOf(world: World<GossipState>): Map<string, number> {
+  const newest = new Map<string, number>();
+  for (const node of world.nodes) {
+    for (const [key, { version }] of Object.entries(world.state(node)?.entries ?? {})) {
+      newest.set(key, Math.max(version, newest.get(key) ?? -Infinity));
+    }
+  }
+  return newest;
+}
+
+function knowsAll(world: World<GossipState>): boolean {
+  const newest = [...newestOf(world)];
+  const up = world.nodes.map((node) => world.state(node)).filter((state) => state !== null);
+  return up.every(({ entries }) => newest.every(([key, version]) => ownField(entries, key)?.version === version));
+}
+
+/** Whatever was lost, and whoever was down: everybody who is up can still come to hold the newest of everything. */
+export const allCanKnow: Property = canAlwaysReach<GossipState>(
+  "every node has the newest version of every key",
+  knowsAll,
+);
+
+/** Guards against gossip that is right because nobody talks. */
+export const somethingSpreads: Property = sometimes<GossipState>("every node has heard all the news", knowsAll);
+
+/** What a node holds was somebody's news: version and value together. */
+function nothingIsMadeUp({ news }: Config): Property {
+  const given = Object.values(news).flatMap((entries) =>
+    Object.entries(entries).map(([key, entry]) => JSON.stringify([key, entry.version, entry.value])),
+  );
+  return always<GossipState>("no node holds a value that was never published", (world) => {
+    for (const node of world.nodes) {
+      for (const [key, { version, value }] of Object.entries(world.state(node)?.entries ?? {})) {
+        if (!given.includes(JSON.stringify([key, version, value])))
+          return `${node} holds ${key} = ${JSON.stringify(value)} in version ${version}`;
+      }
+    }
+    return true;
+  });
+}
+
+/** Nobody's version of anything ever goes back, as far as what it holds and what it has told others shows. */
+export const nobodyForgets: Property = always<GossipState>("no node forgets a version that it has sent", (world) => {
+  const told = world.messages.flatMap(({ from, message }) => {
+    const said = message as GossipMessage;
+    return said.kind === "Rumour" ? [{ from, key: said.key, version: said.entry.version }] : [];
+  });
+  const behind = told.find(({ from, key, version }) => {
+    const state = world.state(from);
+    return state !== null && state !== undefined && (ownField(state.entries, key)?.version ?? -Infinity) < version;
+  });
+  return (
+    behind === undefined || `${behind.from} has sent version ${behind.version} of ${behind.key}, but holds an older one`
+  );
+});

@@ -1,0 +1,401 @@
+/**
+ * Primary and backups: one replica takes all writes and sends them on, in order; the others copy, and serve reads.
+ *
+ * The modes differ in when the client is told that its write is done. *Asynchronous*: at once, so a primary that
+ * dies takes with it what it had not sent on yet. *Semi-synchronous*: as soon as one backup has it, so it survives
+ * the primary, if the *right* backup is promoted. *Synchronous*: when every backup has it, so it survives any
+ * promotion, and one slow or dead backup stops all writes. Reads from a backup are as old as its copy in every mode.
+ *
+ * Fail-over is a command to one backup, by an operator or a monitor: here `promotions`, at given times. Whoever gives
+ * it decides whether writes are lost, and epochs keep the old primary from going on: who hears of a higher epoch
+ * follows it, and drops what the new primary does not have.
+ *
+ * Who reads from whichever backup is near does not see its own write there yet, and may go back in time from one
+ * backup to the next. With `carryPosition` a client remembers how far into the log it has seen and says so with each
+ * request; a replica that is not as far keeps the read until it is. Nothing else waits, and nobody else.
+ *
+ * Source: Alsberg and Day, "A principle for resilient sharing of distributed resources", ICSE 1976, section 3; the
+ * modes: Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 5; positions: Terry and others, "Session
+ * guarantees for weakly consistent replicated data", PDIS 1994, section 4. Simplified: one value, its log is sent
+ * whole, backups are told of a new primary by itself. Added: a write request that the network copies is written once,
+ * since each replica remembers the number of the last one from each client. It keeps that to itself: a client asks
+ * nobody else for the same again, so that a copy arrives where the request did. Where clients do, the memory has to
+ * travel with the log (`raft`).
+ */
+import { always, sometimes } from "../../protocol";
+import type { Data, Millis, NodeId, Out, Property, Protocol, World } from "../../protocol";
+import { countOf } from "../../structures/record";
+import { crashRecovery, option, readOptions } from "../define";
+import type { ConfigOf, OptionsOf } from "../define";
+
+// Messages and state
+
+/** When a write is acknowledged: by the primary alone, with one backup, or with all of them. */
+export type ReplicationMode = "asynchronous" | "semi-synchronous" | "synchronous";
+/** What a client asks for, and of which replica. A write to a backup is refused. */
+export type PrimaryBackupOperation =
+  | { readonly kind: "read"; readonly at: NodeId }
+  | { readonly kind: "write"; readonly value: Data; readonly at: NodeId };
+
+/** How far into which primary's log: positions are ordered by epoch, then by length. */
+export type LogPosition = { epoch: number; length: number };
+/** Below 0 where `left` is behind `right`, above 0 where it is ahead of it, 0 where they are the same. */
+export function compareLogPositions(left: LogPosition, right: LogPosition): number {
+  return left.epoch !== right.epoch ? left.epoch - right.epoch : left.length - right.length;
+}
+/** With a position only where clients carry one: in a request what the client has seen, in a reply where it is now. */
+type Positioned = { position?: LogPosition };
+
+export type PrimaryBackupRequest = { kind: "Request"; serial: number; operation: PrimaryBackupOperation } & Positioned;
+/** `done` is false where the replica is not the primary. */
+export type PrimaryBackupReply = { kind: "Reply"; serial: number; done: boolean; result: Data } & Positioned;
+/** The log of the primary of this epoch, whole. */
+export type Replicate = { kind: "Replicate"; epoch: number; log: readonly Data[] };
+/** `length` entries of the log of this epoch are on my disk. */
+export type ReplicateReply = { kind: "ReplicateReply"; epoch: number; length: number };
+/** What clients and replicas say, as request and reply. */
+export type PrimaryBackupMessage = PrimaryBackupRequest | PrimaryBackupReply | Replicate | ReplicateReply;
+/** `send`: the log is due. `promote-<epoch>`: the operator's command to become primary of that epoch. */
+export type PrimaryBackupTimer = "send" | `promote-${number}` | "next" | "give up";
+
+/** A replica's state. */
+export type ReplicaState = {
+  role: "primary" | "backup";
+  self: NodeId;
+  epoch: number;
+  log: readonly Data[];
+  /** The number of the last write that each client has asked this replica for. */
+  latest: { [client: NodeId]: number };
+  /** As the primary: how much of the log each backup has by its own word. */
+  copied: { [backup: NodeId]: number };
+  /** As the primary: writes that wait for backups; `length` is the log's when they were appended. */
+  waiting: { client: NodeId; serial: number; length: number }[];
+  /** Reads by clients that have seen more than this replica has. */
+  early: { client: NodeId; serial: number; position: LogPosition }[];
+};
+/** A client's state. */
+export type PrimaryBackupClientState = {
+  role: "client";
+  serial: number;
+  isOpen: boolean;
+  /** The writes that it was told are done. */
+  acknowledged: Data[];
+  refused: number;
+  /** The latest position that it has written or read, or null where clients carry none. */
+  position: LogPosition | null;
+};
+/** A node's state, whichever part it plays. */
+export type PrimaryBackupState = ReplicaState | PrimaryBackupClientState;
+/** What survives a crash. A replica that comes back is a backup until it is promoted. */
+export type PrimaryBackupSaved =
+  | { epoch: number; log: readonly Data[]; latest: { [client: NodeId]: number } }
+  | ({ serial: number; acknowledged: Data[] } & Positioned);
+
+/** The options with their defaults filled in. */
+interface PrimaryBackupConfig extends ConfigOf<typeof options> {}
+export type PrimaryBackupOut = Out<PrimaryBackupMessage, PrimaryBackupTimer, PrimaryBackupSaved>;
+export type Replica = Protocol<ReplicaState, PrimaryBackupMessage, PrimaryBackupTimer, PrimaryBackupSaved>;
+export type PrimaryBackupClient = Protocol<
+  PrimaryBackupClientState,
+  PrimaryBackupMessage,
+  PrimaryBackupTimer,
+  PrimaryBackupSaved
+>;
+
+// A client: one operation after the other, each of the replica that it is told to ask
+
+const nothingSeen: LogPosition = { epoch: 0, length: 0 };
+
+/** An old primary may still take a write: then the client has been further already. */
+function newer(seen: LogPosition | null, answered: LogPosition | undefined): LogPosition | null {
+  return seen && answered && compareLogPositions(answered, seen) > 0 ? answered : seen;
+}
+
+/** The client that does these operations. */
+export function clientOf(
+  operations: readonly PrimaryBackupOperation[],
+  config: PrimaryBackupConfig,
+): PrimaryBackupClient {
+  const { pauseMs, timeoutMs } = config;
+  function pause(state: PrimaryBackupClientState, out: PrimaryBackupOut): void {
+    state.isOpen = false;
+    out.cancelTimer("give up");
+    if (state.serial < operations.length) out.setTimer("next", pauseMs);
+  }
+  function remember({ serial, acknowledged, position }: PrimaryBackupClientState, out: PrimaryBackupOut): void {
+    out.save({ serial, acknowledged, ...(position && { position }) });
+  }
+  return {
+    name: "primary-backup client",
+    start(_self, saved, out) {
+      const disk = saved !== null && "serial" in saved ? saved : { serial: 0, acknowledged: [], position: nothingSeen };
+      const { serial, acknowledged, position = nothingSeen } = disk;
+      const state: PrimaryBackupClientState = {
+        role: "client",
+        serial,
+        isOpen: false,
+        acknowledged: [...acknowledged],
+        refused: 0,
+        position: config.carryPosition ? position : null,
+      };
+      pause(state, out);
+      return state;
+    },
+    onMessage(state, message, _from, out) {
+      if (message.kind !== "Reply" || !state.isOpen || message.serial !== state.serial) return;
+      const operation = operations[state.serial - 1]!;
+      // A refused write has not taken place: the history leaves it open, which claims nothing.
+      if (!message.done) state.refused += 1;
+      else {
+        if (operation.kind === "write") state.acknowledged.push(operation.value);
+        state.position = newer(state.position, message.position);
+        remember(state, out);
+        out.complete(message.result);
+      }
+      pause(state, out);
+    },
+    onTimer(state, timer, out) {
+      if (timer === "give up") return pause(state, out);
+      const operation = operations[state.serial]!;
+      state.serial += 1;
+      state.isOpen = true;
+      remember(state, out);
+      out.invoke(operation.kind === "read" ? { kind: "read" } : { kind: "write", value: operation.value });
+      const { serial, position } = state;
+      out.send(operation.at, { kind: "Request", serial, operation, ...(position && { position }) });
+      out.setTimer("give up", [timeoutMs, timeoutMs]);
+    },
+    view: ({ acknowledged, refused }) => ({ role: "client", fields: { acknowledged, refused } }),
+  };
+}
+
+// The replicas
+
+const options = {
+  /** How many replicas, or their names; the first is the primary. Default 3. */
+  replicas: option.nodes.or(3),
+  /** Default "asynchronous". */
+  mode: option.of<ReplicationMode>().or("asynchronous"),
+  /** How long after a write the primary sends its log to the backups: their lag. Default 0 ms: at once. */
+  lagMs: option.number.where((ms) => ms >= 0 && ms < Infinity, "a time of 0 or more").or(0),
+  /** The operator's commands: who becomes primary, and when by its own clock, from its boot, in this order. Default: none. */
+  promotions: option.of<readonly { readonly node: NodeId; readonly atMs: Millis }[]>().or([]),
+  /** What each client does, one operation after the other. */
+  clients: option.byNode<readonly PrimaryBackupOperation[]>(),
+  /** The pause before each operation. Default [10, 10] ms. */
+  pauseMs: option.pause.or([10, 10]),
+  /** How long a client waits for an answer before it leaves the operation open. Default 200 ms. */
+  timeoutMs: option.number.or(200),
+  /**
+   * Whether each client carries the position that it has seen from replica to replica, and a replica that is behind
+   * it answers the client's read only when it has caught up: read your writes and monotonic reads, at the price of
+   * waiting, until a fail-over loses what the client has seen. Default false: a replica answers with what it has.
+   */
+  carryPosition: option.flag.or(false),
+};
+
+/** The replicas, when writes are acknowledged, and who takes over when. */
+export interface PrimaryBackupOptions extends OptionsOf<typeof options> {}
+
+/**
+ * One protocol for each node: the replicas and the clients.
+ * @example
+ * const ann = [{ kind: "write", value: "red", at: "A" }, { kind: "read", at: "B" }] as const;
+ * const store = (carryPosition: boolean) => primaryBackup({ lagMs: 60, clients: { ann }, carryPosition });
+ * checkSession(simulate({ protocol: store(false) }).history, "read your writes").verdict; // → "violation"
+ * checkSession(simulate({ protocol: store(true) }).history, "read your writes").verdict; // → "read your writes"
+ * @throws RangeError where an option is not allowed
+ */
+export function primaryBackup(given: PrimaryBackupOptions): {
+  readonly [node: NodeId]: Replica | PrimaryBackupClient;
+} {
+  const config = readOptions(options, given);
+  const stranger = config.promotions.find(({ node }) => !config.replicas.includes(node));
+  if (stranger)
+    throw new RangeError(`promotions names ${stranger.node}; the replicas are ${config.replicas.join(", ")}`);
+  const nodes: Record<NodeId, Replica | PrimaryBackupClient> = {};
+  for (const replica of config.replicas) nodes[replica] = replicaOf(config);
+  for (const [client, operations] of Object.entries(config.clients)) nodes[client] = clientOf(operations, config);
+  return nodes;
+}
+
+/** How many backups must have a write before it is acknowledged. */
+function backupsNeeded({ mode, replicas }: PrimaryBackupConfig): number {
+  const backups = replicas.length - 1;
+  return mode === "asynchronous" ? 0 : mode === "semi-synchronous" ? Math.min(1, backups) : backups;
+}
+
+function acknowledge(state: ReplicaState, out: PrimaryBackupOut, config: PrimaryBackupConfig): void {
+  const isCovered = ({ length }: { length: number }): boolean =>
+    Object.values(state.copied).filter((copied) => copied >= length).length >= backupsNeeded(config);
+  for (const write of state.waiting.filter((each) => out.guard("waits for its backups", isCovered(each)))) {
+    const position = positionIn(state.epoch, write.length, config);
+    out.send(write.client, { kind: "Reply", serial: write.serial, done: true, result: null, ...position });
+    state.waiting = state.waiting.filter((each) => each !== write);
+  }
+}
+
+/** What a reply says of the position, if clients carry it. */
+function positionIn(epoch: number, length: number, { carryPosition }: PrimaryBackupConfig): { position?: LogPosition } {
+  return carryPosition ? { position: { epoch, length } } : {};
+}
+
+/** Answers the reads that this replica is as far for as their clients have seen. */
+function answerReads(state: ReplicaState, out: PrimaryBackupOut, config: PrimaryBackupConfig): void {
+  const { epoch, log } = state;
+  const isFarEnough = ({ position }: { position: LogPosition }): boolean =>
+    out.guard(
+      "catches up with the client before it answers a read",
+      compareLogPositions({ epoch, length: log.length }, position) >= 0,
+    );
+  for (const read of state.early.filter(isFarEnough)) {
+    const position = positionIn(epoch, log.length, config);
+    out.send(read.client, { kind: "Reply", serial: read.serial, done: true, result: log.at(-1) ?? null, ...position });
+    state.early = state.early.filter((each) => each !== read);
+  }
+}
+
+function sendLog(state: ReplicaState, out: PrimaryBackupOut, config: PrimaryBackupConfig): void {
+  for (const backup of config.replicas) {
+    if (backup !== state.self) out.send(backup, { kind: "Replicate", epoch: state.epoch, log: state.log });
+  }
+  // A lost copy is sent again as long as somebody has not got it.
+  out.setTimer("send", [50, 50]);
+}
+
+function save({ epoch, log, latest }: ReplicaState, out: PrimaryBackupOut): void {
+  out.save({ epoch, log, latest });
+}
+
+function request(
+  state: ReplicaState,
+  message: PrimaryBackupRequest,
+  client: NodeId,
+  out: PrimaryBackupOut,
+  config: PrimaryBackupConfig,
+): void {
+  const { serial, operation } = message;
+  if (operation.kind === "read") {
+    state.early.push({ client, serial, position: message.position ?? { epoch: 0, length: 0 } });
+    return answerReads(state, out, config);
+  }
+  if (!out.guard("applies each request once", serial > countOf(state.latest, client))) return;
+  state.latest = { ...state.latest, [client]: serial };
+  // What was refused must not be written later either: a copy may arrive after this replica was promoted.
+  if (state.role !== "primary") {
+    save(state, out);
+    return out.send(client, { kind: "Reply", serial, done: false, result: null });
+  }
+  state.log = [...state.log, operation.value];
+  save(state, out);
+  state.waiting.push({ client, serial, length: state.log.length });
+  answerReads(state, out, config);
+  acknowledge(state, out, config);
+  if (config.lagMs === 0) sendLog(state, out, config);
+  else out.setTimer("send", [config.lagMs, config.lagMs]);
+}
+
+/** A backup takes the log as it is; a shorter one of the same epoch was overtaken on its way. */
+function replicate(
+  state: ReplicaState,
+  message: Replicate,
+  primary: NodeId,
+  out: PrimaryBackupOut,
+  config: PrimaryBackupConfig,
+): void {
+  if (!out.guard("ignores an old primary", message.epoch >= state.epoch)) return;
+  if (message.epoch > state.epoch || message.log.length > state.log.length) {
+    state.role = "backup";
+    state.waiting = [];
+    state.epoch = message.epoch;
+    state.log = message.log;
+    out.cancelTimer("send");
+    save(state, out);
+    answerReads(state, out, config);
+  }
+  out.send(primary, { kind: "ReplicateReply", epoch: state.epoch, length: state.log.length });
+}
+
+function replicateReply(
+  state: ReplicaState,
+  reply: ReplicateReply,
+  backup: NodeId,
+  out: PrimaryBackupOut,
+  config: PrimaryBackupConfig,
+): void {
+  if (state.role !== "primary" || reply.epoch !== state.epoch) return;
+  state.copied[backup] = Math.max(countOf(state.copied, backup), reply.length);
+  acknowledge(state, out, config);
+  const others = config.replicas.filter((each) => each !== state.self);
+  if (others.every((each) => state.copied[each] === state.log.length)) out.cancelTimer("send");
+}
+
+function replicaOf(config: PrimaryBackupConfig): Replica {
+  return {
+    name: "primary-backup replica",
+    start(self, saved, out) {
+      const disk = saved !== null && "log" in saved ? saved : { epoch: 1, log: [], latest: {} };
+      const isFirst = saved === null && self === config.replicas[0];
+      config.promotions.forEach(({ node, atMs }, index) => {
+        // Only the first boot hears the command: a replica that was down then has missed it.
+        if (node === self && saved === null) out.setTimer(`promote-${index + 2}`, [atMs, atMs]);
+      });
+      out.save(disk);
+      return { role: isFirst ? "primary" : "backup", self, ...disk, copied: {}, waiting: [], early: [] };
+    },
+    onMessage(state, message, from, out) {
+      if (message.kind === "Request") request(state, message, from, out, config);
+      if (message.kind === "Replicate") replicate(state, message, from, out, config);
+      if (message.kind === "ReplicateReply") replicateReply(state, message, from, out, config);
+    },
+    onTimer(state, timer, out) {
+      if (timer === "send") return sendLog(state, out, config);
+      const epoch = Number(timer.slice("promote-".length));
+      if (!out.guard("ignores promotions older than its epoch", epoch > state.epoch)) return;
+      state.role = "primary";
+      state.epoch = epoch;
+      state.copied = {};
+      save(state, out);
+      answerReads(state, out, config);
+      sendLog(state, out, config);
+    },
+    view: ({ role, epoch, log }) => ({ role, fields: { epoch, log } }),
+    contract: {
+      ...crashRecovery,
+      safety: config.mode === "synchronous" ? [acknowledgedIsKept, writeIsAcknowledged] : [writeIsAcknowledged],
+      liveness: [],
+      source: "Alsberg and Day 1976, section 3",
+    },
+  };
+}
+
+/** The acknowledged writes that the primary of the highest epoch does not have. Values must differ. */
+export function lostWrites(world: World<PrimaryBackupState>): readonly Data[] {
+  const states = world.nodes.map((node) => world.state(node));
+  const primary = states
+    .filter((state): state is ReplicaState => state?.role === "primary")
+    .reduce<ReplicaState | null>((best, state) => (best && best.epoch > state.epoch ? best : state), null);
+  if (primary === null) return [];
+  // A client that is down was promised its writes all the same.
+  const clients = world.nodes.map(
+    (node) => (world.state(node) ?? world.saved(node)) as { acknowledged?: Data[] } | null,
+  );
+  const acknowledged = clients.flatMap((client) => client?.acknowledged ?? []);
+  return acknowledged.filter((value) => !primary.log.includes(value));
+}
+
+/** Holds in synchronous mode, whoever is promoted; in the other modes as long as the right one is. */
+export const acknowledgedIsKept: Property = always<PrimaryBackupState>(
+  "the newest primary has every acknowledged write",
+  (world) => {
+    const lost = lostWrites(world);
+    return lost.length === 0 || `acknowledged but lost: ${lost.map((value) => JSON.stringify(value)).join(", ")}`;
+  },
+);
+
+export const writeIsAcknowledged: Property = sometimes<PrimaryBackupState>("a write is acknowledged", (world) =>
+  world.nodes.some((node) => {
+    const state = world.state(node);
+    return state?.role === "client" && state.acknowledged.length > 0;
+  }),
+);

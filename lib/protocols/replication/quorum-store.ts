@@ -1,0 +1,436 @@
+/**
+ * A store without a leader: N replicas, a write that waits for W of them, a read that asks for R answers.
+ *
+ * If W + R > N, every R replicas share one with every W, so a read meets the last write. If W > N / 2, two writes meet
+ * as well, and the second learns that it has to take a higher number. That is all that overlap gives: while a write is
+ * under way one reader may meet it and the next one not, so the store is *regular* and not linearizable. Three things
+ * keep the copies together. A read sends the newest version that it saw to the replicas that answered with older ones
+ * (*read repair*). If a replica does not answer, a *stand-in* takes the write for it, with a hint for whom (*hinted
+ * handoff*), and hands it over later. Where such a copy counts towards W (a *sloppy quorum*), writes go on while half
+ * of the replicas are gone, and the overlap is gone too.
+ *
+ * Source: DeCandia et al., "Dynamo: Amazon's highly available key-value store", SOSP 2007, sections 4.5 and 4.6; the
+ * overlap: Gifford 1979. Simplified: one key; clients coordinate their operations themselves (section 6.4); a version
+ * is a number and the writer's name, the higher one wins; no Merkle trees.
+ */
+import { ownField } from "../../model/data";
+import { always, sometimes } from "../../protocol";
+import type { Data, NodeId, Out, Property, Protocol, World } from "../../protocol";
+import { majority } from "../../structures/quorum";
+import { crashRecovery, option, protocolWith, readOptions } from "../define";
+import type { ConfigOf, OptionsOf, With } from "../define";
+
+// Versions, messages and state
+
+/** A value and its version: the number orders, the writer's name breaks ties. */
+export type QuorumVersion = { counter: number; writer: NodeId; value: Data };
+/** What a replica holds: null before the first write. */
+export type QuorumHeld = QuorumVersion | null;
+
+/** What do you hold (for `owner`, where a stand-in is asked)? `operation` is the client's number of the operation. */
+export type QuorumQuery = { kind: "Query"; operation: number; owner: NodeId };
+export type QuorumQueryReply = { kind: "QueryReply"; operation: number; owner: NodeId; held: QuorumHeld };
+/** Hold this, unless you hold something newer; a stand-in keeps it for `owner`. */
+export type QuorumStore = { kind: "Store"; operation: number; owner: NodeId; version: QuorumVersion };
+/** `counter` is that of the request, `held` what is held now: this version or a newer one. */
+export type QuorumStoreReply = {
+  kind: "StoreReply";
+  operation: number;
+  owner: NodeId;
+  counter: number;
+  held: QuorumHeld;
+};
+/** A reader has seen something newer than what you answered. Nobody waits for a reply. */
+export type QuorumRepair = { kind: "Repair"; version: QuorumVersion };
+/** This was left with me for you. */
+export type QuorumHandoff = { kind: "Handoff"; version: QuorumVersion };
+export type QuorumHandoffReply = { kind: "HandoffReply"; counter: number; writer: NodeId };
+/** What clients and replicas say, as request and reply. */
+export type QuorumMessage =
+  | QuorumQuery
+  | QuorumQueryReply
+  | QuorumStore
+  | QuorumStoreReply
+  | QuorumRepair
+  | QuorumHandoff
+  | QuorumHandoffReply;
+/** `next`: the pause is over. `retry`: too few have answered. `handoff`: a stand-in tries to hand over. */
+export type QuorumTimer = "next" | "retry" | "handoff";
+
+/** What a client asks for: the shapes of the history's register model. */
+export type QuorumOperation = { readonly kind: "read" } | { readonly kind: "write"; readonly value: Data };
+
+/** A replica or a stand-in; a stand-in holds nothing of its own, and hints by whom they are for. */
+export type QuorumReplicaState = {
+  role: "replica" | "stand-in";
+  held: QuorumHeld;
+  hints: { [owner: NodeId]: QuorumVersion };
+};
+/** A client, which coordinates its own operations. */
+export type QuorumClientState = {
+  role: "client";
+  self: NodeId;
+  /** How many operations it has begun; the last is `operation` in its messages. */
+  begun: number;
+  phase: "idle" | "read" | "write" | "write above";
+  /** What has been answered in this phase, by the replica that was meant. */
+  answers: { [owner: NodeId]: QuorumHeld };
+  storing: QuorumVersion | null;
+  /** The highest number that this client has seen or used. */
+  counter: number;
+  /** Its last write that has returned. */
+  acknowledged: QuorumVersion | null;
+};
+/** A node's state, whichever part it plays. */
+export type QuorumState = QuorumReplicaState | QuorumClientState;
+/** What survives a crash: copies and hints; which operations and numbers a client has used up. */
+export type QuorumSaved = Omit<QuorumReplicaState, "role"> | { begun: number; counter: number };
+
+/** The rules that can be replaced. */
+export interface QuorumRules {
+  /** The newest among answers. */
+  readonly newest: (answers: readonly QuorumHeld[]) => QuorumHeld;
+  /** Whether a replica that holds `held` takes what it is offered. */
+  readonly keeps: (held: QuorumHeld, offered: QuorumVersion) => boolean;
+  /** After a read: who is sent which version. */
+  readonly repairs: (answers: { readonly [replica: NodeId]: QuorumHeld }) => { [replica: NodeId]: QuorumVersion };
+}
+
+/** The options with their defaults filled in. */
+interface QuorumConfig extends ConfigOf<typeof options> {
+  readonly rules: QuorumRules;
+}
+/** The recorder that handlers get. */
+export type QuorumOut = Out<QuorumMessage, QuorumTimer, QuorumSaved>;
+export type QuorumReplica = Protocol<QuorumReplicaState, QuorumMessage, QuorumTimer, QuorumSaved>;
+export type QuorumClient = Protocol<QuorumClientState, QuorumMessage, QuorumTimer, QuorumSaved>;
+
+/** Whether `left` is the newer version. */
+export function isNewerVersion(left: QuorumHeld, right: QuorumHeld): boolean {
+  if (left === null || right === null) return left !== null && right === null;
+  if (left.counter !== right.counter) return left.counter > right.counter;
+  return left.writer > right.writer;
+}
+
+function newest(answers: readonly QuorumHeld[]): QuorumHeld {
+  return answers.reduce<QuorumHeld>((best, held) => (isNewerVersion(held, best) ? held : best), null);
+}
+
+function repairs(answers: { readonly [replica: NodeId]: QuorumHeld }): { [replica: NodeId]: QuorumVersion } {
+  const best = newest(Object.values(answers));
+  const behind = Object.keys(answers).filter((replica) => isNewerVersion(best, answers[replica]!));
+  return best === null ? {} : Object.fromEntries(behind.map((replica) => [replica, best]));
+}
+
+/** The rules of the store. */
+export const quorumRules: QuorumRules = { newest, keeps: (held, offered) => isNewerVersion(offered, held), repairs };
+
+// A client, which coordinates its own operations: whom to ask, and how many answers to wait for
+
+function operationOf(state: QuorumClientState, config: QuorumConfig): QuorumOperation {
+  return config.clients[state.self]![state.begun - 1]!;
+}
+
+function send(state: QuorumClientState, to: NodeId, owner: NodeId, out: QuorumOut): void {
+  const { begun: operation, storing: version } = state;
+  out.send(to, version ? { kind: "Store", operation, owner, version } : { kind: "Query", operation, owner });
+}
+
+/** A number that no write of this client has had, above all that it has seen. */
+function store(
+  state: QuorumClientState,
+  phase: "write" | "write above",
+  value: Data,
+  out: QuorumOut,
+  config: QuorumConfig,
+): void {
+  state.phase = phase;
+  state.answers = {};
+  state.counter += 1;
+  state.storing = { counter: state.counter, writer: state.self, value };
+  // Saved before it is used: two values under one version would make replicas differ for ever.
+  out.save({ begun: state.begun, counter: state.counter });
+  for (const replica of config.replicas) send(state, replica, replica, out);
+}
+
+function next(state: QuorumClientState, out: QuorumOut, config: QuorumConfig): void {
+  const operation = config.clients[state.self]![state.begun]!;
+  state.begun += 1;
+  out.save({ begun: state.begun, counter: state.counter });
+  out.invoke(operation);
+  if (operation.kind === "write") store(state, "write", operation.value, out, config);
+  else {
+    Object.assign(state, { phase: "read", answers: {}, storing: null });
+    const asked = config.asks === "all" ? config.replicas : out.choose(choicesOf(config.replicas, config.readQuorum));
+    for (const replica of asked) send(state, replica, replica, out);
+  }
+  if (config.retryMs < Infinity) out.setTimer("retry", [config.retryMs, config.retryMs]);
+}
+
+function done(state: QuorumClientState, result: Data, out: QuorumOut, config: QuorumConfig): void {
+  out.complete(result);
+  Object.assign(state, { phase: "idle", storing: null });
+  if (config.retryMs < Infinity) out.cancelTimer("retry");
+  if (state.begun < config.clients[state.self]!.length) out.setTimer("next", config.pauseMs);
+}
+
+function sendRepairs(state: QuorumClientState, only: readonly NodeId[], out: QuorumOut, config: QuorumConfig): void {
+  if (!config.readRepair || operationOf(state, config).kind !== "read") return;
+  for (const [replica, version] of Object.entries(config.rules.repairs(state.answers))) {
+    if (only.includes(replica)) out.send(replica, { kind: "Repair", version });
+  }
+}
+
+function queryReply(state: QuorumClientState, reply: QuorumQueryReply, out: QuorumOut, config: QuorumConfig): void {
+  if (reply.operation !== state.begun || Object.hasOwn(state.answers, reply.owner)) return;
+  state.answers[reply.owner] = reply.held;
+  state.counter = Math.max(state.counter, reply.held?.counter ?? 0);
+  // An answer after the read is over: nobody waits for it, and it tells who is behind.
+  if (state.phase === "idle") return sendRepairs(state, [reply.owner], out, config);
+  const answers = Object.values(state.answers);
+  if (answers.length < config.readQuorum) return;
+  done(state, config.rules.newest(answers)?.value ?? null, out, config);
+  sendRepairs(state, config.replicas, out, config);
+}
+
+function storeReply(state: QuorumClientState, reply: QuorumStoreReply, out: QuorumOut, config: QuorumConfig): void {
+  const { storing } = state;
+  if (storing === null || reply.operation !== state.begun || reply.counter !== storing.counter) return;
+  state.answers[reply.owner] = reply.held;
+  state.counter = Math.max(state.counter, reply.held?.counter ?? 0);
+  const answers = Object.values(state.answers);
+  if (answers.length < config.writeQuorum) return;
+  // Met a newer write, which may have ended before this one began: once more, above all that W replicas hold.
+  const isAbove = state.phase === "write above" || !answers.some((held) => isNewerVersion(held, storing));
+  if (!out.guard("writes a newer version than any it has read", isAbove))
+    return store(state, "write above", storing.value, out, config);
+  state.acknowledged = storing;
+  done(state, null, out, config);
+}
+
+/** A client of the store. */
+export function quorumClient(config: QuorumConfig): QuorumClient {
+  const { replicas, standIns, retryMs, pauseMs } = config;
+  return {
+    name: "quorum store client",
+    start(self, saved, out) {
+      const { begun, counter } = saved !== null && "begun" in saved ? saved : { begun: 0, counter: 0 };
+      if (begun < config.clients[self]!.length) out.setTimer("next", pauseMs);
+      return { role: "client", self, begun, phase: "idle", answers: {}, storing: null, counter, acknowledged: null };
+    },
+    onMessage(state, message, _from, out) {
+      const isReading = state.phase === "read" || (state.phase === "idle" && state.begun > 0);
+      if (message.kind === "QueryReply" && isReading) queryReply(state, message, out, config);
+      if (message.kind === "StoreReply") storeReply(state, message, out, config);
+    },
+    onTimer(state, timer, out) {
+      if (timer === "next") return next(state, out, config);
+      const silent = replicas.filter((replica) => !Object.hasOwn(state.answers, replica));
+      silent.forEach((replica, index) => {
+        send(state, replica, replica, out);
+        const standIn = standIns[index];
+        if (standIn !== undefined) send(state, standIn, replica, out);
+      });
+      out.setTimer("retry", [retryMs, retryMs]);
+    },
+    view: ({ begun, phase, storing }) => ({
+      role: "client",
+      fields: { operation: begun, phase, storing: storing?.value ?? null },
+    }),
+  };
+}
+
+/** Every set of so many of these. */
+function choicesOf(names: readonly NodeId[], count: number): readonly (readonly NodeId[])[] {
+  const subsets = names.reduce<NodeId[][]>((all, name) => [...all, ...all.map((one) => [...one, name])], [[]]);
+  return subsets.filter((one) => one.length === count);
+}
+
+// The replicas
+
+const quorum = option
+  .quorumOf("replicas")
+  .orFrom(({ replicas }: { replicas: readonly NodeId[] }) => majority(replicas.length));
+
+const options = {
+  /** N: how many replicas, or their names. Default 3. */
+  replicas: option.nodes.or(3),
+  /** W, from 1 to N. Default: a majority. */
+  writeQuorum: quorum,
+  /** R, from 1 to N. Default: a majority. */
+  readQuorum: quorum,
+  /** What each client does, one operation after the other. */
+  clients: option.byNode<readonly QuorumOperation[]>(),
+  /** Whether a read asks all replicas and takes the first R answers, or asks just R of them. Default "all". */
+  asks: option.oneOf("all", "just enough").or("all"),
+  /** Default true. */
+  readRepair: option.flag.or(true),
+  /** Who may stand in for replicas that do not answer: a sloppy quorum. Default nobody. */
+  standIns: option.of<readonly NodeId[]>().or([]),
+  /** How long a client waits before it asks again, and asks stand-ins. Default 100; Infinity: never. */
+  retryMs: option.timeOrNever.or(100),
+  /** How often a stand-in tries to hand over. Default 100. */
+  handoffMs: option.timeOrNever.or(100),
+  /** The pause before each operation. Default [10, 10]. */
+  pauseMs: option.pause.or([10, 10]),
+};
+
+/** The replicas, how many of them are waited for, and what the clients do. */
+export interface QuorumStoreOptions extends OptionsOf<typeof options> {}
+
+/** The store with some of its rules replaced. */
+export const quorumStoreWith: With<
+  QuorumRules,
+  QuorumStoreOptions,
+  { readonly [node: NodeId]: QuorumReplica | QuorumClient }
+> = protocolWith(options, quorumRules, build);
+
+/**
+ * One protocol for each node: replicas, stand-ins and clients. A read returns the value, or null before the first
+ * write.
+ * @throws RangeError where an option is not allowed
+ */
+export const quorumStore = quorumStoreWith({});
+
+function build(
+  given: ConfigOf<typeof options>,
+  rules: QuorumRules,
+): { readonly [node: NodeId]: QuorumReplica | QuorumClient } {
+  const config = { ...given, rules };
+  const names = [...config.replicas, ...config.standIns, ...Object.keys(config.clients)];
+  const twice = names.find((name, index) => names.indexOf(name) !== index);
+  if (twice !== undefined) throw new RangeError(`${twice} plays two parts; each node needs its own name`);
+  const nodes: Record<NodeId, QuorumReplica | QuorumClient> = {};
+  for (const replica of config.replicas) nodes[replica] = replicaOf("replica", config);
+  for (const standIn of config.standIns) nodes[standIn] = replicaOf("stand-in", config);
+  for (const client of Object.keys(config.clients)) nodes[client] = quorumClient(config);
+  return nodes;
+}
+
+/** What is held for this owner, the replica itself or whoever the hint is for, after it was offered `version`. */
+function keep(
+  state: QuorumReplicaState,
+  owner: NodeId | "self",
+  version: QuorumVersion,
+  out: QuorumOut,
+  config: QuorumConfig,
+): QuorumHeld {
+  const held = owner === "self" ? state.held : (ownField(state.hints, owner) ?? null);
+  if (!out.guard("keeps the newer version", config.rules.keeps(held, version))) return held;
+  if (owner === "self") state.held = version;
+  else state.hints[owner] = version;
+  out.save({ held: state.held, hints: state.hints });
+  return version;
+}
+
+function handOver(state: QuorumReplicaState, out: QuorumOut, config: QuorumConfig): void {
+  for (const owner of config.replicas) {
+    const version = ownField(state.hints, owner);
+    if (version !== undefined) out.send(owner, { kind: "Handoff", version });
+  }
+  if (Object.keys(state.hints).length > 0 && config.handoffMs < Infinity) {
+    out.setTimer("handoff", [config.handoffMs, config.handoffMs]);
+  }
+}
+
+/** The owner has it: the hint is done with, unless a newer one has come. */
+function handedOver(state: QuorumReplicaState, reply: QuorumHandoffReply, owner: NodeId, out: QuorumOut): void {
+  const hint = ownField(state.hints, owner);
+  if (hint?.counter !== reply.counter || hint.writer !== reply.writer) return;
+  delete state.hints[owner];
+  out.save({ held: state.held, hints: state.hints });
+}
+
+function received(
+  state: QuorumReplicaState,
+  message: QuorumMessage,
+  from: NodeId,
+  out: QuorumOut,
+  config: QuorumConfig,
+): void {
+  if (message.kind === "Query") {
+    const { operation, owner } = message;
+    const held = state.role === "replica" ? state.held : (ownField(state.hints, owner) ?? null);
+    out.send(from, { kind: "QueryReply", operation, owner, held });
+  }
+  if (message.kind === "Store") {
+    const { operation, owner, version } = message;
+    const held = keep(state, state.role === "replica" ? "self" : owner, version, out, config);
+    if (state.role === "stand-in") out.setTimer("handoff", [config.handoffMs, config.handoffMs]);
+    out.send(from, { kind: "StoreReply", operation, owner, counter: version.counter, held });
+  }
+  if (message.kind === "Repair") keep(state, "self", message.version, out, config);
+  if (message.kind === "Handoff") {
+    const { counter, writer } = message.version;
+    keep(state, "self", message.version, out, config);
+    out.send(from, { kind: "HandoffReply", counter, writer });
+  }
+  if (message.kind === "HandoffReply") handedOver(state, message, from, out);
+}
+
+/** Whether these quorums promise anything: a stand-in is no member of any. */
+function overlaps({ writeQuorum, readQuorum, replicas, standIns }: QuorumConfig): boolean {
+  return writeQuorum + readQuorum > replicas.length && standIns.length === 0;
+}
+
+function replicaOf(role: "replica" | "stand-in", config: QuorumConfig): QuorumReplica {
+  return {
+    name: `quorum store ${role}`,
+    start(_self, saved, out) {
+      // Hints come and go, and what was saved is frozen.
+      const disk = saved !== null && "held" in saved ? saved : { held: null, hints: {} };
+      const state: QuorumReplicaState = { role, held: disk.held, hints: { ...disk.hints } };
+      handOver(state, out, config);
+      return state;
+    },
+    onMessage: (state, message, from, out) => received(state, message, from, out, config),
+    onTimer: (state, _timer, out) => handOver(state, out, config),
+    view: ({ held, hints }) => ({
+      role,
+      fields:
+        role === "replica"
+          ? { version: held === null ? "-" : `${held.counter}${held.writer}`, value: held?.value ?? null }
+          : { "hints for": Object.keys(hints).join(" ") || "-" },
+    }),
+    contract: {
+      ...crashRecovery,
+      safety: overlaps(config) ? [acknowledgedIsMetProperty(config), isStored] : [isStored],
+      liveness: [],
+      source: "DeCandia et al. 2007, sections 4.5 and 4.6; Gifford 1979",
+    },
+  };
+}
+
+/** What this replica holds, also while it is down. */
+function heldBy(world: World<QuorumState, Data, QuorumSaved>, replica: NodeId): QuorumHeld {
+  const state = world.state(replica) ?? world.saved(replica);
+  return state !== null && "held" in state ? state.held : null;
+}
+
+function acknowledgedIsMetProperty({ replicas, readQuorum }: Pick<QuorumConfig, "replicas" | "readQuorum">): Property {
+  return always<QuorumState, Data, QuorumSaved>(
+    "any R replicas include one with the last acknowledged write",
+    (world) => {
+      for (const node of world.nodes) {
+        const state = world.state(node);
+        if (state?.role !== "client" || state.acknowledged === null) continue;
+        const behind = replicas.filter((replica) => isNewerVersion(state.acknowledged, heldBy(world, replica)));
+        if (behind.length >= readQuorum) {
+          return `${JSON.stringify(state.acknowledged.value)} is acknowledged, but ${behind.join(", ")} hold older versions`;
+        }
+      }
+      return true;
+    },
+  );
+}
+
+/** What W + R > N promises, for the store with these options. */
+export function acknowledgedIsMet(given: Pick<QuorumStoreOptions, "replicas" | "readQuorum">): Property {
+  return acknowledgedIsMetProperty(readOptions(options, { ...given, clients: {} }));
+}
+
+const isStored: Property = sometimes<QuorumState>("a written value is read", (world) =>
+  world.history.some(
+    ({ operation, result }) => (operation as QuorumOperation).kind === "read" && (result ?? null) !== null,
+  ),
+);

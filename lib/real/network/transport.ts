@@ -1,0 +1,230 @@
+/** Messages between the nodes of several processes: a listener, a link to each other process, and what is cut. */
+import { ownField } from "../../model/data";
+import type { NodeId } from "../../protocol";
+import { Link } from "./link";
+import type { Address, LossCause } from "./link";
+import type { OutboxLimits } from "./outbox";
+import { WireError, decodeHello, decodeParcels } from "./wire";
+import type { Parcel } from "./wire";
+import { createServer } from "node:net";
+import type { AddressInfo, Server, Socket } from "node:net";
+import { FrameDecoder, FrameError } from "./frames";
+
+export interface TransportOptions {
+  readonly cluster: string;
+  /** This process. */
+  readonly process: string;
+  readonly random: () => number;
+  readonly limits?: OutboxLimits;
+  readonly frameBytesMax?: number;
+  readonly stalledMs?: number;
+  /** Called before anything is sent. */
+  readonly beforeSend: () => void;
+  readonly onParcel: (parcel: Parcel) => void;
+  readonly onLoss: (parcel: Parcel, why: LossCause) => void;
+  readonly onRefusal: (why: string) => void;
+}
+
+/** Where the nodes are: the processes with their addresses, and each node's process. */
+export interface Directory {
+  readonly addresses: { readonly [process: string]: Address };
+  readonly processOf: { readonly [node: NodeId]: string };
+}
+
+export class Transport {
+  private directory: Directory = { addresses: {}, processOf: {} };
+  private readonly links = new Map<string, Link>();
+  private readonly listener: Listener;
+  private cuts: ReadonlySet<string> = new Set();
+
+  constructor(private readonly options: TransportOptions) {
+    const { cluster, frameBytesMax, onRefusal } = options;
+    this.listener = new Listener({
+      cluster,
+      ...(frameBytesMax === undefined ? {} : { frameBytesMax }),
+      onRefusal,
+      onParcels: (parcels, process) => this.receive(parcels, process),
+    });
+  }
+
+  /** @throws Error that names the port where it is in use */
+  listen(address: Address): Promise<Address> {
+    return this.listener.listen(address);
+  }
+
+  /** Says where the nodes are; may be said again when a process has moved. */
+  route(directory: Directory): void {
+    this.directory = directory;
+  }
+
+  knows(node: NodeId): boolean {
+    return Object.hasOwn(this.directory.processOf, node);
+  }
+
+  get nodes(): readonly NodeId[] {
+    return Object.keys(this.directory.processOf);
+  }
+
+  send(parcel: Parcel): void {
+    const { from, to } = parcel;
+    if (this.isCut(from, to)) return this.options.onLoss(parcel, "cut");
+    const process = this.directory.processOf[to]!;
+    if (process === this.options.process) return void setImmediate(() => this.options.onParcel(parcel));
+    this.link(process).send(parcel);
+  }
+
+  /** Cuts these links and mends all others. */
+  cut(links: readonly (readonly [from: NodeId, to: NodeId])[]): void {
+    this.cuts = new Set(links.map(([from, to]) => `${from} ${to}`));
+  }
+
+  /** Makes what goes to a node's process leave later. */
+  slow(node: NodeId, delayMs: number): void {
+    const process = ownField(this.directory.processOf, node);
+    if (process !== undefined) this.link(process).delayMs = delayMs;
+  }
+
+  /** Stops to read what others send, or goes on: what they send then waits with them. */
+  holdAll(holds: boolean): void {
+    this.listener.holdAll(holds);
+  }
+
+  async close(): Promise<void> {
+    for (const link of this.links.values()) link.close();
+    await this.listener.close();
+  }
+
+  private isCut(from: NodeId, to: NodeId): boolean {
+    return this.cuts.size > 0 && this.cuts.has(`${from} ${to}`);
+  }
+
+  private link(process: string): Link {
+    const known = this.links.get(process);
+    if (known !== undefined) return known;
+    const { onLoss } = this.options;
+    const link = new Link(() => ownField(this.directory.addresses, process), {
+      ...this.options,
+      onLoss: (parcels, why) => {
+        for (const parcel of parcels) onLoss(parcel, why);
+      },
+      onPushBack: (pushesBack) => this.listener.hold(process, pushesBack),
+    });
+    this.links.set(process, link);
+    return link;
+  }
+
+  /** What is cut is cut at both ends: what was under way does not arrive either. */
+  private receive(parcels: readonly Parcel[], process: string): void {
+    for (const parcel of parcels) {
+      if (ownField(this.directory.processOf, parcel.from) !== process) {
+        throw new WireError(`a message in the name of ${parcel.from}`);
+      }
+      if (this.isCut(parcel.from, parcel.to)) this.options.onLoss(parcel, "cut");
+      else this.options.onParcel(parcel);
+    }
+  }
+}
+
+interface ListenerOptions {
+  readonly cluster: string;
+  /** How long a frame may be, in bytes. */
+  readonly frameBytesMax?: number;
+  /** May throw a WireError, and the link is closed. */
+  readonly onParcels: (parcels: readonly Parcel[], process: string) => void;
+  /** A link was closed because of what came on it. */
+  readonly onRefusal: (why: string) => void;
+}
+
+/** How long a caller may take to say who it is, in milliseconds. */
+const greetingMs = 5000;
+
+/** Takes the calls of other processes, and what they send. Whoever sends what is no message is hung up on. */
+export class Listener {
+  private readonly server: Server;
+  private readonly sockets = new Set<Socket>();
+  /** The link that each process called last. */
+  private readonly callers = new Map<string, Socket>();
+  private readonly held = new Set<string>();
+  private holdsAll = false;
+
+  constructor(private readonly options: ListenerOptions) {
+    this.server = createServer({ noDelay: true }, (socket) => this.take(socket));
+  }
+
+  /**
+   * Starts to listen; port 0 takes any that is free.
+   * @throws Error that names the port where it is in use or not allowed
+   */
+  async listen({ host, port }: Address): Promise<Address> {
+    await new Promise<void>((resolve, reject) => {
+      this.server.once("error", (error: NodeJS.ErrnoException) => {
+        const why = error.code === "EADDRINUSE" ? "is in use by another program" : `cannot be used: ${error.message}`;
+        reject(new Error(`port ${port} of ${host} ${why}`, { cause: error }));
+      });
+      this.server.listen({ host, port, exclusive: true }, resolve);
+    });
+    return { host, port: (this.server.address() as AddressInfo).port };
+  }
+
+  /** Stops to read what a process sends, or goes on: what it sends then waits with it. */
+  hold(process: string, holds: boolean): void {
+    if (holds) this.held.add(process);
+    else this.held.delete(process);
+    this.settle(process);
+  }
+
+  /** The same for everybody. */
+  holdAll(holds: boolean): void {
+    this.holdsAll = holds;
+    for (const process of this.callers.keys()) this.settle(process);
+  }
+
+  private settle(process: string): void {
+    const socket = this.callers.get(process);
+    if (this.holdsAll || this.held.has(process)) socket?.pause();
+    else socket?.resume();
+  }
+
+  async close(): Promise<void> {
+    for (const socket of this.sockets) socket.destroy();
+    await new Promise<void>((resolve) => this.server.close(() => resolve()));
+  }
+
+  private take(socket: Socket): void {
+    const decoder = new FrameDecoder(this.options.frameBytesMax);
+    let process: string | undefined;
+    this.sockets.add(socket);
+    socket.setTimeout(greetingMs, () => this.refuse(socket, "a caller did not say who it is"));
+    socket.on("error", () => undefined);
+    socket.on("close", () => {
+      this.sockets.delete(socket);
+      if (process !== undefined && this.callers.get(process) === socket) this.callers.delete(process);
+    });
+    socket.on("data", (chunk: Uint8Array) => {
+      try {
+        decoder.push(chunk, (body) => {
+          if (process === undefined) process = this.greet(socket, body);
+          else this.options.onParcels(decodeParcels(body), process);
+        });
+      } catch (error) {
+        if (!(error instanceof FrameError || error instanceof WireError)) throw error;
+        this.refuse(socket, `${process ?? "an unknown caller"}: ${error.message}`);
+      }
+    });
+  }
+
+  private greet(socket: Socket, body: Uint8Array): string {
+    const { process } = decodeHello(body, this.options.cluster);
+    socket.setTimeout(0);
+    // A process calls anew when its last call broke: what is left of that one must not come after this one.
+    this.callers.get(process)?.destroy();
+    this.callers.set(process, socket);
+    this.settle(process);
+    return process;
+  }
+
+  private refuse(socket: Socket, why: string): void {
+    socket.destroy();
+    this.options.onRefusal(why);
+  }
+}

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
 import { existsSync } from "node:fs";
 import { createHash } from "node:crypto";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { performance } from "node:perf_hooks";
 import { exerciseFiles, exerciseIds } from "../../lib/grade/loader";
 import { textOf } from "../../lib/grade/modules";
@@ -207,7 +207,7 @@ async function gradeAll(submissions: readonly Submission[], work: Work): Promise
 async function gradedOnce(submission: Submission, work: Work): Promise<SubmissionResult> {
   const path = join(work.options.out, "results", `${work.fileOf(submission.learner)}.json`);
   const version = versionOf(submission, work);
-  const before = work.options.resume === true ? await earlier(path, version) : null;
+  const before = work.options.resume === true ? await earlier<Kept>(path, version) : null;
   if (before !== null) {
     const remarks = [...submission.remarks, ...(before.judging ?? [])];
     return described({ ...before.result, remarks }, submission);
@@ -241,9 +241,12 @@ interface Kept {
   readonly judging?: readonly string[];
 }
 
-async function earlier(path: string, version: string): Promise<Kept | null> {
+async function earlier<Stored extends { readonly version: string }>(
+  path: string,
+  version: string,
+): Promise<Stored | null> {
   try {
-    const kept = JSON.parse(await readFile(path, "utf8")) as Kept;
+    const kept = JSON.parse(await readFile(path, "utf8")) as Stored;
     return kept.version === version ? kept : null;
   } catch {
     // There is none, or what was being written when the machine stopped.
@@ -386,15 +389,28 @@ async function resemblances(results: readonly SubmissionResult[], work: Work): P
   return byExercise;
 }
 
+/** For `--resume`: judging them takes longer than judging a late answer. */
+interface KeptMistakes {
+  readonly version: string;
+  readonly known: readonly KnownMistake[];
+}
+
 async function mistakes(id: string, judge: Judge, work: Work): Promise<readonly KnownMistake[]> {
   const { root, mutantsOf } = work.options;
   const known: KnownMistake[] = [];
   const same = { ...settings(work, ""), seedOffset: 0, drawings: "none" } as const;
   // One that cannot be read is told by `npm run mutants`; here it only resembles nobody.
-  for (const { name, mistake, source } of readMutants(root, id, mutantsOf?.(id)).mutants) {
-    if (work.options.signal?.aborted === true) break;
+  const { mutants } = readMutants(root, id, mutantsOf?.(id));
+  const path = join(work.options.out, ".known-mistakes", `${fileName(id)}.json`);
+  const version = digest(JSON.stringify([judge.version, mutants.map(({ mistake, source }) => [mistake, source])]));
+  const before = work.options.resume === true ? await earlier<KeptMistakes>(path, version) : null;
+  if (before !== null) return before.known;
+  for (const { name, mistake, source } of mutants) {
+    if (work.options.signal?.aborted === true) return known;
     const { result } = await judgeAnswer({ id, name: `${name}.ts`, source: Buffer.from(source) }, judge, same);
     if (!result.passed) known.push({ mistake, failing: failingChecks(result), found: failingWords(result) });
   }
+  await mkdir(dirname(path), { recursive: true });
+  await writeAtomically(path, JSON.stringify({ version, known } satisfies KeptMistakes));
   return known;
 }

@@ -29,7 +29,9 @@ async function newest(request) {
   const answer = load(request);
   const late = new Promise((resolve) => setTimeout(resolve, patienceMs));
   const first = await Promise.race([answer.catch(() => undefined), late]);
-  return first ?? (await known(request)) ?? answer;
+  // A host that limits requests, or has failed, answers with a page of its own.
+  const isUsable = first !== undefined && first.status !== 429 && first.status < 500;
+  return isUsable ? first : ((await known(request)) ?? answer);
 }
 
 addEventListener("fetch", (event) => {

@@ -7,6 +7,7 @@ import type { KnownChapter } from "../course/contract";
 import { xml } from "../course/xml";
 import type { SiteCourse, SiteExercise, SiteList } from "./contents";
 import type { WholeCourse } from "./course";
+import { coursePicture, withPreview } from "./link-preview";
 
 /** An exercise as somebody finds it who has not begun. */
 function untouched(
@@ -35,13 +36,16 @@ function firstLinks(path: string, files: SiteList["files"]): string {
   return wanted.map((name) => `<link rel="preload" href="${files[name]!}" as="fetch" crossorigin />`).join("\n      ");
 }
 
+const summary = "A runnable course in distributed systems: every claim is a cell that runs.";
+
 /** The site's first page, which names the chapters also to readers without scripts and to search engines. */
 export function withChapters(index: string, { map }: SiteCourse): string {
   const chapters = map.chapters.map(
     ({ id, title, question }) => `<li><a href="${id}.html">${xml(title)}</a><br />${xml(question ?? "")}</li>`,
   );
   const list = `<h1>${xml(map.title)}</h1>\n<ul>\n${chapters.join("\n")}\n</ul>`;
-  return index.replace(
+  const preview = { title: map.title, description: summary, ...coursePicture, file: "" };
+  return withPreview(index, preview, map.homepage ?? null).replace(
     "</noscript>",
     () => `<main class="prose" style="padding: 16px">\n${list}\n</main>\n</noscript>`,
   );
@@ -63,7 +67,7 @@ export async function writePages(
 ): Promise<void> {
   const writer = new Prerenderer();
   try {
-    for (const { id, path } of course.map.chapters) {
+    for (const { id, path, title, question } of course.map.chapters) {
       const notebook = JSON.parse(await readFile(join(root, path), "utf8")) as object;
       const exercises = Object.entries(all).filter(([exercise]) => exercise.startsWith(`${id}/`));
       const known = {
@@ -80,7 +84,8 @@ export async function writePages(
         report(`${id}.html shows its text only with JavaScript: ${String(error)}`);
         return withoutChapter(own, id);
       });
-      await writeFile(join(folder, `${id}.html`), page);
+      const preview = { title, description: question ?? summary, ...coursePicture };
+      await writeFile(join(folder, `${id}.html`), withPreview(page, preview, course.map.homepage ?? null));
     }
   } finally {
     await writer.close();

@@ -9,6 +9,7 @@ import { failureName, galleryId, isNumbered } from "../../course/numbered";
 import { courseId, type SiteList } from "../../site/contents";
 import { readFailures, writeFailurePages } from "../../site/failure-pages";
 import { workerScript } from "../../site/frame";
+import { coursePicture, courseSvg, openPainter } from "../../site/link-preview";
 import { serviceWorker } from "../../site/offline";
 import { withChapters, writePages } from "../../site/pages";
 import { addParts, siteFrame, type Parts } from "../../site/parts";
@@ -146,6 +147,8 @@ export async function writeSite(
   await writeFile(join(folder, "frame.html"), siteFrame());
   await writeFile(join(folder, "sw.js"), serviceWorker);
   await writeFile(join(folder, "404.html"), notFoundPage(whole.course.map.homepage ?? "./"));
+  const paint = await openPainter(root);
+  await writeFile(join(folder, coursePicture.image), paint(courseSvg(failures[0]?.picture ?? "")));
   // Last: until now an earlier site was whole.
   const index = siteIndex(await readFile(join(page, "index.html"), "utf8"), listFile, ownName);
   await writePages(folder, root, index, whole, parts.files, (words) => writer.line(words));
@@ -154,6 +157,10 @@ export async function writeSite(
   if (!solutions) await removeSolutions(folder, Object.values(parts.files));
   const contents = contentsInWords(chapters.map(({ id }) => id));
   writer.line(`Wrote ${contents} to ${folder}. Any web server can host that folder.`);
+  if (!whole.course.map.homepage)
+    writer.line(
+      'For chat programs to show a picture beside a link, set "homepage" in package.json to the site\'s address.',
+    );
 }
 
 /** "20 chapters and the gallery". @param ids of the notebooks */

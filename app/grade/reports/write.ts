@@ -1,10 +1,12 @@
 /** Writes every report of a batch into its folder. */
-import { mkdir } from "node:fs/promises";
+import { mkdir, readdir, rm, rmdir } from "node:fs/promises";
 import { join } from "node:path";
+import type { SubmissionResult } from "../../../lib/grade/result";
 import { writeAtomically } from "../../work/disk/files";
 import { fileNames } from "../batch";
 import type { Batch } from "../batch";
 import { addLearners } from "../roster/by-hand";
+import { foldedName } from "../submissions/names";
 import { feedbackHtml, feedbackMarkdown } from "./feedback";
 import { classroom50, classroomRun, gradescope, junit, withoutPictures } from "./formats";
 import { scoresFiles } from "./scores";
@@ -13,6 +15,16 @@ import { classSummary } from "./summary";
 import { summaryHtml, summaryMarkdown } from "./summary-pages";
 
 const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
+
+/** What each learner's folder gets. */
+const learnersFiles: Readonly<
+  Record<string, (result: SubmissionResult, run: ReturnType<typeof classroomRun>) => string>
+> = {
+  "gradescope.json": (result) => json(gradescope(result)),
+  "classroom50.json": (result, run) => json(classroom50(result, run)),
+  "feedback.md": (result) => feedbackMarkdown(result),
+  "feedback.html": (result) => feedbackHtml(result),
+};
 
 export interface TeachersStyle {
   /** Who share the points by hand. Default: whoever has a file in the folder. */
@@ -54,12 +66,29 @@ export async function writeReports(
   for (const result of results) {
     const folder = join("learners", fileOf(result.learner));
     await mkdir(join(out, folder), { recursive: true });
-    files.push([join(folder, "gradescope.json"), json(gradescope(result))]);
-    files.push([join(folder, "classroom50.json"), json(classroom50(result, run))]);
-    files.push([join(folder, "feedback.md"), feedbackMarkdown(result)]);
-    files.push([join(folder, "feedback.html"), feedbackHtml(result)]);
+    for (const [name, write] of Object.entries(learnersFiles)) files.push([join(folder, name), write(result, run)]);
   }
   for (const [name, text] of files) await writeAtomically(join(out, name), text);
+  const isWholeClass = ungraded.length === 0 && results.some(({ name }) => name !== undefined);
+  if (isWholeClass)
+    await removeOthers(
+      join(out, "learners"),
+      results.map(({ learner }) => fileOf(learner)),
+    );
   const unmarked = results.flatMap(({ learner, byHand }) => (byHand ? [] : [learner]));
   await addLearners(out, [...unmarked, ...ungraded], { assistants, separator });
+}
+
+/**
+ * A learner's folder changes its name when a late answer arrives or a correction assigns one, and the earlier feedback
+ * must not be sent by mistake. What the teacher has put into such a folder stays.
+ */
+async function removeOthers(learners: string, present: readonly string[]): Promise<void> {
+  const kept = new Set(present.map(foldedName));
+  for (const entry of await readdir(learners, { withFileTypes: true })) {
+    if (!entry.isDirectory() || kept.has(foldedName(entry.name))) continue;
+    const folder = join(learners, entry.name);
+    for (const name of Object.keys(learnersFiles)) await rm(join(folder, name), { force: true });
+    if ((await readdir(folder)).length === 0) await rmdir(folder);
+  }
 }

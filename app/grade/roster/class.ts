@@ -86,13 +86,15 @@ interface MarksOfClass {
  */
 function marksBy(
   marks: readonly Mark[],
-  { results, ungraded, personOf }: Matched,
+  { results, ungraded, personOf, groupWork }: Matched,
   people: readonly Person[],
   ownersOf: (learner: string) => Owners,
 ): MarksOfClass {
   const { find } = finderOf(people);
+  const groups = new Set(groupWork.values());
   const peopleOf = (learner: string): readonly Person[] => {
-    const found = find(learner);
+    // The name of a group's submission may hold the name or the number of one learner.
+    const found = groups.has(learner) ? [] : find(learner);
     return found.length > 0 ? found.slice(0, found.length === 1 ? 1 : 0) : ownersOf(learner).people;
   };
   const byName = new Map(results.map((result) => [result.learner, result]));

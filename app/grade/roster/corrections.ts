@@ -104,16 +104,23 @@ export interface Unclear {
 
 /** What only the teacher can assign: submissions of nobody on the roster, and files that match no exercise. */
 export function unclearIn({ unassigned, unclear = [], results }: Matched): readonly Unclear[] {
-  const isRosterKnown = results.some(({ name }) => name !== undefined);
+  const isRosterKnown =
+    results.some(({ name }) => name !== undefined) || unassigned.some(({ possible }) => possible.length > 0);
   const people = unassigned.map(({ learner, possible }) => ({
     found: learner,
-    perhaps: possible.map(calledIn).join(" or "),
+    perhaps: possible.map((person) => toldApart(person, possible)).join(" or "),
   }));
   const files = unclear.map(({ learner, name, perhaps }) => ({
     found: `${learner}/${name}`,
     perhaps: perhaps.join(" or "),
   }));
   return [...(isRosterKnown ? people : []), ...files];
+}
+
+/** What the teacher can write for this person: the name, or the id where somebody else has the same name. */
+function toldApart(person: Person, among: readonly Person[]): string {
+  const isShared = finderOf(among).find(person.name).length > 1;
+  return isShared && person.id !== "" ? person.id : calledIn(person);
 }
 
 /** Adds a row for each that has none. What stands there stays as it is. */

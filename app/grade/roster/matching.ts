@@ -33,7 +33,7 @@ interface Owned {
   readonly result: SubmissionResult;
   /** Several have handed it in together. */
   readonly owners: readonly Person[];
-  readonly isGuessed: boolean;
+  readonly kind: Owners["kind"];
 }
 
 interface Assigned {
@@ -46,21 +46,23 @@ interface Assigned {
 
 export const calledIn = ({ name, id }: Person): string => name || id;
 
+const isSure = (kind: Owners["kind"]): boolean => kind === "known" || kind === "corrected";
+
 /** A guess counts where nothing else is from this learner. */
 function assigned(results: readonly SubmissionResult[], ownersOf: ClassList["ownersOf"]): Assigned {
   const all = results.map((result) => ({ result, ...ownersOf(result.learner) }));
   const claims = new Map<Person, number>();
   for (const { kind, people } of all)
-    if (kind === "known" || kind === "guessed")
+    if (isSure(kind) || kind === "guessed")
       for (const person of people) claims.set(person, (claims.get(person) ?? 0) + 1);
   const isOwned = ({ kind, people }: Owners): boolean =>
-    kind === "known" || (kind === "guessed" && people.every((person) => claims.get(person) === 1));
+    isSure(kind) || (kind === "guessed" && people.every((person) => claims.get(person) === 1));
   const others = all.filter((one) => !isOwned(one) && one.kind !== "nobody");
   return {
     owned: all.filter(isOwned).map(({ result, people, kind }) => ({
       result,
       owners: people,
-      isGuessed: kind === "guessed",
+      kind,
     })),
     strangers: others.map(({ result }) => result),
     unassigned: others.map(({ result: { learner }, people }) => ({ learner, possible: people })),
@@ -128,13 +130,13 @@ function remarksOn(owned: readonly Owned[]): readonly string[] {
     const names = some.map(({ result, owners }) => `${result.learner} (${owners.map(calledIn).join(", ")})`);
     return names.length === 0 ? [] : [`${rule} (please check): ${someOf(names)}`];
   };
-  const isById = ({ result, owners: [first, ...others], isGuessed }: Owned): boolean =>
-    !isGuessed && others.length === 0 && isNamedOtherwise(result.learner, first!);
+  const isById = ({ result, owners: [first, ...others], kind }: Owned): boolean =>
+    kind === "known" && others.length === 0 && isNamedOtherwise(result.learner, first!);
   return [
     ...pairs("Matched only by their id", owned.filter(isById)),
     ...pairs(
       "Matched by a part of the name",
-      owned.filter(({ isGuessed }) => isGuessed),
+      owned.filter(({ kind }) => kind === "guessed"),
     ),
   ];
 }

@@ -6,12 +6,13 @@ import { plainWord } from "./table";
 export interface Owners {
   /**
    * - `known`: its owners.
+   * - `corrected`: its owners, as the teacher says.
    * - `guessed`: only a part of the name fits, and only this learner's.
    * - `unclear`: it could be any of these.
    * - `unknown`: it fits nobody.
    * - `nobody`: the teacher says that it does not count.
    */
-  readonly kind: "known" | "guessed" | "unclear" | "unknown" | "nobody";
+  readonly kind: "known" | "corrected" | "guessed" | "unclear" | "unknown" | "nobody";
   readonly people: readonly Person[];
 }
 
@@ -59,7 +60,7 @@ export function ownersAmong(people: readonly Person[], options: OwnerOptions = {
 
   return (learner) => {
     const said = corrected(learner);
-    if (said !== undefined) return { kind: said.length === 0 ? "nobody" : "known", people: together(said) };
+    if (said !== undefined) return { kind: said.length === 0 ? "nobody" : "corrected", people: together(said) };
     const called = learner.replace(/ \(\d+\)$/, "");
     // Platforms put an id behind the name of a group, which may be the number of a learner, too.
     const team = teams.get(plainWord(called)) ?? teams.get(plainWord(called.replace(/_\d+$/, "")));

@@ -125,7 +125,7 @@ function personOf({ line, values }: Table<RosterColumn>["rows"][number]): readon
 
 /**
  * The same people with the groups of another list, in which everybody of one group hands in together.
- * @throws Error that names who is not on the roster
+ * @throws Error that names who is not on the roster, or is in two groups
  */
 export function withGroups(people: readonly Person[], groups: readonly Person[]): readonly Person[] {
   const { find } = finderOf(people);
@@ -136,6 +136,11 @@ export function withGroups(people: readonly Person[], groups: readonly Person[])
     if (found === undefined) throw new Error(`line ${line} names ${name || id}, who is not on the roster`);
     if (others.length > 0)
       throw new Error(`line ${line}: ${name || id} could be several learners; add a column with ids`);
+    const other = teams.get(found) ?? group;
+    if (plainWord(other) !== plainWord(group))
+      throw new Error(
+        `line ${line} puts ${name || id} into ${group}, and an earlier line into ${other}; keep one of them`,
+      );
     teams.set(found, group);
   }
   return people.map((person) =>

@@ -14,6 +14,7 @@ import { zipOf } from "../zip";
 import { gradebookOf } from "./gradebook";
 import type { Matched } from "./matching";
 import type { Roster } from "./people";
+import { plainWord } from "./table";
 
 const gradebookFile = "gradebook.csv";
 
@@ -34,11 +35,14 @@ export async function writeForUpload(
   const { results, personOf, groupWork } = batch;
   const works = results.map((result) => ({ ...result, learner: groupWork?.get(result.learner) ?? result.learner }));
   const nameOf = uploadNames(works, (await Promise.all(upload.paths.map(namesAt))).flat());
-  // Canvas gives a comment on a group's file to the whole group, Moodle wants a file for each member.
+  // Canvas and Moodle give a file that is named for a group to all its members. Older versions of Moodle name one member
+  // behind the group (`Team 3-Ada Lovelace_12345`), and want a file for each.
   const names = (learner: string): string => {
     const work = groupWork?.get(learner);
-    const { participant, name } = personOf?.get(learner) ?? {};
+    const { participant, name, group = "" } = personOf?.get(learner) ?? {};
     if (work === undefined || participant === undefined) return nameOf(work ?? learner);
+    const isOfGroup = plainWord(work.replace(/_\d+(?: \(\d+\))?$/, "")) === plainWord(group);
+    if (isOfGroup && nameOf(work).includes("_assignsubmission_")) return nameOf(work);
     return `${(name || "Participant").replaceAll(/[_/]/g, " ")}_${participant}_assignsubmission_file_feedback.html`;
   };
   // Who handed in what cannot be read has to be told so.

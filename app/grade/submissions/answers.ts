@@ -109,7 +109,7 @@ function noAnswer(problems: readonly string[], found: readonly string[], exercis
     ...problems,
     ...ofKind(["code"], "no exercise has this name"),
     ...ofKind(["notebook"], "no cell has an exercise's id as a tag"),
-    ...ofKind(["other"], "only programs, notebooks and .zip, .tar and .tgz archives are read"),
+    ...ofKind(["other"], "only programs, notebooks, saved e-mails and .zip, .tar and .tgz archives are read"),
   ];
   const names = exercises.length === 0 ? "files that are named for their exercises" : someOf(exercises.map(fileOf), 3);
   const why = reasons.length === 0 ? "nothing was handed in" : reasons.join("; ");

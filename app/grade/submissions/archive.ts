@@ -3,6 +3,7 @@
  * anywhere. What is not an answer is not unpacked; an archive that tries something is refused as a whole.
  */
 import type { Readable } from "node:stream";
+import PostalMime from "postal-mime";
 import { fromBufferPromise, getFileNameLowLevel, validateFileName } from "yauzl";
 import type { Entry, ZipFile } from "yauzl";
 import { readWork } from "../../work/work-file";
@@ -19,7 +20,7 @@ export type Packed = Omit<Item, "name"> & { readonly path: string };
  */
 export async function archiveSource(bytes: Buffer): Promise<Source> {
   try {
-    const all = isText(bytes) ? saved(bytes) : isTar(bytes) ? await untarred(bytes) : await zipped(bytes);
+    const all = await unpacked(bytes);
     const fault = all.map(({ path }) => validateFileName(path)).find((found) => found !== null);
     if (fault !== undefined) throw new Unreadable(fault);
     return sourceOf(all);
@@ -30,18 +31,42 @@ export async function archiveSource(bytes: Buffer): Promise<Source> {
   }
 }
 
+async function unpacked(bytes: Buffer): Promise<readonly Packed[]> {
+  if (isText(bytes)) return saved(bytes);
+  if (isTar(bytes)) return await untarred(bytes);
+  return isMail(bytes) ? await attached(bytes) : await zipped(bytes);
+}
+
+/** An e-mail begins with a header, such as `Received:`. */
+const isMail = (bytes: Buffer): boolean => /^\uFEFF?(?:From |[A-Za-z][\w-]*:)/.test(bytes.toString("utf8", 0, 100));
+
+/** The files that are attached to a saved e-mail; where there are none, its text. */
+async function attached(bytes: Buffer): Promise<readonly Packed[]> {
+  const { attachments, text = "", date = "" } = await PostalMime.parse(bytes);
+  const sent = Date.parse(date) || 0;
+  // A signature's logo is part of the text.
+  const files = attachments.flatMap(({ filename, related, content }) =>
+    !filename || related === true ? [] : [inMemory(filename, Buffer.from(content as ArrayBuffer), sent)],
+  );
+  if (files.length > 0) return files;
+  if (text.trim() === "") throw new Unreadable("it is an e-mail with no attachment and no text");
+  return [inMemory("message.txt", Buffer.from(text), sent)];
+}
+
+function inMemory(path: string, bytes: Buffer, modified: number): Packed {
+  const open: Item["open"] = async (bytesMax) => {
+    refuseLarge(bytes.length, bytesMax);
+    return { bytes, modified };
+  };
+  return { path, kind: "file", open };
+}
+
 const isText = (bytes: Buffer): boolean => /^\s*\{/.test(bytes.toString("utf8", 0, 100));
 
 /** What a learner has written on a site, which saves it as one file. */
 function saved(bytes: Buffer): readonly Packed[] {
-  return Object.entries(readWork(bytes.toString("utf8")).files).map(([path, { text, at }]) => {
-    const content = Buffer.from(text);
-    const open: Item["open"] = async (bytesMax) => {
-      refuseLarge(content.length, bytesMax);
-      return { bytes: content, modified: Date.parse(at) };
-    };
-    return { path, kind: "file", open };
-  });
+  const { files } = readWork(bytes.toString("utf8"));
+  return Object.entries(files).map(([path, { text, at }]) => inMemory(path, Buffer.from(text), Date.parse(at)));
 }
 
 /** Archives list paths, and not always the folders that these lead through. */

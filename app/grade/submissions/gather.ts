@@ -12,6 +12,7 @@ import type { Clues, Learner } from "./learners";
 import { isChapterCopy, joined, limits, listed, reasonOf, Unreadable, withoutLitter } from "./listing";
 import type { HandedFile, LeftOut } from "./listing";
 import { exerciseOf, fileKind } from "./names";
+import { codeCellsIn, typedText } from "./saved-text";
 
 export interface Gathered extends Pick<Learner, "handedIn" | "downloaded" | "isLate" | "group"> {
   readonly learner: string;
@@ -152,14 +153,17 @@ async function add(pile: Pile, { path, open }: HandedFile, gathering: Gathering,
   const match = said === undefined ? exerciseOf(path, gathering.ids) : { id: said, isCertain: true };
   const text = source.toString("utf8");
   const file = { name: path, source: isPage ? Buffer.from(typedText(text)) : source, modified };
+  const cells = isPage ? undefined : codeCellsIn(text)?.map((cell) => ({ source: cell, isAnswer: true }));
+  const answerTo = (id: string): typeof file =>
+    cells ? { ...file, source: Buffer.from(fileOfCells(cells, gathering.exportsOf.get(id) ?? [])) } : file;
   if (match !== undefined && (said !== undefined || !isPage)) {
-    pile.possible.push({ ...match, ...file });
+    pile.possible.push({ ...match, ...answerTo(match.id) });
     return;
   }
   if (isPage) pile.others.push(path);
   else pile.unnamed.push({ id: "", isCertain: false, ...file });
   const fitting = exercisesWith(file.source.toString("utf8"), gathering.exportsOf);
-  pile.possible.push(...fitting.map((one) => ({ ...one, isCertain: false, ...file })));
+  pile.possible.push(...fitting.map((one) => ({ ...one, isCertain: false, ...answerTo(one.id) })));
 }
 
 /**
@@ -231,34 +235,4 @@ function isTagged({ metadata }: Cell, id: string): boolean {
   const { tags } = metadata;
   if (!Array.isArray(tags)) return false;
   return tags.some((tag: unknown) => tag === id || exerciseOf(String(tag), [id])?.isCertain === true);
-}
-
-const signs: Readonly<Record<string, string>> = { lt: "<", gt: ">", amp: "&", quot: '"', apos: "'", nbsp: " " };
-
-/**
- * What a learner has typed into a platform's page, which saves it as a web page. Strangers write these pages: each step
- * reads the text once, whatever is in it.
- */
-function typedText(page: string): string {
-  return ["head", "style", "script"]
-    .reduce(without, page)
-    .replaceAll(/\r?\n(?=[ \t]*<(?:p|div|br)\b)/gi, "")
-    .replaceAll(/<br[ \t]*\/?>|<\/(?:p|div|li|pre|h\d)>/gi, "\n")
-    .replaceAll(/<\/?[a-z!][^<>]*>/gi, "")
-    .replaceAll(/&#(\d{1,6});/g, (_, code: string) => String.fromCodePoint(Number(code)))
-    .replaceAll(/&(\w{2,4});/g, (whole: string, sign: string) => signs[sign] ?? whole);
-}
-
-/** The same without all elements of this name, and what is in them. */
-function without(page: string, name: string): string {
-  const lower = page.toLowerCase();
-  const [open, close] = [`<${name}>`, `</${name}>`];
-  let [text, at] = ["", 0];
-  for (;;) {
-    const from = lower.indexOf(open, at);
-    const to = from === -1 ? -1 : lower.indexOf(close, from);
-    if (to === -1) return text + page.slice(at);
-    text += page.slice(at, from);
-    at = to + close.length;
-  }
 }

@@ -4,7 +4,7 @@ export type FileKind = "code" | "notebook" | "archive" | "other";
 
 /** Also as browsers and mail programs save them: `answer.ts.txt`, `chapter.ipynb.json`. */
 const endings: readonly (readonly [FileKind, RegExp])[] = [
-  ["archive", /\.(zip|tar|tgz|tar\.gz)$/i],
+  ["archive", /\.(zip|eml|tar|tgz|tar\.gz)$/i],
   // What the page of a site saves, under the name that it gives, whatever was put before or behind that.
   ["archive", /[ _-]*distlab-work[^/]*\.json(\.txt)?$/i],
   ["notebook", /\.ipynb(\.(txt|json))?$/i],

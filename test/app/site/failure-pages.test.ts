@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { parseHTML } from "linkedom";
 import { expect, onTestFinished, test } from "vitest";
 import { writeFailurePages } from "../../../app/site/failure-pages";
+import { withChapters } from "../../../app/site/pages";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -30,3 +31,12 @@ test("each of the twelve has a page with its own title, words and picture", asyn
   expect(new Set(previews.flat()).size).toBe(3 * 12);
   expect(previews.map(([title]) => title)).toContain("GitHub, 2018");
 }, 60_000);
+
+test("the first page has a complete preview, with its own address", () => {
+  const index = '<head><meta name="description" content="" /><title>distlab</title></head><noscript></noscript>';
+  const course = { map: { title: 'A "course"', chapters: [], homepage: "https://course.example/distlab/" } };
+  const page = withChapters(index, course as never);
+  expect(page).toContain('<meta property="og:title" content="A &quot;course&quot;" />');
+  expect(page).toContain('<meta property="og:url" content="https://course.example/distlab/" />');
+  expect(page).toContain('<meta property="og:image" content="https://course.example/distlab/preview.png" />');
+});

@@ -58,6 +58,8 @@ export async function workOffline(): Promise<void> {
     if (rarelyNeeded.test(address)) continue;
     const url = new URL(address, document.baseURI);
     const response = await fetch(url, { priority: "low" });
+    // A class shares one address, and what its readers open now matters more. The next visit goes on.
+    if (response.status === 429) return;
     // What the page has loaded ahead, and not used yet, comes without passing the service worker.
     if (response.status === 200 && (await cache.match(url)) === undefined) await cache.put(url, response);
   }

@@ -1,10 +1,11 @@
 /** Learners who hand in together, as platforms and people name them, and what a teacher corrects. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { grading } from "distlab";
 import { expect, onTestFinished, test } from "vitest";
 import type { Batch } from "../../../../app/grade/batch";
+import { writeReports } from "../../../../app/grade/reports/write";
 import { addLearners, allMarks } from "../../../../app/grade/roster/by-hand";
 import { withKnown } from "../../../../app/grade/roster/class";
 import type { Known } from "../../../../app/grade/roster/class";
@@ -61,13 +62,19 @@ test.each([
   });
 });
 
-test("a group's grade and feedback reach each member in Moodle", async () => {
+// Source: Moodle, mod/assign/feedback/file/importziplib.php. It looks the number up among the groups only.
+test.each([
+  ["Team 3_57", ["Team 3_57"]],
+  // The number is also Ina Roth's, of another group.
+  ["Team 3_4712", ["Team 3_4712"]],
+  ["Team 3-Lena Vogt_4710", ["Lena Vogt_4710", "Tom Ritter_4711"]],
+])("the grade and feedback of %s reach each member in Moodle", async (group, receivers) => {
   const out = folder();
-  const batch = withKnown(batchOf({ "Team 3_57": 8 }), {
+  const batch = withKnown(batchOf({ [group]: 8 }), {
     roster: moodle,
-    marks: [{ learner: "Team 3_57", points: 1, comment: "" }],
+    marks: [{ learner: group, points: 1, comment: "" }],
   });
-  const path = join(out, "Team 3_57_assignsubmission_file");
+  const path = join(out, `${group}_assignsubmission_file`);
   writeFileSync(path, "");
   await writeForUpload(out, batch, { paths: [path], roster: moodle });
   const grades = readFileSync(join(out, "gradebook.csv"), "utf8")
@@ -75,10 +82,7 @@ test("a group's grade and feedback reach each member in Moodle", async () => {
     .map((row) => row.split(",")[5]);
   expect(grades.slice(1, 4)).toEqual(["18", "18", ""]);
   const files = await (await archiveSource(readFileSync(join(out, "feedback.zip"))))("");
-  expect(files.map(({ name }) => name)).toEqual([
-    "Lena Vogt_4710_assignsubmission_file_feedback.html",
-    "Tom Ritter_4711_assignsubmission_file_feedback.html",
-  ]);
+  expect(files.map(({ name }) => name)).toEqual(receivers.map((name) => `${name}_assignsubmission_file_feedback.html`));
 });
 
 test("Canvas names a group and one member; its list of groups names the others", async () => {
@@ -180,6 +184,46 @@ test("what is unclear is not guessed, and one file settles it", async () => {
   write("xyz;Zoë", "01_Meier;Horst + Zoë");
   const named = { corrections: await readCorrections(path, ids), marks: [] };
   expect(scoresBy({ xyz: 7, "01_Meier": 8, bob: 3 }, named)).toEqual({ Horst: 8, Zoë: 7, bob: 3 });
+});
+
+test("a learner in two groups is refused, also where one row has the id; the same group twice is not", () => {
+  const groups = (rows: string) => withGroups(office.people, readRoster(Buffer.from(`name,id,group\n${rows}`)).people);
+  expect(() => groups("Ina Roth,,Red\n,4,Blue\n")).toThrow("line 3 puts 4 into Blue, and an earlier line into Red");
+  expect(groups("Ina Roth,,Red\nIna Roth,,red\n").filter(({ isInTeam }) => isInTeam)).toHaveLength(1);
+});
+
+test("a match that the teacher wrote down is not questioned", async () => {
+  const path = join(folder(), "corrections.csv");
+  writeFileSync(path, "found,is\nnight_owl,Ina Roth\n");
+  const corrections = await readCorrections(path, [], office.people);
+  const { remarks } = withKnown(batchOf({ night_owl: 8 }), { roster: office, corrections, marks: [] });
+  expect(remarks.join("\n")).not.toContain("please check");
+});
+
+test("learners of one name are offered by their ids, which can be written as the correction", async () => {
+  const roster = readRoster(Buffer.from("name,id\nJo Müller,2001\nJo Mueller,2002\n"));
+  const batch = withKnown(batchOf({ "Jo Mueller": 8 }), { roster, marks: [] });
+  expect(unclearIn(batch)).toEqual([{ found: "Jo Mueller", perhaps: "2001 or 2002" }]);
+  const path = join(folder(), "corrections.csv");
+  writeFileSync(path, "found,is\nJo Mueller,2001\n");
+  const corrections = await readCorrections(path, [], roster.people);
+  expect(scoresBy({ "Jo Mueller": 8 }, { roster, corrections, marks: [] })).toEqual({
+    "Jo Müller": 8,
+    "Jo Mueller": 0,
+  });
+});
+
+test("after a late answer or a correction, each learner has one page; the teacher's own files stay", async () => {
+  const out = folder();
+  const write = (scores: Readonly<Record<string, number>>): Promise<void> => {
+    const batch = { ...batchOf(scores), resemblance: new Map(), stubOf: () => "" };
+    return writeReports(out, withKnown(batch, { roster: office, marks: [] }), {}, new Date(0));
+  };
+  await write({ "Ina Roth": 5, xyz: 7 });
+  writeFileSync(join(out, "learners/xyz/notes.txt"), "ask who this is");
+  await write({ "Ina Roth": 5, "Ben Winter": 7 });
+  expect(readdirSync(join(out, "learners")).toSorted()).toEqual(["1", "2", "5", "Ben Winter", "Ina Roth", "xyz"]);
+  expect(readdirSync(join(out, "learners/xyz"))).toEqual(["notes.txt"]);
 });
 
 test("two assistants have half of the class each, and their points are merged", async () => {

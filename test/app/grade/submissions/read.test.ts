@@ -2,6 +2,7 @@
 import { chmodSync, mkdirSync, readFileSync, utimesSync } from "node:fs";
 import { basename, join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { transformSync } from "esbuild";
 import { expect, test } from "vitest";
 import { exerciseIds } from "../../../../lib/grade/loader";
 import { readSubmissions } from "../../../../app/grade/submissions/read";
@@ -358,4 +359,53 @@ test("Gradescope says when a submission was handed in, whatever the times of its
   const files = { [`submission_1/${file}`]: right, "submission_metadata.yml": metadata };
   const [ada] = (await read([handedIn(files)])).submissions;
   expect(new Date(ada!.handedIn!).toISOString()).toBe("2024-02-14T07:31:48.526Z");
+});
+
+const escaped = right
+  .replaceAll("&", "&amp;")
+  .replaceAll("<", "&lt;")
+  .replaceAll(">", "&gt;")
+  .replaceAll('"', "&#x22;")
+  .replaceAll("  ", "&nbsp; ");
+const paragraphs = escaped.split("\n").map((line) => `  <p dir="ltr">${line}</p>`);
+const mail = (...parts: string[]): string =>
+  [
+    "From: Ada <ada@example.org>\r\nDate: Mon, 02 Mar 2026 10:00:00 +0000\r\nMIME-Version: 1.0",
+    'Content-Type: multipart/mixed; boundary="b"\r\n',
+    ...parts.map((part) => `--b\r\n${part}`),
+    "--b--\r\n",
+  ].join("\r\n");
+const attachment = (name: string, content: Buffer): string =>
+  `Content-Disposition: attachment; filename="${name}"\r\nContent-Transfer-Encoding: base64\r\n\r\n${content.toString("base64")}`;
+const greeting = "Content-Type: text/plain\r\n\r\nHere is my answer.";
+
+test.each<[string, string, string]>([
+  ["Moodle's online text", "onlinetext.html", `<!DOCTYPE html><html><body>${paragraphs.join("\r\n")}</body></html>`],
+  ["a page with line breaks", "onlinetext.html", `<body>\n  <p>${escaped.replaceAll("\n", "<br>")}</p></body>`],
+  [
+    "the course's text form",
+    "05.txt",
+    `---\nid: x\n---\n\n%% md a\nIt's mine.\n\n%% ts b\n${right}\n%% ts c\nawait check("${id}");`,
+  ],
+  ["cells between %% lines", file, `%%\nconsole.log(1);\n%%\n${right}\n%%\nawait check("${id}");`],
+  ["Jupytext's form", "chapter.ts", `// %% [markdown]\n// Mine\n\n// %%\n${right}\n// %%\nawait check("${id}");`],
+  ["an e-mail's attachment", "Homework.eml", mail(greeting, attachment(file, Buffer.from(right)))],
+  ["an archive in an e-mail", "Homework.eml", mail(greeting, attachment("work.zip", zipOf({ [file]: right })))],
+  ["an e-mail's text", "Homework.eml", mail(`Content-Type: text/plain; charset=utf-8\r\n\r\n${right}`)],
+])("an answer is found in %s", async (_name, name, text) => {
+  const { submissions } = await read([handedIn({ [`ada/${name}`]: text, [`bob/${file}`]: half })], [id]);
+  const program = (code: string): string =>
+    transformSync(code, { loader: "ts", minifyWhitespace: true, legalComments: "none" }).code;
+  expect(submissions.map(({ learner, answers }) => [learner, answers.length])).toEqual([
+    ["ada", 1],
+    ["bob", 1],
+  ]);
+  expect(program(Buffer.from(submissions[0]!.answers[0]!.source).toString())).toBe(program(right));
+});
+
+test("an e-mail whose attachment is named for a place outside is refused", async () => {
+  const text = mail(attachment(`../${file}`, Buffer.from(right)));
+  const found = await read([handedIn({ "ada/Homework.eml": text, [`bob/${file}`]: half })], [id]);
+  expect(answersOf(found)).toEqual({ ada: "none", bob: "half" });
+  expect(wordsOf(found)).toContain("was refused");
 });

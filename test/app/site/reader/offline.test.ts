@@ -59,3 +59,15 @@ test.each([
   await visit(cache);
   expect(cache.paths()).toEqual(left);
 });
+
+test("fetching ahead ends when the host says that it is asked too much", async () => {
+  publish({ "course.json": { map: { chapters: [{ id: "01-a" }, { id: "02-b" }] } } });
+  const [plain, asked] = [fetch, [] as string[]];
+  vi.stubGlobal("fetch", async (address: URL | string, options?: RequestInit) => {
+    if (options?.priority !== "low") return await plain(address, options);
+    asked.push(String(address));
+    return new Response("", { status: asked.length < 2 ? 200 : 429 });
+  });
+  await visit(cacheOf({}));
+  expect(asked).toHaveLength(2);
+});

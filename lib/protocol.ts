@@ -33,7 +33,9 @@
  * - A timer that fires is cleared before its handler runs. Setting a timer again replaces it.
  */
 import type { Data } from "./model/data";
-import type { AnyKind, StatesOf } from "./model/node-states";
+import type { AnyKind, StatesOf, NodeStates } from "./model/state-types";
+
+export type { NodeStates } from "./model/state-types";
 
 export type { Data } from "./model/data";
 
@@ -110,11 +112,6 @@ export interface Contract {
   readonly liveness: readonly Property[];
   /** The paper, with its section. */
   readonly source: string;
-}
-
-/** Each node's state, or null while it is down. */
-export interface NodeStates<State extends Data = Data> {
-  readonly [node: NodeId]: State | null;
 }
 
 /** The whole system at one moment, as a property sees it. */

@@ -179,7 +179,9 @@ const listedElsewhere =
 test("no options are forgotten: each type of them is made from a table, or listed by its names, which the compiler compares", () => {
   const lib = join(import.meta.dirname, "../lib");
   const sources = readdirSync(lib, { recursive: true, encoding: "utf8" })
-    .filter((path) => path.endsWith(".ts") && !/^(dist|node_modules|grade|net)\b/.test(path))
+    .filter(
+      (path) => path.endsWith(".ts") && !/^(dist|node_modules|grade|exercise-types|real(?!.compare))\b/.test(path),
+    )
     .map((path) => readFileSync(join(lib, path), "utf8"));
   const all = sources.join("\n");
   const types = [...all.matchAll(/^export interface (\w+Options)\b/gm)].map(([, name]) => name!);

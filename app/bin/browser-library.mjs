@@ -1,6 +1,6 @@
 // The library for a browser's tab, in two scripts: what most cells use, and what is sent when a cell first uses it. The
 // files stay as they were compiled, one function each: a bundler would write their functions anew.
-import { readFileSync, readdirSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, relative } from "node:path";
 import { transform } from "esbuild";
@@ -13,6 +13,9 @@ const library = join(root, "lib/dist");
 const place = "/course/lib/dist";
 
 const nameOf = (path) => relative(library, path).replaceAll("\\", "/");
+
+/** The others forward former paths, which a tab never offered. Node takes `step.js` for `step/index.js`, so that one counts. */
+const hasSource = (name) => [".ts", "/index.ts"].some((end) => existsSync(join(root, "lib", name.slice(0, -3) + end)));
 
 /** Their exports come later, and so does everything that only these need. */
 const isLater = (name) => /^(?:aliases|grade|real|seeds|verify|what-if)\//.test(name) && name !== "grade/predict.js";
@@ -77,7 +80,7 @@ async function scriptOf(variable, texts, names, more = "") {
 export async function libraryScripts() {
   const names = readdirSync(library, { recursive: true })
     .map(String)
-    .filter((name) => name.endsWith(".js"));
+    .filter((name) => name.endsWith(".js") && hasSource(name));
   const texts = new Map(names.map((name) => [name.replaceAll("\\", "/"), readFileSync(join(library, name), "utf8")]));
   for (const [name, code] of Object.entries(countedProtocols())) texts.set(`protocols/${name}.js`, code);
   const exports = findExports();

@@ -1,19 +1,10 @@
 // Builds the page into app/dist/page: ES modules that are loaded when needed, named by their content so that browsers
 // may keep them for ever, with compressed copies beside them that the server sends as they are.
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
-import { brotliCompressSync, constants, gzipSync } from "node:zlib";
+import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
 import subsetFont from "subset-font";
 import { protocolModules } from "./count-protocols.mjs";
@@ -257,20 +248,10 @@ function writeIndex(outputs) {
   );
 }
 
-/** A `.br` and a `.gz` beside each file that gets smaller by it. That is slow, so the last build's are used again. */
+/** A `.gz` beside each file that gets smaller by it. */
 function compress() {
-  for (const name of readdirSync(output)) {
-    if (!/\.(?:js|css|html|svg)$/.test(name)) continue;
-    const content = readFileSync(join(output, name));
-    const earlier = join(finished, name);
-    const endings = [".br", ".gz"];
-    if (["", ...endings].every((ending) => existsSync(earlier + ending)) && readFileSync(earlier).equals(content)) {
-      for (const ending of endings) copyFileSync(earlier + ending, join(output, name + ending));
-      continue;
-    }
-    const parameters = { [constants.BROTLI_PARAM_QUALITY]: 11, [constants.BROTLI_PARAM_SIZE_HINT]: content.length };
-    writeFileSync(join(output, `${name}.br`), brotliCompressSync(content, { params: parameters }));
-    writeFileSync(join(output, `${name}.gz`), gzipSync(content, { level: 9 }));
+  for (const name of readdirSync(output).filter((one) => /\.(?:js|css|html|svg)$/.test(one))) {
+    writeFileSync(join(output, `${name}.gz`), gzipSync(readFileSync(join(output, name))));
   }
 }
 

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { WebSocket } from "ws";
-import type { Tab } from "./headless";
+import type { Tab } from "./tab";
 
 interface Reply {
   readonly id?: number;

@@ -8,6 +8,7 @@ import { OutputCollector, outputOf } from "../kernel/outputs";
 import type { NotebookOutput } from "../kernel/outputs";
 import type { CellResult, CellRunner, ExecuteLimits } from "../notebook/run";
 import { openFirefox } from "./firefox";
+import type { Tab } from "./tab";
 
 /**
  * Nothing listens there: what the page asks for is answered from the folder of the build. Browsers have encryption only
@@ -39,13 +40,6 @@ export interface HeadlessOptions {
   readonly isFirefox?: boolean;
   /** The folder of the built kernel. */
   readonly files: string;
-}
-
-/** A page with the kernel in it. */
-export interface Tab {
-  /** The value of an expression, or what its promise gives, as JSON can have it. */
-  evaluate(expression: string): Promise<unknown>;
-  close(): Promise<void>;
 }
 
 async function openChromium(executablePath: string, files: string): Promise<Tab> {

@@ -7,6 +7,7 @@ import { commands } from "./commands";
 import type { Context } from "./context";
 import { CommandError, exitCodes, UsageError } from "./errors";
 import { nearest } from "./suggest";
+import { settle } from "./settle";
 
 const closing = `
 Examples:
@@ -56,17 +57,6 @@ function overview(context: Context): Command {
     settle(program.command(name).description(summary).usage(usage), context);
   }
   return program;
-}
-
-/** Commander's settings that subcommands do not inherit when they are made by hand. */
-export function settle(command: Command, context: Context): Command {
-  return command.exitOverride().configureOutput({
-    writeOut: (text) => context.out.write(text),
-    writeErr: () => undefined,
-    getOutHelpWidth: () => context.out.width,
-    getOutHasColors: () => context.out.colours,
-    getErrHasColors: () => context.error.colours,
-  });
 }
 
 function version(root: string): string {

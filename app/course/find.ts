@@ -6,7 +6,6 @@ import { exerciseOf } from "../notebook/exercise";
 import type { Notebook } from "../notebook/notebook";
 import { outline, plainText } from "../notebook/outline";
 import type { Findable } from "./contract";
-import type { ChapterInfo } from "./map";
 
 /** What a notebook holds, without its chapter's name. */
 export type Place = Omit<Findable, "chapter">;
@@ -117,8 +116,17 @@ async function summaries(library: string): Promise<ReadonlyMap<string, string>> 
 /** By the library's folder: it does not change while the program runs. */
 const known: Record<string, Promise<ReadonlyMap<string, string>>> = {};
 
+/** What a search knows of a chapter. */
+interface SearchedChapter {
+  readonly id: string;
+  readonly title: string;
+  readonly question: string | null;
+  readonly exercises: readonly { readonly id: string; readonly title: string }[];
+  readonly places: readonly Place[];
+}
+
 /** Everything that can be found, in the course's order; a term or a function only where it comes first. */
-export async function findables(chapters: readonly ChapterInfo[], library: string): Promise<Findable[]> {
+export async function findables(chapters: readonly SearchedChapter[], library: string): Promise<Findable[]> {
   const says = await (known[library] ??= summaries(library));
   const seen = new Set<string>();
   return chapters.flatMap(({ id: chapter, title, question, exercises, places }): Findable[] => [

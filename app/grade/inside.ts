@@ -25,7 +25,7 @@ export interface Answered {
 }
 
 /** A line of the report. */
-export type Line = Told & {
+export type ReportLine = Told & {
   readonly nonce: string;
   /** To which exercise the answer is. */
   readonly id: string;
@@ -55,7 +55,7 @@ export function serve(exercises: readonly Exercise[]): void {
       exercises.find((exercise) => exercise.id === id)!,
       { ...judgement, script },
       (told) => {
-        const line: Line = { nonce, id, after: Math.round(performance.now() - begin), ...told };
+        const line: ReportLine = { nonce, id, after: Math.round(performance.now() - begin), ...told };
         write(`${JSON.stringify(line)}\n`);
       },
     );

@@ -8,7 +8,7 @@ import type { CheckResult, ExerciseResult } from "../../lib/grade/result";
 import { exerciseResult } from "../../lib/grade/score";
 import { saysOutOfMemory, tookLonger, tookMemory } from "../../lib/grade/processes/messages";
 import type { Judge } from "./entry";
-import type { Answered, Line, Task } from "./inside";
+import type { Answered, ReportLine, Task } from "./inside";
 import { runJudge } from "./process";
 import type { Ending, Judged } from "./process";
 import type { Limits, Sandbox } from "./sandbox";
@@ -184,10 +184,10 @@ function withoutDrawing({ run, ...check }: CheckResult): object {
   return { ...check, run: words };
 }
 
-function lineOf(text: string, nonce: string): Line | null {
+function lineOf(text: string, nonce: string): ReportLine | null {
   if (!text.startsWith(`{"nonce":"${nonce}"`)) return null;
   try {
-    return JSON.parse(text) as Line;
+    return JSON.parse(text) as ReportLine;
   } catch {
     // The last line of a judge that was ended in the middle of it.
     return null;

@@ -1,9 +1,9 @@
 /** One execution of one cell: where its outputs go, whenever they come, and whether it may still put any out. */
-import { HeldValues } from "./controls";
-import type { ControlRequest } from "./controls";
 import type { Header } from "./messages";
 import { Printed, byteLength, megabytes, outputVariable } from "./printed";
 import type { DisplayContent } from "./tslab";
+import type { ControlRequest } from "./held-values";
+import { HeldValues } from "./held-values";
 
 export interface CellOptions {
   /** The request that runs the cell. */

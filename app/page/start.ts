@@ -2,7 +2,7 @@
 import { h, hydrate, render } from "preact";
 import type { KnownChapter } from "../course/contract";
 import { openKernel } from "./client/open-kernel";
-import { base, frameAddress, loadServer } from "./client/settings";
+import { frameAddress, loadServer } from "./client/settings";
 import { isSite } from "./client/site/site";
 import { prepareAnnouncer } from "./announcer";
 import { loadMath } from "./prose/math";
@@ -24,6 +24,7 @@ import { followTranslators } from "./translated";
 import { App } from "./views/app";
 import { noteSections, sectionsOf } from "./views/sections";
 import { stillCells } from "./views/still-cell";
+import { base } from "./client/address";
 
 const root = document.querySelector<HTMLElement>("#app")!;
 

@@ -1,5 +1,5 @@
 // The page itself, as the build left it: files with a digest in their name never change and are cached for good, the
-// others are asked for again each time. The build puts compressed copies (.br, .gz) beside them.
+// others are asked for again each time. The build puts compressed copies (.gz) beside them.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import fastifyStatic from "@fastify/static";

@@ -152,6 +152,7 @@ export const movedFiles: { readonly [formerPath: string]: string } = {
   "seeds/flights": "seeds/in-flight",
   "seeds/weather": "aliases/names",
   "sim/clients": "model/clients",
+  "sim/failure": "sim/run",
   "sim/option-error": "options/errors",
   step: "step/index",
   "step/vocabulary": "step/types",

@@ -9,7 +9,7 @@ import type { Still } from "./machines/still";
 import { stillOf } from "./machines/still";
 import { modelOf } from "./player/build";
 import { playerHtml, viewScript } from "./player/html";
-import type { FutureVerdict, PlayerModel } from "./player/model";
+import type { PlayerModel } from "./player/model";
 import { playerMimeType } from "./player/model";
 import { rememberRun } from "./player/recent";
 import { paint } from "./space/paint";
@@ -17,28 +17,10 @@ import type { Plan } from "./space/plan";
 import { layoutOf } from "./space/plan";
 import { storyOf, within } from "./space/story";
 import { textOf } from "./space/text";
-import type { SpaceTimeOptions } from "./space-time";
 import { planOf } from "./space-time";
+import type { PlayerOptions } from "./player/options";
 
-/** The options of a diagram, of which `maxEvents` is 200 unless it is given. */
-export interface PlayerOptions extends SpaceTimeOptions {
-  /**
-   * Where it stands at first: at the `start` or at a time, with what is to come hidden, or at the `end`. Default: at the
-   * start, with all of the run in view until the reader plays or steps. Where nothing can be played, the picture ends at
-   * that time, too.
-   */
-  readonly begin?: "start" | "end" | number;
-  /**
-   * What it shows at first: the space-time `diagram` (default), or the `machines` with the messages between them. In the
-   * course's page, the reader can switch between the two.
-   */
-  readonly picture?: "diagram" | "machines";
-  /** Judges each future that a reader makes of the run in the course's page. `changes` are the reader's, as plain data. */
-  verdict?(
-    changed: Traced,
-    changes: readonly { readonly at: number; readonly kind: string }[],
-  ): FutureVerdict | undefined;
-}
+export type { PlayerOptions } from "./player/options";
 
 /** A player carries its run in several forms: fewer events than a diagram's fill a notebook. */
 const eventsMost = 200;

@@ -1,7 +1,5 @@
 /** `spaceTime`: a run as a diagram in which time runs down and each node is a line. */
 import { optionNames, refuseUnknown } from "../options/errors";
-import type { NodeId } from "../protocol";
-import type { Data } from "../model/data";
 import type { Traced } from "../trace/replay";
 import type { Picture } from "./drawing";
 import { picture } from "./drawing";
@@ -16,30 +14,9 @@ import type { Story } from "./space/story";
 import { storyOf, within } from "./space/story";
 import { textOf } from "./space/text";
 import { brief, list, number } from "./words";
+import type { SpaceTimeOptions } from "./space/options";
 
-/** What `spaceTime` shows of a run. */
-export interface SpaceTimeOptions {
-  /** Which part of the run: in the trace's unit (milliseconds, or steps of the checker). Default: all of it. */
-  readonly window?: { readonly fromMs?: number; readonly toMs?: number };
-  /** Which nodes, from left to right. Default: all. */
-  readonly nodes?: readonly NodeId[];
-  /** In pixels, 240 to 2000. Default 780, more for more than 16 nodes. */
-  readonly width?: number;
-  /** The greatest height in pixels, from 200. Default 1600. */
-  readonly heightMax?: number;
-  /** The event to show as the current one: an index into `trace.events`. */
-  readonly highlight?: number;
-  /** How many things are drawn at most, with a note that says so where there are more. Default 300. */
-  readonly maxEvents?: number;
-  /** Which part is drawn of a run with more than `maxEvents`: its `beginning` (default), or its `end`. */
-  readonly part?: "beginning" | "end";
-  /** What to write on a message. Default: its kind, with what it says where that is one word. An empty text: nothing. */
-  readonly label?: (message: Data) => string;
-  /** Whether to cut quiet stretches of time short: `cut` (default) or `keep` the scale even throughout. */
-  readonly quiet?: "cut" | "keep";
-  /** A sentence for those who cannot see it. Default: made from the run. */
-  readonly title?: string;
-}
+export type { SpaceTimeOptions } from "./space/options";
 
 const eventsMost = 300;
 

@@ -47,7 +47,7 @@ export interface Call {
 }
 
 /** What a script may yield. */
-export type Wish =
+export type ScriptCommand =
   | Call
   | { readonly kind: "send"; readonly to: NodeId; readonly message: Data }
   | { readonly kind: "receive"; readonly timeoutMs: Millis }
@@ -64,15 +64,15 @@ export interface ScriptContext {
   /** Yield it to ask and wait; the yield gives the reply, or null if none came in time. */
   call(call: Omit<Call, "kind">): Call;
   /** Yield it to send without waiting. */
-  send(to: NodeId, message: Data): Wish;
+  send(to: NodeId, message: Data): ScriptCommand;
   /** Yield it to wait for the next message, whatever it is; null if none comes in time. Default 1000 ms. */
-  receive(options?: { readonly timeoutMs?: Millis }): Wish;
+  receive(options?: { readonly timeoutMs?: Millis }): ScriptCommand;
   /** Yield it to wait. */
-  sleep(ms: Millis): Wish;
+  sleep(ms: Millis): ScriptCommand;
 }
 
 /** A client's script: a generator that yields calls and pauses. */
-export type Script = (client: ScriptContext) => Generator<Wish, void, Data>;
+export type Script = (client: ScriptContext) => Generator<ScriptCommand, void, Data>;
 
 const callOptions = optionNames<Omit<Call, "kind">>({
   to: true,

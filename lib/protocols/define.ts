@@ -48,7 +48,7 @@ export class Option<Given, Value = Given, IsNeeded extends boolean = true> {
     return this.to((value, name) => (test(value) ? value : refuse(name, value, allowed)));
   }
 
-  /** Has the value checked by one of the functions of `option-error.ts`, with these further arguments. */
+  /** Has the value checked by one of the functions of `options/errors.ts`, with these further arguments. */
   by<Rest extends unknown[]>(
     check: (name: string, value: Value, ...rest: Rest) => void,
     ...rest: Rest

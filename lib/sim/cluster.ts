@@ -7,19 +7,10 @@ import type { Data, NodeId, Millis } from "../protocol";
 import { HandlerError, Recorder, Refusal } from "../step";
 import type { Input, EffectSink } from "../step";
 import type { Survives } from "./faults";
-import type { SimulatedNode } from "./node";
+import type { SimulatedNode, Arrival } from "./node";
 import type { Recording } from "./recording";
 import type { Scheduler } from "./scheduler";
 import { Scripts } from "./scripts";
-
-/** A message that has arrived. */
-export interface Arrival {
-  readonly kind: "message";
-  readonly from: NodeId;
-  readonly message: Data;
-  readonly id: number;
-  readonly sender: SimulatedNode;
-}
 
 type Firing = Extract<Input, { kind: "timer" }>;
 

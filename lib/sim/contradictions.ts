@@ -14,12 +14,16 @@ export function checkContradictions(faults: readonly Fault[], nodes: readonly No
   for (const node of nodes) checkCrashes(node, placed.filter(isCrashOrRestart), mayCrashOtherwise(node, nodes, faults));
   const seen = new Map<string, string>();
   for (const { fault, path } of placed) {
-    const claim = claimOf(fault);
-    const other = claim?.keys.map((key) => seen.get(key)).find((found) => found !== undefined);
-    if (claim && other !== undefined) {
-      throw new OptionError(`${path}.${claim.field}`, claim.value, `different from ${other}, because ${claim.allowed}`);
+    const reservation = reservationOf(fault);
+    const other = reservation?.keys.map((key) => seen.get(key)).find((found) => found !== undefined);
+    if (reservation && other !== undefined) {
+      throw new OptionError(
+        `${path}.${reservation.field}`,
+        reservation.value,
+        `different from ${other}, because ${reservation.allowed}`,
+      );
     }
-    for (const key of claim?.keys ?? []) seen.set(key, path);
+    for (const key of reservation?.keys ?? []) seen.set(key, path);
   }
 }
 
@@ -58,20 +62,20 @@ function checkCrashes(node: NodeId, placed: readonly Placed<CrashFault | Restart
   }
 }
 
-interface Claim {
-  /** What only one fault of a schedule may lay claim to. */
+interface Reservation {
+  /** What only one fault of a schedule may reserve. */
   readonly keys: readonly string[];
   readonly field: string;
   readonly value: unknown;
   readonly allowed: string;
 }
 
-function claimOf(fault: Fault): Claim | undefined {
+function reservationOf(fault: Fault): Reservation | undefined {
   switch (fault.kind) {
     case "drop":
     case "delay":
     case "duplicate":
-      return messageClaim(fault);
+      return messageReservation(fault);
     case "crashInStep": {
       const { node, event } = fault;
       return {
@@ -96,10 +100,10 @@ function claimOf(fault: Fault): Claim | undefined {
 }
 
 /** A message can be delayed and duplicated, but not dropped as well, unless it is dropped on its way. */
-function messageClaim(fault: MessageFault): Claim {
+function messageReservation(fault: MessageFault): Reservation {
   const { kind, from, to, nth, message = "" } = fault;
   const onItsWay = "atMs" in fault && fault.atMs !== undefined ? `${kind} at ${fault.atMs}` : undefined;
-  const claimed = onItsWay ? [onItsWay] : kind === "drop" ? ["delay", "duplicate"] : [kind];
-  const keys = claimed.map((what) => `${what} ${from}->${to} ${nth} ${message}`);
+  const reserved = onItsWay ? [onItsWay] : kind === "drop" ? ["delay", "duplicate"] : [kind];
+  const keys = reserved.map((what) => `${what} ${from}->${to} ${nth} ${message}`);
   return { keys, field: "nth", value: nth, allowed: `a message from ${from} to ${to} can have only one such fault` };
 }

@@ -7,10 +7,9 @@ import { ownField } from "../model/data";
 import type { Data, Envelope, Millis, NodeId, World } from "../protocol";
 import type { HandlerError } from "../step";
 import type { Trace } from "../trace/trace";
-import { messageBytes, Network } from "./network";
-import type { Link } from "./network";
+import { Network } from "./network";
 import { Cluster } from "./cluster";
-import { EventQueue, Begin, Boot, Copying, Delivery, Loss, TimerFiring, Wake } from "./event-queue";
+import { EventQueue, Begin, Copying, Loss, Wake } from "./event-queue";
 import type { QueuedEvent } from "./event-queue";
 import { FaultDriver } from "./fault-driver";
 import { Gate } from "./gate";
@@ -19,7 +18,9 @@ import { Properties, SimulatedWorld } from "./properties";
 import type { Broken } from "./properties";
 import { Recording } from "./recording";
 import type { Scheduler, StepCrash } from "./scheduler";
-import { TimedNode, isWatched } from "./node";
+import { TimedNode, isWatched, Boot, Delivery, TimerFiring } from "./timed-node";
+import type { Link } from "./link";
+import { messageBytes } from "./link";
 
 /** Why a run ended. */
 export type Ending = "until" | "quiet" | "time" | "events" | "failure" | "violation";
@@ -219,7 +220,7 @@ export class Engine implements Scheduler<TimedNode> {
     for (const copy of lateCopies) queue.add(copy.madeMs, new Copying(delivery, copy.arrivesMs, lostAtMs));
   }
 
-  private linkTo(node: TimedNode, to: NodeId): Link {
+  private linkTo(node: TimedNode, to: NodeId): Link<TimedNode> {
     const link = this.network.link(node, to);
     if (!link) throw this.cluster.stranger(to);
     return link;

@@ -1,30 +1,7 @@
 /** The event queue: the heap, and what each of its slots stands for. Freed slots are used again. */
-import type { Data, Millis, NodeId } from "../protocol";
-import type { Arrival } from "./cluster";
+import type { Millis } from "../protocol";
 import type { Fault } from "./faults";
-import type { Link } from "./network";
-import type { TimedNode } from "./node";
-
-// What the event queue of a simulation holds.
-
-/** A message on its way. It is the handler's input as it stands. */
-export class Delivery implements Arrival {
-  readonly kind = "message";
-  constructor(
-    readonly from: NodeId,
-    readonly message: Data,
-    readonly id: number,
-    readonly link: Link,
-  ) {}
-
-  get sender(): TimedNode {
-    return this.link.from;
-  }
-
-  get node(): TimedNode {
-    return this.link.to;
-  }
-}
+import type { Boot, Delivery, TimedNode, TimerFiring } from "./timed-node";
 
 /** A message is lost on its way. */
 export class Loss {
@@ -40,21 +17,6 @@ export class Copying {
     readonly copyArrivesMs: Millis,
     readonly copyLostAtMs: Millis,
   ) {}
-}
-
-/** A timer that was set. It is the handler's input as it stands. */
-export class TimerFiring {
-  readonly kind = "timer";
-  constructor(
-    readonly timer: string,
-    readonly node: TimedNode,
-  ) {}
-}
-
-/** A node boots, for the first time or again. */
-export class Boot {
-  readonly kind = "boot";
-  constructor(readonly node: TimedNode) {}
 }
 
 /** A script goes on: a sleep is over, or it has waited long enough. */

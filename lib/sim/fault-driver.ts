@@ -1,7 +1,7 @@
 /** Carries out the schedule of faults. */
 import type { Cluster } from "./cluster";
 import type { Millis, NodeId } from "../protocol";
-import { Boot, FaultChange } from "./event-queue";
+import { FaultChange } from "./event-queue";
 import type { EventQueue } from "./event-queue";
 import { faultText } from "./fault-text";
 import type {
@@ -19,8 +19,10 @@ import type {
   ScaleFault,
 } from "./faults";
 import { resume } from "./gate";
-import type { Network, Link } from "./network";
-import type { TimedNode } from "./node";
+import type { Network } from "./network";
+import type { TimedNode } from "./timed-node";
+import { Boot } from "./timed-node";
+import type { Link } from "./link";
 
 /** Faults that befall one node. */
 type NodeFault = CrashFault | PauseFault | SlowFault | DiskFault | ClockFault;
@@ -214,7 +216,7 @@ function describeClock({ skewMs, driftPpm, jumpMs }: ClockFault): string {
 }
 
 interface Cut {
-  readonly links: readonly Link[];
+  readonly links: readonly Link<TimedNode>[];
   /** Where it is a whole partition. */
   readonly groups?: readonly (readonly NodeId[])[];
 }
@@ -223,7 +225,7 @@ interface Cut {
 class LinkFaults {
   /** What a fault took hold of: it lets go of the same, whoever has a role then. */
   private readonly cuts = new Map<Fault, Cut>();
-  private readonly changed = new Map<Fault, readonly Link[]>();
+  private readonly changed = new Map<Fault, readonly Link<TimedNode>[]>();
 
   constructor(
     private readonly faults: readonly Fault[],
@@ -282,7 +284,7 @@ class LinkFaults {
     return [...found];
   }
 
-  private between(from: readonly TimedNode[], to: readonly TimedNode[]): readonly Link[] {
+  private between(from: readonly TimedNode[], to: readonly TimedNode[]): readonly Link<TimedNode>[] {
     const { network } = this;
     return from.flatMap((sender) =>
       to.filter((receiver) => receiver !== sender).map((receiver) => network.link(sender, receiver.id)!),

@@ -7,7 +7,7 @@
  * never came to.
  */
 import type { Millis, NodeId } from "../protocol";
-import type { LinkOptions } from "./options";
+import type { LinkOptions } from "./link-options";
 
 /**
  * What a node finds on its disk when it boots again. `previous`: the last save is gone, the one before it is there, as

@@ -1,7 +1,7 @@
 /** What comes to a node that is paused or slow has to wait, and keeps its order. */
 import { Late } from "./event-queue";
-import type { EventQueue, Boot, Delivery, TimerFiring } from "./event-queue";
-import type { TimedNode } from "./node";
+import type { EventQueue } from "./event-queue";
+import type { TimedNode, Boot, Delivery, TimerFiring } from "./timed-node";
 
 /** What becomes of a message or a timer in the end. */
 interface Outcomes {

@@ -4,27 +4,9 @@ import type { AnyProtocol, Data, Millis, NodeId, Property, World } from "../prot
 import type { Script } from "../model/clients";
 import type { FaultBounds } from "../options/fault-bounds";
 import type { Fault } from "./faults";
-import type { Latency } from "./latency";
+import type { LinkOptions } from "./link-options";
 
-/** How one direction of a link behaves. */
-export interface LinkOptions {
-  /** How long a message takes: a time, a range, or a distribution (`latency.exponential(10)`). Default [5, 15] ms. */
-  readonly latencyMs?: Latency;
-  /** The chance that a message is lost, 0 to 1. Default 0. */
-  readonly loss?: number;
-  /** The chance that it arrives twice, each copy with its own latency. Default 0. */
-  readonly duplication?: number;
-  /** The chance that a number or text in it is changed on the way. Default 0. */
-  readonly corruption?: number;
-  /** The chance that it is held back for up to `reorderingMs` more. Default 0. */
-  readonly reordering?: number;
-  /** Default 50 ms. */
-  readonly reorderingMs?: Millis;
-  /** Whether messages arrive in the order in which they were sent. Default false: random latencies may swap them. */
-  readonly ordered?: boolean;
-  /** Bytes of JSON a millisecond; a message waits until those before it are through. Default: no limit. */
-  readonly bandwidthBytesPerMs?: number;
-}
+export type { LinkOptions } from "./link-options";
 
 /** How the network behaves. A message from a node to itself arrives at once, unless that link has options of its own. */
 export interface NetworkOptions extends LinkOptions {

@@ -2,9 +2,8 @@
 import type { Data, Millis, NodeId, Operation } from "../protocol";
 import type { Input } from "../step";
 import type { TraceEvent } from "../trace/trace";
-import { messageBytes } from "./network";
-import type { Arrival } from "./cluster";
-import type { SimulatedNode } from "./node";
+import type { SimulatedNode, Arrival } from "./node";
+import { messageBytes } from "./link";
 
 /** How often things happened in a run. */
 export interface Counts {

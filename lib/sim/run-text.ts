@@ -1,6 +1,7 @@
-/** A run in a few lines, for whoever has only a terminal, and the line that gives it again. */
+/** A run in a few lines, for whoever has only a terminal. */
 import type { Ending } from "./engine";
-import type { Run } from "./simulate";
+import type { Run } from "./run";
+import { replayLine, roundMs } from "./run";
 
 const endings: { readonly [why in Ending]: string } = {
   until: "the condition in `until` was met",
@@ -53,15 +54,6 @@ function describeHistory({ history }: Run): string {
   return `${counted(history.length, "client operation")}${open > 0 ? `, ${open} without an answer` : ""}`;
 }
 
-/** The call that gives the same run: the reader's own options, with this seed. */
-export function replayLine(run: Run, more?: string): string {
-  return `simulate({ …, seed: ${JSON.stringify(run.seed)}${more === undefined ? "" : `, ${more}`} })`;
-}
-
 function counted(count: number, what: string): string {
   return `${count} ${what}${count === 1 ? "" : "s"}`;
-}
-
-export function roundMs(ms: number): number {
-  return Math.round(ms * 100) / 100;
 }

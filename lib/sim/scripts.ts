@@ -1,25 +1,17 @@
 /** Runs clients that are scripts. */
 import { isReply, scriptContext } from "../model/clients";
-import type { Call, Script, Wish } from "../model/clients";
+import type { Call, Script, ScriptCommand } from "../model/clients";
 import { frozenCopy } from "../model/data";
 import { checkTime, OptionError } from "../options/errors";
 import type { Data, Millis } from "../protocol";
 import { HandlerError } from "../step";
-import type { Arrival } from "./cluster";
-import type { SimulatedNode } from "./node";
+import type { SimulatedNode, Arrival } from "./node";
 import { createRandom } from "./random";
 import type { Recording } from "./recording";
 import type { Scheduler } from "./scheduler";
 
-/** A script that is under way. */
-export interface ScriptState {
-  readonly generator: ReturnType<Script>;
-  /** What it waits for, with the call's operation. */
-  waitsFor: { readonly wish: Wish; readonly operation: number } | undefined;
-}
-
 /** So many things in a row without time passing are taken for a loop that never ends. */
-const wishesAtOnceMax = 100_000;
+const commandsAtOnceMax = 100_000;
 
 export class Scripts<Node extends SimulatedNode> {
   constructor(
@@ -47,8 +39,8 @@ export class Scripts<Node extends SimulatedNode> {
     const { recording, scheduler } = this;
     if (recording.on) recording.handled(scheduler.now, node, arrival);
     const waiting = node.script?.waitsFor;
-    if (!waiting || waiting.wish.kind === "sleep") return;
-    if (waiting.wish.kind === "call" && !this.takesReply(node, waiting.wish, arrival, waiting.operation)) return;
+    if (!waiting || waiting.command.kind === "sleep") return;
+    if (waiting.command.kind === "call" && !this.takesReply(node, waiting.command, arrival, waiting.operation)) return;
     scheduler.stopWaiting(node);
     node.script!.waitsFor = undefined;
     this.resume(node, arrival.message);
@@ -69,36 +61,41 @@ export class Scripts<Node extends SimulatedNode> {
   private resume(node: Node, given: Data): void {
     let answer = given;
     this.guarded(node, () => {
-      for (let wishes = 0; wishes < wishesAtOnceMax; wishes++) {
+      for (let commands = 0; commands < commandsAtOnceMax; commands++) {
         if (this.scheduler.isOver) return;
         const { done, value } = node.script!.generator.next(answer);
-        if (done || !this.begin(node, value as Wish)) return;
+        if (done || !this.begin(node, value as ScriptCommand)) return;
         answer = null;
       }
       throw new RangeError(
-        `sent ${wishesAtOnceMax} messages without any time passing: yield client.sleep(…) between them`,
+        `sent ${commandsAtOnceMax} messages without any time passing: yield client.sleep(…) between them`,
       );
     });
   }
 
-  /** Begins what the script wishes; true if it is done at once. */
-  private begin(node: Node, wish: Wish): boolean {
-    switch ((wish as Wish | undefined)?.kind) {
+  /** Begins a command of the script; true if it is done at once. */
+  private begin(node: Node, command: ScriptCommand): boolean {
+    switch ((command as ScriptCommand | undefined)?.kind) {
       case "send": {
-        const { to, message } = wish as Extract<Wish, { kind: "send" }>;
+        const { to, message } = command as Extract<ScriptCommand, { kind: "send" }>;
         this.scheduler.send(node, to, frozenCopy(message, "message"));
         return true;
       }
       case "sleep":
-        return this.wait(node, wish, (wish as Extract<Wish, { kind: "sleep" }>).ms, "sleep(ms): ms");
+        return this.wait(node, command, (command as Extract<ScriptCommand, { kind: "sleep" }>).ms, "sleep(ms): ms");
       case "receive":
-        return this.wait(node, wish, (wish as Extract<Wish, { kind: "receive" }>).timeoutMs, "receive: timeoutMs");
+        return this.wait(
+          node,
+          command,
+          (command as Extract<ScriptCommand, { kind: "receive" }>).timeoutMs,
+          "receive: timeoutMs",
+        );
       case "call":
-        return this.call(node, wish as Call);
+        return this.call(node, command as Call);
       default:
         throw new OptionError(
           "what it yielded",
-          wish,
+          command,
           "client.call(…), client.send(…), client.receive() or client.sleep(…)",
         );
     }
@@ -115,10 +112,10 @@ export class Scripts<Node extends SimulatedNode> {
     return false;
   }
 
-  private wait(node: Node, wish: Wish, ms: Millis, option: string, operation = -1): false {
+  private wait(node: Node, command: ScriptCommand, ms: Millis, option: string, operation = -1): false {
     checkTime(option, ms);
     this.scheduler.wakeAfter(node, ms);
-    node.script!.waitsFor = { wish, operation };
+    node.script!.waitsFor = { command, operation };
     return false;
   }
 

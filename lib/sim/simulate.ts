@@ -1,55 +1,20 @@
 /** `simulate`: runs a protocol on simulated nodes, in virtual time, under a schedule of faults. */
 import type { Nodes, StatesOf } from "../model/node-states";
-import type { AnyProtocol, Data, Millis, NodeId, NodeStates, Operation } from "../protocol";
+import type { AnyProtocol, Data, Millis, NodeId, Operation } from "../protocol";
 import { watchingMachine } from "../step/machine";
-import type { Scalings, Traced } from "../trace/replay";
+import type { Scalings } from "../trace/replay";
 import type { Trace } from "../trace/trace";
 import { Engine } from "./engine";
 import type { Ending, Violation } from "./engine";
-import { SimulationFailure } from "./failure";
+import { SimulationFailure } from "./run";
 import type { ScaleFault } from "./faults";
 import type { PlannedOptions, SimulateOptions } from "./options";
 import type { Counts } from "./recording";
 import { describeRun } from "./run-text";
 import { checkOptions } from "./validate";
+import type { Run } from "./run";
 
-/** What came of a simulation. */
-export interface Run<
-  State extends Data = Data,
-  Saved extends Data = Data,
-  States extends NodeStates<State> = NodeStates<State>,
-> extends Traced {
-  readonly trace: Trace;
-  readonly protocols: { readonly [node: NodeId]: AnyProtocol };
-  /** What was asked for, with the moments of its faults: `simulate(run.options)` gives the same run. */
-  readonly options: PlannedOptions;
-  readonly seed: number | string;
-  /** The nodes with a protocol. */
-  readonly nodes: readonly NodeId[];
-  readonly endedAtMs: Millis;
-  readonly why: Ending;
-  /** How many events there were. */
-  readonly events: number;
-  /** Each node's last state; null for a node that is down. */
-  readonly states: States;
-  /** What is on each node's disk; null where it has never saved. */
-  readonly saved: { readonly [node: NodeId]: Saved | null };
-  /** The operations of clients, in the order in which they were invoked. */
-  readonly history: readonly Operation[];
-  readonly counts: Readonly<Counts>;
-  /** The handler that failed, where one did and `onFailure` is "report". */
-  readonly failure?: SimulationFailure;
-  /** The first property that failed, where one did. */
-  readonly violation?: Violation;
-  /** Names of the `sometimes` properties that never held. */
-  readonly neverHeld: readonly string[];
-  /** Names of the `canAlwaysReach` properties: one run cannot show what stays reachable. `explore` judges them. */
-  readonly notJudged: readonly string[];
-  /** What else is worth knowing, for example a fault that found nobody. */
-  readonly notes: readonly string[];
-  /** A few lines: what happened, and why it ended. */
-  toString(): string;
-}
+export type { Run } from "./run";
 
 /**
  * Simulates. The same options and the same seed give the same run, on every machine.

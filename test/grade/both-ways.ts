@@ -21,10 +21,10 @@ const built = (name: string): unknown => load(join(root, "lib/dist", name));
 /** The built library: the checks load it too. */
 const library = built("index.js") as typeof distlab;
 export const { grading } = library;
-const { bundleAnswer } = built("grade/bundle.js") as typeof bundle;
-const { judgeScript } = built("grade/judge.js") as typeof judge;
+const { bundleAnswer } = built("grade/compiler/bundle.js") as typeof bundle;
+const { judgeScript } = built("grade/processes/judge.js") as typeof judge;
 const { judgeImplementation } = built("grade/implementation.js") as typeof implementation;
-const { note, nothingYet } = built("grade/told.js") as typeof told;
+const { note, nothingYet } = built("grade/processes/messages.js") as typeof told;
 
 /** Every answer to an exercise that the course has: its stub, all wrong ones, then all right ones. */
 export function answersTo(id: string): readonly { readonly name: string; readonly source: string }[] {

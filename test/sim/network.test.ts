@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import type { Data } from "../../lib/protocol";
 import { createRandom, messageBytes, simulate } from "../../lib/sim";
 import type { NetworkOptions, Run } from "../../lib/sim";
-import { corrupted } from "../../lib/sim/network";
 import { arrivals, atBoot, eventsOf, stream } from "./small";
+import { corrupted } from "../../lib/sim/link";
 
 const many = 2000;
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { Data, Protocol } from "../../lib/protocol";
 import { crash, partition, simulate, SimulationFailure } from "../../lib/sim";
-import type { Run, Script, SimulateOptions, Wish } from "../../lib/sim";
+import type { Run, Script, SimulateOptions, ScriptCommand } from "../../lib/sim";
 import { historyOf } from "../../lib/trace/history";
 import { eventsOf } from "./small";
 
@@ -159,7 +159,7 @@ describe("a script that goes wrong is a failure that names the client", () => {
     [
       "client bob: its script threw OptionError: what it yielded is 5; it must be client.call(…)",
       function* () {
-        yield 5 as unknown as Wish;
+        yield 5 as unknown as ScriptCommand;
       },
     ],
     [

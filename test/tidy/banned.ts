@@ -89,7 +89,7 @@ function nameUse(node: ts.Node, real: boolean): Found | undefined {
   const name = node.text;
   if (name === "Math") return mathUse(node);
   if (real) return undefined;
-  if (timers.has(name)) return { node, name, why: "real time passes only in net/" };
+  if (timers.has(name)) return { node, name, why: "real time passes only in real/" };
   return Object.hasOwn(names, name) ? { node, name, why: names[name]! } : undefined;
 }
 

@@ -19,7 +19,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   lines: [...bottom, "trace"],
   sim: [...bottom, "trace"],
   // It stands beside the layers: those with renamed names import it, and it names what they stand for today.
-  aliases: ["seeds", "grade"],
+  aliases: ["model", "seeds", "grade"],
   verify: [...bottom, "trace", "aliases"],
   seeds: [...bottom, "trace", "sim", "verify"],
   draw: [...bottom, "bundler", "trace"],

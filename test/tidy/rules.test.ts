@@ -49,7 +49,7 @@ describe("layers of the library", () => {
     ["lib/sim/simulate.ts", "../verify/explore/explore"],
     ["lib/verify/explore/explore.ts", "../../sim/random"],
     ["lib/verify/explore/explore.ts", "../../protocols/raft"],
-    ["lib/real/host.ts", "../sim/simulate"],
+    ["lib/real/host.ts", "../draw/chart"],
     ["lib/draw/chart.ts", "../sim/simulate"],
     ["lib/seeds/shrink.ts", "../draw/chart"],
     ["lib/sim/simulate.ts", "../index"],

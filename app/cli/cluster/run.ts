@@ -9,11 +9,19 @@ import type { ClusterProtocol } from "../../cluster/catalogue";
 import { removeRun, runFolder } from "../../cluster/folders";
 import { isWritable } from "../../course/places";
 import { judge, judgementText } from "../../cluster/verdict";
-import type { ClusterFlags } from "../commands/cluster";
 import type { Context } from "../context";
 import { CommandError, exitCodes, UsageError } from "../errors";
 import { parseScript, Session } from "./session";
 import { typedLines } from "./typed";
+
+export interface ClusterFlags {
+  readonly nodes?: number;
+  readonly script?: string;
+  readonly trace?: string;
+  readonly fsync: "batched" | "each";
+  readonly keep?: true;
+  readonly json?: true;
+}
 
 /** Longer runs are drawn only in part: every step of a player carries the states that it changed. */
 const drawnEventsMax = 20_000;

@@ -4,15 +4,7 @@ import { InvalidArgumentError } from "commander";
 import type { Command } from "commander";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
-
-export interface ClusterFlags {
-  readonly nodes?: number;
-  readonly script?: string;
-  readonly trace?: string;
-  readonly fsync: "batched" | "each";
-  readonly keep?: true;
-  readonly json?: true;
-}
+import type { ClusterFlags } from "../cluster/run";
 
 function whole(most: number): (typed: string) => number {
   return (typed) => {

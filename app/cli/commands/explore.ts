@@ -1,11 +1,7 @@
 /** `distlab explore`: every possible run of the protocol in a file. */
 import type { Command } from "commander";
 import type { Context } from "../context";
-
-export interface ExploreFlags {
-  readonly json?: true;
-  readonly open?: true;
-}
+import type { ExploreFlags } from "../own/run";
 
 const notes = `
 The file exports what explore takes, as its default (distlab new makes one):

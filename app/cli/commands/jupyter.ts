@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import type { KernelspecOptions, KernelspecResult } from "../../kernel/kernelspec";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
-import { settle } from "../program";
+import { settle } from "../settle";
 
 interface Flags {
   readonly dir?: string;

@@ -1,23 +1,9 @@
 /** `distlab run`: notebooks without a browser, or a file of one's own. */
 import { InvalidArgumentError, Option } from "commander";
 import type { Command } from "commander";
-import type { Context, KernelKind } from "../context";
+import type { Context } from "../context";
 import { UsageError } from "../errors";
-
-export interface RunFlags {
-  readonly all?: true;
-  readonly kernel: KernelKind;
-  readonly check?: true;
-  readonly write?: true;
-  readonly json?: true;
-  readonly keepGoing?: true;
-  /** Seconds a cell may take. */
-  readonly timeout: number;
-  /** Notebooks at a time. */
-  readonly jobs?: number;
-  readonly seed?: number;
-  readonly open?: true;
-}
+import type { RunFlags } from "../run/run";
 
 const notes = `
 A notebook is a path, a chapter's name (05-two-generals) or its number (05).

@@ -3,16 +3,7 @@ import { availableParallelism } from "node:os";
 import { InvalidArgumentError } from "commander";
 import type { Command } from "commander";
 import type { Context } from "../context";
-
-export interface SeedsFlags {
-  /** The first seed and how many. */
-  readonly from: number;
-  readonly seeds: number;
-  /** Processes' worth of work at a time. */
-  readonly jobs: number;
-  readonly json?: true;
-  readonly open?: true;
-}
+import type { SeedsFlags } from "../own/seeds";
 
 const notes = `
 The file is the one that distlab run and distlab explore take (distlab new makes

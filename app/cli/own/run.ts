@@ -1,12 +1,16 @@
 /** Runs `distlab run` and `distlab explore` on a person's file. */
 import { explore, safetyOf, simulate, spaceTime } from "distlab";
 import type { Counterexample, Exploration, HandlerError } from "distlab";
-import type { ExploreFlags } from "../commands/explore";
-import type { RunFlags } from "../commands/run";
 import type { Context } from "../context";
 import { exitCodes } from "../errors";
 import { withModule } from "./bundle";
 import { blaming, load, toExplore, toSimulate, withLine } from "./file";
+import type { RunFlags } from "../run/run";
+
+export interface ExploreFlags {
+  readonly json?: true;
+  readonly open?: true;
+}
 
 /** Draws one run. A file that is a program has done its work once it is loaded. @returns the exit code */
 export async function runFile(file: string, { seed = 1, open }: RunFlags, context: Context): Promise<number> {

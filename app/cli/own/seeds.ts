@@ -1,11 +1,20 @@
 /** Runs `distlab seeds`. */
-import type { SeedsFlags } from "../commands/seeds";
 import type { Context } from "../context";
 import { exitCodes } from "../errors";
 import type { Told, Tried } from "../seeds-thread";
 import { bar, StatusLine } from "../terminal";
 import { withModule } from "./bundle";
 import { Pool } from "./pool";
+
+export interface SeedsFlags {
+  /** The first seed and how many. */
+  readonly from: number;
+  readonly seeds: number;
+  /** Processes' worth of work at a time. */
+  readonly jobs: number;
+  readonly json?: true;
+  readonly open?: true;
+}
 
 /** So many seeds a thread takes at a time: few enough that the line moves. */
 const chunkMax = 50;

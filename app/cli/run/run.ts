@@ -8,9 +8,8 @@ import { keepUnchanged, runNotebook } from "../../notebook/run";
 import { takeNews } from "../../notebook/news";
 import { readNotebook as readPage } from "../../notebook/notebook";
 import type { NotebookReport } from "../../notebook/run";
-import type { RunFlags } from "../commands/run";
 import { placesOf } from "../context";
-import type { Context, Kernel } from "../context";
+import type { Context, Kernel, KernelKind } from "../context";
 import { CommandError, exitCodes } from "../errors";
 import { Progress } from "./progress";
 import { allNotebooks, findNotebook, readNotebook, writeNotebook } from "./notebooks";
@@ -18,6 +17,21 @@ import type { NotebookFile } from "./notebooks";
 import { describeResult, summary } from "./report";
 import { codeCells, isOk, jsonRow } from "./result";
 import type { RunResult } from "./result";
+
+export interface RunFlags {
+  readonly all?: true;
+  readonly kernel: KernelKind;
+  readonly check?: true;
+  readonly write?: true;
+  readonly json?: true;
+  readonly keepGoing?: true;
+  /** Seconds a cell may take. */
+  readonly timeout: number;
+  /** Notebooks at a time. */
+  readonly jobs?: number;
+  readonly seed?: number;
+  readonly open?: true;
+}
 
 const jobsMax = 4;
 

@@ -129,7 +129,7 @@ export async function writeSite(
   const folder = resolve(cwd, out);
   await prepareFolder(folder);
   const page = join(root, "app/dist/page");
-  const pageFiles = (await readdir(page)).filter((name) => !/\.(?:br|gz|html)$/.test(name));
+  const pageFiles = (await readdir(page)).filter((name) => !/\.(?:gz|html)$/.test(name));
   for (const name of pageFiles) await copyFile(join(page, name), join(folder, partsFolder, name));
   const parts = new FolderParts(folder);
   const whole = await addParts(parts, { root, solutions, paths });

@@ -10,9 +10,7 @@ import { readWork } from "../../work/work-file";
 import { refuseLarge, Unreadable } from "./listing";
 import type { Item, Source } from "./listing";
 import { isTar, untarred } from "./tar";
-
-/** What is packed, with its whole path. */
-export type Packed = Omit<Item, "name"> & { readonly path: string };
+import type { Packed } from "./tar";
 
 /**
  * What is in an archive, which is known by its content, whatever its name says.

@@ -4,8 +4,11 @@
  */
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
-import type { Packed } from "./archive";
 import { limits, refuseLarge, Unreadable } from "./listing";
+import type { Item } from "./listing";
+
+/** What is packed, with its whole path. */
+export type Packed = Omit<Item, "name"> & { readonly path: string };
 
 const unzip = promisify(gunzip);
 const blockBytes = 512;

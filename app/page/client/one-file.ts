@@ -1,7 +1,8 @@
 /** A chapter as one HTML file that opens by double-click, from whoever answers the page. */
 import { oneFile, type OneFile } from "../../site/one-file";
-import { escapePath, request } from "./settings";
+import { request } from "./settings";
 import { isSite, siteFiles } from "./site/site";
+import { escapePath } from "./address";
 
 /** The file's chapter, and what it opens with or holds instead of the course's text. */
 type Wanted = Omit<OneFile, "source">;

@@ -1,12 +1,13 @@
 /** Which of the two kernels a chapter gets. */
 import { inFrame } from "./frame-worker";
 import type { ChapterKernel } from "./kernel";
-import { base, theServer } from "./settings";
+import { theServer } from "./settings";
 import { chapterCompiler } from "./site/compiler";
 import { compiledCells, isSite, siteFiles } from "./site/site";
 import { early } from "../state/early-events";
 import { TabKernel } from "./tab-kernel";
 import { type KernelFiles } from "./worker";
+import { base } from "./address";
 
 /** The open chapter's, where that is in this tab. */
 let newest: TabKernel | null = null;

@@ -4,7 +4,7 @@
  */
 import { ServerConnection } from "@jupyterlab/services/lib/serverconnection";
 import { RequestError } from "./request-error";
-import { base, type RequestOptions } from "./settings";
+import { base, type RequestOptions } from "./address";
 
 export const serverSettings: ServerConnection.ISettings = ServerConnection.makeSettings({
   baseUrl: base,

@@ -9,8 +9,8 @@ import type { NotebookModel, ReadersWork } from "../../work/readers-work";
 import { isObject } from "../../notebook/notebook";
 import { RequestError } from "./request-error";
 import { request } from "./server-request";
-import { escapePath, type RequestOptions } from "./settings";
 import { titleFromId } from "./title";
+import { escapePath, type RequestOptions } from "./address";
 
 /** @throws RequestError for anything but 2xx */
 const ask = async <Answer>(path: string, method = "GET", options: RequestOptions = {}): Promise<Answer> =>

@@ -1,19 +1,10 @@
-/** Where the server is, and who answers the page: the server, or on a site the page itself. */
+/** Who answers the page: the server, or on a site the page itself. */
 import type { ReadersWork } from "../../work/readers-work";
 import { isSite } from "./site/site";
+import { base } from "./address";
+import type { RequestOptions } from "./address";
 
 export { RequestError } from "./request-error";
-
-/** The server's root: the page's own folder, or `?base=/user/ada/` where something else serves the page's files. */
-function baseUrl(): string {
-  const wanted = new URLSearchParams(location.search).get("base");
-  const own = new URL(".", document.baseURI);
-  if (wanted === null) return own.href;
-  const url = new URL(wanted.endsWith("/") ? wanted : `${wanted}/`, location.origin);
-  return url.origin === location.origin ? url.href : own.href;
-}
-
-export const base: string = baseUrl();
 
 type Server = typeof import("./server");
 
@@ -29,13 +20,6 @@ export function theServer(): Server {
   return loaded;
 }
 
-export interface RequestOptions {
-  readonly method?: string;
-  readonly body?: unknown;
-  /** Lets a save outlive the page. */
-  readonly keepalive?: boolean;
-}
-
 /** JSON in, JSON out; anything but 2xx is a RequestError. A site has nobody to ask. */
 export async function request(path: string, options: RequestOptions = {}): Promise<unknown> {
   return theServer().request(path, options);
@@ -49,8 +33,3 @@ export const readersWork = async (): Promise<ReadersWork> =>
 export const frameAddress: string =
   document.querySelector<HTMLMetaElement>('meta[name="distlab-frame"]')?.content ??
   base + (isSite ? "frame.html" : "course/frame");
-
-/** A path's segments, each escaped, slashes kept. */
-export function escapePath(path: string): string {
-  return path.split("/").map(encodeURIComponent).join("/");
-}

@@ -53,7 +53,7 @@ const shifts = [0, -0.55, 0.55, -1.1, 1.1, -1.6].flatMap((down) =>
 
 /** Labels that lie neither on each other nor on marks, and on few arrows. */
 function apart({ labels, arrows, marks, left, width, bottom }: Layout): readonly Label[] {
-  const wishes = labels.map((label) => {
+  const requests = labels.map((label) => {
     const box = boxOf(label);
     const places = shifts.map(({ down, across }) => ({
       ...box,
@@ -62,13 +62,13 @@ function apart({ labels, arrows, marks, left, width, bottom }: Layout): readonly
     }));
     return { places, importance: label.bold ? 2 : 1 };
   });
-  const chosen = placeLabels(wishes, {
+  const chosen = placeLabels(requests, {
     boxes: marks.flatMap(({ kind, x, y }) => (kind === "more" ? [] : { x: x - 6, y: y - 6, width: 12, height: 12 })),
     segments: arrows.map(({ x1, y1, x2, y2 }) => ({ x1, y1, x2, y2, weight: 2.5 })),
     frame: { x: 0, y: headHeight, width, height: bottom + 14 - headHeight },
   });
   return labels.flatMap((label, at) => {
-    const place = wishes[at]!.places[chosen[at]!];
+    const place = requests[at]!.places[chosen[at]!];
     return place ? { ...label, x: place.x, y: label.y + place.y - boxOf(label).y } : [];
   });
 }

@@ -19,7 +19,7 @@ import { Sliders, type OnScale } from "./sliders";
 import type { Thing, ThingAt } from "./things";
 
 /** What the picture tells its player. Without a kernel, there is nothing to tell. */
-export interface MachinesWishes {
+export interface MachinesActions {
   pause(): void;
   readonly onThing?: ((found: ThingAt, point: { clientX: number; clientY: number }) => void) | undefined;
   readonly onScale?: OnScale | undefined;
@@ -64,10 +64,10 @@ export class Machines {
 
   constructor(
     private readonly original: MachinesModel,
-    private readonly wishes: MachinesWishes,
+    private readonly actions: MachinesActions,
   ) {
     this.#usual = usualLatency(original);
-    this.sliders = new Sliders(wishes.onScale);
+    this.sliders = new Sliders(actions.onScale);
     this.#drawing.append(this.#ground, this.#flying);
     this.#drawing.addEventListener("click", (event) => this.#touchLink(event));
     this.#stage.append(this.#boxes, this.#messages, this.#cuts);
@@ -75,7 +75,7 @@ export class Machines {
       "p",
       { class: "dlm-key" },
       "Each box is a machine, and each dot is a message.",
-      wishes.onThing ? " Click a box, a dot or a line to change what happens." : "",
+      actions.onThing ? " Click a box, a dot or a line to change what happens." : "",
     );
     this.element = html(
       "div",
@@ -200,10 +200,10 @@ export class Machines {
   /** What lies over a machine or a message, for the pointer, the keys and a screen reader. */
   #target(thing: Thing): HTMLElement {
     const words = html("span", { class: "dlm-words" });
-    if (!this.wishes.onThing) return html("li", {}, words);
+    if (!this.actions.onThing) return html("li", {}, words);
     const button = html("button", { type: "button", "aria-haspopup": "menu" }, words);
     // A message would fly away between the press and the click.
-    button.addEventListener("pointerdown", () => this.wishes.pause());
+    button.addEventListener("pointerdown", () => this.actions.pause());
     button.addEventListener("click", () => {
       const { x, y, width, height } = button.getBoundingClientRect();
       this.#touch(thing, { clientX: x + width / 2, clientY: y + height / 2 });
@@ -226,7 +226,7 @@ export class Machines {
         ),
       );
     }
-    this.wishes.onThing?.({ thing, index }, point);
+    this.actions.onThing?.({ thing, index }, point);
   }
 
   #touchLink(event: MouseEvent): void {

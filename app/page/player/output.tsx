@@ -206,8 +206,8 @@ interface Code {
 function useCode({ value, run, lines }: Properties, whole: RefObject<HTMLDivElement | null>): Code {
   const whatIf = run?.whatIf;
   const [shown, ofGiven] = [useSignal(0), useSignal(true)];
-  const wish = lines ? ofGiven : whatIf?.showsCode;
-  const isShown = wish?.value === true;
+  const showsCode = lines ? ofGiven : whatIf?.showsCode;
+  const isShown = showsCode?.value === true;
   const isAsked = useRef(false);
   useLayoutEffect(() => whatIf && whenIdleAfterRun(loadCodeAhead), [whatIf]);
   const onEvent = (event: number, at: number): void => {
@@ -215,14 +215,14 @@ function useCode({ value, run, lines }: Properties, whole: RefObject<HTMLDivElem
     shown.value = event;
   };
   const onCode = (): void => {
-    isAsked.current = !wish!.peek();
+    isAsked.current = !showsCode!.peek();
     if (lines) ofGiven.value = isAsked.current;
     else whatIf!.showCode(isAsked.current);
     if (isAsked.current) loadCodeAhead();
   };
   return {
     isShown,
-    told: { onEvent, ...(wish ? { onCode } : {}) },
+    told: { onEvent, ...(showsCode ? { onCode } : {}) },
     makeRoom(player) {
       player?.showCode(isShown);
       if (player && isAsked.current) reveal(whole.current!, player, "bottom");

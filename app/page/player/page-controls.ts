@@ -1,11 +1,11 @@
 /** The library's controls as the page has them: landmarks on the slider, ways to the next of them, a search, and filters. */
 import type { Finds } from "../../../lib/draw/player/find";
 import type { Landmark, PlayerModel } from "../../../lib/draw/player/model";
-import { Controls, type Wishes } from "../../../lib/draw/player/view/controls";
+import { Controls, type Actions } from "../../../lib/draw/player/view/controls";
 import { html } from "../../../lib/draw/player/view/dom";
 import { kindOfArrow } from "./things";
 
-export interface PageWishes extends Wishes {
+export interface PageActions extends Actions {
   /** Where the player is: the events of the step that it shows. */
   here(): { readonly first: number; readonly last: number };
   goToEvent(event: number): void;
@@ -30,7 +30,7 @@ export class PageControls extends Controls {
   readonly hidden = { kinds: new Set<string>(), lanes: new Set<number>() };
   private readonly marks = html("div", { class: "dlp-marks", "aria-hidden": "true" });
   private readonly moments = html("div", { class: "dlp-moments", "aria-hidden": "true" });
-  private readonly opening = button("", () => this.wishes.goToOpening());
+  private readonly opening = button("", () => this.actions.goToOpening());
   private readonly previous = button("‹", () => this.jump(-1));
   private readonly next = button("›", () => this.jump(1));
   private readonly opener = button("Find", () => this.openFinder(this.finder.hidden === true), "Find and hide (/)");
@@ -47,10 +47,10 @@ export class PageControls extends Controls {
   private finds: Finds | undefined;
 
   constructor(
-    private readonly wishes: PageWishes,
+    private readonly actions: PageActions,
     own?: HTMLElement,
   ) {
-    super(1, wishes, own);
+    super(1, actions, own);
     const track = html("div", { class: "dlp-track" });
     this.scrub.replaceWith(track);
     track.append(this.marks, this.scrub, this.moments);
@@ -102,7 +102,7 @@ export class PageControls extends Controls {
     box.checked = !hidden.has(item);
     box.addEventListener("change", () => {
       if (!hidden.delete(item)) hidden.add(item);
-      this.wishes.hide();
+      this.actions.hide();
     });
     return html("label", {}, box, name);
   }
@@ -116,7 +116,7 @@ export class PageControls extends Controls {
       const share = shareOf(event);
       if (share === undefined) return [];
       const mark = html("span", { class: `dlp-mark is-${kind}`, style: `left:${share * 100}%`, title: text });
-      mark.addEventListener("click", () => this.wishes.goToEvent(event));
+      mark.addEventListener("click", () => this.actions.goToEvent(event));
       const size = text.length * letterWidth;
       const from = Math.max(-8, Math.min(share * width - size / 2, width + 8 - size));
       if (size < width && taken.every(([one, other]) => from > other + 6 || from + size < one - 6)) {
@@ -144,27 +144,27 @@ export class PageControls extends Controls {
 
   /** Goes to the next or the previous of what is looked for: a match, a landmark of one kind, or any landmark. */
   jump(by: 1 | -1): void {
-    const { first, last } = this.wishes.here();
+    const { first, last } = this.actions.here();
     const events = this.finds?.events ?? this.chosen().map(({ event }) => event);
     const found = by > 0 ? events.find((event) => event > last) : events.findLast((event) => event < first);
-    if (found !== undefined) this.wishes.goToEvent(found);
+    if (found !== undefined) this.actions.goToEvent(found);
     else this.status.textContent = `No ${by > 0 ? "later" : "earlier"} ${this.sought()}`;
   }
 
   /** Searches again: another run is shown. @param moves whether the player goes to the first match */
   async search(moves = true): Promise<void> {
     const query = this.query.value.trim();
-    const finds = query === "" ? undefined : await this.wishes.find(query);
+    const finds = query === "" ? undefined : await this.actions.find(query);
     if (query !== this.query.value.trim()) return;
     this.finds = finds;
     this.nameWays();
-    if (moves && finds?.events[0] !== undefined) this.wishes.goToEvent(finds.events[0]);
+    if (moves && finds?.events[0] !== undefined) this.actions.goToEvent(finds.events[0]);
     this.status.textContent = finds ? this.place() : "";
   }
 
   private place(): string {
     const { events, count } = this.finds!;
-    const at = events.indexOf(this.wishes.here().first);
+    const at = events.indexOf(this.actions.here().first);
     if (count === 0) return "No match";
     return at >= 0 ? `Match ${at + 1} of ${count}` : `${count} ${count === 1 ? "match" : "matches"}`;
   }

@@ -142,7 +142,7 @@ export class PagePlayer extends Player {
     this.opened = new Set(before?.opened);
     this.controls = new PageControls(
       {
-        ...this.wishes(),
+        ...this.actions(),
         goTo: (at) => (this.length === undefined ? this.goTo(at) : this.goToEvent(at, false)),
         here: () => this.here(),
         goToEvent: (event) => this.goToEvent(event),
@@ -610,7 +610,7 @@ export class PagePlayer extends Player {
     this.isTurning = true;
     while (this.wanted) {
       const { wanted } = this;
-      // oxlint-disable-next-line no-await-in-loop -- the newest wish is known only when the last is fulfilled
+      // oxlint-disable-next-line no-await-in-loop -- the newest request is known only when the last is fulfilled
       const part = await this.partFor(wanted);
       const newest = this.wanted as Wanted | undefined;
       // While the slider is dragged, a part on the way is better than none.
@@ -694,7 +694,7 @@ export class PagePlayer extends Player {
     const isTyped = target instanceof Element && target.matches("select, input:not([type=range])");
     if (isTyped || event.altKey || event.ctrlKey || event.metaKey) return;
     const isOnButton = target instanceof Element && target.matches("button, summary");
-    const wishes: { readonly [key: string]: (() => void) | undefined } = {
+    const byKey: { readonly [key: string]: (() => void) | undefined } = {
       Home: () => this.goToEvent(0),
       End: () => this.go("end"),
       c: this.page.onCode,
@@ -703,11 +703,11 @@ export class PagePlayer extends Player {
       "/": () => this.controls.openFinder(true),
       Enter: isOnButton ? undefined : () => this.enter(),
     };
-    const wish = wishes[key];
-    if (!wish) return key === " " && isOnButton ? undefined : super.onKey(event);
+    const action = byKey[key];
+    if (!action) return key === " " && isOnButton ? undefined : super.onKey(event);
     event.preventDefault();
     event.stopPropagation();
-    wish();
+    action();
   }
 
   /** By key, what a click does: opens the band, or offers what can be changed at this moment. */

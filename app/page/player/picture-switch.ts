@@ -2,7 +2,7 @@
 import type { MachinesModel } from "../../../lib/draw/machines/moment";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { html } from "../../../lib/draw/player/view/dom";
-import type { Machines, MachinesWishes } from "./machines";
+import type { Machines, MachinesActions } from "./machines";
 
 let loaded: typeof Machines | undefined;
 
@@ -19,7 +19,7 @@ export class PictureSwitch {
   constructor(
     private readonly original: PlayerModel,
     isOn: boolean,
-    private readonly wishes: MachinesWishes & { redraw(): void },
+    private readonly actions: MachinesActions & { redraw(): void },
   ) {
     this.element.hidden = original.machines === undefined;
     this.element.addEventListener("click", () => void this.#toggle());
@@ -30,12 +30,12 @@ export class PictureSwitch {
     const isOn = this.machines === undefined;
     await loadMachines();
     this.#turn(isOn);
-    this.wishes.redraw();
+    this.actions.redraw();
   }
 
   #turn(isOn: boolean): void {
     const View = isOn && this.original.machines ? loaded : undefined;
-    this.machines = View && new View(this.original as MachinesModel, this.wishes);
+    this.machines = View && new View(this.original as MachinesModel, this.actions);
     this.element.textContent = View ? "Diagram" : "Machines";
     this.element.title = View ? "Show the run as a space-time diagram" : "Show the machines and their messages";
   }

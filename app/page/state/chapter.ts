@@ -25,13 +25,7 @@ import { Saver } from "./saver";
 import { Progress } from "./progress";
 import { Times } from "./times";
 import { WhatIfs, type WhatIf } from "./what-if";
-
-export interface Notice {
-  readonly id: number;
-  readonly text: string;
-  /** What the reader can do about it. */
-  readonly action?: { readonly label: string; readonly act: () => void };
-}
+import type { Notice } from "./chapter-parts";
 
 /** What a reader finds something wrong with: a cell, or the exercise below it. */
 export interface Reported {

@@ -10,7 +10,7 @@ import { checksumOf, linkTo, type Sent, type SentRun } from "../model/link";
 import { readNotebook, type Notebook } from "../../notebook/notebook";
 import { cellsToSend, notCarried } from "../model/sent-cells";
 import { aloneWith } from "./address";
-import type { OpenChapter } from "./chapter";
+import type { ChapterParts } from "./chapter-parts";
 import { chapterOf, isChapterOfCourse, theCourse } from "./course";
 import { download } from "./download";
 import type { WhatIf } from "./what-if";
@@ -20,7 +20,7 @@ const lettersMax = 2000;
 const toldForMs = 8000;
 
 /** Who tells the reader what has happened. */
-type Teller = Pick<OpenChapter, "notify">;
+type Teller = Pick<ChapterParts, "notify">;
 
 /** Where a link leads. */
 interface Destination {
@@ -90,7 +90,7 @@ export async function send(teller: Teller, chapter: string | null, course: Noteb
 }
 
 /** Whether a future comes of the run that its cell would show if it ran now. */
-async function isCurrent({ document, freshness }: OpenChapter, id: string, whatIf: WhatIf): Promise<boolean> {
+async function isCurrent({ document, freshness }: ChapterParts, id: string, whatIf: WhatIf): Promise<boolean> {
   const output = document.cell(id)?.outputs[whatIf.output];
   const player = output !== undefined && "data" in output ? playerNameIn(output.data) : undefined;
   return player === whatIf.future.peek()?.original && !(await freshness.outdated()).includes(id);
@@ -103,7 +103,7 @@ export function runToSend({ future, output, at }: WhatIf): SentRun {
 }
 
 /** A link to a cell with its present code, or to what the reader has made of its run. */
-export async function copyLink(chapter: OpenChapter, id: string, whatIf?: WhatIf): Promise<void> {
+export async function copyLink(chapter: ChapterParts, id: string, whatIf?: WhatIf): Promise<void> {
   try {
     if (whatIf !== undefined && !(await isCurrent(chapter, id, whatIf))) {
       const text = "No link was made: the code has changed since this run, so a link would show another one.";

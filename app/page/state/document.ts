@@ -11,8 +11,8 @@ import * as operations from "../model/operations";
 
 export type Mode = "command" | "edit";
 
-/** A wish to move the keyboard's focus; each is a new object, so that the same wish can be had twice. */
-export interface FocusWish {
+/** A request to move the keyboard's focus; each is a new object, so that the same request can be made twice. */
+export interface FocusRequest {
   readonly id: string;
   readonly target: "cell" | "editor";
   /** Where in the text; where it was, if left out. */
@@ -27,7 +27,7 @@ export class ChapterDocument {
   readonly notebook = signal<Notebook>({ cells: [], metadata: {}, formatMinor: 5 });
   readonly selected = signal<string | null>(null);
   readonly mode = signal<Mode>("command");
-  readonly focusWish = signal<FocusWish | null>(null);
+  readonly focusRequest = signal<FocusRequest | null>(null);
   /** Text cells that are shown as source, not rendered. */
   readonly sourcesShown = signal<ReadonlySet<string>>(new Set());
   /** Changes when cells come, go, move or become of another kind, not when one types: what the list of cells shows. */
@@ -69,12 +69,12 @@ export class ChapterDocument {
     this.selected.value = this.cells[at]?.id ?? null;
   }
 
-  select(id: string, wish: Partial<FocusWish> & { mode?: Mode } = {}): void {
-    const { mode = "command", ...rest } = wish;
+  select(id: string, request: Partial<FocusRequest> & { mode?: Mode } = {}): void {
+    const { mode = "command", ...rest } = request;
     if (this.cell(id) === undefined) return;
     this.selected.value = id;
     this.mode.value = mode;
-    this.focusWish.value = { id, target: mode === "edit" ? "editor" : "cell", scroll: true, ...rest };
+    this.focusRequest.value = { id, target: mode === "edit" ? "editor" : "cell", scroll: true, ...rest };
   }
 
   /** Says what is selected without moving the focus: the focus is already there. */

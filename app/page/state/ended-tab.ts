@@ -3,7 +3,7 @@
  * runs is noted, and the page that is opened next in this tab names it. Nothing runs again unless the reader wants it.
  */
 import { effect } from "@preact/signals";
-import type { OpenChapter } from "./chapter";
+import type { ChapterParts } from "./chapter-parts";
 
 const key = "distlab:running";
 
@@ -13,7 +13,7 @@ function note(cell: string | null): void {
 }
 
 /** Says what the tab ended with, and notes from now on what runs. @returns ends that */
-export function watchForEnd(chapter: OpenChapter): () => void {
+export function watchForEnd(chapter: ChapterParts): () => void {
   const cell = chapter.document.cell(sessionStorage.getItem(key) ?? "");
   if (cell !== undefined) {
     const [line = ""] = cell.source.trim().split("\n");

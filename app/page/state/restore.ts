@@ -4,10 +4,10 @@ import { reasonOf } from "../model/errors";
 import { merge } from "../../notebook/merge";
 import { readNotebook, type Notebook } from "../../notebook/notebook";
 import { restored, type Extent } from "../model/restore";
-import type { OpenChapter } from "./chapter";
+import type { ChapterParts } from "./chapter-parts";
 
 /** @param from the notebook whose runs have made the results that come */
-function put(chapter: OpenChapter, notebook: Notebook, from: Notebook): void {
+function put(chapter: ChapterParts, notebook: Notebook, from: Notebook): void {
   const before = new Map(chapter.document.cells.map((cell) => [cell.id, cell]));
   chapter.document.change(() => notebook);
   // How a cell ran says nothing of the text that stands there now.
@@ -20,7 +20,7 @@ function put(chapter: OpenChapter, notebook: Notebook, from: Notebook): void {
  * Offers to take back what has just been done to a chapter; what is written after it stays.
  * @param before the notebook as it was
  */
-export function offerUndo(chapter: OpenChapter, text: string, before: Notebook): void {
+export function offerUndo(chapter: ChapterParts, text: string, before: Notebook): void {
   const { document } = chapter;
   const after = document.notebook.peek();
   const act = (): void => {
@@ -34,7 +34,7 @@ export function offerUndo(chapter: OpenChapter, text: string, before: Notebook):
 }
 
 /** @param id the cell, or one in the section */
-export async function restore(chapter: OpenChapter, extent: Extent, id: string): Promise<void> {
+export async function restore(chapter: ChapterParts, extent: Extent, id: string): Promise<void> {
   const { document } = chapter;
   const what = `This ${extent}`;
   try {

@@ -10,10 +10,10 @@ import { checksumOf } from "../model/link";
 import { linkIn } from "../model/link-address";
 import { isObject, readNotebook } from "../../notebook/notebook";
 import { failureIn, galleryId } from "../../course/numbered";
-import type { Notice } from "./chapter";
 import { send } from "./copy-link";
 import { courseCell, openLinked, type LinkedCode } from "./linked";
 import type { WhatIf } from "./what-if";
+import type { Notice } from "./chapter-parts";
 
 export class Stage {
   /** Code that is not the course's is `held` until the reader wants it to run. */

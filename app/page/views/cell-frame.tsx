@@ -10,17 +10,17 @@ import type { Cell } from "../../notebook/notebook";
 import type { OpenChapter } from "../state/chapter";
 import { isChapterOfCourse } from "../state/course";
 import { restore } from "../state/restore";
-import { useFocusWish } from "./code-editor";
+import { useFocusRequest } from "./code-editor";
 import { Icon } from "./icons";
 import { Menu } from "./menu";
 
-/** Takes the focus when the document wishes so, and comes into view without jumping if it is there already. */
+/** Takes the focus when the document asks for it, and comes into view without jumping if it is there already. */
 function useCellFocus(chapter: OpenChapter, id: string, element: { readonly current: HTMLElement | null }): void {
-  const wish = useFocusWish(chapter, id);
+  const request = useFocusRequest(chapter, id);
   useLayoutEffect(() => {
-    if (wish === null || element.current === null) return;
-    if (wish.target === "cell") element.current.focus({ preventScroll: true });
-    if (!wish.scroll) return;
+    if (request === null || element.current === null) return;
+    if (request.target === "cell") element.current.focus({ preventScroll: true });
+    if (!request.scroll) return;
     const box = element.current.getBoundingClientRect();
     const [top, bottom] = [64, innerHeight - 24];
     const outside =
@@ -29,7 +29,7 @@ function useCellFocus(chapter: OpenChapter, id: string, element: { readonly curr
       (box.height < bottom - top && (box.top < top || box.bottom > bottom));
     if (outside)
       element.current.scrollIntoView({ block: box.height > bottom - top || box.top < top ? "start" : "nearest" });
-  }, [wish]);
+  }, [request]);
 }
 
 function CellMenu({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.Element {

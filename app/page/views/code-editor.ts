@@ -1,4 +1,4 @@
-/** The editor of a code cell: Jupyter's keys, the focus that was wished for, and the marks of errors. */
+/** The editor of a code cell: Jupyter's keys, the focus that was requested, and the marks of errors. */
 import { EditorSelection } from "@codemirror/state";
 import type { EditorView, KeyBinding } from "@codemirror/view";
 import { useComputed } from "@preact/signals";
@@ -10,13 +10,13 @@ import { marksOf, type Mark } from "../model/errors";
 import type { Cell } from "../../notebook/notebook";
 import { setSource } from "../model/operations";
 import type { OpenChapter } from "../state/chapter";
-import type { FocusWish } from "../state/document";
+import type { FocusRequest } from "../state/document";
 import { useEditor, type LazyEditor } from "./use-editor";
 
-/** The wish for the focus that is meant for this cell. */
-export function useFocusWish(chapter: OpenChapter, id: string): FocusWish | null {
-  const { focusWish } = chapter.document;
-  return useComputed(() => (focusWish.value?.id === id ? focusWish.value : null)).value;
+/** The request for the focus that is meant for this cell. */
+export function useFocusRequest(chapter: OpenChapter, id: string): FocusRequest | null {
+  const { focusRequest } = chapter.document;
+  return useComputed(() => (focusRequest.value?.id === id ? focusRequest.value : null)).value;
 }
 
 /** Whether the caret is in the first or last line, where an arrow key leaves the cell. */
@@ -50,20 +50,20 @@ function editKeys(chapter: OpenChapter, id: string): KeyBinding[] {
   ];
 }
 
-/** Does what was wished for this cell's editor. */
+/** Does what was requested this cell's editor. */
 function useEditorFocus(chapter: OpenChapter, id: string, editor: LazyEditor): void {
-  const wish = useFocusWish(chapter, id);
+  const request = useFocusRequest(chapter, id);
   // Before the next key can come.
   useLayoutEffect(() => {
-    const view = wish?.target === "editor" ? editor.open() : null;
-    if (wish === null || view === null) return;
+    const view = request?.target === "editor" ? editor.open() : null;
+    if (request === null || view === null) return;
     const { doc } = view.state;
-    if (wish.caret !== undefined) {
-      const position = wish.caret === "start" ? 0 : doc.length;
+    if (request.caret !== undefined) {
+      const position = request.caret === "start" ? 0 : doc.length;
       view.dispatch({ selection: EditorSelection.cursor(position), scrollIntoView: true });
     }
     view.focus();
-  }, [wish]);
+  }, [request]);
 }
 
 /** Puts the caret where an error is. */

@@ -36,8 +36,8 @@ export function useHeldBack(chapter: OpenChapter): ReadonlyMap<string, string> {
       before.current = selected;
       return;
     }
-    const wish = document.focusWish.peek();
-    const step = wish?.id === selected && before.current !== selected ? wish.step : undefined;
+    const request = document.focusRequest.peek();
+    const step = request?.id === selected && before.current !== selected ? request.step : undefined;
     if (before.current === null || step === undefined) return letGo(chapter, holder);
     const ids = document.cells.map(({ id }) => id);
     const beyond = step === 1 ? ids.slice(ids.indexOf(selected)) : ids.slice(0, ids.indexOf(selected)).toReversed();

@@ -5,7 +5,7 @@ import { MadeAtOnce } from "../output/use-near";
 import { isPrerendering } from "../state/address";
 import type { OpenChapter } from "../state/chapter";
 import { CodeCell } from "./code-cell";
-import { useFocusWish } from "./code-editor";
+import { useFocusRequest } from "./code-editor";
 import { stillCells, StillCell } from "./still-cell";
 import { TextCell } from "./text-cell";
 
@@ -22,7 +22,7 @@ interface Properties {
 export function OneCell({ chapter, id, position }: Properties): JSX.Element | null {
   const cell = useMemo(() => chapter.document.watch(id), [chapter, id]).value;
   const first = useRef(cell);
-  const isWanted = useFocusWish(chapter, id) !== null;
+  const isWanted = useFocusRequest(chapter, id) !== null;
   const [, setAwake] = useState(false);
   const came = useRef(isPrerendering || stillCells.has(id));
   if (cell === undefined) return null;

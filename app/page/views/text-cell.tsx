@@ -8,7 +8,7 @@ import type { Cell } from "../../notebook/notebook";
 import { setSource } from "../model/operations";
 import type { OpenChapter } from "../state/chapter";
 import { CellFrame } from "./cell-frame";
-import { useFocusWish } from "./code-editor";
+import { useFocusRequest } from "./code-editor";
 import { OtherVersion } from "./other-version";
 import { Prose } from "./prose";
 import { useEditor } from "./use-editor";
@@ -50,16 +50,16 @@ function Source({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.El
     onChange: (text) => document.change((notebook) => setSource(notebook, cell.id, text)),
     onFocus: () => document.noteFocus(cell.id, "edit"),
   });
-  const wish = useFocusWish(chapter, cell.id);
+  const request = useFocusRequest(chapter, cell.id);
   useLayoutEffect(() => {
-    const view = wish?.target === "editor" ? editor.open() : null;
-    if (wish === null || view === null) return;
-    if (wish.caret !== undefined) {
-      const at = wish.caret === "start" ? 0 : view.state.doc.length;
+    const view = request?.target === "editor" ? editor.open() : null;
+    if (request === null || view === null) return;
+    if (request.caret !== undefined) {
+      const at = request.caret === "start" ? 0 : view.state.doc.length;
       view.dispatch({ selection: EditorSelection.cursor(at) });
     }
     view.focus();
-  }, [wish]);
+  }, [request]);
   return (
     <div class="code-cell text-source">
       <div class="cell-bar">

@@ -146,7 +146,7 @@ function ring(boxes: readonly Box[], width: number, most: number): Places | unde
   return undefined;
 }
 
-export interface PlaceWishes {
+export interface Arrangement {
   /** The scene that decides who stands where, so that a changed run looks like its original. */
   readonly order?: Scene;
   /** Whether height is scarce: then the rows stay side by side, with short links. */
@@ -154,8 +154,8 @@ export interface PlaceWishes {
 }
 
 /** @param width the room that there is; where that is too little for names alone, the picture is wider, and has to shrink */
-export function placesOf(model: MachinesModel, width: number, wishes: PlaceWishes = {}): Places {
-  const { order = model.machines, isLow = false } = wishes;
+export function placesOf(model: MachinesModel, width: number, arrangement: Arrangement = {}): Places {
+  const { order = model.machines, isLow = false } = arrangement;
   const rows = rowsOf(order);
   // A ring needs its height for the links.
   const sized = details.map((detail) =>

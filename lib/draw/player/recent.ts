@@ -3,7 +3,7 @@
  * take the run further finds it here, by the name that the player's HTML bears.
  */
 import type { Traced } from "../../trace/replay";
-import type { PlayerOptions } from "../player";
+import type { PlayerOptions } from "./options";
 
 /** A run, and how it was drawn. */
 export interface ShownRun {

@@ -22,7 +22,7 @@ export interface Segment {
   readonly weight?: number;
 }
 
-export interface Wish {
+export interface LabelRequest {
   /** Where it may stand, best first. */
   readonly places: readonly Box[];
   /** The greater, the earlier it is placed. */
@@ -36,15 +36,15 @@ export interface Obstacles {
   readonly frame: Box;
 }
 
-/** For each wish the index of its place, or -1 where there is none. */
-export function placeLabels(wishes: readonly Wish[], obstacles: Obstacles): readonly number[] {
-  const chosen = wishes.map(() => -1);
+/** For each request the index of its place, or -1 where there is none. */
+export function placeLabels(requests: readonly LabelRequest[], obstacles: Obstacles): readonly number[] {
+  const chosen = requests.map(() => -1);
   const taken: Box[] = [...obstacles.boxes];
-  const order = wishes
+  const order = requests
     .map((_, index) => index)
-    .toSorted((a, b) => wishes[b]!.importance - wishes[a]!.importance || a - b);
+    .toSorted((a, b) => requests[b]!.importance - requests[a]!.importance || a - b);
   for (const index of order) {
-    const { places } = wishes[index]!;
+    const { places } = requests[index]!;
     // A drawing is tall, and only what is at the label's own height can be in its way.
     const [top, bottom] = [
       Math.min(...places.map(({ y }) => y)),

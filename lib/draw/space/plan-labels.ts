@@ -2,12 +2,12 @@
 import { fitted, textWidth } from "../measure";
 import { tenth } from "../round";
 import { data, operation as called } from "../words";
-import type { Box, Segment, Wish } from "./labels";
+import type { Box, Segment, LabelRequest } from "./labels";
 import { placeLabels } from "./labels";
 import type { Arrow, Label, Line, PlacedBar, PlacedMark, PlacedWall } from "./layout";
 import { headHeight } from "./layout";
-import type { Shown } from "./plan";
 import type { Mark, Message } from "./story";
+import type { Shown } from "./shown";
 
 export interface Places {
   readonly arrows: readonly Arrow[];
@@ -20,7 +20,7 @@ export interface Places {
 
 /** A label that wants a place, with the dot that stands for it where there is none. */
 interface Wanted {
-  readonly wish: Wish;
+  readonly request: LabelRequest;
   readonly label: Omit<Label, "x" | "y">;
   readonly instead?: PlacedMark;
 }
@@ -37,7 +37,7 @@ export function planLabels(
 ): { readonly labels: readonly Label[]; readonly more: readonly PlacedMark[] } {
   const wanted = [...markLabels(shown, places), ...barLabels(shown, places), ...messageLabels(shown, places)];
   const chosen = placeLabels(
-    wanted.map(({ wish }) => wish),
+    wanted.map(({ request }) => request),
     {
       boxes: [...places.marks.map((mark) => boxOfMark(mark)), ...places.bars.map((bar) => boxOfBar(bar))],
       segments: segmentsOf(shown, places),
@@ -46,8 +46,8 @@ export function planLabels(
   );
   const labels: Label[] = [];
   const more: PlacedMark[] = [];
-  for (const [index, { label, wish, instead }] of wanted.entries()) {
-    const place = wish.places[chosen[index]!];
+  for (const [index, { label, request, instead }] of wanted.entries()) {
+    const place = request.places[chosen[index]!];
     if (place) labels.push({ ...label, x: tenth(place.x + 2), y: tenth(place.y + ascent) });
     else if (instead) more.push(instead);
   }
@@ -133,7 +133,7 @@ function markLabel(mark: PlacedMark, { text }: Mark): Wanted | undefined {
         : "ink";
   const rank = wrong ? "violation" : mark.kind === "restart" || mark.kind === "save" ? "condition" : mark.kind;
   return {
-    wish: {
+    request: {
       places: beside(short, bold, mark.x, mark.kind === "role" ? mark.y + 9 : mark.y, wrong ? 13 : 11),
       importance: importance[rank as keyof typeof importance],
     },
@@ -152,7 +152,7 @@ function barLabels(shown: Shown, { bars }: Places): readonly Wanted[] {
     const onSide = (side: number): readonly Box[] =>
       heights.map((y) => boxAt(text, false, bar.x + side * (side === outer ? 6 : 18), y, side < 0 ? "end" : "start"));
     return {
-      wish: { places: [...onSide(outer), ...onSide(-outer)], importance: importance.operation },
+      request: { places: [...onSide(outer), ...onSide(-outer)], importance: importance.operation },
       label: { event: bar.event, text, tone: "lane", lane: bar.lane },
     };
   });
@@ -178,7 +178,7 @@ function messageLabels(shown: Shown, { arrows }: Places): readonly Wanted[] {
     const { y1, sent, from, title } = batch[0]!;
     if (text === "" || quoted.already(text, message, y1)) continue;
     wanted.push({
-      wish: { places: batch.flatMap((arrow) => alongArrow(arrow, text)), importance: importance.message },
+      request: { places: batch.flatMap((arrow) => alongArrow(arrow, text)), importance: importance.message },
       label: { event: sent, text, tone: "lane", lane: from },
       instead: { kind: "more", event: sent, lane: from, ...middleOf(batch[0]!), title: `${text} · ${title}` },
     });

@@ -3,40 +3,18 @@ import type { NodeId } from "../../protocol";
 import { fitted, wrapped } from "../measure";
 import { tenth } from "../round";
 import { operation as called, data, number, phrase, timeText } from "../words";
-import type { Arrow, Lane, Layout, Line, Note, PlacedBar, PlacedMark, PlacedWall } from "./layout";
+import type { Arrow, Layout, Line, Note, PlacedBar, PlacedMark } from "./layout";
 import { planLabels } from "./plan-labels";
 import type { Scale } from "./scale";
 import { scaleOf, ticksOf } from "./scale";
 import { describe } from "./sentence";
 import { wallNotes, wallsOf } from "./walls";
 import type { Copy, Message, Story } from "./story";
+import type { Plan, Shown } from "./shown";
 
-/** Checked options, with nothing missing. */
-export interface Plan {
-  readonly story: Story;
-  /** Another run that is drawn to the same scale. */
-  readonly beside?: Story;
-  readonly from: number;
-  readonly to: number;
-  readonly nodes: readonly NodeId[];
-  readonly width: number;
-  readonly heightMax: number;
-  readonly cutQuiet: boolean;
-  readonly label: (message: Message) => string;
-  readonly title: string | undefined;
-  readonly highlight: number | undefined;
-  readonly notes: readonly string[];
-}
+export type { Plan } from "./shown";
 
 const margin = { left: 58, right: 18, top: 46, bottom: 16, note: 17 } as const;
-
-/** What of the story is within the window and about the nodes that are shown. */
-export interface Shown extends Plan {
-  readonly scale: Scale;
-  readonly lanes: readonly Lane[];
-  readonly laneOf: ReadonlyMap<NodeId, number>;
-  readonly walls: readonly PlacedWall[];
-}
 
 export function layoutOf(plan: Plan): Layout {
   const shown = prepare(plan);

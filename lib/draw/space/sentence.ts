@@ -1,7 +1,7 @@
 /** A run in a few sentences, for those who cannot see its diagram. */
 import { count, list } from "../words";
-import type { Plan } from "./plan";
 import type { Mark, Story } from "./story";
+import type { Plan } from "./shown";
 
 const mentioned = 12;
 

@@ -2,8 +2,8 @@
 import type { NodeId } from "../../protocol";
 import { count, timeText } from "../words";
 import type { PlacedWall } from "./layout";
-import type { Shown } from "./plan";
 import type { Story, Wall } from "./story";
+import type { Shown } from "./shown";
 
 type Ways = PlacedWall["ways"];
 

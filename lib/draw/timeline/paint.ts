@@ -175,7 +175,7 @@ function openBar(left: number, top: number, right: number, colour: Colour, strok
 
 /** Inside its bar where there is room, else above it, else only a dot: the tooltip has it. */
 function labels({ plan: { rows, width }, x, y, left }: Frame): readonly Shape[] {
-  const wishes = rows.bars.map((bar) => {
+  const requests = rows.bars.map((bar) => {
     const text = fitted(bar.text, 240, sizes.font, bar.tone === "wrong");
     const wide = textWidth(text, sizes.font, bar.tone === "wrong") + 6;
     const [from, to, top] = [x(bar.from), bar.to === undefined ? width - sizes.right : x(bar.to), y(bar.row)];
@@ -197,8 +197,8 @@ function labels({ plan: { rows, width }, x, y, left }: Frame): readonly Shape[] 
     };
   });
   const frame = { x: 0, y: 0, width, height: y(rows.bars.length) + 1000 };
-  const chosen = placeLabels(wishes, { boxes: [], segments: [], frame });
-  return wishes.map(({ bar, text, places }, index) => {
+  const chosen = placeLabels(requests, { boxes: [], segments: [], frame });
+  return requests.map(({ bar, text, places }, index) => {
     const place = places[chosen[index]!];
     const { colour, opacity } = toneClasses(bar);
     if (!place)

@@ -7,9 +7,9 @@ import type { CodeFile } from "../../lines/model";
 import { observed, observerName, observerSource } from "./observer";
 import type { Seen } from "./observer";
 import { counterName, countingSteps, stopName } from "./steps";
+import type { Compiler } from "./types";
 
-/** TypeScript's own module: the one inside tslab, which is the only one that is everywhere. */
-export type Compiler = typeof ts;
+export type { Compiler } from "./types";
 
 /** What is compiled. */
 export interface CompileOptions {

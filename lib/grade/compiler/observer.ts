@@ -7,7 +7,7 @@ import { withCounters } from "../../lines/counters";
 import type { Counted } from "../../lines/counters";
 import { Hits } from "../../lines/hits";
 import type { CodeFile, Hit } from "../../lines/model";
-import type { Compiler } from "./compile";
+import type { Compiler } from "./types";
 
 /** Variables by name, with their values in words. */
 export type Variables = readonly (readonly [name: string, value: string])[];

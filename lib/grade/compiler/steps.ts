@@ -3,8 +3,8 @@
  * So an endless loop ends after the same work on every machine, however busy it is. What would go on later (`async`) is
  * replaced by a word on why it cannot.
  */
-import type { Compiler } from "./compile";
 import type ts from "@tslab/typescript-for-tslab";
+import type { Compiler } from "./types";
 
 /** The counter's name in a compiled answer; it is below 0 when the budget is used up. */
 export const counterName = "distlab$left";

@@ -5,7 +5,7 @@
 import type { Data } from "../../model/data";
 import type { Run } from "../../sim";
 import type { GuestReply, GuestRequest } from "../realm/guest";
-import type { Place } from "../realm/guest-answer";
+import type { Place } from "../realm/place";
 
 /** One call, and what came of it. */
 export interface Call {

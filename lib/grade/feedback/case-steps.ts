@@ -234,7 +234,7 @@ function played({ before, steps }: Plan, counted: JudgedAnswer): readonly CaseSt
   });
 }
 
-interface Made {
+interface ObservedCall {
   readonly hits: readonly Hit[];
   readonly changes: readonly FieldChange[];
   /** The object's variables before the call. */
@@ -251,7 +251,7 @@ class Replay {
   }
 
   /** @throws AnswerError where the result is another than before */
-  make(given: Call, isShown: boolean): Made | undefined {
+  make(given: Call, isShown: boolean): ObservedCall | undefined {
     // A case that makes the same object twice gives the second one a negative number.
     const call = { ...given, objectId: Math.abs(given.objectId) };
     const isNew = call.request.kind === "create";

@@ -1,5 +1,5 @@
 /**
- * What a check sees of an answer, wherever the answer runs: in a cell (`directAnswer`), or shut up in a realm of its own
+ * What a check sees of an answer, wherever the answer runs: in a cell (`directAnswer`), or sandboxed in a realm of its own
  * (`realmAnswer`). Only data crosses: arguments and results are plain data, a handler's state goes over as a copy
  * and comes back changed, and what it asks of `out` is told in order. So an answer never holds anything of ours.
  */

@@ -1,5 +1,5 @@
 /**
- * What an answer in a notebook's cell finds around it while it is judged: what one that is shut up finds. The functions
+ * What an answer in a notebook's cell finds around it while it is judged: what one that is sandboxed finds. The functions
  * of the machine are replaced for as long as a check runs, and refuse only the answer: everybody else has the real ones.
  */
 import { reasons, unsteadyFunctions, watchFormats } from "./clocks";

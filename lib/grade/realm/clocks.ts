@@ -1,5 +1,5 @@
 /**
- * By what JavaScript itself tells the time and draws numbers. Where an answer is shut up in a realm of its own, these
+ * By what JavaScript itself tells the time and draws numbers. Where an answer is sandboxed in a realm of its own, these
  * functions are set up from their source text, so they need nothing from around them.
  */
 

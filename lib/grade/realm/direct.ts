@@ -1,6 +1,6 @@
 /**
  * An answer that runs in this realm: what `check(id, implementation)` judges in a notebook, and what tests use where
- * nobody needs to be kept out. The same guest judges it as one that is shut up, and it finds what that one finds: while
+ * nobody needs to be kept out. The same guest judges it as one that is sandboxed, and it finds what that one finds: while
  * it runs it has no chance, no clock and no timer of its own, and what it prints is kept.
  */
 import { AnswerError } from "./answer";

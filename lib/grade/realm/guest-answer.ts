@@ -10,14 +10,9 @@ import { callLog } from "../feedback/call-log";
 import type { Copy, WhichCopy } from "../feedback/call-log";
 import type { GuestReply, GuestRequest } from "./guest";
 import { changedText } from "../checks/pure";
+import type { Place } from "./place";
 
-/** Where an answer is, with the guest beside it. */
-export interface Place {
-  /** Hands a request to the guest and gives back what it says. @throws AnswerError */
-  send(request: string): string;
-  /** Sets up an expression of ours there. @returns the number by which the guest knows it */
-  define(source: string): number;
-}
+export type { Place } from "./place";
 
 /** An answer that is judged, and what it printed. */
 export interface JudgedAnswer extends Answer {

@@ -1,5 +1,5 @@
 /**
- * A realm that an answer is shut up in: a `vm` context into which and out of which only strings go.
+ * A realm that an answer is sandboxed in: a `vm` context into which and out of which only strings go.
  *
  * What keeps it shut, each for a way out that is known:
  * - the global object has no prototype of ours, and no object or function of ours ever enters;
@@ -20,7 +20,7 @@ import { guestAnswer } from "./guest-answer";
 import type { JudgedAnswer, Place } from "./guest-answer";
 import { tookLonger } from "../processes/messages";
 
-/** How an answer is shut up. */
+/** How an answer is sandboxed. */
 export interface RealmOptions {
   /** How many steps the answer may take in one check. */
   readonly steps?: number;

@@ -1,9 +1,9 @@
 /**
  * `raft()`: figure 2 with all that is added to it, as one protocol whose rules can be replaced one by one.
  *
- * Each file adds its fields, options and rules to the one before: `protocols/raft.ts`, `pre-vote.ts`, `reads.ts`,
+ * Each file adds its fields, options and rules to the one before: `raft.ts`, `pre-vote.ts`, `reads.ts`,
  * `snapshots.ts`, `membership.ts`. The state machine is `key-value.ts`, the properties of figure 3 are `properties.ts`,
- * and the client is `protocols/raft-client.ts`.
+ * and the client is `raft-client.ts`.
  */
 import { frozenCopy, thawedCopy } from "../../model/data";
 import type { Data, Millis, NodeId, NodeView, Out, Protocol } from "../../protocol";
@@ -17,25 +17,23 @@ import { boot, electionOptions } from "./raft-election";
 import { applyCommand, emptyMachine } from "./key-value";
 import type { AnyCommand, Command, Machine } from "./key-value";
 import { WithMembership } from "./membership";
-import type { MembersRequest, MembersState } from "./membership";
+import type { MembersRequest } from "./membership";
 import { preVoteOptions } from "./pre-vote";
 import type { PreVote, PreVoteReply } from "./pre-vote";
 import { commitIsPossible, raftSafety, somethingIsCommitted } from "./properties";
 import { leaseMsOf, readOptions } from "./reads";
-import type { ReadRequest, ReadState, Round } from "./reads";
+import type { ReadRequest, Round } from "./reads";
 import { snapshotOptions } from "./snapshots";
 import type { InstallSnapshot, InstallSnapshotReply, Snapshot } from "./snapshots";
+import type { RaftState } from "./types";
+
+export type { RaftState } from "./types";
 
 type Replication = (figure2.AppendEntries & Round) | (figure2.AppendEntriesReply & Round);
 type Voting = PreVote | PreVoteReply | figure2.RequestVote | figure2.RequestVoteReply;
 type ToServer = Voting | Replication | InstallSnapshot | InstallSnapshotReply | figure2.ClientRequest;
 /** What servers and clients say, as request and reply. */
 export type RaftMessage = ToServer | figure2.ClientReply;
-
-type Voter = Omit<figure2.ElectionState, "role"> & { role: figure2.ElectionState["role"] | "pre-candidate" };
-type Fields = Voter & figure2.LogState & ReadState & { snapshot: Snapshot } & MembersState;
-/** A server's state. */
-export type RaftState = { [Field in keyof Fields]: Fields[Field] };
 /** What survives a crash. The machine is not saved: it is made again from the snapshot and the log. */
 export type RaftSaved = figure2.Saved & { snapshot: Snapshot };
 /** The recorder that handlers get. */

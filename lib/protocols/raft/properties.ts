@@ -12,7 +12,7 @@ import { entryAt, lastIndex } from "../../structures/log";
 import type { ChunkedLog } from "../../structures/log";
 import type { Entry } from "./raft";
 import { electionSafety } from "./raft-election";
-import type { RaftState } from "./complete";
+import type { RaftState } from "./types";
 
 type Log = ChunkedLog<Entry>;
 

@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { PostgresDatabase } from "./embedded";
+import type { PostgresDatabase } from "./database";
 
 const packageName = "pg";
 const connectMsMax = 10_000;

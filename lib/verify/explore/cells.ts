@@ -4,7 +4,6 @@
  */
 import type { Data } from "../../model/data";
 import type { Effect } from "../../step";
-import type { Catalogue } from "./catalogue";
 import type { Network, Time } from "./options";
 import { PairMap, Pairs, Sequences } from "./tables";
 import type { Values } from "./values";
@@ -17,6 +16,13 @@ export interface Slot {
 }
 
 export const down = -1;
+
+/** The tables that the parts of a cell are numbered in. */
+interface Catalogue {
+  readonly values: Values;
+  readonly timers: Timers;
+  readonly inboxes: Inboxes;
+}
 
 export class Cells {
   private readonly lives = new Pairs();

@@ -6,7 +6,14 @@ import type { TraceEvent } from "../../trace/trace";
 import type { WayOn } from "./graph";
 import { counted, grouped } from "./limits";
 import type { Stop } from "./limits";
-import type { CheckedProperty } from "./subject";
+
+/** A property, to be judged on the current row. */
+export interface CheckedProperty {
+  readonly kind: Property["kind"];
+  readonly name: string;
+  /** True, or a sentence that says what is wrong (empty where the property gave none). */
+  judge(): true | string;
+}
 
 /** A run that shows something: drawn by `spaceTime` and `player` like a simulation's run. */
 export interface Counterexample extends Traced {

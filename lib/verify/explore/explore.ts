@@ -8,14 +8,14 @@
 import type { ProtocolOrProtocols } from "../../model/node-states";
 import { HandlerError } from "../../step";
 import { explorationOf, stopText } from "./exploration";
-import type { Conclusion, Exploration, ExplorationFailure, Verdict } from "./exploration";
+import type { Conclusion, Exploration, ExplorationFailure, Verdict, CheckedProperty } from "./exploration";
 import { adviceOn, counted } from "./limits";
 import { ModelSubject } from "./model-subject";
 import type { ExploreModelOptions, ExploreOptions, Fields } from "./options";
 import { ProtocolSubject } from "./protocol-subject";
 import { Search } from "./search";
 import type { Stuck } from "./search";
-import type { CheckedProperty, Subject } from "./subject";
+import type { Subject } from "./subject";
 
 const sliceMs = 40;
 

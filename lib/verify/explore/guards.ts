@@ -17,8 +17,8 @@ export function withoutGuards<Given extends AnyProtocol>(protocol: Given, guards
   if (names.size === 0) return protocol;
   const known = new Set<string>();
   const isKnockedOut = (guard: string): boolean => {
-    const slip = known.has(guard) ? undefined : slipFor(guard, names);
-    if (slip !== undefined) throw new Refusal(`guard, but withoutGuards names ${slip}`);
+    const typo = known.has(guard) ? undefined : typoFor(guard, names);
+    if (typo !== undefined) throw new Refusal(`guard, but withoutGuards names ${typo}`);
     known.add(guard);
     return namesGuard(names, guard);
   };
@@ -63,13 +63,13 @@ export const libraryGuards: ReadonlySet<string> = new Set(["save", ...formerGuar
 const everGiven: ReadonlySet<string> = new Set([...libraryGuards, ...formerGuardNames.values()]);
 
 /**
- * Says which of the names to knock out is a slip for this guard of the library's. The guard would stay in force,
+ * Says which of the names to knock out is a typo for this guard of the library's. The guard would stay in force,
  * unnoticed, and so look useless.
  */
-export function slipFor(guard: string, knockedOut: Iterable<string>): string | undefined {
+export function typoFor(guard: string, knockedOut: Iterable<string>): string | undefined {
   if (!libraryGuards.has(guard) || guard === "save") return undefined;
-  const slip = [...knockedOut].find((name) => !everGiven.has(name) && nearest(name, [...libraryGuards]) === guard);
-  return slip === undefined ? undefined : `"${slip}"; did you mean "${guard}"?`;
+  const typo = [...knockedOut].find((name) => !everGiven.has(name) && nearest(name, [...libraryGuards]) === guard);
+  return typo === undefined ? undefined : `"${typo}"; did you mean "${guard}"?`;
 }
 
 /**

@@ -6,7 +6,7 @@ import { canonical, PlainDataError, thawedCopy } from "../../model/data";
 import type { Data } from "../../model/data";
 import { HandlerError, Recorder } from "../../step";
 import type { Effect, Environment, Input } from "../../step";
-import { namesGuard, slipFor } from "./guards";
+import { namesGuard, typoFor } from "./guards";
 import type { Setting } from "./options";
 import { PairMap } from "./tables";
 import type { Values } from "./values";
@@ -130,7 +130,7 @@ export class Handlers {
     const input = reversed ? reversedInput(call.input) : call.input;
     const guards = this.guards.size;
     const after = recorder.perform(this.setting.protocols[node]!, this.setting.nodes[node]!, draft, input, true);
-    if (this.guards.size > guards) this.refuseSlips([...this.guards].slice(guards));
+    if (this.guards.size > guards) this.refuseTypos([...this.guards].slice(guards));
     try {
       return this.values.intern(after, "state");
     } catch (error) {
@@ -139,9 +139,9 @@ export class Handlers {
     }
   }
 
-  private refuseSlips(met: readonly string[]): void {
-    const slip = met.map((guard) => slipFor(guard, this.setting.knockedOut)).find((found) => found !== undefined);
-    if (slip !== undefined) throw new RangeError(`knockedOut names ${slip}`);
+  private refuseTypos(met: readonly string[]): void {
+    const typo = met.map((guard) => typoFor(guard, this.setting.knockedOut)).find((found) => found !== undefined);
+    if (typo !== undefined) throw new RangeError(`knockedOut names ${typo}`);
   }
 
   error(call: HandlerCall, reason: string, cause?: unknown): HandlerError {

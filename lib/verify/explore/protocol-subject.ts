@@ -8,25 +8,20 @@ import type { Input } from "../../step";
 import { free, refused } from "./budgets";
 import { Catalogue, noEffects } from "./catalogue";
 import type { Cells } from "./cells";
-import type { Conclusion, Counterexample } from "./exploration";
+import type { Conclusion, Counterexample, CheckedProperty } from "./exploration";
 import type { WayOn } from "./graph";
 import { remarkOnUnmet } from "./guards";
 import { moveWidth, NodeMoves } from "./moves";
-import type { Action, Move } from "./moves";
+import type { Move } from "./moves";
 import { settingOf } from "./options";
 import type { ExploreOptions, Setting } from "./options";
 import { protocolSymmetry } from "./protocol-symmetry";
 import { describe, tell } from "./protocol-text";
 import { States } from "./states";
 import { checkedProperty, Subject } from "./subject";
-import type { CheckedProperty, Visitor } from "./subject";
+import type { Visitor } from "./subject";
 import { Pairs } from "./tables";
-
-/** What happened at a node. */
-export interface Doing {
-  readonly node: number;
-  readonly action: Action;
-}
+import type { Doing } from "./protocol-rows";
 
 /** So many nodes have a bit in what `asleep` answers. */
 const sleepersMax = 30;

@@ -5,12 +5,12 @@ import type { NodeId } from "../../protocol";
 import type { Effect, Input } from "../../step";
 import { down } from "./cells";
 import type { HandlerCall, Outcome } from "./handlers";
-import type { ProtocolSubject } from "./protocol-subject";
 import { Canonicaliser, fingerprint, mix, symmetryAdvice } from "./symmetry";
 import type { Exchangeable } from "./symmetry";
 import { PairMap } from "./tables";
 import { renameIn } from "./values";
 import type { Renaming } from "./values";
+import type { ProtocolRows } from "./protocol-rows";
 
 /** Roles of names in a fingerprint; those in the n-th group that play no part are `others` + n. */
 const self = 1;
@@ -21,7 +21,7 @@ const others = 3;
  * What replaces the current row by the one that stands for its orbit.
  * @throws RangeError where a bound on faults names one of the interchangeable nodes
  */
-export function protocolSymmetry(subject: ProtocolSubject): () => void {
+export function protocolSymmetry(subject: ProtocolRows): () => void {
   const { faults, symmetry: groups } = subject.setting;
   for (const [fault, bound] of Object.entries(faults)) {
     const named = typeof bound === "object" ? groups.flat().find((node) => Object.hasOwn(bound, node)) : undefined;
@@ -43,7 +43,7 @@ class ExchangeableNodes implements Exchangeable {
   private readonly renamedCells: readonly PairMap[];
   private readonly renamedSurroundings = new PairMap();
 
-  constructor(private readonly subject: ProtocolSubject) {
+  constructor(private readonly subject: ProtocolRows) {
     subject.setting.symmetry.forEach((group, number) => group.forEach((node) => this.groupOf.set(node, number)));
     this.weights = subject.nodes.map(() => new PairMap());
     this.renamedCells = subject.nodes.map(() => new PairMap());
@@ -186,7 +186,7 @@ function countedByShape(list: readonly Data[], groupOf: ReadonlyMap<NodeId, numb
 
 /** A handler of an interchangeable node must do the same as that of another, but for the names. */
 function checkHandler(
-  subject: ProtocolSubject,
+  subject: ProtocolRows,
   generators: readonly Renaming[],
   call: HandlerCall,
   outcomes: readonly Outcome[],

@@ -13,12 +13,12 @@ import type { WayOn } from "./graph";
 import { withoutGuards } from "./guards";
 import type { Outcome } from "./handlers";
 import type { Setting } from "./options";
-import type { Doing, ProtocolSubject } from "./protocol-subject";
 import type { Path } from "./subject";
+import type { Doing, ProtocolRows } from "./protocol-rows";
 
 /** Tells a path, of which `wayOn` is the last part. */
 export function tell(
-  subject: ProtocolSubject,
+  subject: ProtocolRows,
   { steps, states }: Path<readonly Doing[]>,
   concludeHere: () => Conclusion,
   wayOn: WayOn | undefined,
@@ -57,7 +57,7 @@ export function tell(
 }
 
 /** Why a node gets no further in the current row: what can still happen to it, and what it has missed. */
-function reasonOf(subject: ProtocolSubject, place: number, teller: Teller, end: WayOn["end"]): string {
+function reasonOf(subject: ProtocolRows, place: number, teller: Teller, end: WayOn["end"]): string {
   const { setting, catalogue, states } = subject;
   const name = setting.nodes[place]!;
   const { cells } = subject.nodes[place]!;
@@ -93,7 +93,7 @@ function some(items: readonly string[]): string {
 }
 
 /** Plays a run again from its trace alone, and compares where each node ends. */
-function confirm({ states, world }: ProtocolSubject, run: Traced, last: number): void {
+function confirm({ states, world }: ProtocolRows, run: Traced, last: number): void {
   states.load(last);
   const replayed = snapshots(run);
   for (const node of world.nodes) {
@@ -133,7 +133,7 @@ class Teller {
   private lastMessage = 0;
   private lastOperation = 0;
 
-  constructor(private readonly subject: ProtocolSubject) {
+  constructor(private readonly subject: ProtocolRows) {
     this.onTheirWay = subject.nodes.map(() => new Map<number, number[]>());
     this.ignored = subject.nodes.map(() => []);
     this.openOperations = subject.nodes.map(() => []);

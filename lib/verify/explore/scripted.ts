@@ -4,7 +4,7 @@
  * through, as for a handler.
  */
 import { isReply, scriptContext } from "../../model/clients";
-import type { Random, Script, Wish } from "../../model/clients";
+import type { Random, Script, ScriptCommand } from "../../model/clients";
 import { OptionError } from "../../options/errors";
 import type { AnyProtocol, Data, NodeId, Out } from "../../protocol";
 
@@ -19,7 +19,7 @@ type ScriptedState = {
 
 type ScriptOut = Out<Data, string, Data>;
 /** What a script waits for. */
-type Pause = Exclude<Wish, { readonly kind: "send" }>;
+type Pause = Exclude<ScriptCommand, { readonly kind: "send" }>;
 
 /** So many messages without a wait between them are taken for a loop that never ends. */
 const sendsInARowMax = 1000;
@@ -98,9 +98,9 @@ class ScriptRun {
     for (let sends = 0; sends < sendsInARowMax; sends++) {
       const { done, value } = this.generator.next(given);
       if (done) return undefined;
-      const wish = value as Wish | undefined;
-      if (wish?.kind !== "send") return wish;
-      if (isNew) this.out.send(wish.to, wish.message);
+      const command = value as ScriptCommand | undefined;
+      if (command?.kind !== "send") return command;
+      if (isNew) this.out.send(command.to, command.message);
       given = null;
     }
     throw new RangeError(`sent ${sendsInARowMax} messages without a wait: yield client.sleep(…) between them`);

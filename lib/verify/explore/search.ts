@@ -8,8 +8,9 @@ import type { WayOn } from "./graph";
 import { Gauge, limitsOf } from "./limits";
 import type { Stop } from "./limits";
 import type { Limits } from "./options";
-import type { CheckedProperty, Subject, Visitor } from "./subject";
+import type { Subject, Visitor } from "./subject";
 import { Integers } from "./tables";
+import type { CheckedProperty } from "./exploration";
 
 /** What is known of a state from which a goal is out of reach. */
 export interface Stuck {

@@ -3,7 +3,7 @@
  * words. Protocols and plain models are the two kinds.
  */
 import type { Property } from "../../protocol";
-import type { Conclusion, Counterexample } from "./exploration";
+import type { Conclusion, Counterexample, CheckedProperty } from "./exploration";
 import type { WayOn } from "./graph";
 import type { SearchSetting } from "./options";
 import type { States } from "./states";
@@ -19,14 +19,6 @@ export interface Visitor {
   skip?(steps: number): void;
   /** Whether the search has been stopped, or its time is up: what can take long by itself asks now and then. */
   isOver?(): boolean;
-}
-
-/** A property, to be judged on the current row. */
-export interface CheckedProperty {
-  readonly kind: Property["kind"];
-  readonly name: string;
-  /** True, or a sentence that says what is wrong (empty where the property gave none). */
-  judge(): true | string;
 }
 
 /** Nobody reads more steps than these. */

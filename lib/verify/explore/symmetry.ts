@@ -67,7 +67,7 @@ export class Canonicaliser {
   private rows = 0;
 
   constructor(
-    private readonly subject: Subject,
+    private readonly subject: Pick<Subject, "setting" | "states" | "properties" | "within">,
     private readonly names: Exchangeable,
     /** What the names are, in messages. */
     private readonly called: "nodes" | "names",

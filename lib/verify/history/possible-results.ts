@@ -9,8 +9,19 @@ import type { AnyModel } from "./model";
 import { groupsByPart, partsOf } from "./parts";
 import type { Part } from "./parts";
 import { isRegister } from "./register";
-import type { Case } from "./why";
 import { Window, placesOf } from "./window";
+import type { TimeUnit } from "./sentences";
+import type { Wrong } from "./shrink";
+
+/** What a sentence is made of. */
+export interface Case {
+  readonly history: readonly Operation[];
+  readonly model: AnyModel;
+  readonly part: Part;
+  readonly wrong: Wrong;
+  readonly unit: TimeUnit;
+  readonly timeLimitMs: number;
+}
 
 /** In histories of more operations, what could have been answered instead is not found out. */
 const insteadMax = 2_000;

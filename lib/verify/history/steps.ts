@@ -1,6 +1,6 @@
 /** From the steps of a search, as its witness keeps them, to the order of the operations. */
-import type { Problem } from "./forward";
 import type { Alike } from "./pending-operations";
+import type { Problem } from "./problem";
 
 /** Added to an operation: it took effect just before the last write, unseen. */
 export const hidden = 0x4000_0000;

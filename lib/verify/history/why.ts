@@ -3,20 +3,8 @@ import { canonical, sameData } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import { instead, insteadNamed } from "./possible-results";
 import type { AnyModel } from "./model";
-import type { Part } from "./parts";
 import { atTime, described, fromTo, shown } from "./sentences";
-import type { TimeUnit } from "./sentences";
-import type { Wrong } from "./shrink";
-
-/** What a sentence is made of. */
-export interface Case {
-  readonly history: readonly Operation[];
-  readonly model: AnyModel;
-  readonly part: Part;
-  readonly wrong: Wrong;
-  readonly unit: TimeUnit;
-  readonly timeLimitMs: number;
-}
+import type { Case } from "./possible-results";
 
 /** The sentence. `width` is for the search for what the last operation could have answered instead. */
 export function whyWrong(each: Case, width: number): string {

@@ -5,13 +5,13 @@ import { join } from "node:path";
 import { parseTraceFile } from "distlab";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { runCluster } from "../../../app/cli/cluster/run";
-import type { ClusterFlags } from "../../../app/cli/commands/cluster";
 import type { Context } from "../../../app/cli/context";
 import { Writer } from "../../../app/cli/terminal";
 import { protocolNamed } from "../../../app/cluster/catalogue";
 import { bundled } from "../cluster/bundled";
 import type { Bundled } from "../cluster/bundled";
 import { commandLine, TextSink } from "./fakes";
+import type { ClusterFlags } from "../../../app/cli/cluster/run";
 
 let program: Bundled;
 let folder = "";

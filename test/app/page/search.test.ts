@@ -35,7 +35,7 @@ test("words in any order, also with hyphens, in either spelling, and from the mi
   expect(names("copies")).toEqual(["How many must answer"]);
 });
 
-test("a slip of the fingers is forgiven, and nothing is found for nonsense", () => {
+test("a typo is forgiven, and nothing is found for nonsense", () => {
   expect(search(all, "qourum")).toMatchObject({ meant: "quorum" });
   expect(search(all, "zzzzzzzz")).toEqual({ entries: [], meant: null });
 });

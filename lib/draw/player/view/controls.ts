@@ -3,7 +3,7 @@ import { element } from "../../element";
 import { html, svgElement } from "./dom";
 
 /** What a reader can ask for. */
-export interface Wishes {
+export interface Actions {
   play(): void;
   step(by: number): void;
   goTo(index: number): void;
@@ -45,18 +45,18 @@ export class Controls {
 
   constructor(
     protected steps: number,
-    wishes: Wishes,
+    actions: Actions,
     /** Stands beside the speed. */
     own?: HTMLElement,
   ) {
-    this.toBegin = button("begin", "To the beginning", "Home", () => wishes.goTo(0));
-    this.back = button("back", "Step back", "←", () => wishes.step(-1));
-    this.play = button("play", "Play", "space", () => wishes.play());
+    this.toBegin = button("begin", "To the beginning", "Home", () => actions.goTo(0));
+    this.back = button("back", "Step back", "←", () => actions.step(-1));
+    this.play = button("play", "Play", "space", () => actions.play());
     this.play.classList.add("dlp-play");
-    this.forward = button("forward", "Step forward", "→", () => wishes.step(1));
-    this.toEnd = button("end", "To the end", "End", () => wishes.goTo(this.steps - 1));
+    this.forward = button("forward", "Step forward", "→", () => actions.step(1));
+    this.toEnd = button("end", "To the end", "End", () => actions.goTo(this.steps - 1));
     this.scrub = html("input", { type: "range", min: 0, max: steps - 1, step: 1, "aria-label": "Moment" });
-    this.scrub.addEventListener("input", () => wishes.goTo(Number(this.scrub.value)));
+    this.scrub.addEventListener("input", () => actions.goTo(Number(this.scrub.value)));
     const speed = html(
       "select",
       { "aria-label": "Speed", title: "Speed" },
@@ -65,7 +65,7 @@ export class Controls {
       ),
     );
     speed.value = "1";
-    speed.addEventListener("change", () => wishes.speed(Number(speed.value)));
+    speed.addEventListener("change", () => actions.speed(Number(speed.value)));
     this.now = html("p", { class: "dlp-now", "aria-live": "polite" }, this.time, this.words);
     this.element = html(
       "div",

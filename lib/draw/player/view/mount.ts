@@ -6,7 +6,7 @@ import { advance, stepAtHeight, timeOf } from "../playback";
 import type { PlayerModel } from "../model";
 import { readModel } from "../model";
 import { Controls } from "./controls";
-import type { Wishes } from "./controls";
+import type { Actions } from "./controls";
 import { Diagram } from "./diagram";
 import { html } from "./dom";
 import { Panel } from "./panel";
@@ -78,13 +78,13 @@ export class Player implements MountedPlayer {
     this.diagram = new Diagram(model);
     this.diagram.onPoint((y) => this.goTo(Math.max(0, stepAtHeight(model, y + 4))));
     this.panel = new Panel(model, () => this.panel.show(this.index));
-    this.controls = new Controls(model.steps.length, this.wishes());
+    this.controls = new Controls(model.steps.length, this.actions());
     this.root.prepend(this.controls.element);
     this.body.append(this.diagram.element, this.panel.element);
     this.notes.append(...notesOf(model));
   }
 
-  protected wishes(): Wishes {
+  protected actions(): Actions {
     return {
       play: () => this.toggle(),
       step: (by) => this.goTo(this.index + by),
@@ -177,7 +177,7 @@ export class Player implements MountedPlayer {
   protected onKey(event: KeyboardEvent): void {
     if (event.altKey || event.ctrlKey || event.metaKey || event.target instanceof HTMLSelectElement) return;
     const onButton = event.target instanceof HTMLButtonElement;
-    const wishes: { readonly [key: string]: (() => void) | undefined } = {
+    const byKey: { readonly [key: string]: (() => void) | undefined } = {
       ArrowLeft: () => this.goTo(this.index - 1),
       ArrowRight: () => this.goTo(this.index + 1),
       Home: () => this.goTo(0),
@@ -185,12 +185,12 @@ export class Player implements MountedPlayer {
       // A button's own key presses it.
       " ": onButton ? undefined : () => this.toggle(),
     };
-    const wish = wishes[event.key];
-    if (wish === undefined) return;
+    const action = byKey[event.key];
+    if (action === undefined) return;
     // The page has keys of its own, and arrows would scroll.
     event.preventDefault();
     event.stopPropagation();
-    wish();
+    action();
   }
 }
 

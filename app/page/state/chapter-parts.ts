@@ -1,0 +1,23 @@
+/** What the commands on a chapter (restore, copy a link, …) use of the `OpenChapter` that calls them. */
+import type { ChapterDocument } from "./document";
+import type { Freshness } from "./freshness";
+import type { Runner } from "./runner";
+import type { Saver } from "./saver";
+
+export interface Notice {
+  readonly id: number;
+  readonly text: string;
+  /** What the reader can do about it. */
+  readonly action?: { readonly label: string; readonly act: () => void };
+}
+
+export interface ChapterParts {
+  readonly id: string;
+  readonly isCourse: boolean;
+  readonly document: ChapterDocument;
+  readonly runner: Runner;
+  readonly saver: Saver;
+  readonly freshness: Freshness;
+  notify(text: string, action?: Notice["action"], forMs?: number): void;
+  run(id: string): void;
+}

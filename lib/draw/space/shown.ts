@@ -1,0 +1,30 @@
+/** What a space-time diagram is to show, before and after its scale and its lanes are known. */
+import type { NodeId } from "../../protocol";
+import type { Lane, PlacedWall } from "./layout";
+import type { Scale } from "./scale";
+import type { Message, Story } from "./story";
+
+/** Checked options, with nothing missing. */
+export interface Plan {
+  readonly story: Story;
+  /** Another run that is drawn to the same scale. */
+  readonly beside?: Story;
+  readonly from: number;
+  readonly to: number;
+  readonly nodes: readonly NodeId[];
+  readonly width: number;
+  readonly heightMax: number;
+  readonly cutQuiet: boolean;
+  readonly label: (message: Message) => string;
+  readonly title: string | undefined;
+  readonly highlight: number | undefined;
+  readonly notes: readonly string[];
+}
+
+/** What of the story is within the window and about the nodes that are shown. */
+export interface Shown extends Plan {
+  readonly scale: Scale;
+  readonly lanes: readonly Lane[];
+  readonly laneOf: ReadonlyMap<NodeId, number>;
+  readonly walls: readonly PlacedWall[];
+}

@@ -1,0 +1,82 @@
+/** What came of a simulation: the run, or the failure that ended it, and the line that gives it again. */
+import { HandlerError } from "../step";
+import type { Input } from "../step";
+import type { AnyProtocol, Data, Millis, NodeId, NodeStates, Operation } from "../protocol";
+import type { Traced } from "../trace/replay";
+import type { Trace } from "../trace/trace";
+import type { Ending, Violation } from "./engine";
+import type { PlannedOptions } from "./options";
+import type { Counts } from "./recording";
+
+/** What came of a simulation. */
+export interface Run<
+  State extends Data = Data,
+  Saved extends Data = Data,
+  States extends NodeStates<State> = NodeStates<State>,
+> extends Traced {
+  readonly trace: Trace;
+  readonly protocols: { readonly [node: NodeId]: AnyProtocol };
+  /** What was asked for, with the moments of its faults: `simulate(run.options)` gives the same run. */
+  readonly options: PlannedOptions;
+  readonly seed: number | string;
+  /** The nodes with a protocol. */
+  readonly nodes: readonly NodeId[];
+  readonly endedAtMs: Millis;
+  readonly why: Ending;
+  /** How many events there were. */
+  readonly events: number;
+  /** Each node's last state; null for a node that is down. */
+  readonly states: States;
+  /** What is on each node's disk; null where it has never saved. */
+  readonly saved: { readonly [node: NodeId]: Saved | null };
+  /** The operations of clients, in the order in which they were invoked. */
+  readonly history: readonly Operation[];
+  readonly counts: Readonly<Counts>;
+  /** The handler that failed, where one did and `onFailure` is "report". */
+  readonly failure?: SimulationFailure;
+  /** The first property that failed, where one did. */
+  readonly violation?: Violation;
+  /** Names of the `sometimes` properties that never held. */
+  readonly neverHeld: readonly string[];
+  /** Names of the `canAlwaysReach` properties: one run cannot show what stays reachable. `explore` judges them. */
+  readonly notJudged: readonly string[];
+  /** What else is worth knowing, for example a fault that found nobody. */
+  readonly notes: readonly string[];
+  /** A few lines: what happened, and why it ended. */
+  toString(): string;
+}
+
+/** A HandlerError with the run that it ended, and the line that shows it again. */
+export class SimulationFailure extends HandlerError {
+  /** The run up to the failure: its trace can be drawn. */
+  declare readonly run: Run;
+
+  constructor(cause: HandlerError, run: Run) {
+    super(cause.protocol, cause.node, plain(cause.input), cause.reason, { cause: cause.cause ?? cause });
+    this.message = `${cause.message} (at ${roundMs(run.endedAtMs)} ms, seed ${run.seed})\nto see the run: ${replayLine(run, 'onFailure: "report"')}`;
+    if (cause.stack) this.stack = cause.stack.replace(cause.message, () => this.message);
+    // Not listed, because whatever prints the error would print the whole run.
+    Object.defineProperty(this, "run", { value: run, enumerable: false });
+  }
+}
+
+/** What the simulator gives handlers carries more than they may see. */
+function plain(input: Input): Input {
+  switch (input.kind) {
+    case "message":
+      return { kind: "message", from: input.from, message: input.message };
+    case "timer":
+      return { kind: "timer", timer: input.timer };
+    case "start":
+      return { kind: "start", saved: input.saved };
+  }
+}
+
+/** The call that gives the same run: the reader's own options, with this seed. */
+export function replayLine(run: Run, more?: string): string {
+  return `simulate({ …, seed: ${JSON.stringify(run.seed)}${more === undefined ? "" : `, ${more}`} })`;
+}
+
+export function roundMs(ms: number): number {
+  return Math.round(ms * 100) / 100;
+}

@@ -86,11 +86,11 @@ test("a move that is not possible is shown after the moves before it, with what 
   expect(calls![3]).toContain('B\'s "election"');
 });
 
-test("of a schedule that is too long, the first move is marked that the goal does not need", () => {
+test("of a schedule that is too long, every move is marked that the goal does not need", () => {
   const exercise = grading.loadExercise(root, "12-leader-election/split-brain");
   const elected = (one: string, other: string) => [timer(one), deliver(one, other), deliver(other, one)];
   const beats = Array.from({ length: 4 }, () => ({ kind: "timer", node: "A", timer: "heartbeat" }));
   const { calls, note } = judged(exercise, [...elected("A", "B"), ...beats, ...elected("C", "D")]).at(-1)!;
   expect(note).toBe("The goal does not depend on 4 moves of this schedule.");
-  expect(calls!.flatMap((line, at) => (line.includes("✗") ? [at + 1] : []))).toEqual([4]);
+  expect(calls!.flatMap((line, at) => (line.includes("✗") ? [at + 1] : []))).toEqual([4, 5, 6, 7]);
 });

@@ -29,7 +29,7 @@ function exerciseMarkdown(exercise: ExerciseResult): string[] {
   const lines = [`## ${plain(title)} (${id}): ${score} of ${maxScore}`];
   for (const problem of problems) lines.push("", `**${plain(problem)}**`);
   if (missing) return lines;
-  for (const check of checks) {
+  for (const check of eachCaseOnce(checks)) {
     lines.push("", `### ${check.passed ? "✓" : "✗"} ${plain(check.name)}: ${check.points} of ${check.maxPoints}`);
     if (isToldAbove(check, problems)) continue;
     const text = check.run?.diagram ? `${checkText(check)}\n\n${check.run.diagram}` : checkText(check);
@@ -47,6 +47,17 @@ const leadOf = (exercise: ExerciseResult): string => predictionVerdict(exercise)
 /** A check that was not reached has nothing to say but what the exercise's problem says. */
 function isToldAbove({ passed, message, run }: CheckResult, problems: readonly string[]): boolean {
   return !passed && run === undefined && problems.includes(message);
+}
+
+/** Several checks may fail at the same step, such as a move that is not possible. */
+function eachCaseOnce(checks: readonly CheckResult[]): readonly CheckResult[] {
+  return checks.map((check) => {
+    const { calls, ...rest } = check;
+    const first = checks.find((other) => calls !== undefined && other.calls?.join("\n") === calls.join("\n"));
+    return first === undefined || first === check
+      ? check
+      : { ...rest, note: `The case is the same as for “${first.name}”.` };
+  });
 }
 
 const seeAgain = "To replay it in a notebook cell:";
@@ -82,7 +93,15 @@ function exerciseHtml(exercise: ExerciseResult): string {
   const reference = difference === undefined ? "" : `<p>${xml(leadOf(exercise))} ${xml(difference)}</p>\n`;
   const head = `<h2>${xml(title)} (${xml(id)}): ${score} of ${maxScore}</h2>\n`;
   if (missing) return head + told;
-  return head + told + checks.map((check) => checkHtml(check, problems)).join("") + output + reference;
+  return (
+    head +
+    told +
+    eachCaseOnce(checks)
+      .map((check) => checkHtml(check, problems))
+      .join("") +
+    output +
+    reference
+  );
 }
 
 function checkHtml(check: CheckResult, problems: readonly string[]): string {

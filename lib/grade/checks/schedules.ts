@@ -80,10 +80,11 @@ function harmless(
   const { lines, onTheirWay } = scheduleText(wrong, moves);
   const ends = nodes.length === 0 ? "" : `After your last move: ${nodes.join("; ")}. `;
   const why = missed?.({ states, operations: operationsIn(played) });
+  const message = `all moves are possible, but ${why ?? `nothing goes wrong${answersIn(played)}`}`;
   return {
-    message: `all moves are possible, but ${why ?? `nothing goes wrong${answersIn(played)}`}`,
+    message,
     note: `${ends}Messages still on their way: ${onTheirWay}.`,
-    run: { ...shown(played), lines },
+    run: { ...shown(played), lines, size: lines.length, sentence: message },
   };
 }
 

@@ -2,9 +2,7 @@
 import { playSchedule } from "../../seeds";
 import type { Move } from "../../seeds";
 import { ScheduleReplayer } from "../../seeds/replayer";
-import { attempt, Shrinker } from "../../seeds/shrink";
 import { tellMove } from "../../seeds/tell";
-import type { Line } from "../../seeds/transcript";
 import type { SimulateOptions } from "../../sim";
 import { kindOf } from "../../step";
 import { counted } from "../../verify/explore/limits";
@@ -17,23 +15,18 @@ type Case = Pick<Outcome, "calls" | "note">;
 const movesMost = 80;
 const listedMost = 12;
 const saveMost = 128;
-/** How many moves may be played in search of those that are not needed. */
-const shrinkMovesMax = 50_000;
 
 /** Plays the moves up to the first one that is not possible. */
 function follow(options: SimulateOptions, moves: readonly Move[]) {
   const replay = new ScheduleReplayer(playSchedule({ ...options, properties: [] }, { moves: [] }).participants);
-  const played: Line[] = [];
   const lines: string[] = [];
   for (const move of moves) {
     const from = replay.events.length;
-    const message = "nth" in move ? replay.inFlight.find(move)?.message : undefined;
     if (!replay.play(move)) break;
     const { event, effects } = tellMove(replay.events.slice(from));
-    played.push(message === undefined ? { move } : { move, message });
     lines.push(["nth" in move ? `${event} (nth ${move.nth})` : event, ...shorter(effects)].join(", "));
   }
-  return { replay, played, lines };
+  return { replay, lines };
 }
 
 /** A save of a whole log hides what is sent in the same move, and so does a message that is written once for each receiver. */
@@ -82,25 +75,33 @@ export function impossibleCase(options: SimulateOptions, moves: readonly Move[])
   };
 }
 
-/** Moves that break `wrong` but are too many, with the first one marked that the failure does not need. */
+/** Moves that break `wrong` but are too many, with those marked that can be left out together. */
 export function longCase(wrong: SimulateOptions, moves: readonly Move[]): Case {
   if (moves.length > movesMost) return {};
-  const { played, lines } = follow(wrong, moves);
-  const { participants } = playSchedule(wrong, { moves: [] });
-  const failing = attempt(participants, {}, played);
-  const needed = failing ? new Shrinker(participants, failing, shrinkMovesMax).shrink().lines : played;
-  if (needed.length === played.length) {
+  const { lines } = follow(wrong, moves);
+  const breaks = (places: readonly number[]): boolean => {
+    try {
+      return playSchedule(wrong, { moves: places.map((at) => moves[at]!) }).property !== undefined;
+    } catch (error) {
+      if (error instanceof RangeError) return false;
+      throw error;
+    }
+  };
+  const all = [...moves.keys()];
+  let needed = all.slice(0, all.findIndex((last) => breaks(all.slice(0, last + 1))) + 1);
+  // From the end, so that a move goes before those that it depends on.
+  for (const at of needed.toReversed()) {
+    const others = needed.filter((one) => one !== at);
+    if (breaks(others)) needed = others;
+  }
+  if (needed.length === moves.length) {
     const note =
       "You cannot shorten this schedule just by removing a move. A shorter one has to reach the goal in a different way.";
     return { note, calls: numberedSteps(lines) };
   }
-  // The shrinker also replaces moves, so one that it has not kept may still be needed.
-  const first = played.findIndex(
-    (line, at) => !needed.includes(line) && attempt(participants, {}, played.toSpliced(at, 1)),
-  );
-  const marked = first < 0 ? lines : lines.with(first, `${lines[first]}   ✗ the goal does not depend on this`);
+  const marked = lines.map((line, at) => (needed.includes(at) ? line : `${line}   ✗ the goal does not depend on this`));
   return {
-    note: `The goal does not depend on ${counted(played.length - needed.length, "move")} of this schedule.`,
+    note: `The goal does not depend on ${counted(moves.length - needed.length, "move")} of this schedule.`,
     calls: numberedSteps(marked),
   };
 }

@@ -67,6 +67,13 @@ function elect(
   return { leaders: leaders(), sent };
 }
 
+/** What is said where every node has learned the right leader, but with more messages than the worst ring needs. */
+function tooMany(numbers: readonly number[], leaders: Data, sent: number): string | undefined {
+  const most = (numbers.length * (numbers.length + 1)) / 2 + numbers.length;
+  const isElected = (leaders as readonly Data[]).every((leader) => leader === Math.max(...numbers));
+  return isElected && sent > most ? `the right leader, but after ${sent} messages; ${most} are enough` : undefined;
+}
+
 const overtaken = (late: number | null): string =>
   late === null ? "" : `, where all other messages overtake candidate ${late}`;
 
@@ -118,6 +125,13 @@ export default grading.exercise({
           [[elected(5)], 5, 5],
           "what node 3 sends when 5 is announced, and then the leader of node 3 and of node 5",
         );
+        const alone = answer.create("createNode", 0);
+        alone.call("begin");
+        grading.expectEqual(
+          [sentBy(alone, "receive", candidate(0)), sentBy(alone, "receive", elected(0)), alone.call("leader")],
+          [[elected(0)], [], 0],
+          "what node 0, alone in its ring, sends when its two messages come back, and then its leader",
+        );
       },
     }),
     grading.generated({
@@ -134,8 +148,7 @@ export default grading.exercise({
       expected: (numbers, _seed, _late) => numbers.map(() => Math.max(...numbers)),
       call(answer, [numbers, seed, late]) {
         const { leaders, wrong, sent } = elect(answer, numbers, seed, late);
-        const most = (numbers.length * (numbers.length + 1)) / 2 + numbers.length;
-        return wrong ?? (sent > most ? `${sent} messages; ${most} are enough` : leaders);
+        return wrong ?? tooMany(numbers, leaders, sent) ?? leaders;
       },
       describe: ([numbers, , late]) =>
         `the leader that each node of the ring ${numbers.join(" → ")} has learned in the end${overtaken(late)}`,
@@ -144,6 +157,7 @@ export default grading.exercise({
         const { leaders, wrong, sent } = elect(answer, numbers, seed, late, story);
         const end =
           wrong ??
+          tooMany(numbers, leaders, sent) ??
           `after ${grading.counted(sent, "message")}, leader() returns ${grading.codeText(leaders)} at the nodes ${numbers.join(", ")}`;
         return [...story.slice(0, 30), ...(story.length > 30 ? ["… and so on"] : []), end];
       },
@@ -169,7 +183,11 @@ export default grading.exercise({
         for (const late of [null, 1, size / 2, size - 1]) {
           const { sent, wrong, leaders } = elect(answer, upTo(size).toReversed(), 1, late);
           const ring = `in a ring of ${size} nodes in falling order${overtaken(late)}`;
-          grading.expectEqual(wrong ?? leaders, upTo(size).fill(size), `the leaders ${ring}`);
+          const isElected = wrong === undefined && (leaders as readonly Data[]).every((leader) => leader === size);
+          grading.expectTrue(isElected, `messages count only if the election works, and ${ring} it does not`, {
+            happened: wrong ?? `leader() returns ${grading.codeText(leaders)}`,
+            hint: "What does each node know when the messages end?",
+          });
           grading.expectBudget(sent, (size * (size + 1)) / 2 + size, `messages ${ring}`);
           worst = Math.max(worst, sent);
         }

@@ -51,13 +51,9 @@ function expectRight(answer: grading.Answer, order: OrderStanding, impatient = f
   const fault = faultOf(order, impatient, found);
   const known = sagaSteps.map((step) => `${step} ${order[step]}`).join(", ");
   const text = found.requests.map(askText).join(", ") || "nothing";
-  grading.expectTrue(
-    fault === null,
-    `${known}${impatient ? ", and an answer has been missing for too long" : ""}: ${fault}`,
-    {
-      happened: `asks for ${text}; ended: ${JSON.stringify(found.ended)}`,
-    },
-  );
+  grading.expectTrue(fault === null, `${known}${impatient ? ", and impatient is true" : ""}: ${fault}`, {
+    happened: `asks for ${text}; ended: ${JSON.stringify(found.ended)}`,
+  });
   return found;
 }
 
@@ -135,10 +131,14 @@ function play(answer: grading.Answer, seed: number): string {
       order[request.step] = request.kind === "Do" ? "asked" : "undoing";
     }
     for (const { kind, step } of random.shuffled(requests)) {
-      log.push(`${kind} ${step}`);
-      if (random.chance(0.2)) continue;
+      if (random.chance(0.2)) {
+        log.push(`${kind} ${step} (lost)`);
+        continue;
+      }
       serve(books, kind, step, step === refusing);
-      if (random.chance(0.8)) order[step] = books[step] as StepStanding;
+      const isAnswered = random.chance(0.8);
+      if (isAnswered) order[step] = books[step] as StepStanding;
+      log.push(`${kind} ${step} (${books[step]}${isAnswered ? "" : ", but the answer is lost"})`);
     }
   }
   grading.expectTrue(false, `the order has not ended after 60 rounds: ${log.join(", ")}`);

@@ -66,6 +66,8 @@ export default grading.exercise({
       hint: "Who wrote each of these versions, and who is reading?",
       run(answer) {
         for (const level of levels) sees(answer, balance, { name: "Eve", snapshot: 2 }, level, third);
+        const removal = version(null, "Eve", null);
+        for (const level of levels) sees(answer, [first, removal], { name: "Eve", snapshot: 2 }, level, removal);
       },
     }),
     grading.example({
@@ -79,6 +81,8 @@ export default grading.exercise({
       points: 2,
       hint: "Which of these versions may the reader see, and what does that one say about the row?",
       run(answer) {
+        const emptied = version(0, "Ben", 3);
+        sees(answer, [first, emptied], { name: "Leo", snapshot: 3 }, "snapshot", emptied);
         const removal = version(null, "Ben", 3);
         const removed = [version(1, "Ann", 2), removal];
         sees(answer, removed, { name: "Leo", snapshot: 3 }, "snapshot", removal);
@@ -92,13 +96,14 @@ export default grading.exercise({
       hint: "Go through the versions one by one. Which of them may this reader see?",
       input(random): [readonly RowVersion[], Reader, Level] {
         const writers = ["Ann", "Ben", "Eve"];
+        const value = (): number | null => (random.index(3) === 2 ? null : random.index(100));
         let commits = 0;
         const committed = Array.from({ length: random.index(4) }, () => {
           commits += 1 + random.index(2);
-          return version(random.index(3) === 2 ? null : random.index(100), writers[random.index(3)]!, commits);
+          return version(value(), writers[random.index(3)]!, commits);
         });
         const writer = writers[random.index(3)]!;
-        const open = Array.from({ length: random.index(3) }, () => version(random.index(100), writer, null));
+        const open = Array.from({ length: random.index(3) }, () => version(value(), writer, null));
         const reader = { name: writers[random.index(3)]!, snapshot: commits };
         // A reader's own commits are older than its transaction.
         const own = committed.findLast((one) => one.writer === reader.name)?.committed ?? 0;

@@ -63,12 +63,22 @@ export default grading.exercise({
       name: "a late order is published at once, with all orders of its window",
       points: 2,
       hint: "Write down the watermark after each order. How many orders does the marked order's window have by then?",
-      run: (answer) =>
+      run(answer) {
         expectPublished(
           answer,
           [10, 0, [1, 25, 2, 3, 12]],
           [[], [{ from: 0, count: 1 }], [{ from: 0, count: 2 }], [{ from: 0, count: 3 }], [{ from: 10, count: 1 }]],
-        ),
+        );
+        // From two minutes to more than a year late.
+        for (const later of [120, 7200, 36_000_000])
+          expectPublished(
+            answer,
+            [later / 12, 0, [1, later, 2]],
+            [[], [{ from: 0, count: 1 }], [{ from: 0, count: 2 }]],
+          );
+        // Late by a thousand windows.
+        expectPublished(answer, [10, 0, [1, 10_000, 2]], [[], [{ from: 0, count: 1 }], [{ from: 0, count: 2 }]]);
+      },
     }),
     grading.example({
       name: "an older order does not move the watermark back",

@@ -1,5 +1,5 @@
 /** Judges `23-testing/fool-the-tests`: the server must pass a colleague's tests, and fail in a run that they do not try. */
-import { always, grading } from "distlab";
+import { always, explore, grading } from "distlab";
 import type { AnyProtocol, Data, FoolTheTests, LockMemory, NodeId, Out, Run } from "distlab";
 
 /** `got` is the last turn for which the client has had the lock. */
@@ -39,15 +39,43 @@ const oneHolder = always("at most one client has the lock", (world) => {
   return holders.length < 2 || `${holders.join(" and ")} have the lock at the same time`;
 });
 
-function play(answer: grading.Answer, seed: number, clients: number, turns: number, duplication: number): Run {
+function system(answer: grading.Answer, clients: number, turns: number): { readonly [node: string]: AnyProtocol } {
   const server = {
     name: "lock server",
     start: (): LockMemory => ({}),
     onMessage: answer.handler<FoolTheTests["receive"]>("receive"),
   };
   const nodes = Object.fromEntries(names.slice(0, clients).map((name) => [name, client(turns)]));
+  return { ...nodes, server } as unknown as { readonly [node: string]: AnyProtocol };
+}
+
+/** Clients, turns and duplicates of the searches through all runs. */
+const small = [
+  [2, 2, 1],
+  [3, 1, 1],
+  [2, 3, 1],
+] as const;
+
+/** What goes wrong in a shortest run of a small size. A mistake that needs one certain order is not left to chance. */
+function searched(answer: grading.Answer): string | undefined {
+  for (const [clients, turns, duplicates] of small) {
+    const { counterexample } = explore({
+      protocol: system(answer, clients, turns),
+      properties: [oneHolder],
+      faults: { duplicates },
+      limits: { states: 20_000 },
+      onFailure: "report",
+      onProgress: () => undefined,
+    });
+    if (counterexample?.property !== undefined)
+      return `${clients} clients, after ${counterexample.steps} steps: ${counterexample.sentence}`;
+  }
+  return undefined;
+}
+
+function play(answer: grading.Answer, seed: number, clients: number, turns: number, duplication: number): Run {
   return grading.simulation({
-    protocol: { ...nodes, server } as unknown as { readonly [node: string]: AnyProtocol },
+    protocol: system(answer, clients, turns),
     network: { latencyMs: [5, 50], duplication },
     properties: [oneHolder],
     onFailure: "report",
@@ -111,6 +139,8 @@ export default grading.exercise({
       points: 3,
       hint: "The tests never try a duplicate message or a second turn. What does your server do in each case, and could that ever give the lock to a second client?",
       run(answer, { seedOffset }) {
+        const found = searched(answer);
+        if (found !== undefined) return found;
         for (const [clients, turns] of [
           [3, 1],
           [3, 5],
@@ -124,8 +154,8 @@ export default grading.exercise({
           }
         }
 
-        grading.expectTrue(false, "in 360 other runs, no two clients had the lock at the same time", {
-          note: "These runs had three or four clients, up to five turns, and sometimes duplicate messages. The case shows what your server does in a short run with duplicates.",
+        grading.expectTrue(false, "in all other runs that were tried, no two clients had the lock at the same time", {
+          note: "A search went through the short runs with two or three clients and one duplicate. Then came 360 random runs with three or four clients, up to five turns, and sometimes duplicate messages. The case shows what your server does in a short run with duplicates.",
           calls: serverLines(play(answer, 1, 2, 2, 0.4)),
           expected: "a server that is wrong in some run",
           happened: "a server that is right in every run that was tried",

@@ -99,10 +99,13 @@ function withRuns(
   try {
     expect();
   } catch (error) {
-    if (steps.length > 12) throw error;
     const isThrown = error instanceof grading.AnswerError && error.fault === "threw";
     if (!isThrown && !(error instanceof grading.Wrong)) throw error;
     const found = error instanceof grading.Wrong ? error.found : { message: error.message };
+    if (steps.length > 12) {
+      const ends = [steps[0], steps.at(-1)].map((step) => JSON.stringify(step)).join(", …, ");
+      throw new grading.Wrong({ ...found, calls: [`     shrink([${ends}], fails)`] });
+    }
     const calls = [
       `     shrink(${grading.codeText(steps)}, fails) plays:`,
       ...grading.numberedSteps(runsPlayed(answer, steps, fails)),

@@ -18,8 +18,9 @@
  * - A missing answer turns the order back too: the service may have done its step. But shipping is the pivot, which
  *   cannot be undone. If its answer is missing, ask again. It may still refuse.
  * - An order that has turned back never goes forward again.
- * - A service does a step only once, however often you ask, so you may repeat a request at any time. A step that was
- *   refused needs no undoing. A request to undo may be lost: ask again when `impatient` is true.
+ * - A service does a step only once, however often you ask. While the order goes forward, you may repeat the request
+ *   whose answer is missing, but not one that was answered.
+ * - A step that was refused needs no undoing. A request to undo may be lost: ask again when `impatient` is true.
  *
  * Try it: `npx distlab check 18-sagas/order-saga`, or the Check button on the page.
  */

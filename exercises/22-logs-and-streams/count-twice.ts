@@ -5,8 +5,9 @@
  * saves the count. Then it saves the new offset, and asks the log for more. So it saves three times: the first order is
  * counted, both are counted, the offset is 2.
  *
- * Write a schedule after which the counter has counted four orders. The same moves must do no harm to a counter that
- * saves the count and the offset together. There they end at the first move that is impossible.
+ * Write a schedule after which the counter is running and shows four orders; a counter that is down shows nothing. The
+ * same moves must do no harm to a counter that saves the count and the offset together. There they end at the first
+ * move that is impossible.
  *
  * A schedule is a list of moves, in the order in which they happen:
  * - `{ kind: "deliver", from: "counter", to: "log", nth: 1 }`: the first message from the counter to the log arrives;

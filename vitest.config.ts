@@ -14,9 +14,18 @@ const slow = { testTimeout: 120_000, hookTimeout: 120_000, retry: 1 };
 const installing = { testTimeout: 600_000, hookTimeout: 600_000 };
 
 /** What only computes: these files need no modules of their own, and loading them again for each takes a third longer. */
-const computing = ["protocols", "verify", "sim", "draw", "figures", "structures", "trace", "what-if", "seeds"].map(
-  (folder) => `test/${folder}/**/*.test.ts`,
-);
+const computing = [
+  "protocols",
+  "verify",
+  "sim",
+  "draw",
+  "figures",
+  "structures",
+  "trace",
+  "what-if",
+  "seeds",
+  "adversary",
+].map((folder) => `test/${folder}/**/*.test.ts`);
 
 /** What runs programs of its own, and mostly waits for them. */
 const starting = ["cli", "kernel", "server", "cluster", "browser-kernel", "etcd", "grade"].map(

@@ -11,6 +11,7 @@ export * from "./trace/around";
 export * from "./trace/history";
 export * from "./structures";
 export * from "./sim";
+export * from "./adversary";
 export * from "./protocols";
 export { broadcast, everybodyHears, nothingInvented, topologyOf } from "./protocols/messaging/broadcast";
 export type {

@@ -120,8 +120,8 @@ function shrinkSeed(
   budget: { movesLeft: number },
 ): { readonly run: ScheduledRun; readonly shrinking: Shrinking } | undefined {
   const simulation: SimulateOptions = { ...simulationOf(options, seed), trace: true };
-  const { trace } = simulate(simulation);
-  const participants = participantsOf(simulation, options.time);
+  const { trace, options: planned } = simulate(simulation);
+  const participants = participantsOf(planned, options.time);
   const { start, lines } = transcribe(trace, participants);
   const failing = attempt(participants, start, lines);
   if (!failing) return undefined;

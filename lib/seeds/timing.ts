@@ -79,7 +79,7 @@ export function timingOf({ network = {}, faults = [] }: PlannedOptions, nodes: r
 /** Whether the fault may change how long messages take on this link. A name that is no node's is a role: anybody's. */
 function delays(fault: Fault, from: NodeId, to: NodeId, nodes: readonly NodeId[]): boolean {
   if (fault.kind === "delay") return fault.from === from && fault.to === to;
-  if (fault.kind !== "link") return fault.kind === "scaleLatency";
+  if (fault.kind !== "link" && fault.kind !== "hold") return fault.kind === "scaleLatency";
   const touches = (named: readonly NodeId[], node: NodeId): boolean =>
     named.some((name) => name === node || !nodes.includes(name));
   return touches(fault.from, from) && touches(fault.to, to);

@@ -5,11 +5,11 @@
  */
 import type { Data, NodeId, Millis } from "../protocol";
 import { HandlerError, Recorder, Refusal } from "../step";
-import type { Input, EffectSink } from "../step";
+import type { Effect, Input, EffectSink } from "../step";
 import type { Survives } from "./faults";
 import type { SimulatedNode, Arrival } from "./node";
 import type { Recording } from "./recording";
-import type { Scheduler } from "./scheduler";
+import type { Scheduler, StepCrash, StepWatcher } from "./scheduler";
 import { Scripts } from "./scripts";
 
 type Firing = Extract<Input, { kind: "timer" }>;
@@ -69,6 +69,10 @@ export class Cluster<Node extends SimulatedNode> {
     return this.nodes.map(({ id }) => id).join(", ");
   }
 
+  watch(watcher: StepWatcher): void {
+    this.effects.watcher = watcher;
+  }
+
   boot(node: Node): void {
     node.up = true;
     if (node.plays) return this.scripts.start(node, node.plays);
@@ -111,10 +115,8 @@ export class Cluster<Node extends SimulatedNode> {
     node.steps += 1;
     recording.counts.steps += 1;
     const place = recording.columns.length;
-    const crash = scheduler.crashWithin(node);
-    const kept = crash === undefined ? allEffects : crash.effects;
-    effects.node = node;
-    effects.left = kept;
+    effects.begin(node, scheduler.crashWithin(node));
+    effects.watcher?.begins(node.id, input);
     if (recording.on) recording.handled(scheduler.now, node, input);
     try {
       node.state = recorder.perform(node.protocol!, node.id, node.state, input, watch);
@@ -125,9 +127,12 @@ export class Cluster<Node extends SimulatedNode> {
       return scheduler.fail(error);
     }
     if (recording.on && (recorder.readClock || recorder.choices.length > 0)) this.recordReads(node, place);
-    if (crash === undefined) return;
-    if (recording.on) recording.columns.extend(place, { effectsKept: kept - Math.max(0, effects.left) });
-    this.crash(node, crash.saved, crash);
+    const { crash } = effects;
+    if (crash !== undefined) {
+      if (recording.on) recording.columns.extend(place, { effectsKept: crash.effects - Math.max(0, effects.left) });
+      this.crash(node, crash.saved, crash);
+    }
+    effects.watcher?.ends();
   }
 
   /** Adds what the handler drew and read to its event, so that the trace can be replayed. */
@@ -155,25 +160,46 @@ export class Effects<Node extends SimulatedNode> implements EffectSink {
   node!: Node;
   /** How many more of this step's effects take place; below 0, how many did not. */
   left = allEffects;
+  /** The crash that ends this step. */
+  crash: StepCrash | undefined;
+  watcher: StepWatcher | undefined;
 
   constructor(
     private readonly scheduler: Scheduler<Node>,
     private readonly recording: Recording,
   ) {}
 
+  begin(node: Node, crash: StepCrash | undefined): void {
+    this.node = node;
+    this.crash = crash;
+    this.left = crash === undefined ? allEffects : crash.effects;
+  }
+
+  /** The watcher sees an effect before it takes place, and may end the step there. */
+  private show(effect: Effect): void {
+    const crash = this.left > 0 ? this.watcher!.interrupts(effect, this.crash === undefined) : undefined;
+    if (crash === undefined) return;
+    this.crash = crash;
+    this.left = 0;
+  }
+
   send(to: NodeId, message: Data): void {
+    if (this.watcher) this.show({ kind: "send", to, message });
     if (this.left-- > 0) this.scheduler.send(this.node, to, message);
   }
 
   setTimer(timer: string, minMs: Millis, maxMs: Millis): void {
+    if (this.watcher) this.show({ kind: "setTimer", timer, minMs, maxMs });
     if (this.left-- > 0) this.scheduler.setTimer(this.node, timer, minMs, maxMs);
   }
 
   cancelTimer(timer: string): void {
+    if (this.watcher) this.show({ kind: "cancelTimer", timer });
     if (this.left-- > 0) this.scheduler.cancelTimer(this.node, timer);
   }
 
   save(saved: Data): void {
+    if (this.watcher) this.show({ kind: "save", saved });
     if (this.left-- <= 0) return;
     const { node, recording } = this;
     recording.counts.saves += 1;
@@ -184,12 +210,14 @@ export class Effects<Node extends SimulatedNode> implements EffectSink {
   }
 
   invoke(operation: Data): void {
+    if (this.watcher) this.show({ kind: "invoke", operation });
     if (this.left-- <= 0) return;
     const { node } = this;
     node.openOperation = this.recording.invoke(this.scheduler.now, node.id, operation);
   }
 
   complete(result: Data): void {
+    if (this.watcher) this.show({ kind: "complete", result });
     if (this.left-- <= 0) return;
     const { node } = this;
     if (node.openOperation < 0) throw new Refusal("complete: no operation of this node is open; call invoke first");

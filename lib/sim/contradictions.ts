@@ -7,10 +7,15 @@ type Placed<Of extends Fault> = { readonly fault: Of; readonly path: string };
 
 /**
  * @param nodes the names of nodes; any other name is a role, and whom it will befall is not known
+ * @param pathOf what an error calls a fault
  * @throws OptionError naming the later one of the first two faults that contradict each other
  */
-export function checkContradictions(faults: readonly Fault[], nodes: readonly NodeId[]): void {
-  const placed = faults.map((fault, index) => ({ fault, path: `faults[${index}]` }));
+export function checkContradictions(
+  faults: readonly Fault[],
+  nodes: readonly NodeId[],
+  pathOf: (fault: Fault, index: number) => string = (_, index) => `faults[${index}]`,
+): void {
+  const placed = faults.map((fault, index) => ({ fault, path: pathOf(fault, index) }));
   for (const node of nodes) checkCrashes(node, placed.filter(isCrashOrRestart), mayCrashOtherwise(node, nodes, faults));
   const seen = new Map<string, string>();
   for (const { fault, path } of placed) {

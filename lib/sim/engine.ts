@@ -13,6 +13,7 @@ import { EventQueue, Begin, Copying, Loss, Wake } from "./event-queue";
 import type { QueuedEvent } from "./event-queue";
 import { FaultDriver } from "./fault-driver";
 import { Gate } from "./gate";
+import { WatchedRun } from "./watched-run";
 import type { CheckedOptions } from "./options";
 import { Properties, SimulatedWorld } from "./properties";
 import type { Broken } from "./properties";
@@ -41,9 +42,11 @@ export class Engine implements Scheduler<TimedNode> {
   readonly recording: Recording;
   readonly cluster: Cluster<TimedNode>;
   readonly properties: Properties;
+  readonly faults: FaultDriver;
   private readonly queue = new EventQueue();
   private readonly network: Network;
-  private readonly faults: FaultDriver;
+  /** What an adversary sees of the run, where there is one. */
+  private readonly watched: WatchedRun | undefined;
   private readonly gate: Gate;
   private readonly until: { readonly name: string; holds(world: World): boolean } | undefined;
   private readonly countsBytes: boolean;
@@ -54,7 +57,7 @@ export class Engine implements Scheduler<TimedNode> {
   private eventsSince = 0;
 
   constructor(readonly options: CheckedOptions) {
-    const { protocols, clients, seed, faults, until } = options;
+    const { protocols, clients, seed, until } = options;
     this.countsBytes = options.network.countBytes === true;
     this.recording = new Recording(options.trace, this.countsBytes, options.nodes);
     const nodes = options.nodes.map(
@@ -62,7 +65,8 @@ export class Engine implements Scheduler<TimedNode> {
     );
     this.cluster = new Cluster(nodes, this.recording, this, seed);
     this.network = new Network(options, (name) => this.cluster.find(name));
-    this.faults = new FaultDriver(faults, this.cluster, this.network, this.queue);
+    this.faults = new FaultDriver(this.cluster, this.network, this.queue);
+    this.watched = options.adversary && new WatchedRun(options, this.cluster, this.faults, this.queue);
     this.gate = new Gate(this.queue, this);
     this.until = until && { name: "until", holds: until };
     const world = new SimulatedWorld(this.cluster, this);
@@ -79,13 +83,14 @@ export class Engine implements Scheduler<TimedNode> {
 
   /** Runs to the end and returns why it ended. */
   run(): Ending {
-    const { queue } = this;
-    // Faults come first at their moment, so they are first in the queue.
-    this.faults.schedule();
+    const { queue, watched } = this;
+    for (const fault of this.options.faults) this.faults.add(fault);
+    watched?.begin(this.options.adversary!);
     for (const node of this.cluster.nodes) node.boot = queue.add(0, new Boot(node));
     queue.add(0, new Begin());
     const { untilMs, maxEvents } = this.options;
     while (this.why === undefined) {
+      watched?.ringAlarms();
       if (queue.nextTime > untilMs) {
         this.end(untilMs);
         break;
@@ -132,7 +137,8 @@ export class Engine implements Scheduler<TimedNode> {
     // Nearly everything is one of these two. Asking for the class is cheaper than for a field of seven classes.
     if (event instanceof Delivery) {
       const { node } = event;
-      if (!node.gated || this.gate.admits(node, event)) this.deliver(node, event);
+      if (event.link.holds > 0) this.faults.waiting.push(event);
+      else if (!node.gated || this.gate.admits(node, event)) this.deliver(node, event);
     } else if (event instanceof TimerFiring) {
       const { node } = event;
       if (!node.gated || this.gate.admits(node, event)) this.fire(event);
@@ -188,7 +194,9 @@ export class Engine implements Scheduler<TimedNode> {
   // What the nodes ask of a scheduler.
 
   get messages(): readonly Envelope[] {
-    return this.queue.deliveries().map(({ from, message, link }) => ({ from, to: link.to.id, message }));
+    return this.queue
+      .deliveries(this.faults.waiting)
+      .map(({ from, message, link }) => ({ from, to: link.to.id, message }));
   }
 
   clockOf(node: TimedNode): Millis {

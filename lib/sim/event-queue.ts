@@ -85,6 +85,13 @@ export class EventQueue {
     return slot;
   }
 
+  /** At its moment it comes before all that `add` has added, and after what has a lower `rank`, from 0. */
+  addFirst(atMs: Millis, event: QueuedEvent, rank: number): void {
+    const slot = this.free.pop() ?? this.events.length;
+    this.events[slot] = event;
+    this.heap.pushAs(atMs, slot, Number.MIN_SAFE_INTEGER + rank);
+  }
+
   cancel(slot: number): void {
     this.events[slot] = undefined;
     this.cancelled += 1;
@@ -107,9 +114,9 @@ export class EventQueue {
     return event;
   }
 
-  /** The messages on their way, in the order in which they were sent. */
-  deliveries(): readonly Delivery[] {
-    const found: Delivery[] = [];
+  /** The messages on their way, with those that are `held` outside the queue, in the order in which they were sent. */
+  deliveries(held: readonly Delivery[] = []): readonly Delivery[] {
+    const found = [...held];
     for (const slot of this.heap.waiting()) {
       const event = this.events[slot];
       const delivery = event && messageIn(event);
@@ -161,6 +168,23 @@ export class EventHeap {
       // Of equal times the one that was pushed first stays above.
       if (parentTime <= time) break;
       times[hole] = parentTime;
+      slots[hole] = slots[parent]!;
+      hole = parent;
+    }
+    times[hole] = time;
+    slots[hole] = slot;
+  }
+
+  /** As `push`, with a place of its own among events of the same time: `push` gives out 0, 1, 2, … */
+  pushAs(time: number, slot: number, sequence: number): void {
+    if (this.length === this.times.length || slot >= this.sequences.length) this.grow(slot);
+    const { times, slots, sequences } = this;
+    sequences[slot] = sequence;
+    let hole = this.length++;
+    while (hole > 0) {
+      const parent = (hole - 1) >> 2;
+      if (times[parent]! < time || (times[parent] === time && sequences[slots[parent]!]! < sequence)) break;
+      times[hole] = times[parent]!;
       slots[hole] = slots[parent]!;
       hole = parent;
     }

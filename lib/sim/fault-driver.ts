@@ -13,6 +13,7 @@ import type {
   PauseFault,
   SlowFault,
   CutFault,
+  HoldFault,
   LinkFault,
   MessageFault,
   PartitionFault,
@@ -20,7 +21,7 @@ import type {
 } from "./faults";
 import { resume } from "./gate";
 import type { Network } from "./network";
-import type { TimedNode } from "./timed-node";
+import type { Delivery, TimedNode } from "./timed-node";
 import { Boot } from "./timed-node";
 import type { Link } from "./link";
 
@@ -28,29 +29,64 @@ import type { Link } from "./link";
 type NodeFault = CrashFault | PauseFault | SlowFault | DiskFault | ClockFault;
 
 export class FaultDriver {
-  private readonly inStep: readonly CrashInStepFault[];
+  /** The schedule so far. */
+  private readonly faults: Fault[] = [];
+  /** When the faults end that were added without an end, and were given one later. */
+  private readonly ends = new Map<Fault, Millis>();
+  private readonly inStep: CrashInStepFault[] = [];
   /** The node that a fault took hold of: it lets go of the same, whoever has the role then. */
   private readonly held = new Map<Fault, TimedNode>();
   private readonly links: LinkFaults;
 
   constructor(
-    private readonly faults: readonly Fault[],
     private readonly cluster: Cluster<TimedNode>,
     private readonly network: Network,
     private readonly queue: EventQueue,
   ) {
-    this.links = new LinkFaults(faults, cluster, network, queue);
-    this.inStep = faults.filter((fault) => fault.kind === "crashInStep");
+    this.links = new LinkFaults(this.faults, cluster, network, queue);
   }
 
-  schedule(): void {
-    const { queue } = this;
-    for (const fault of this.faults) {
-      if (!("atMs" in fault)) continue;
-      queue.add(fault.atMs, new FaultChange(fault, true));
-      const end = endOf(fault);
-      if (end !== undefined) queue.add(end, new FaultChange(fault, false));
-    }
+  /** The schedule as plain data: given from the start, it leads to the same run. */
+  get all(): readonly Fault[] {
+    return this.faults.map((fault) => this.withEnd(fault));
+  }
+
+  /** The messages that wait on links which are held. */
+  get waiting(): Delivery[] {
+    return this.links.waiting;
+  }
+
+  /** Faults come first at their moment, in the order of the schedule, whenever they were added to it. */
+  add(fault: Fault): void {
+    const rank = 2 * (this.faults.push(fault) - 1);
+    if (fault.kind === "crashInStep") this.inStep.push(fault);
+    if (!("atMs" in fault)) return;
+    this.queue.addFirst(fault.atMs, new FaultChange(fault, true), rank);
+    const end = endOf(fault);
+    if (end !== undefined) this.queue.addFirst(end, new FaultChange(fault, false), rank + 1);
+  }
+
+  /** Adds a crash that is happening now. */
+  note(fault: CrashInStepFault): void {
+    this.faults.push(fault);
+  }
+
+  /** Whether it is a fault of the schedule that can be given an end. */
+  isOpen(fault: Fault): boolean {
+    const canEnd =
+      fault.kind === "crash" || fault.kind === "partition" || fault.kind === "cut" || fault.kind === "hold";
+    return canEnd && this.faults.includes(fault) && endOf(this.withEnd(fault)) === undefined;
+  }
+
+  endAt(fault: Fault, atMs: Millis): void {
+    this.ends.set(fault, atMs);
+    this.queue.addFirst(atMs, new FaultChange(fault, false), 2 * this.faults.indexOf(fault) + 1);
+  }
+
+  /** The fault with the end that it was given. */
+  withEnd<Of extends Fault>(fault: Of): Of {
+    const endMs = this.ends.get(fault);
+    return endMs === undefined ? fault : { ...fault, [fault.kind === "crash" ? "restartAtMs" : "healAtMs"]: endMs };
   }
 
   happen({ fault, begins }: FaultChange): void {
@@ -58,6 +94,8 @@ export class FaultDriver {
       case "partition":
       case "cut":
         return begins ? this.links.cut(fault) : this.links.heal(fault);
+      case "hold":
+        return begins ? this.links.hold(fault) : this.links.release(fault);
       case "link":
         return begins ? this.links.change(fault) : this.links.restore(fault);
       case "scaleLatency":
@@ -85,7 +123,7 @@ export class FaultDriver {
    */
   noteMissed(untilMs: Millis, isWhole: boolean): void {
     const { notes } = this.cluster.recording;
-    for (const fault of this.faults) {
+    for (const fault of this.all) {
       const isLate = "atMs" in fault && fault.atMs !== undefined && fault.atMs > untilMs;
       const why = isLate ? `the run ends at ${untilMs} ms` : isWhole ? this.whatIsMissing(fault) : undefined;
       if (why !== undefined) notes.push(`${faultText(fault)} never began: ${why}`);
@@ -192,7 +230,7 @@ function counted(count: number, what: string): string {
 
 function endOf(fault: Fault): number | undefined {
   if (fault.kind === "crash") return fault.restartAtMs;
-  if (fault.kind === "partition" || fault.kind === "cut") return fault.healAtMs;
+  if (fault.kind === "partition" || fault.kind === "cut" || fault.kind === "hold") return fault.healAtMs;
   return "untilMs" in fault ? fault.untilMs : undefined;
 }
 
@@ -221,8 +259,13 @@ interface Cut {
   readonly groups?: readonly (readonly NodeId[])[];
 }
 
-/** Faults of links: cuts, partitions, and links that behave differently for a while. */
+/** At their moment, released messages come after all faults and before everything else. */
+const rankOfReleased = 1_000_000_000;
+
+/** Faults of links: cuts, partitions, and links that are held or behave differently for a while. */
 class LinkFaults {
+  waiting: Delivery[] = [];
+  private released = 0;
   /** What a fault took hold of: it lets go of the same, whoever has a role then. */
   private readonly cuts = new Map<Fault, Cut>();
   private readonly changed = new Map<Fault, readonly Link<TimedNode>[]>();
@@ -249,6 +292,33 @@ class LinkFaults {
     const cut = this.cuts.get(fault)!;
     for (const link of cut.links) link.cuts -= 1;
     this.tell(fault, "heal", cut);
+  }
+
+  hold(fault: HoldFault): void {
+    const links = this.between(this.named(fault, fault.from), this.named(fault, fault.to));
+    for (const link of links) link.holds += 1;
+    this.changed.set(fault, links);
+    this.tellReceivers(links, (senders) => `has to wait for messages from ${senders}`);
+  }
+
+  release(fault: HoldFault): void {
+    const { queue, waiting } = this;
+    const links = this.changed.get(fault)!;
+    for (const link of links) link.holds -= 1;
+    this.waiting = waiting.filter(({ link }) => link.holds > 0);
+    for (const delivery of waiting) {
+      if (delivery.link.holds === 0) queue.addFirst(queue.nowMs, delivery, rankOfReleased + this.released++);
+    }
+    this.tellReceivers(links, (senders) => `gets messages from ${senders} again`);
+  }
+
+  private tellReceivers(links: readonly Link<TimedNode>[], words: (senders: string) => string): void {
+    const { recording } = this.cluster;
+    if (!recording.on) return;
+    for (const node of new Set(links.map(({ to }) => to))) {
+      const senders = links.filter(({ to }) => to === node).map(({ from }) => from.id);
+      recording.add({ kind: "condition", at: this.queue.nowMs, node: node.id, what: words(senders.join(", ")) });
+    }
   }
 
   change(fault: LinkFault): void {

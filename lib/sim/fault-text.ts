@@ -23,9 +23,10 @@ export function faultText(fault: Fault): string {
       const { kind, groups, ...when } = fault;
       return `${kind}(${code(groups)}, ${code(when)})`;
     }
-    case "cut": {
-      const { kind: _, from, to, ...when } = fault;
-      return `cutLinks(${code(from)}, ${code(to)}, ${code(when)})`;
+    case "cut":
+    case "hold": {
+      const { kind, from, to, ...when } = fault;
+      return `${kind}Links(${code(from)}, ${code(to)}, ${code(when)})`;
     }
     case "link": {
       const { from, to, atMs, untilMs, options } = fault;

@@ -73,6 +73,13 @@ export type CutFault = {
   readonly to: readonly NodeId[];
 } & CutWindow;
 
+/** Messages wait on their links: see `holdLinks`. */
+export type HoldFault = {
+  readonly kind: "hold";
+  readonly from: readonly NodeId[];
+  readonly to: readonly NodeId[];
+} & CutWindow;
+
 /** A node's clock is wrong: see `clock`. */
 export type ClockFault = {
   readonly kind: "clock";
@@ -122,6 +129,7 @@ export type Fault =
   | SlowFault
   | PartitionFault
   | CutFault
+  | HoldFault
   | ClockFault
   | DiskFault
   | LinkFault
@@ -189,6 +197,14 @@ export function partition(groups: readonly (readonly NodeId[])[], when: CutWindo
  */
 export function cutLinks(from: readonly NodeId[], to: readonly NodeId[], when: CutWindow): CutFault {
   return { kind: "cut", from, to, ...when };
+}
+
+/**
+ * What would arrive in this time, from any of the first nodes at any of the second, waits. At `healAtMs` all of it
+ * arrives, in the order in which it would have.
+ */
+export function holdLinks(from: readonly NodeId[], to: readonly NodeId[], when: CutWindow): HoldFault {
+  return { kind: "hold", from, to, ...when };
 }
 
 /** The node's clock is wrong from `atMs` (default 0) on: off by a time, too fast, or it jumps. */

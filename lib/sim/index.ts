@@ -10,6 +10,7 @@ export {
   delay,
   drop,
   duplicate,
+  holdLinks,
   linkFault,
   loseSaves,
   partition,
@@ -24,6 +25,7 @@ export type * from "./faults";
 export { randomFaults } from "./random-faults";
 export type { RandomFaultsOptions } from "./random-faults";
 export { faultText } from "./fault-text";
+export type { Adversary, LiveRun, LiveStep } from "./live-run";
 export { messageBytes } from "./link";
 export { outagesInAYear } from "./outages";
 export type { Outage, OutagesOptions } from "./outages";

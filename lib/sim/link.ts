@@ -46,6 +46,8 @@ function delayed(fate: Fate, { byMs, atMs }: Extract<MessageFault, { kind: "dela
 export class Link<Node extends SimulatedNode> {
   /** How many cuts lie across it. */
   cuts = 0;
+  /** How many faults hold its messages back. */
+  holds = 0;
   /** Whether a message's size matters here. */
   hasBandwidth = false;
   private readonly fate: Fate = {

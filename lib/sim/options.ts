@@ -5,6 +5,7 @@ import type { Script } from "../model/clients";
 import type { FaultBounds } from "../options/fault-bounds";
 import type { Fault } from "./faults";
 import type { LinkOptions } from "./link-options";
+import type { Adversary } from "./live-run";
 
 export type { LinkOptions } from "./link-options";
 
@@ -36,8 +37,11 @@ export interface SimulateOptions<
   /** Ends the run as soon as it holds; looked at after every event. */
   readonly until?: (world: World<Data, MessageOf<Given>, Saved, StatesOf<Given, State>>) => boolean;
   readonly network?: NetworkOptions;
-  /** What goes wrong: at which moments, or, as for `explore`, how often; then the seed draws the moments. */
-  readonly faults?: readonly Fault[] | FaultBounds;
+  /**
+   * What goes wrong: at which moments; or, as for `explore`, how often, and the seed draws the moments; or whatever an
+   * adversary decides while it watches the run, such as `adversary()`.
+   */
+  readonly faults?: readonly Fault[] | FaultBounds | Adversary;
   /** Clients written as scripts, by name: nodes without a protocol. */
   readonly clients?: { readonly [node: NodeId]: Script };
   /** Looked at after every event; the first `always` that fails ends the run. A `canAlwaysReach` is not judged: see `notJudged`. */
@@ -65,7 +69,9 @@ export interface CheckedOptions {
   readonly untilMs: Millis;
   readonly until: ((world: World) => boolean) | undefined;
   readonly network: NetworkOptions;
+  /** Empty where an adversary decides. */
   readonly faults: readonly Fault[];
+  readonly adversary: Adversary | undefined;
   readonly properties: readonly Property[];
   readonly trace: boolean;
   readonly maxEvents: number;

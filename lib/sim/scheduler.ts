@@ -3,7 +3,7 @@
  * lets virtual time decide; `ScheduleReplayer`, in `lib/seeds`, plays the moves that it is given.
  */
 import type { Data, Envelope, Millis, NodeId } from "../protocol";
-import type { HandlerError } from "../step";
+import type { Effect, HandlerError, Input } from "../step";
 import type { Survives } from "./faults";
 import type { SimulatedNode } from "./node";
 
@@ -13,6 +13,15 @@ export interface StepCrash {
   readonly effects: number;
   readonly saved?: Survives;
   readonly restartAfterMs?: Millis;
+}
+
+/** Sees each step while it is made. */
+export interface StepWatcher {
+  begins(node: NodeId, input: Input): void;
+  /** Whether the node crashes instead of carrying out this effect. It may not if it crashes in this step anyway. */
+  interrupts(effect: Effect, mayCrash: boolean): StepCrash | undefined;
+  /** The step is over, and so is a crash within it. */
+  ends(): void;
 }
 
 export interface Scheduler<Node extends SimulatedNode> {

@@ -36,7 +36,7 @@ export function simulate<
   const engine = new Engine(checked);
   const why = watchingMachine(() => engine.run());
   const isPlanned = given.faults === undefined || given.faults === checked.faults;
-  const planned = (isPlanned ? given : { ...given, faults: checked.faults }) as PlannedOptions;
+  const planned = (isPlanned ? given : { ...given, faults: engine.faults.all }) as PlannedOptions;
   const run = new FinishedRun(planned, engine, why);
   if (run.failure && checked.onFailure === "throw") throw run.failure;
   return run as unknown as Run<Data, Saved, StatesOf<Given, State>>;

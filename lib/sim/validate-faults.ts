@@ -112,6 +112,7 @@ const fields: { readonly [Kind in Fault["kind"]]: { readonly [field: string]: Ch
   slow: { node, ...window, "delayMs?": checkTime, "busyMs?": checkTime },
   partition: { groups, ...cut },
   cut: { from: someEnds, to: someEnds, ...cut },
+  hold: { from: someEnds, to: someEnds, ...cut },
   clock: { node, atMs: checkTime, "skewMs?": checkFinite, "driftPpm?": drift, "jumpMs?": checkFinite },
   loseSaves: { node, ...window },
   tearSaves: { node, ...window },
@@ -130,7 +131,8 @@ export function checkFaults(faults: readonly Fault[], nodes: readonly NodeId[], 
   checkContradictions(faults, nodes);
 }
 
-function checkFault(fault: Fault, path: string, names: Names): void {
+/** @throws OptionError */
+export function checkFault(fault: Fault, path: string, names: Names): void {
   const checks = Object.hasOwn(fields, (fault as Fault | null)?.kind ?? "") ? fields[fault.kind] : undefined;
   if (!checks)
     throw new OptionError(
@@ -167,7 +169,10 @@ function checkWhole(fault: Fault, path: string): void {
   ) {
     throw new OptionError(path, fault, "a fault with a skewMs, driftPpm or jumpMs");
   }
-  if (fault.kind === "cut" && fault.from.every((from) => fault.to.every((to) => to === from))) {
+  if (
+    (fault.kind === "cut" || fault.kind === "hold") &&
+    fault.from.every((from) => fault.to.every((to) => to === from))
+  ) {
     throw new OptionError(`${path}.to`, fault.to, `a node other than ${fault.from.join(", ")}`);
   }
 }

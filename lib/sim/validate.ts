@@ -58,6 +58,7 @@ export function checkOptions(options: SimulateOptions): CheckedOptions {
   if (options.until !== undefined) checkFunction("until", options.until, "(world) => boolean");
   checkNetwork(network, nodes);
   const names = { nodes: Object.keys(protocols), clients: Object.keys(clients) };
+  const adversary = typeof faults === "function" ? faults : undefined;
   const schedule = scheduleOf(faults, { ...names, seed, untilMs });
   checkFaults(schedule, names.nodes, names.clients);
   checkProperties(properties);
@@ -75,6 +76,7 @@ export function checkOptions(options: SimulateOptions): CheckedOptions {
     until,
     network,
     faults: schedule,
+    adversary,
     properties,
     trace,
     maxEvents,
@@ -85,6 +87,7 @@ export function checkOptions(options: SimulateOptions): CheckedOptions {
 /** The faults with their moments, which the seed draws where only bounds are given. */
 function scheduleOf(faults: NonNullable<SimulateOptions["faults"]>, scope: Scope): readonly Fault[] {
   if (isSchedule(faults)) return faults;
+  if (typeof faults === "function") return [];
   if (typeof faults !== "object" || faults === null) {
     throw new OptionError("faults", faults, "a list: [crash(…), partition(…)], or how many of each: { crashes: 1 }");
   }

@@ -18,6 +18,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   trace: bottom,
   lines: [...bottom, "trace"],
   sim: [...bottom, "trace"],
+  adversary: [...bottom, "sim"],
   // It stands beside the layers: those with renamed names import it, and it names what they stand for today.
   aliases: ["model", "seeds", "grade"],
   verify: [...bottom, "trace", "aliases"],

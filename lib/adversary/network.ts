@@ -1,0 +1,29 @@
+/** What holds for the adversary's whole time: how bad the links are, and how wrong the clocks. */
+import { clock, linkFault } from "../sim";
+import type { LinkOptions } from "../sim";
+import type { Attacks } from "./attacks";
+
+/** Each kind is a fault of its own, so that shrinking can leave it out. */
+export function degradeLinks({ run, limits, random }: Attacks): void {
+  const { nodes } = run;
+  const inject = (options: LinkOptions): void => {
+    run.inject(linkFault(nodes, nodes, { atMs: run.soonMs, untilMs: limits.untilMs, ...options }));
+  };
+  if (limits.loss && random.chance(0.6)) inject({ loss: random.pick([0.02, 0.05, 0.15, 0.3]) });
+  if (limits.duplication && random.chance(0.75)) inject({ duplication: random.pick([0.1, 0.3]) });
+  if (!limits.delays || !limits.reordering) return;
+  // Stragglers: messages that outlive the term, the ballot or the incarnation in which they were sent.
+  if (random.chance(0.85)) {
+    inject({ reordering: random.pick([0.02, 0.1, 0.3]), reorderingMs: limits.spanMs / random.pick([2, 2, 4, 10]) });
+  }
+  if (random.chance(0.25)) inject({ latencyMs: [0, limits.spanMs / random.pick([25, 60])] });
+}
+
+export function driftClocks({ run, limits, random }: Attacks): void {
+  if (limits.driftPpm === 0) return;
+  for (const node of limits.victims) {
+    // The extremes are what a protocol's margin has to cover.
+    const driftPpm = limits.driftPpm * random.pick([-1, 1, random.between(-1, 1)]);
+    run.inject(clock(node, { atMs: run.soonMs, driftPpm }));
+  }
+}

@@ -1,0 +1,113 @@
+/** What `adversary` may be told, and what follows from that and the contract card for one run. */
+import {
+  checkBoolean,
+  checkCount,
+  checkList,
+  checkOneOf,
+  checkPositive,
+  OptionError,
+  optionNames,
+  refuseUnknown,
+} from "../options/errors";
+import type { Contract, Millis, NodeId } from "../protocol";
+import type { LiveRun } from "../sim";
+
+/** How long the adversary is at work, and on whom. */
+export interface AdversaryOptions {
+  /**
+   * When the faults end: every link is healed, and every node that may restart is up. All durations scale with it, so
+   * make it 10 to 30 of the protocol's timeouts. A late message may arrive up to half as long after it. Default: half of
+   * the run.
+   */
+  readonly untilMs?: Millis;
+  /** Replaces these lines of the protocol's contract card. Without a card, everything but lying may happen. */
+  readonly card?: Partial<Pick<Contract, "time" | "failures">> & { readonly links?: Partial<Contract["links"]> };
+  /**
+   * The nodes that it aims at. The others are clients: they are cut off only together with a server, and they seldom
+   * crash. Default: every node with a protocol.
+   */
+  readonly servers?: readonly NodeId[];
+  /** Nodes that never crash or pause, and whose clocks are right. */
+  readonly spared?: readonly NodeId[];
+  /** How many servers may stop for good, where the card says `stop` (default: under half) or `Byzantine` (a third). */
+  readonly stopsMax?: number;
+  /** How much too fast or too slow a clock may run, in millionths. Default 0. */
+  readonly driftPpm?: number;
+}
+
+const knownOptions = optionNames<AdversaryOptions>({
+  untilMs: true,
+  card: true,
+  servers: true,
+  spared: true,
+  stopsMax: true,
+  driftPpm: true,
+});
+
+/** @throws OptionError */
+export function checkOptions(options: AdversaryOptions): void {
+  refuseUnknown("", options, knownOptions);
+  const { untilMs = 1, card = {}, servers, spared = [], stopsMax = 0, driftPpm = 0 } = options;
+  checkPositive("untilMs", untilMs);
+  refuseUnknown("card", card, ["time", "failures", "links", "safety", "liveness", "source"]);
+  const { time = "asynchronous", failures = "none", links = {} } = card;
+  checkOneOf("card.time", time, ["asynchronous", "partially synchronous", "synchronous"]);
+  checkOneOf("card.failures", failures, ["none", "stop", "recovery", "omission", "Byzantine"]);
+  refuseUnknown("card.links", links, ["loss", "duplication", "reordering"]);
+  for (const [name, value = false] of Object.entries(links)) checkBoolean(`card.links.${name}`, value);
+  if (servers !== undefined) checkList("servers", servers);
+  if (!Array.isArray(spared)) throw new OptionError("spared", spared, "a list of nodes");
+  checkCount("stopsMax", stopsMax, 0);
+  if (!(driftPpm >= 0 && driftPpm < 1_000_000)) throw new OptionError("driftPpm", driftPpm, "from 0 to 999999");
+}
+
+/** What the adversary may do in one run. */
+export interface Limits extends Readonly<Contract["links"]> {
+  /** When it ends, and how long it is at work until then. */
+  readonly untilMs: Millis;
+  readonly spanMs: Millis;
+  readonly servers: readonly NodeId[];
+  /** Nodes that are no servers, with a protocol or a script. */
+  readonly clients: readonly NodeId[];
+  /** Nodes with a protocol that are not spared. */
+  readonly victims: readonly NodeId[];
+  /** Whether messages and nodes may be late. */
+  readonly delays: boolean;
+  /** Whether nodes may crash and restart. */
+  readonly restarts: boolean;
+  readonly stopsMax: number;
+  readonly driftPpm: number;
+}
+
+/** @throws OptionError where an option names a node that the run does not have, or a time after its end */
+export function limitsOf(options: AdversaryOptions, run: LiveRun): Limits {
+  const nodes = Object.keys(run.protocols);
+  const { untilMs = (run.nowMs + run.untilMs) / 2, servers = nodes, spared = [], driftPpm = 0, card } = options;
+  checkNodes("servers", servers, nodes);
+  checkNodes("spared", spared, run.nodes);
+  if (untilMs > run.untilMs) throw new OptionError("untilMs", untilMs, `at most the run's untilMs, ${run.untilMs}`);
+  const own = [...servers, ...nodes].map((node) => run.protocols[node]!.contract).find(Boolean);
+  const failures = card?.failures ?? own?.failures ?? "recovery";
+  const allows = (what: keyof Contract["links"]): boolean => card?.links?.[what] ?? own?.links[what] ?? true;
+  const mayStop = failures === "stop" || failures === "Byzantine";
+  const { stopsMax = Math.floor((servers.length - 1) / (failures === "stop" ? 2 : 3)) } = options;
+  return {
+    untilMs,
+    spanMs: untilMs - run.nowMs,
+    servers,
+    clients: run.nodes.filter((node) => !servers.includes(node)),
+    victims: nodes.filter((node) => !spared.includes(node)),
+    loss: allows("loss"),
+    duplication: allows("duplication"),
+    reordering: allows("reordering"),
+    delays: (card?.time ?? own?.time) !== "synchronous",
+    restarts: failures === "recovery",
+    stopsMax: mayStop ? stopsMax : 0,
+    driftPpm,
+  };
+}
+
+function checkNodes(option: string, named: readonly NodeId[], nodes: readonly NodeId[]): void {
+  const index = named.findIndex((node) => !nodes.includes(node));
+  if (index >= 0) throw new OptionError(`${option}[${index}]`, named[index], `one of the nodes ${nodes.join(", ")}`);
+}

@@ -1,0 +1,89 @@
+/**
+ * Faults that react to steps. A step has a shape: the kind of its input, and the kinds of what it saved and sent, such
+ * as "RequestVote, save, Vote". A run picks some shapes and attacks the nodes that make such steps. A rare step, such as
+ * granting a vote, is therefore as likely a target as a heartbeat, and the adversary need not know what either means.
+ */
+import type { Data } from "../protocol";
+import type { LiveStep } from "../sim";
+import type { Effect } from "../step";
+import type { Attacks } from "./attacks";
+
+/** A shape is attacked at most so often in a run, so that a common one does not stop all progress. */
+const attacksMax = 8;
+
+/** Right after a step that saves, sends or completes, its node crashes or is isolated. */
+export function attackAfterSteps(attacks: Attacks): void {
+  const { run, limits, random } = attacks;
+  const crashes = new Targets(attacks);
+  const isolations = new Targets(attacks);
+  run.afterStep((step) => {
+    if (attacks.isCalm || step.input.kind === "start" || !step.effects.some(isVisible)) return;
+    const { node } = step;
+    const shape = shapeOf(step);
+    if (crashes.hits(shape, 0.12)) {
+      attacks.crash(node, random.chance(0.8) ? attacks.moment() : attacks.duration(1 / 40, 1 / 4));
+    } else if (limits.servers.includes(node) && isolations.hits(shape, 0.15)) {
+      attacks.isolate([node], attacks.duration(1 / 30, 1 / 6));
+    }
+  });
+}
+
+/** A node crashes between two effects: after a save and before its message, halfway through a broadcast, and so on. */
+export function attackWithinSteps(attacks: Attacks): void {
+  const targets = new Targets(attacks);
+  attacks.run.beforeEffect((step, effect) => {
+    if (attacks.isCalm || !isVisible(effect) || !step.effects.some(isVisible)) return undefined;
+    // A save that comes after a message is the usual mistake.
+    const share = effect.kind === "save" ? 0.5 : 0.12;
+    const isHit = targets.hits(`${shapeOf(step)} | ${wordFor(effect)}`, share);
+    return isHit ? attacks.downtime(step.node, attacks.moment()) : undefined;
+  });
+}
+
+/** The shapes that one run attacks in one way. */
+class Targets {
+  /** How many more attacks each shape that has been seen will get. */
+  private readonly left = new Map<string, number>();
+  private readonly chance: number;
+
+  constructor(private readonly attacks: Attacks) {
+    this.chance = attacks.random.pick([1, 0.5, 0.2]);
+  }
+
+  /** Whether to attack this time. @param share of the shapes that become targets */
+  hits(shape: string, share: number): boolean {
+    const { random } = this.attacks;
+    let left = this.left.get(shape);
+    if (left === undefined) this.left.set(shape, (left = random.chance(share) ? attacksMax : 0));
+    if (left === 0 || !random.chance(this.chance)) return false;
+    this.left.set(shape, left - 1);
+    return true;
+  }
+}
+
+/** Whether anything is left of it after a crash. */
+function isVisible({ kind }: Effect): boolean {
+  return kind !== "setTimer" && kind !== "cancelTimer";
+}
+
+function shapeOf({ input, effects }: LiveStep): string {
+  let shape = input.kind === "message" ? kindOf(input.message) : input.kind === "timer" ? input.timer : "start";
+  let last = "";
+  for (const effect of effects) {
+    const word = isVisible(effect) ? wordFor(effect) : last;
+    if (word !== last) shape += `, ${word}`;
+    last = word;
+  }
+  return shape;
+}
+
+function wordFor(effect: Effect): string {
+  return effect.kind === "send" ? kindOf(effect.message) : effect.kind;
+}
+
+/** Messages without a kind are all alike. */
+function kindOf(message: Data): string {
+  const { kind, type } = (message ?? {}) as { readonly kind?: Data; readonly type?: Data };
+  const name = kind ?? type ?? message;
+  return typeof name === "string" ? name : "message";
+}

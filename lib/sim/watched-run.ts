@@ -1,0 +1,178 @@
+/** The simulator's side of a `LiveRun`: it tells an adversary of steps and alarms, and checks the faults that it injects. */
+import { checkTime, OptionError } from "../options/errors";
+import type { Millis, NodeId, NodeView, Operation } from "../protocol";
+import type { Effect, Input } from "../step";
+import type { Cluster } from "./cluster";
+import { checkContradictions } from "./contradictions";
+import type { EventQueue } from "./event-queue";
+import type { FaultDriver } from "./fault-driver";
+import type { CrashInStepFault } from "./faults";
+import type { Adversary, LiveRun, LiveStep, TimedFault } from "./live-run";
+import type { TimedNode } from "./timed-node";
+import type { CheckedOptions } from "./options";
+import type { StepCrash, StepWatcher } from "./scheduler";
+import { checkFault } from "./validate-faults";
+
+/** A fault that reacts begins at the next hundredth of a millisecond. */
+const justAfter = (ms: Millis): Millis => Math.round(ms * 100 + 1) / 100;
+
+const notInjected: readonly string[] = ["crashInStep", "restart", "drop", "delay", "duplicate"];
+
+export class WatchedRun implements LiveRun, StepWatcher {
+  readonly seed: number | string;
+  readonly untilMs: Millis;
+  readonly nodes: readonly NodeId[];
+  readonly protocols: LiveRun["protocols"];
+  private readonly names: { readonly nodes: readonly NodeId[]; readonly clients: readonly NodeId[] };
+  private hasBegun = false;
+  /** The latest first. */
+  private readonly alarms: { readonly atMs: Millis; readonly ring: () => void }[] = [];
+  private rangAtMs: Millis = 0;
+  private readonly stepListeners: Parameters<LiveRun["afterStep"]>[0][] = [];
+  private readonly effectListeners: Parameters<LiveRun["beforeEffect"]>[0][] = [];
+  /** Crashes and changes of clocks that are not over yet: only these can contradict a new fault. */
+  private current: TimedFault[] = [];
+  private step!: LiveStep & { readonly effects: Effect[] };
+  /** What a listener threw within a handler. It is not the protocol's failure, and is thrown after the step. */
+  private thrown: { readonly error: unknown } | undefined;
+
+  constructor(
+    options: CheckedOptions,
+    private readonly cluster: Cluster<TimedNode>,
+    private readonly faults: FaultDriver,
+    private readonly queue: EventQueue,
+  ) {
+    this.seed = options.seed;
+    this.untilMs = options.untilMs;
+    this.nodes = options.nodes;
+    this.protocols = options.protocols;
+    this.names = { nodes: Object.keys(options.protocols), clients: Object.keys(options.clients) };
+  }
+
+  get history(): readonly Operation[] {
+    return this.cluster.recording.history;
+  }
+
+  get nowMs(): Millis {
+    return Math.max(this.queue.nowMs, this.rangAtMs);
+  }
+
+  get soonMs(): Millis {
+    return this.hasBegun ? justAfter(this.nowMs) : 0;
+  }
+
+  isUp(node: NodeId): boolean {
+    const { soonMs } = this;
+    const stops = (fault: TimedFault): boolean =>
+      fault.kind === "crash" && fault.node === node && fault.atMs <= soonMs && !this.isOver(fault);
+    return this.cluster.node(node).up && !this.current.some(stops);
+  }
+
+  view(node: NodeId): NodeView | undefined {
+    const { up, protocol, state } = this.cluster.node(node);
+    return up ? protocol?.view?.(state) : undefined;
+  }
+
+  inject<Of extends TimedFault>(fault: Of): Of {
+    checkFault(fault, "inject(fault)", this.names);
+    if (notInjected.includes(fault.kind)) {
+      const instead = "restart a node with run.end(crash), and crash it within a step with run.beforeEffect";
+      throw new OptionError("inject(fault).kind", fault.kind, `a fault of nodes or links with an atMs; ${instead}`);
+    }
+    if (fault.atMs < this.soonMs) {
+      throw new OptionError("inject(fault).atMs", fault.atMs, `run.soonMs, which is ${this.soonMs}, or later`);
+    }
+    if (fault.kind === "crash" || fault.kind === "clock") {
+      this.current = [...this.current.filter((other) => !this.isOver(other)), fault];
+      const current = this.current.map((each) => this.faults.withEnd(each));
+      checkContradictions(current, this.names.nodes, (each) => (each === fault ? "inject(fault)" : "an earlier fault"));
+    }
+    this.faults.add(fault);
+    return fault;
+  }
+
+  private isOver(fault: TimedFault): boolean {
+    if (fault.kind !== "crash") return fault.atMs < this.soonMs;
+    return (this.faults.withEnd(fault).restartAtMs ?? Infinity) <= this.nowMs;
+  }
+
+  end(fault: TimedFault): void {
+    if (!this.faults.isOpen(fault)) {
+      throw new OptionError("end(fault)", fault, "a crash, partition, cut or hold from inject that has no end yet");
+    }
+    this.faults.endAt(fault, justAfter(Math.max(this.nowMs, fault.atMs)));
+  }
+
+  at(atMs: Millis, ring: () => void): void {
+    checkTime("at(atMs)", atMs);
+    if (atMs < this.nowMs) throw new OptionError("at(atMs)", atMs, `run.nowMs, which is ${this.nowMs}, or later`);
+    this.alarms.splice(this.alarms.findLastIndex((other) => other.atMs > atMs) + 1, 0, { atMs, ring });
+  }
+
+  afterStep(listener: Parameters<LiveRun["afterStep"]>[0]): void {
+    this.stepListeners.push(listener);
+    this.cluster.watch(this);
+  }
+
+  beforeEffect(listener: Parameters<LiveRun["beforeEffect"]>[0]): void {
+    this.effectListeners.push(listener);
+    this.cluster.watch(this);
+  }
+
+  // What the engine and the cluster call.
+
+  begin(adversary: Adversary): void {
+    adversary(this);
+    this.hasBegun = true;
+  }
+
+  /** Those that are due before the next event. */
+  ringAlarms(): void {
+    const { alarms, queue, untilMs } = this;
+    while (alarms.length > 0 && alarms[alarms.length - 1]!.atMs < Math.min(queue.nextTime, untilMs)) {
+      const { atMs, ring } = alarms.pop()!;
+      this.rangAtMs = atMs;
+      ring();
+    }
+  }
+
+  begins(node: NodeId, input: Input): void {
+    this.step = { node, input: plain(input), effects: [] };
+  }
+
+  interrupts(effect: Effect, mayCrash: boolean): StepCrash | undefined {
+    try {
+      const crash = mayCrash ? this.crashBefore(effect) : undefined;
+      if (crash !== undefined) return crash;
+    } catch (error) {
+      this.thrown ??= { error };
+    }
+    this.step.effects.push(effect);
+    return undefined;
+  }
+
+  private crashBefore(effect: Effect): CrashInStepFault | undefined {
+    const { node, effects } = this.step;
+    for (const listener of this.effectListeners) {
+      const how = listener(this.step, effect);
+      if (how === undefined) continue;
+      const event = this.cluster.node(node).steps;
+      const fault: CrashInStepFault = { kind: "crashInStep", node, event, effects: effects.length, ...how };
+      checkFault(fault, "beforeEffect(…)", this.names);
+      this.faults.note(fault);
+      return fault;
+    }
+    return undefined;
+  }
+
+  ends(): void {
+    if (this.thrown) throw this.thrown.error;
+    for (const listener of this.stepListeners) listener(this.step);
+  }
+}
+
+/** The input without the simulator's own fields, which lead to the nodes and their states. */
+function plain(input: Input): Input {
+  if (input.kind === "message") return { kind: "message", from: input.from, message: input.message };
+  return input.kind === "timer" ? { kind: "timer", timer: input.timer } : input;
+}

@@ -111,8 +111,16 @@ class WithReadIndex extends WithPreVote {
     return inRound(super.requestFrom(next), this.state.round);
   }
 
+  /**
+   * Each term counts its rounds from 0. The refusal of an old request carries the present term, whose leader may be the
+   * same server: with the old round in it, it would confirm reads that have not even begun.
+   */
   override replyTo(request: AppendEntries & Round, success: boolean, nextIndex: number): AppendEntriesReply {
-    return inRound(super.replyTo(request, success, nextIndex), request.round);
+    const confirms = this.out.guard(
+      "confirms only rounds of the current term",
+      request.term === this.state.currentTerm,
+    );
+    return inRound(super.replyTo(request, success, nextIndex), confirms ? request.round : 0);
   }
 
   /** A refusal is a sign of life too. */

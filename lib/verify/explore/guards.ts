@@ -40,6 +40,7 @@ export function withoutGuards<Given extends AnyProtocol>(protocol: Given, guards
 const otherNames: readonly string[] = [
   "a new server catches up first",
   "commits an entry of its own term before it changes the members",
+  "confirms only rounds of the current term",
   "copies writes in order",
   "counts each heartbeat once",
   "counts each voter once",

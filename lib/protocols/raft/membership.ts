@@ -23,6 +23,7 @@ import { entryAt, lastIndex } from "../../structures/log";
 import { hasMajority } from "../../structures/quorum";
 import { countOf } from "../../structures/record";
 import type { ClientRequest, Entry } from "./raft";
+import { sessionOf } from "./key-value";
 import type { AnyCommand, ChangeMembers } from "./key-value";
 import { WithSnapshots } from "./snapshots";
 import type { Snapshot } from "./snapshots";
@@ -113,10 +114,18 @@ export class WithMembership extends WithSnapshots {
 
   // A change, from its request to its end
 
+  /** A change is in force before the machine could see that it is a late copy, so the leader looks at the session. */
   override propose(command: AnyCommand): void {
     const { client, serial, operation } = command;
-    if (operation.kind === "changeMembers") this.changeMembers({ kind: "ClientRequest", serial, operation }, client);
-    else super.propose(command);
+    if (operation.kind !== "changeMembers") return super.propose(command);
+    if (this.isPast(client, serial)) return;
+    this.changeMembers({ kind: "ClientRequest", serial, operation }, client);
+  }
+
+  /** Whether this request, or a later one of its client, has been applied. */
+  isPast(client: NodeId, serial: number): boolean {
+    const session = sessionOf(this.state.machine, client);
+    return session !== undefined && serial <= session.serial;
   }
 
   /** A client asks a leader for other members. */
@@ -184,8 +193,11 @@ export class WithMembership extends WithSnapshots {
   /** The members are in force already; what remains is to know, when the request comes again, that it was granted. */
   override apply(command: AnyCommand): Data {
     if (command.operation.kind !== "changeMembers") return super.apply(command);
-    this.state.machine.sessions[command.client] = { serial: command.serial, result: true };
-    return true;
+    const { client, serial } = command;
+    const result = true;
+    // A client may have given up waiting for this change, and gone on. Its session never goes back.
+    if (!this.isPast(client, serial)) this.state.machine.sessions[client] = { serial, result };
+    return result;
   }
 
   /** A leader that is no longer a member leaves when that is committed, and tells the others before. */

@@ -201,13 +201,17 @@ function request(
   spread(state, out, config);
 }
 
-/** Who tells is told: after the reply both hold the same. */
+/** News is passed on. The reply tells the sender what it lacks; it may be lost, so that sender still has to confirm. */
 function heardSpread(state: LeaderState, message: Spread, from: NodeId, out: MultiLeaderOut, config: Config): void {
-  if (learn(state, message.versions, out, config)) {
+  const wasBehind = state.behind.includes(from);
+  const isNews = learn(state, message.versions, out, config);
+  if (isNews) {
     state.behind = othersOf(state, config).filter((other) => other !== from);
     spread(state, out, config);
   }
   out.send(from, { kind: "SpreadReply", versions: state.versions });
+  // As long as the sender was behind, the timer has been running.
+  if (isNews && wasBehind && !isSameSet(message.versions, state.versions)) state.behind = othersOf(state, config);
 }
 
 function heardReply(state: LeaderState, message: SpreadReply, from: NodeId, out: MultiLeaderOut, config: Config): void {

@@ -13,6 +13,7 @@
  * DeCandia et al., "Dynamo", SOSP 2007, section 4.4; the anti-entropy: Demers et al. 1987, section 1.3. Simplified: one
  * register; a replica sends everything that it holds, to all others, as long as there is news.
  */
+import { ownField } from "../../model/data";
 import { replaceRules } from "../../options/errors";
 import { always, canAlwaysReach, sometimes } from "../../protocol";
 import type { Data, NodeId, Out, Property, Protocol, World } from "../../protocol";
@@ -50,12 +51,16 @@ export type LeaderState = {
   versions: readonly LeaderVersion[];
   /** Who has not confirmed what this replica holds. */
   behind: NodeId[];
+  /** The number of the last write that each client has asked this replica for. */
+  latest: { [client: NodeId]: number };
 };
 export type MultiLeaderClientState = { role: "client"; serial: number; isOpen: boolean };
 /** A node's state, whichever part it plays. */
 export type MultiLeaderState = LeaderState | MultiLeaderClientState;
 /** What survives a crash. */
-export type MultiLeaderSaved = { clock: number; versions: readonly LeaderVersion[] } | { serial: number };
+export type MultiLeaderSaved =
+  | { clock: number; versions: readonly LeaderVersion[]; latest?: LeaderState["latest"] }
+  | { serial: number };
 
 /** The rules that can be replaced. */
 export interface MultiLeaderRules {
@@ -156,8 +161,12 @@ function learn(state: LeaderState, heard: readonly LeaderVersion[], out: MultiLe
   state.clock = clock;
   if (!isNews) return false;
   state.versions = merged;
-  out.save({ clock, versions: merged });
+  save(state, out);
   return true;
+}
+
+function save({ clock, versions, latest }: LeaderState, out: MultiLeaderOut): void {
+  out.save({ clock, versions, latest });
 }
 
 function isSameSet(left: readonly LeaderVersion[], right: readonly LeaderVersion[]): boolean {
@@ -187,6 +196,11 @@ function request(
     const result = config.conflicts === "keep all" ? values : (values[0] ?? null);
     return out.send(client, { kind: "Reply", serial, result });
   }
+  // A late copy is no new write: it would bring back a value that its client has overwritten since.
+  const latest = ownField(state.latest, client) ?? -Infinity;
+  if (serial === latest) out.send(client, { kind: "Reply", serial, result: null });
+  if (serial <= latest) return;
+  state.latest = { ...state.latest, [client]: serial };
   state.clock += 1;
   const tag = { clock: state.clock, writer: state.self };
   // A write has seen all that stands here: it replaces it, and nothing that it does not know of.
@@ -195,7 +209,7 @@ function request(
     [state.self]: state.clock,
   };
   state.versions = [{ value: operation.value, seen, tag }];
-  out.save({ clock: state.clock, versions: state.versions });
+  save(state, out);
   out.send(client, { kind: "Reply", serial, result: null });
   state.behind = othersOf(state, config);
   spread(state, out, config);
@@ -227,8 +241,9 @@ function replicaOf(config: Config): MultiLeaderNode {
   return {
     name: "multi-leader replica",
     start(self, saved, out) {
-      const { clock, versions } = saved !== null && "versions" in saved ? saved : { clock: 0, versions: [] };
-      const state: LeaderState = { role: "leader", self, clock, versions, behind: [] };
+      const disk = saved !== null && "versions" in saved ? saved : { clock: 0, versions: [], latest: {} };
+      const { clock, versions, latest = {} } = disk;
+      const state: LeaderState = { role: "leader", self, clock, versions, behind: [], latest };
       // What the others have confirmed was forgotten in the crash.
       if (saved !== null) state.behind = othersOf(state, config);
       spread(state, out, config);

@@ -157,9 +157,19 @@ export function execute(
   for (let next: RunningTransaction | undefined = transaction; next !== undefined;) {
     const answer = attempt(database, level, next);
     if (answer !== null) told.push({ to: next.name, answer });
-    next = database.running.find((one) => one.waitsWith !== null && blockersOf(database, level, one).length === 0);
+    next = nextToTry(database, level);
   }
   return told;
+}
+
+/**
+ * A transaction that need not wait any more, or else the youngest in a deadlock. A circle can close without a new
+ * statement: when a transaction ends, a waiting `Lock` may want another row than before.
+ */
+function nextToTry(database: VersionedRows, level: IsolationLevel): RunningTransaction | undefined {
+  const waiting = database.running.filter(({ waitsWith }) => waitsWith !== null);
+  const free = waiting.find((one) => blockersOf(database, level, one).length === 0);
+  return free ?? waiting.findLast((one) => waitsForItself(database, level, one));
 }
 
 function begin(database: VersionedRows, name: string): RunningTransaction {

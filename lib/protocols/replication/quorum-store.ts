@@ -75,6 +75,8 @@ export type QuorumClientState = {
   phase: "idle" | "read" | "write" | "write above";
   /** What has been answered in this phase, by the replica that was meant. */
   answers: { [owner: NodeId]: QuorumHeld };
+  /** Only in a store with stand-ins: for which replica each has answered in this phase. */
+  standsFor?: { [standIn: NodeId]: NodeId };
   storing: QuorumVersion | null;
   /** The highest number that this client has seen or used. */
   counter: number;
@@ -136,6 +138,11 @@ function send(state: QuorumClientState, to: NodeId, owner: NodeId, out: QuorumOu
   out.send(to, version ? { kind: "Store", operation, owner, version } : { kind: "Query", operation, owner });
 }
 
+function forgetAnswers(state: QuorumClientState): void {
+  state.answers = {};
+  if (state.standsFor) state.standsFor = {};
+}
+
 /** A number that no write of this client has had, above all that it has seen. */
 function store(
   state: QuorumClientState,
@@ -145,7 +152,7 @@ function store(
   config: QuorumConfig,
 ): void {
   state.phase = phase;
-  state.answers = {};
+  forgetAnswers(state);
   state.counter += 1;
   state.storing = { counter: state.counter, writer: state.self, value };
   // Saved before it is used: two values under one version would make replicas differ for ever.
@@ -160,7 +167,8 @@ function next(state: QuorumClientState, out: QuorumOut, config: QuorumConfig): v
   out.invoke(operation);
   if (operation.kind === "write") store(state, "write", operation.value, out, config);
   else {
-    Object.assign(state, { phase: "read", answers: {}, storing: null });
+    Object.assign(state, { phase: "read", storing: null });
+    forgetAnswers(state);
     const asked = config.asks === "all" ? config.replicas : out.choose(choicesOf(config.replicas, config.readQuorum));
     for (const replica of asked) send(state, replica, replica, out);
   }
@@ -181,8 +189,23 @@ function sendRepairs(state: QuorumClientState, only: readonly NodeId[], out: Quo
   }
 }
 
-function queryReply(state: QuorumClientState, reply: QuorumQueryReply, out: QuorumOut, config: QuorumConfig): void {
+/** A quorum is one of machines: a stand-in counts for the first replica that it answers for, and for no other. */
+function counts({ answers, standsFor = {} }: QuorumClientState, owner: NodeId, from: NodeId): boolean {
+  if (from === owner) return true;
+  if (Object.hasOwn(standsFor, from) || Object.hasOwn(answers, owner)) return false;
+  standsFor[from] = owner;
+  return true;
+}
+
+function queryReply(
+  state: QuorumClientState,
+  reply: QuorumQueryReply,
+  from: NodeId,
+  out: QuorumOut,
+  config: QuorumConfig,
+): void {
   if (reply.operation !== state.begun || Object.hasOwn(state.answers, reply.owner)) return;
+  if (!counts(state, reply.owner, from)) return;
   state.answers[reply.owner] = reply.held;
   state.counter = Math.max(state.counter, reply.held?.counter ?? 0);
   // An answer after the read is over: nobody waits for it, and it tells who is behind.
@@ -193,9 +216,16 @@ function queryReply(state: QuorumClientState, reply: QuorumQueryReply, out: Quor
   sendRepairs(state, config.replicas, out, config);
 }
 
-function storeReply(state: QuorumClientState, reply: QuorumStoreReply, out: QuorumOut, config: QuorumConfig): void {
+function storeReply(
+  state: QuorumClientState,
+  reply: QuorumStoreReply,
+  from: NodeId,
+  out: QuorumOut,
+  config: QuorumConfig,
+): void {
   const { storing } = state;
   if (storing === null || reply.operation !== state.begun || reply.counter !== storing.counter) return;
+  if (!counts(state, reply.owner, from)) return;
   state.answers[reply.owner] = reply.held;
   state.counter = Math.max(state.counter, reply.held?.counter ?? 0);
   const answers = Object.values(state.answers);
@@ -216,19 +246,26 @@ export function quorumClient(config: QuorumConfig): QuorumClient {
     start(self, saved, out) {
       const { begun, counter } = saved !== null && "begun" in saved ? saved : { begun: 0, counter: 0 };
       if (begun < config.clients[self]!.length) out.setTimer("next", pauseMs);
-      return { role: "client", self, begun, phase: "idle", answers: {}, storing: null, counter, acknowledged: null };
+      const idle = {
+        phase: "idle",
+        answers: {},
+        ...(standIns.length > 0 && { standsFor: {} }),
+        storing: null,
+      } as const;
+      return { role: "client", self, begun, ...idle, counter, acknowledged: null };
     },
-    onMessage(state, message, _from, out) {
+    onMessage(state, message, from, out) {
       const isReading = state.phase === "read" || (state.phase === "idle" && state.begun > 0);
-      if (message.kind === "QueryReply" && isReading) queryReply(state, message, out, config);
-      if (message.kind === "StoreReply") storeReply(state, message, out, config);
+      if (message.kind === "QueryReply" && isReading) queryReply(state, message, from, out, config);
+      if (message.kind === "StoreReply") storeReply(state, message, from, out, config);
     },
     onTimer(state, timer, out) {
       if (timer === "next") return next(state, out, config);
       const silent = replicas.filter((replica) => !Object.hasOwn(state.answers, replica));
+      const free = standIns.filter((standIn) => !Object.hasOwn(state.standsFor ?? {}, standIn));
       silent.forEach((replica, index) => {
         send(state, replica, replica, out);
-        const standIn = standIns[index];
+        const standIn = free[index];
         if (standIn !== undefined) send(state, standIn, replica, out);
       });
       out.setTimer("retry", [retryMs, retryMs]);

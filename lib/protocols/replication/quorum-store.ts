@@ -306,7 +306,7 @@ const options = {
   standIns: option.of<readonly NodeId[]>().or([]),
   /** How long a client waits before it asks again, and asks stand-ins. Default 100; Infinity: never. */
   retryMs: option.timeOrNever.or(100),
-  /** How often a stand-in tries to hand over. Default 100. */
+  /** How often a stand-in tries to hand over. Default 100; Infinity: only when it boots. */
   handoffMs: option.timeOrNever.or(100),
   /** The pause before each operation. Default [10, 10]. */
   pauseMs: option.pause.or([10, 10]),
@@ -365,9 +365,11 @@ function handOver(state: QuorumReplicaState, out: QuorumOut, config: QuorumConfi
     const version = ownField(state.hints, owner);
     if (version !== undefined) out.send(owner, { kind: "Handoff", version });
   }
-  if (Object.keys(state.hints).length > 0 && config.handoffMs < Infinity) {
-    out.setTimer("handoff", [config.handoffMs, config.handoffMs]);
-  }
+  if (Object.keys(state.hints).length > 0) planHandoff(out, config);
+}
+
+function planHandoff(out: QuorumOut, { handoffMs }: QuorumConfig): void {
+  if (handoffMs < Infinity) out.setTimer("handoff", [handoffMs, handoffMs]);
 }
 
 /** The owner has it: the hint is done with, unless a newer one has come. */
@@ -393,7 +395,7 @@ function received(
   if (message.kind === "Store") {
     const { operation, owner, version } = message;
     const held = keep(state, state.role === "replica" ? "self" : owner, version, out, config);
-    if (state.role === "stand-in") out.setTimer("handoff", [config.handoffMs, config.handoffMs]);
+    if (state.role === "stand-in") planHandoff(out, config);
     out.send(from, { kind: "StoreReply", operation, owner, counter: version.counter, held });
   }
   if (message.kind === "Repair") keep(state, "self", message.version, out, config);

@@ -394,8 +394,10 @@ function received(
   }
   if (message.kind === "Store") {
     const { operation, owner, version } = message;
+    // With a hint the timer is running. If each write set it anew, steady writes would put the handoff off for ever.
+    const isFirstHint = state.role === "stand-in" && Object.keys(state.hints).length === 0;
     const held = keep(state, state.role === "replica" ? "self" : owner, version, out, config);
-    if (state.role === "stand-in") planHandoff(out, config);
+    if (isFirstHint) planHandoff(out, config);
     out.send(from, { kind: "StoreReply", operation, owner, counter: version.counter, held });
   }
   if (message.kind === "Repair") keep(state, "self", message.version, out, config);

@@ -6,7 +6,8 @@
  * reads, and none has to ask the others. The price is that a write waits for the whole row.
  *
  * A client without an answer sends its request again. The head recognises it by the client's name and number, and does
- * not write it twice, but passes it on once more: whatever was lost on the way is replaced like this.
+ * not write it twice, but passes it on once more. A replica that finds a gap before a write asks the one above for
+ * what is missing, since the client of that write may never ask again.
  *
  * Source: van Renesse and Schneider, "Chain Replication for Supporting High Throughput and Availability", OSDI 2004,
  * sections 2 and 3. Simplified: one value; a replica that crashes comes back with its disk, so the row never changes,
@@ -28,8 +29,10 @@ export type ChainRequest = { kind: "Write"; serial: number; value: Data } | { ki
 export type ChainReply = { kind: "Reply"; serial: number; result: Data };
 /** From a replica to the next one: the write at this place of the log. */
 export type ChainCopy = { kind: "Copy"; position: number; write: ChainWrite };
+/** From a replica to the one above: its log ends before this place, and a later write has come. */
+export type ChainGap = { kind: "Gap"; position: number };
 /** All that replicas and clients send each other. */
-export type ChainMessage = ChainRequest | ChainReply | ChainCopy;
+export type ChainMessage = ChainRequest | ChainReply | ChainCopy | ChainGap;
 
 export type ChainReplicaState = { role: "head" | "middle" | "tail"; log: ChainWrite[] };
 export type ChainClientState = { role: "client"; serial: number; operations: number; waiting: boolean };
@@ -100,12 +103,16 @@ function replicaAt(index: number, row: readonly NodeId[]): Replica {
         passOn(state, isNew ? state.log.length - 1 : known, out);
       } else if (message.kind === "Copy") {
         // A write that overtakes another one has to come again: its client repeats the request.
-        if (!out.guard("copies writes in order", message.position <= state.log.length)) return;
+        if (!out.guard("copies writes in order", message.position <= state.log.length)) {
+          return out.send(from, { kind: "Gap", position: state.log.length });
+        }
         if (message.position >= state.log.length) {
           state.log.push(message.write);
           out.save({ log: state.log });
         }
         passOn(state, Math.min(message.position, state.log.length - 1), out);
+      } else if (message.kind === "Gap" && message.position < state.log.length) {
+        passOn(state, message.position, out);
       }
     },
     view: ({ log }) => ({ role, fields: { log: log.map(({ value }) => value) } }),

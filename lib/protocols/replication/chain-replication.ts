@@ -41,7 +41,8 @@ export type ChainState = ChainReplicaState | ChainClientState;
 
 type ChainSaved = { log: ChainWrite[] };
 type Replica = Protocol<ChainReplicaState, ChainMessage, never, ChainSaved>;
-type Client = Protocol<ChainClientState, ChainMessage, "next" | "retry">;
+/** A client saves which number is taken. The operation that was under way at a crash stays open. */
+type Client = Protocol<ChainClientState, ChainMessage, "next" | "retry", { serial: number }>;
 
 const options = {
   /** How many replicas, or their names, from the head to the tail. Default 3. */
@@ -126,7 +127,7 @@ function clientOf(
   pauseMs: readonly [min: Millis, max: Millis],
   retryMs: Millis,
 ): Client {
-  type ClientOut = Out<ChainMessage, "next" | "retry">;
+  type ClientOut = Out<ChainMessage, "next" | "retry", { serial: number }>;
   function ask({ serial }: ChainClientState, out: ClientOut): void {
     const operation = operations[serial - 1]!;
     if (operation.kind === "write") out.send(row[0]!, { kind: "Write", serial, value: operation.value });
@@ -136,14 +137,17 @@ function clientOf(
   function begin(state: ChainClientState, out: ClientOut): void {
     state.serial += 1;
     state.waiting = true;
+    // Saved before it is used: the head would take a number that is used twice for a repetition.
+    out.save({ serial: state.serial });
     out.invoke(operations[state.serial - 1]!);
     ask(state, out);
   }
   return {
     name: "client of a chain",
-    start(_self, _saved, out) {
-      const state: ChainClientState = { role: "client", serial: 0, operations: operations.length, waiting: false };
-      if (operations.length > 0) begin(state, out);
+    start(_self, saved, out) {
+      const serial = saved?.serial ?? 0;
+      const state: ChainClientState = { role: "client", serial, operations: operations.length, waiting: false };
+      if (serial < operations.length) begin(state, out);
       return state;
     },
     onTimer(state, timer, out) {

@@ -27,7 +27,9 @@ export type Command = { readonly client: NodeId; readonly serial: number; readon
 
 /** From now on these are the members: one more, or one fewer, than before. Its result: whether that was allowed. */
 export type ChangeMembers = { readonly kind: "changeMembers"; readonly members: readonly NodeId[] };
-type MembersCommand = { readonly client: NodeId; readonly serial: number; readonly operation: ChangeMembers };
+/** In the log, a change that was refused names the members that stay. */
+type LoggedChange = ChangeMembers & { readonly refused?: true };
+type MembersCommand = { readonly client: NodeId; readonly serial: number; readonly operation: LoggedChange };
 /** All that a log may hold. Only commands of the first kind reach the machine. */
 export type AnyCommand = Command | MembersCommand;
 

@@ -132,7 +132,7 @@ export class WithMembership extends WithSnapshots {
   changeMembers({ serial, operation }: MembersRequest, client: NodeId): void {
     const { state, out } = this;
     if (!out.guard("adds or removes one server at a time", differsByOne(state.members, operation.members))) {
-      return this.answer(client, serial, true, false);
+      return this.refuse(client, serial);
     }
     // Not now: the client asks again.
     if (!this.mayChange()) return this.answer(client, serial, false, null);
@@ -146,6 +146,15 @@ export class WithMembership extends WithSnapshots {
     if (!isSame) state.joining = { server, upTo, client, serial, operation };
     state.nextIndex[server] = ownField(state.nextIndex, server) ?? upTo + 1;
     this.replicate();
+  }
+
+  /**
+   * A refusal goes through the log too, as a change to the same members. Otherwise a deposed leader could refuse what
+   * the present one grants, and a late copy of the request could be granted once the members are others.
+   */
+  refuse(client: NodeId, serial: number): void {
+    const operation = Object.freeze({ kind: "changeMembers", members: this.state.members, refused: true } as const);
+    super.propose({ client, serial, operation });
   }
 
   /** Neither is another change under way, nor can one that this leader does not know of still come into force. */
@@ -190,11 +199,11 @@ export class WithMembership extends WithSnapshots {
     super.propose({ client, serial, operation });
   }
 
-  /** The members are in force already; what remains is to know, when the request comes again, that it was granted. */
+  /** The members are in force already; what remains is to know, when the request comes again, how it ended. */
   override apply(command: AnyCommand): Data {
     if (command.operation.kind !== "changeMembers") return super.apply(command);
     const { client, serial } = command;
-    const result = true;
+    const result = command.operation.refused !== true;
     // A client may have given up waiting for this change, and gone on. Its session never goes back.
     if (!this.isPast(client, serial)) this.state.machine.sessions[client] = { serial, result };
     return result;

@@ -20,7 +20,6 @@
 import { ownField } from "../../model/data";
 import type { Data, NodeId } from "../../protocol";
 import { entryAt, lastIndex } from "../../structures/log";
-import { hasMajority } from "../../structures/quorum";
 import { countOf } from "../../structures/record";
 import type { ClientRequest, Entry } from "./raft";
 import { sessionOf } from "./key-value";
@@ -98,14 +97,6 @@ export class WithMembership extends WithSnapshots {
   override electionTimeout(): void {
     if (this.hasLeft()) this.state.leader = null;
     else super.electionTimeout();
-  }
-
-  /** Only the votes of members count, and a candidate itself may be none. */
-  override countVote(voter: NodeId): void {
-    const { members, votesGranted } = this.state;
-    if (votesGranted.includes(voter)) return;
-    votesGranted.push(voter);
-    if (hasMajority(members, votesGranted)) this.becomeLeader();
   }
 
   override isAlone(): boolean {

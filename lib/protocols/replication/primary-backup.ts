@@ -68,6 +68,8 @@ export type ReplicaState = {
   latest: { [client: NodeId]: number };
   /** As the primary: how much of the log each backup has by its own word. */
   copied: { [backup: NodeId]: number };
+  /** As the primary: whether a write waits for its lag to pass. */
+  isLagging: boolean;
   /** As the primary: writes that wait for backups; `length` is the log's when they were appended. */
   waiting: { client: NodeId; serial: number; length: number }[];
   /** Reads by clients that have seen more than this replica has. */
@@ -176,7 +178,7 @@ const options = {
   replicas: option.nodes.or(3),
   /** Default "asynchronous". */
   mode: option.of<ReplicationMode>().or("asynchronous"),
-  /** How long after a write the primary sends its log to the backups: their lag. Default 0 ms: at once. */
+  /** How long after a write, at most, the primary sends its log to the backups: their lag. Default 0 ms: at once. */
   lagMs: option.number.where((ms) => ms >= 0 && ms < Infinity, "a time of 0 or more").or(0),
   /** The operator's commands: who becomes primary, and when by its own clock, from its boot, in this order. Default: none. */
   promotions: option.of<readonly { readonly node: NodeId; readonly atMs: Millis }[]>().or([]),
@@ -256,6 +258,7 @@ function answerReads(state: ReplicaState, out: PrimaryBackupOut, config: Primary
 }
 
 function sendLog(state: ReplicaState, out: PrimaryBackupOut, config: PrimaryBackupConfig): void {
+  state.isLagging = false;
   for (const backup of config.replicas) {
     if (backup !== state.self) out.send(backup, { kind: "Replicate", epoch: state.epoch, log: state.log });
   }
@@ -291,8 +294,10 @@ function request(
   state.waiting.push({ client, serial, length: state.log.length });
   answerReads(state, out, config);
   acknowledge(state, out, config);
-  if (config.lagMs === 0) sendLog(state, out, config);
-  else out.setTimer("send", [config.lagMs, config.lagMs]);
+  if (config.lagMs === 0) return sendLog(state, out, config);
+  // The oldest write sets the timer. If each one did, steady writes would never be sent.
+  if (!state.isLagging) out.setTimer("send", [config.lagMs, config.lagMs]);
+  state.isLagging = true;
 }
 
 /** A backup takes the log as it is; a shorter one of the same epoch was overtaken on its way. */
@@ -306,6 +311,7 @@ function replicate(
   if (!out.guard("ignores an old primary", message.epoch >= state.epoch)) return;
   if (message.epoch > state.epoch || message.log.length > state.log.length) {
     state.role = "backup";
+    state.isLagging = false;
     state.waiting = [];
     state.epoch = message.epoch;
     state.log = message.log;
@@ -341,7 +347,8 @@ function replicaOf(config: PrimaryBackupConfig): Replica {
         if (node === self && saved === null) out.setTimer(`promote-${index + 2}`, [atMs, atMs]);
       });
       out.save(disk);
-      return { role: isFirst ? "primary" : "backup", self, ...disk, copied: {}, waiting: [], early: [] };
+      const role = isFirst ? "primary" : "backup";
+      return { role, self, ...disk, copied: {}, isLagging: false, waiting: [], early: [] };
     },
     onMessage(state, message, from, out) {
       if (message.kind === "Request") request(state, message, from, out, config);

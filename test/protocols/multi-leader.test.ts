@@ -77,12 +77,12 @@ describe("multi-leader replication (Saito and Shapiro 2005)", () => {
   );
 
   test.each([
-    ["last write wins", { drops: 1 }, 4569],
-    ["last write wins", { crashes: { A: 1 }, restarts: { A: 1 } }, 14_527],
-    ["last write wins", { duplicates: 1 }, 60_110],
-    ["keep all", { drops: 1 }, 5480],
-    ["keep all", { crashes: { A: 1 }, restarts: { A: 1 } }, 17_199],
-    ["keep all", { duplicates: 1 }, 88_092],
+    ["last write wins", { drops: 1 }, 4600],
+    ["last write wins", { crashes: { A: 1 }, restarts: { A: 1 } }, 14_620],
+    ["last write wins", { duplicates: 1 }, 14_064],
+    ["keep all", { drops: 1 }, 6070],
+    ["keep all", { crashes: { A: 1 }, restarts: { A: 1 } }, 18_130],
+    ["keep all", { duplicates: 1 }, 18_484],
   ] as const)("exhaustively, %s, with %j: no run gets stuck before they agree", (conflicts, faults, distinct) => {
     const clients = { ann: [write("red", "A")], ben: [write("blue", "B")] };
     const found = explore({

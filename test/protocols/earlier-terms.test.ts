@@ -1,0 +1,44 @@
+/** A message from an earlier term, ballot or view arrives in a later one, and must count for nothing there. */
+import { describe, expect, test } from "vitest";
+import { checkLinearizable, crash, delay, duplicate, partition, raft, simulate, withClients } from "distlab";
+import { withoutGuards } from "distlab";
+import type { Fault, RaftOptions } from "distlab";
+
+describe("Raft: the refusal of an old AppendEntries reaches its sender, which leads again", () => {
+  const guard = "confirms only rounds of the current term";
+  const get = { kind: "get", key: "x" } as const;
+  const put = { kind: "put", key: "x", value: 1 } as const;
+
+  /** A restarts and is elected again. Then it is cut off with Zoe, who reads after Bob has written elsewhere. */
+  function verdict(late: Fault, options: RaftOptions, crashMs: number, guards: readonly string[]): string {
+    const server = (more: RaftOptions) =>
+      withoutGuards(raft({ members: 3, firstLeader: "A", ...options, ...more }), guards);
+    const nodes = withClients(server({ electionTimeoutMs: [150, 600] }), {
+      Ann: { servers: ["A"], operations: [get], pauseMs: [30, 30] },
+      Bob: { servers: ["B", "C"], operations: [put], pauseMs: [crashMs + 2000, crashMs + 2000] },
+      Zoe: { servers: ["A"], operations: [get], pauseMs: [crashMs + 2800, crashMs + 2800] },
+    });
+    const { history } = simulate({
+      protocol: { ...nodes, A: server({ electionTimeoutMs: [151, 151] }) },
+      network: { latencyMs: 5 },
+      faults: [
+        late,
+        crash("A", { atMs: crashMs, restartAtMs: crashMs + 1 }),
+        partition([["A", "Zoe"]], { atMs: crashMs + 1000 }),
+      ],
+      untilMs: crashMs + 3000,
+      trace: false,
+    });
+    return checkLinearizable(history).verdict;
+  }
+
+  const round = { from: "A", to: "B", message: "AppendEntries", nth: 2 };
+  test.each([
+    ["the request is late", delay({ ...round, byMs: 800 }), {}, 60],
+    ["a copy of it is late", duplicate({ ...round, to: "C", afterMs: 800 }), {}, 60],
+    ["with leases", duplicate({ ...round, nth: 60, afterMs: 800 }), { reads: "lease" } as const, 4510],
+  ])("%s: the read is fresh, and only because of the guard", (_name, late, options, crashMs) => {
+    const verdicts = [[], [guard]].map((guards) => verdict(late, options, crashMs, guards));
+    expect(verdicts).toEqual(["linearizable", "violation"]);
+  });
+});

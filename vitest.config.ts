@@ -1,20 +1,26 @@
 /**
- * Sets of tests: `library` and `unit` are `npm test`; `processes` starts kernels, servers, sandboxes and commands; `browser` needs
- * Chromium, `jupyter` Debian's nbclient and notebook, `packages` the npm registry, `windows` Wine; `seeds` runs each
- * protocol through 1,000 storms instead of 200; `full` is what takes too long for every change;
- * `pictures` writes those of the README.
+ * The sets of tests; `.ci/sets` says when each runs. `library`, `unit` and `isolated` are `npm test`; `processes` starts
+ * kernels, servers, sandboxes and commands; `browser` needs Chromium, `jupyter` Debian's nbclient and notebook,
+ * `packages` the npm registry, `windows` Wine; `seeds` runs each protocol under 1,000 fault schedules; `full` is what
+ * takes too long for every change; `pictures` writes those of the README.
  */
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
+import type { TestUserConfig } from "vitest/config";
 
 const alias = { distlab: fileURLToPath(new URL("./lib/index.ts", import.meta.url)) };
-/** Browsers, kernels and servers are real processes on a machine that does other things too: one more try each. */
-const slow = { testTimeout: 120_000, hookTimeout: 120_000, retry: 1 };
-/** An installation may have to fetch 50 MB. */
-const installing = { testTimeout: 600_000, hookTimeout: 600_000 };
 
-/** What only computes: these files need no modules of their own, and loading them again for each takes a third longer. */
-const computing = [
+const within = (ms: number) => ({ testTimeout: ms, hookTimeout: ms });
+const quick = within(60_000);
+/** Browsers, kernels and servers are real processes on a machine that does other things too. */
+const slow = within(120_000);
+/** An installation may have to fetch 50 MB. */
+const installing = within(600_000);
+
+const folders = (...names: string[]): string[] => names.map((name) => `test/${name}/**/*.test.ts`);
+const files = (...names: string[]): string[] => names.map((name) => `test/${name}.test.ts`);
+
+const computing = folders(
   "protocols",
   "verify",
   "sim",
@@ -25,13 +31,20 @@ const computing = [
   "what-if",
   "seeds",
   "adversary",
-].map((folder) => `test/${folder}/**/*.test.ts`);
+);
+
+/** Files that replace modules or globals (`vi.mock`, `vi.stubGlobal`). The others of `npm test` share their modules. */
+const mocking = [
+  ...folders("app/site/reader", "app/work"),
+  ...files("app/site/line-ends", "app/site/packed", "app/course/same-place"),
+];
 
 /** What runs programs of its own, and mostly waits for them. */
-const starting = ["cli", "kernel", "server", "cluster", "browser-kernel", "etcd", "grade"].map(
-  (folder) => `test/app/${folder}/**/*.test.ts`,
-);
-starting.push("test/real/**/*.test.ts");
+const starting = [
+  ...folders("app/cli", "app/kernel", "app/server", "app/cluster", "app/browser-kernel", "app/etcd", "app/grade"),
+  ...folders("real"),
+  ...files("grade/replay"),
+];
 
 /** Tests of the page that take a minute or more, and run with `full`. The others have a quick case of each part. */
 const longInBrowser = [
@@ -63,74 +76,47 @@ const longStarting = ["cli/real", "cli/update", "grade/killed", "grade/load", "g
   (name) => `test/app/${name}.test.ts`,
 );
 
-/** Makes the folder for what several test files need, so that it is made once. */
-const shared = "test/browser/shared-folder.ts";
+const elsewhere = [
+  ...folders("browser", "jupyter", "packages", "windows", "full"),
+  ...computing,
+  ...mocking,
+  ...starting,
+];
 
-const unit = { testTimeout: 60_000, hookTimeout: 60_000 };
+/** Makes the folder for what several test files need, so that it is made once. */
+const globalSetup = "test/browser/shared-folder.ts";
+
+type TestSet = TestUserConfig & { readonly name: string; readonly include: string[] };
+
+/** These take `distlab` from the library's sources. */
+const onSources: TestSet[] = [
+  { name: "library", include: computing, isolate: false, ...quick },
+  { name: "unit", include: ["test/**/*.test.ts"], exclude: elsewhere, isolate: false, ...quick },
+  { name: "isolated", include: mocking, ...quick },
+  { name: "processes", include: starting, exclude: longStarting, ...quick },
+  { name: "browser", include: folders("browser"), exclude: longInBrowser, globalSetup, ...slow },
+  { name: "jupyter", include: folders("jupyter"), ...slow },
+  { name: "seeds", include: folders("protocols"), env: { DISTLAB_SEEDS: "1000" }, testTimeout: 300_000 },
+];
+
+/** These use the built library, as a site does. */
+const onBuild: TestSet[] = [
+  { name: "packages", include: folders("packages"), ...installing },
+  { name: "windows", include: folders("windows"), ...installing },
+  { name: "pictures", include: files("full/pictures"), env: { DISTLAB_PICTURES: "write" }, ...installing },
+  { name: "full", include: [...folders("full"), ...longInBrowser, ...longStarting], globalSetup, ...installing },
+];
+
+export const testSets: readonly TestSet[] = [...onSources, ...onBuild];
+
+const tags = [{ name: "long", description: "Takes more than a second: left out of npm test, run by test:long." }];
 
 export default defineConfig({
   test: {
+    tags,
     projects: [
-      {
-        resolve: { alias },
-        test: { name: "library", include: computing, isolate: false, ...unit },
-      },
-      {
-        resolve: { alias },
-        test: {
-          name: "unit",
-          include: ["test/**/*.test.ts"],
-          exclude: [
-            "test/browser/**",
-            "test/jupyter/**",
-            "test/packages/**",
-            "test/windows/**",
-            "test/full/**",
-            ...computing,
-            ...starting,
-          ],
-          ...unit,
-        },
-      },
-      { resolve: { alias }, test: { name: "processes", include: starting, exclude: longStarting, ...unit } },
-      {
-        resolve: { alias },
-        test: {
-          name: "browser",
-          include: ["test/browser/**/*.test.ts"],
-          exclude: longInBrowser,
-          globalSetup: shared,
-          ...slow,
-        },
-      },
-      { resolve: { alias }, test: { name: "jupyter", include: ["test/jupyter/**/*.test.ts"], ...slow } },
-      { test: { name: "packages", include: ["test/packages/**/*.test.ts"], ...installing } },
-      { test: { name: "windows", include: ["test/windows/**/*.test.ts"], ...installing } },
-      {
-        resolve: { alias },
-        test: {
-          name: "seeds",
-          include: ["test/protocols/**/*.test.ts"],
-          env: { DISTLAB_SEEDS: "1000" },
-          testTimeout: 300_000,
-        },
-      },
-      {
-        test: {
-          name: "pictures",
-          include: ["test/full/pictures.test.ts"],
-          env: { DISTLAB_PICTURES: "write" },
-          ...installing,
-        },
-      },
-      {
-        test: {
-          name: "full",
-          include: ["test/full/**/*.test.ts", ...longInBrowser, ...longStarting],
-          globalSetup: shared,
-          ...installing,
-        },
-      },
+      ...onSources.map((test) => ({ resolve: { alias }, test: { ...test, tags } })),
+      ...onBuild.map((test) => ({ test: { ...test, tags } })),
     ],
   },
 });

@@ -89,7 +89,7 @@ describe("declarations", () => {
     expect(declarations.length).toBeGreaterThan(10);
   });
 
-  test.each([true, false])("are understood, with strict %s", (strict) => {
+  test.each([true, false])("are understood, with strict %s", { tags: "long" }, (strict) => {
     expect(faults(declarations, strict)).toEqual([]);
   });
 

@@ -8,7 +8,7 @@ import { notebookForm } from "./tidy/notebooks";
 import { machinePaths, registryHosts } from "./tidy/repository";
 import { describeProblem, isScript, ownFiles, readFile, stagedFiles } from "./tidy/source";
 import type { Problem, TextFile } from "./tidy/source";
-import { escapes, functionLength, hastyRemovals, openingComment, skippedTests } from "./tidy/style";
+import { hastyRemovals, openingComment, silencedLinter } from "./tidy/style";
 
 const root = fileURLToPath(new URL("..", import.meta.url)).replace(/\/$/, "");
 const paths = ownFiles(root);
@@ -62,20 +62,12 @@ test("every script opens with a comment that says what it is for", () => {
   expect(told(scripts.flatMap(openingComment))).toEqual([]);
 });
 
-test("functions have at most 60 lines", () => {
-  expect(told(scripts.flatMap(functionLength))).toEqual([]);
-});
-
-test("no any, no silenced errors", () => {
-  expect(told(scripts.filter(({ path }) => !path.startsWith("test/tidy/")).flatMap(escapes))).toEqual([]);
+test("the linter is silenced only with a reason", () => {
+  expect(told(scripts.filter(({ path }) => !path.startsWith("test/tidy/")).flatMap(silencedLinter))).toEqual([]);
 });
 
 test("folders are removed with patience", () => {
   expect(told(below("app", "lib").flatMap(hastyRemovals))).toEqual([]);
-});
-
-test("every test runs", () => {
-  expect(told(below("test").flatMap(skippedTests))).toEqual([]);
 });
 
 test("every committed notebook has the form of a chapter", () => {

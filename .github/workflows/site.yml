@@ -30,7 +30,7 @@ jobs:
       - id: pages
         uses: actions/configure-pages@v6
       - run: npm pkg set "homepage=${{ steps.pages.outputs.base_url }}"
-      - run: npx distlab site --out site
+      - run: npx --no distlab site --out site
       - uses: actions/upload-pages-artifact@v5
         with:
           path: site

@@ -30,7 +30,7 @@ jobs:
       - name: Check a right answer
         run: |
           cp solutions/09-sharding/hash-ring.ts exercises/09-sharding/
-          npx distlab check 09-sharding/hash-ring
+          npx --no distlab check 09-sharding/hash-ring
           git checkout exercises
-      - run: npx distlab site --out site
+      - run: npx --no distlab site --out site
       - run: npm test

@@ -1,17 +1,26 @@
-// `npm test`: makes the clone ready, checks style and types, then runs the tests.
-// `--project browser` and `--project jupyter` run those tests only; other arguments go to vitest.
+// `npm test`: makes the clone ready, checks style and types, then runs the tests without those tagged "long".
+// `--long` runs only those, and `--project browser` only that set; other arguments go to vitest.
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { root, setUp } from "./setup.mjs";
 
 setUp();
-const args = process.argv.slice(2);
+const given = process.argv.slice(2);
+const args = given.flatMap((word) => (word === "--long" ? ["--tagsFilter=long", ...filesWithLongTests()] : [word]));
 // Who names a file wants that file, whichever set it belongs to.
-const named = args.some((word) => word.endsWith(".test.ts")) ? ["processes", "browser", "full"] : ["processes"];
-const sets = ["library", "unit", ...(args.length === 0 ? [] : named)];
+const named = given.some((word) => word.endsWith(".test.ts")) ? ["processes", "browser", "full"] : ["processes"];
+const quick = ["library", "unit", "isolated"];
+const sets = args.length === 0 || given.includes("--long") ? quick : [...quick, ...named];
+const filter = args.length === 0 ? ["--tagsFilter=!long"] : [];
 const project = args.includes("--project") ? [] : sets.flatMap((name) => ["--project", name]);
+
+/** Vitest would load every file to look for the tag. */
+function filesWithLongTests() {
+  const paths = readdirSync(join(root, "test"), { recursive: true }).map((path) => join("test", path));
+  return paths.filter((path) => path.endsWith(".test.ts") && readFileSync(join(root, path), "utf8").includes('"long"'));
+}
 
 /** The script behind a package's program. What stands in node_modules/.bin is for a shell, and differs on Windows. */
 function scriptOf(name) {
@@ -41,4 +50,4 @@ const reporters = ["--reporter=./test/progress.ts"];
 if (report) reporters.push("--reporter=json", `--outputFile.json=${report}`);
 // Vitest would leave one core free for whoever watches, which is half of a machine with two.
 const workers = args.some((word) => word.startsWith("--maxWorkers")) ? [] : [`--maxWorkers=${availableParallelism()}`];
-step("The tests", scriptOf("vitest"), ["run", ...project, ...workers, ...reporters, ...args]);
+step("The tests", scriptOf("vitest"), ["run", ...project, ...filter, ...workers, ...reporters, ...args]);

@@ -74,7 +74,7 @@ export async function main(args: readonly string[]): Promise<number> {
     const figures = await etcdFigures(wanted.run);
     if (figures === undefined) {
       console.log(etcdMissing);
-      report(0, 0);
+      report(0, 0, [etcdMissing]);
       return 0;
     }
     console.log(textOf(figures));
@@ -89,9 +89,10 @@ export async function main(args: readonly string[]): Promise<number> {
 }
 
 /** As the tests write theirs, where DISTLAB_TEST_REPORT names a file. */
-function report(numPassedTests: number, numFailedTests: number): void {
+function report(numPassedTests: number, numFailedTests: number, skipped: readonly string[] = []): void {
   const path = process.env["DISTLAB_TEST_REPORT"];
-  if (path !== undefined) writeFileSync(path, JSON.stringify({ numPassedTests, numFailedTests, testResults: [] }));
+  if (path !== undefined)
+    writeFileSync(path, JSON.stringify({ numPassedTests, numFailedTests, skipped, testResults: [] }));
 }
 
 function textOf({ version, acknowledged, unknown, kills, why }: EtcdFigures): string {

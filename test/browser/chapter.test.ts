@@ -287,49 +287,47 @@ describe("a chapter", () => {
 });
 
 // In a tab, a kernel ends with its page.
-if (hasServer) {
-  describe("a chapter's kernel on the server", () => {
-    test("tells that the kernel was killed, and recovers by a restart", async () => {
-      const { page } = await open(context, server, chapter);
-      await run(page, "first");
-      await typeInto(page, "last", "process.kill(process.pid, 'SIGKILL');\nwhile (true) {}");
-      await cellOf(page, "last").getByRole("button", { name: "Run", exact: true }).click();
-      await kernelIs(page, "dead");
-      await page.getByText("The kernel stopped.", { exact: true }).first().waitFor();
-      await page.getByRole("button", { name: "Restart the kernel" }).click();
-      await kernelIs(page, "idle");
-      await run(page, "first");
-      expect(await outputOf(page, "first").textContent()).toContain("C");
-    });
-
-    test("goes on through a reload: the page goes on showing its output", async () => {
-      const { page } = await open(context, server, chapter);
-      await typeInto(
-        page,
-        "last",
-        "for (let i = 0; i < 12; i++) {\n  console.log('tick', i);\n  await new Promise((done) => setTimeout(done, 250));\n}",
-      );
-      await savedIs(page, "saved");
-      await cellOf(page, "last").getByRole("button", { name: "Run", exact: true }).click();
-      await outputOf(page, "last").getByText("tick 1").waitFor();
-      await page.reload();
-      await outputOf(page, "last").getByText("tick 11").waitFor({ timeout: 10_000 });
-      const lines = (await outputOf(page, "last").locator("pre").allTextContents()).join("\n").trim().split("\n");
-      expect(lines).toEqual(Array.from({ length: 12 }, (_, at) => `tick ${at}`));
-      await cellOf(page, "last")
-        .locator(".run-number", { hasText: /^\[\d+\]$/ })
-        .waitFor();
-    });
-
-    test("has its variables when the page is opened again", async () => {
-      const { page } = await open(context, server, chapter);
-      await run(page, "first");
-      await page.close();
-      const again = await open(context, server, chapter);
-      await typeInto(again.page, "last", "leader");
-      await run(again.page, "last");
-      expect(await outputOf(again.page, "last").textContent()).toContain("C");
-      expect(((await server.ask("api/kernels")) as KernelModel[]).length).toBe(1);
-    });
+describe.runIf(hasServer)("a chapter's kernel on the server", () => {
+  test("tells that the kernel was killed, and recovers by a restart", async () => {
+    const { page } = await open(context, server, chapter);
+    await run(page, "first");
+    await typeInto(page, "last", "process.kill(process.pid, 'SIGKILL');\nwhile (true) {}");
+    await cellOf(page, "last").getByRole("button", { name: "Run", exact: true }).click();
+    await kernelIs(page, "dead");
+    await page.getByText("The kernel stopped.", { exact: true }).first().waitFor();
+    await page.getByRole("button", { name: "Restart the kernel" }).click();
+    await kernelIs(page, "idle");
+    await run(page, "first");
+    expect(await outputOf(page, "first").textContent()).toContain("C");
   });
-}
+
+  test("goes on through a reload: the page goes on showing its output", async () => {
+    const { page } = await open(context, server, chapter);
+    await typeInto(
+      page,
+      "last",
+      "for (let i = 0; i < 12; i++) {\n  console.log('tick', i);\n  await new Promise((done) => setTimeout(done, 250));\n}",
+    );
+    await savedIs(page, "saved");
+    await cellOf(page, "last").getByRole("button", { name: "Run", exact: true }).click();
+    await outputOf(page, "last").getByText("tick 1").waitFor();
+    await page.reload();
+    await outputOf(page, "last").getByText("tick 11").waitFor({ timeout: 10_000 });
+    const lines = (await outputOf(page, "last").locator("pre").allTextContents()).join("\n").trim().split("\n");
+    expect(lines).toEqual(Array.from({ length: 12 }, (_, at) => `tick ${at}`));
+    await cellOf(page, "last")
+      .locator(".run-number", { hasText: /^\[\d+\]$/ })
+      .waitFor();
+  });
+
+  test("has its variables when the page is opened again", async () => {
+    const { page } = await open(context, server, chapter);
+    await run(page, "first");
+    await page.close();
+    const again = await open(context, server, chapter);
+    await typeInto(again.page, "last", "leader");
+    await run(again.page, "last");
+    expect(await outputOf(again.page, "last").textContent()).toContain("C");
+    expect(((await server.ask("api/kernels")) as KernelModel[]).length).toBe(1);
+  });
+});

@@ -79,7 +79,7 @@ describe("an exercise's file", () => {
   });
 
   // Files on a disk, which others change, too.
-  if (hasServer) {
+  describe.runIf(hasServer)("on a server", () => {
     test("is saved before Check runs its cell, where the server has no grader", async () => {
       const { page } = await open(context, server, chapter);
       await write(page, answer);
@@ -122,5 +122,5 @@ describe("an exercise's file", () => {
       await exerciseOf(again.page).getByText("// kept in this browser").waitFor();
       await poll(file).toBe("// kept in this browser\n");
     });
-  }
+  });
 });

@@ -141,16 +141,14 @@ if (keepsWork) {
 }
 
 // On a site nobody puts files into the folder.
-if (hasServer) {
-  test("a notebook whose name has signs of its own opens, and no other", async () => {
-    const name = "What is 50 %25 of #3?";
-    const source = { cells: [], metadata: {}, nbformat: 4, nbformat_minor: 5 };
-    const cell = { cell_type: "markdown", id: "title", metadata: {}, source: "# A strange name" };
-    writeFileSync(course.notebook(name), JSON.stringify({ ...source, cells: [cell] }));
-    const home = await page("");
-    await home.getByRole("main").getByRole("link", { name: "A strange name" }).click();
-    await home.getByRole("heading", { name: "A strange name" }).waitFor();
-    await home.reload();
-    await home.getByRole("heading", { name: "A strange name" }).waitFor();
-  });
-}
+test.runIf(hasServer)("a notebook whose name has signs of its own opens, and no other", async () => {
+  const name = "What is 50 %25 of #3?";
+  const source = { cells: [], metadata: {}, nbformat: 4, nbformat_minor: 5 };
+  const cell = { cell_type: "markdown", id: "title", metadata: {}, source: "# A strange name" };
+  writeFileSync(course.notebook(name), JSON.stringify({ ...source, cells: [cell] }));
+  const home = await page("");
+  await home.getByRole("main").getByRole("link", { name: "A strange name" }).click();
+  await home.getByRole("heading", { name: "A strange name" }).waitFor();
+  await home.reload();
+  await home.getByRole("heading", { name: "A strange name" }).waitFor();
+});

@@ -37,7 +37,7 @@ const mistakes: { readonly [solution: string]: readonly string[] } = {
   "2026-11-21 02-eight-fallacies/signed-message": ["the right messages are accepted in any order of arrival"],
 };
 
-test.each(played)("$id of $release", async ({ release, id, source }) => {
+test.each(played)("$id of $release", { tags: "long" }, async ({ release, id, source }) => {
   const failing = mistakes[`${release} ${id}`] ?? [];
   const result = await grading.checkFile({ root, id, source, types: false, drawings: "none" });
   expect(result.problems).toEqual([]);

@@ -67,7 +67,7 @@ const firstOfEach = grading
   .filter((id, index, ids) => index === 0 || chapterOf(id) !== chapterOf(ids[index - 1]!));
 
 /** Of all other exercises, and of all their answers, test/full/verdicts.test.ts says the same. */
-test.each(firstOfEach)("a wrong answer to %s", async (id) => {
+test.each(firstOfEach)("a wrong answer to %s", { tags: "long" }, async (id) => {
   const exercise = grading.loadExercise(root, id);
   let compared = 0;
   for (const { source } of answersTo(id).slice(1)) {

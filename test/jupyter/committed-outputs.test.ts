@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { runChapters } from "./run-chapters";
 
-test("distlab run --all --check reproduces every committed output", { timeout: 900_000, retry: 0 }, () => {
+test("distlab run --all --check reproduces every committed output", { timeout: 900_000 }, () => {
   const { status, text } = runChapters("--all", "--check");
   expect(status, text).toBe(0);
 });

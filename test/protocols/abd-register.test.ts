@@ -60,6 +60,7 @@ describe("the ABD register (Attiya, Bar-Noy and Dolev 1995)", () => {
     ["a message comes twice", { duplicates: 1 }, 237_329],
   ] as const)(
     "where %s as well, a write and two reads are linearizable in every interleaving",
+    { tags: "long" },
     (_, faults, distinct) => {
       const clients = { U: [write("u")], R: [read, read] };
       const protocol = abdRegister({ clients, asks: "one by one", retryMs: Infinity, pauseMs: [1, 9] });
@@ -110,7 +111,7 @@ describe("broken twins of the ABD register are caught", () => {
     expectTrace(caught.trace, "abd-register-without-write-back");
   });
 
-  test("a tag without the writer's name: two values under one tag", () => {
+  test("a tag without the writer's name: two values under one tag", { tags: "long" }, () => {
     const twin: Partial<AbdHandlers> = {
       queryReply: (state, reply, replica, out, config) => {
         const nameless = { ...state, self: "" };

@@ -34,7 +34,7 @@ describe("Chang and Roberts 1979", () => {
     );
   });
 
-  test("n = 64, mean over 1000 random orders: n·H(n) = 303.6 messages, within 2%", () => {
+  test("n = 64, mean over 1000 random orders: n·H(n) = 303.6 messages, within 2%", { tags: "long" }, () => {
     const random = createRandom(1);
     let total = 0;
     for (let round = 0; round < 1000; round++) {

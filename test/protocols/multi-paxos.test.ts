@@ -125,7 +125,7 @@ describe("exhaustively: A leads, C takes over", () => {
     ["proposes accepted entries again", slotAgreement, 16],
     ["never promises a lower ballot", slotAgreement, 16],
     ["applies no entry after a gap", sameMachine, 21],
-  ])("without '%s' that fails", (guard, property, steps) => {
+  ])("without '%s' that fails", { tags: "long" }, (guard, property, steps) => {
     const { counterexample } = takeover(multiPaxos({ firstLeader: "A" }), { knockedOut: [guard] });
     expect([counterexample?.property, counterexample?.steps]).toEqual([property.name, steps]);
     expectTrace(counterexample!.trace, `multi-paxos-without-${guard.replaceAll(/[^a-z]+/g, "-")}`);

@@ -19,7 +19,7 @@ function everything(protocol: ReturnType<typeof paxos>, more: Partial<ExploreOpt
 }
 
 describe("every run of two proposers, three acceptors and one learner", () => {
-  test("chooses one value at most, and from everywhere a value can still be chosen", () => {
+  test("chooses one value at most, and from everywhere a value can still be chosen", { tags: "long" }, () => {
     const properties = [agreement, somethingIsChosen, choiceIsPossible];
     const found = everything(paxos({ proposals, tries: 1, learners: ["B"] }), { properties });
     expect([found.complete, found.counterexample, found.distinct]).toEqual([true, undefined, 332_894]);
@@ -111,6 +111,7 @@ describe("two values are chosen with", () => {
 
   test.each(twins)(
     "$name, after $steps steps",
+    { tags: "long" },
     ({ name, steps, rules, options, more, dealings = { A: ["A"], B: ["A", "C"], C: ["C"] } }) => {
       const protocol = paxosWith(rules)({ proposals, tries: 1, learners: ["A", "C"], ...options });
       const found = everything(protocol, { within: paxosPromisesOnly(dealings), ...more });

@@ -165,10 +165,14 @@ describe("every run of four replicas, one request and links that keep their orde
       ["C", "Commit", [request]],
     ]);
 
-  test("with a primary that dies when one replica can execute: what that one executed survives the view change", () => {
-    const found = everything({ protocol: half("x"), within: upToView(1), firings: 2 });
-    expect([found.complete, found.counterexample, found.distinct]).toEqual([true, undefined, 261_772]);
-  });
+  test(
+    "with a primary that dies when one replica can execute: what that one executed survives the view change",
+    { tags: "long" },
+    () => {
+      const found = everything({ protocol: half("x"), within: upToView(1), firings: 2 });
+      expect([found.complete, found.counterexample, found.distinct]).toEqual([true, undefined, 261_772]);
+    },
+  );
 
   test("a new primary that ignores what was prepared executes something else under the same number", () => {
     const { counterexample } = everything({
@@ -236,7 +240,7 @@ describe("a traitor who leads view 1 and names another request than the one that
     expect([found.complete, found.counterexample, found.distinct]).toEqual([true, undefined, 245_195]);
   });
 
-  test("is believed by replicas that keep what it said before it showed the proof", () => {
+  test("is believed by replicas that keep what it said before it showed the proof", { tags: "long" }, () => {
     const knockedOut = ["a new primary proposes prepared requests again"];
     const { counterexample } = everything({ ...options, knockedOut });
     expect([counterexample?.property, counterexample?.steps]).toEqual([sameOrder.name, 30]);

@@ -152,20 +152,24 @@ describe("every interleaving, and the twin that does not wait", () => {
     expect(brokenBy(100, false)).toEqual(new Set(["read your writes", "monotonic reads"]));
   });
 
-  test("a write request that the network copies is written once; without the numbers it is written twice, over what came between", () => {
-    const clients = { U: [write("u")], V: [write("v"), read("A")] };
-    const copied = (knockedOut: readonly string[]): Exploration =>
-      explore({
-        protocol: primaryBackup({ replicas: ["A", "B"], clients, timeoutMs: 1000, carryPosition: true }),
-        properties: keepsAll,
-        firings: 3,
-        faults: { duplicates: 1 },
-        knockedOut,
-      });
-    const right = copied([]);
-    expect([right.holds, right.complete, right.distinct]).toEqual([true, true, 11_240]);
-    const caught = copied(["applies each request once"]).counterexample!;
-    expect(caught.property).toBe("read your writes");
-    expectTrace(caught.trace, "primary-backup-copied-write-request");
-  });
+  test(
+    "a write request that the network copies is written once; without the numbers it is written twice, over what came between",
+    { tags: "long" },
+    () => {
+      const clients = { U: [write("u")], V: [write("v"), read("A")] };
+      const copied = (knockedOut: readonly string[]): Exploration =>
+        explore({
+          protocol: primaryBackup({ replicas: ["A", "B"], clients, timeoutMs: 1000, carryPosition: true }),
+          properties: keepsAll,
+          firings: 3,
+          faults: { duplicates: 1 },
+          knockedOut,
+        });
+      const right = copied([]);
+      expect([right.holds, right.complete, right.distinct]).toEqual([true, true, 11_240]);
+      const caught = copied(["applies each request once"]).counterexample!;
+      expect(caught.property).toBe("read your writes");
+      expectTrace(caught.trace, "primary-backup-copied-write-request");
+    },
+  );
 });

@@ -236,7 +236,7 @@ describe("a leader that changes the members before it has committed anything (ra
   const within = (world: World): boolean => inOrder(world) && world.messages.every(isNews);
   const rule = "commits an entry of its own term before it changes the members";
 
-  test("two majorities that do not meet, in 21 steps", () => {
+  test("two majorities that do not meet, in 21 steps", { tags: "long" }, () => {
     const { counterexample } = search(4, operators, { within, firings: 2, knockedOut: [rule] });
     expect([counterexample?.property, counterexample?.steps]).toEqual(["a leader has every committed entry", 21]);
     expectTrace(counterexample!.trace, "raft-membership-bug-2015");

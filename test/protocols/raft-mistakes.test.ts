@@ -30,7 +30,7 @@ function everything(protocol: Raft, more: Partial<ExploreOptions> = {}): Explora
   });
 }
 
-test("in every run of this size figure 3 holds", () => {
+test("in every run of this size figure 3 holds", { tags: "long" }, () => {
   const found = everything(raft(options));
   expect([found.complete, found.counterexample, found.distinct]).toMatchInlineSnapshot(`
     [
@@ -61,13 +61,13 @@ describe("without a line of the paper", () => {
     ["the entry before the new ones must match", "a leader has every committed entry", 8],
     ["removes only conflicting entries", "a leader has every committed entry", 24],
     ["counts only votes from its own term", "at most one leader per term", 9],
-  ])("%s: %s fails after %i steps", (guard, property, steps) => {
+  ])("%s: %s fails after %i steps", { tags: "long" }, (guard, property, steps) => {
     const { counterexample } = everything(raft(options), { knockedOut: [guard] });
     expect([counterexample?.property, counterexample?.steps]).toEqual([property, steps]);
     expectTrace(counterexample!.trace, `raft-without-${guard.replaceAll(/[^a-z]+/g, "-")}`);
   });
 
-  test("figure 8: entries of older terms, counted on a majority, are lost in 17 steps", () => {
+  test("figure 8: entries of older terms, counted on a majority, are lost in 17 steps", { tags: "long" }, () => {
     const { counterexample } = everything(raft(options), {
       knockedOut: ["counts replicas only for entries of its own term"],
     });
@@ -122,7 +122,7 @@ describe("broken twins", () => {
     },
   ];
 
-  test.each(twins)("a server that $name", ({ name, members, rules }) => {
+  test.each(twins)("a server that $name", { tags: "long" }, ({ name, members, rules }) => {
     const { counterexample } = everything(raftWith(rules)({ ...options, members }));
     expect(counterexample, "no run was found").toBeDefined();
     expectTrace(counterexample!.trace, `raft-that-${name.replaceAll(/[^a-z]+/g, "-")}`);

@@ -96,7 +96,7 @@ describe("leases in storms", () => {
 describe("broken twins, and the shortest run of each", () => {
   const judge = [linearizable(models.keyValue())];
 
-  test("a leader that answers without hearing from a majority: a stale read", () => {
+  test("a leader that answers without hearing from a majority: a stale read", { tags: "long" }, () => {
     const { counterexample } = explore({
       protocol: store(
         { members: 3, firstLeader: "A", entriesPerMessage: 1 },

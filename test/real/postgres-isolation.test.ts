@@ -127,136 +127,135 @@ test("a waiting transaction goes on when the other has ended", async () => {
 });
 
 const address = process.env["DISTLAB_POSTGRES"] ?? "";
-if (address === "") console.log("A PostgreSQL server is tried only where DISTLAB_POSTGRES holds its address.");
-else
-  describe("PostgreSQL", () => {
-    const folder = join("isolation", String(process.pid));
-    let sessions: { readonly [name in Name]: PostgresDatabase };
-    let observer: PostgresDatabase;
-    const processes: { [name: string]: unknown } = {};
 
-    beforeAll(async () => {
-      observer = await openOnServer(folder, address);
-      await observer.query("create table item (name text primary key, value int)");
-      sessions = { T1: await openOnServer(folder, address), T2: await openOnServer(folder, address) };
-      for (const name of names) {
-        await sessions[name].query("set deadlock_timeout = '1min'");
-        processes[name] = (await sessions[name].query("select pg_backend_pid() as id"))[0]!["id"];
-      }
-    });
-    afterAll(async () => {
-      for (const name of names) await sessions[name].close();
-      await observer.remove();
-    });
+describe.skipIf(address === "")("PostgreSQL at DISTLAB_POSTGRES", () => {
+  const folder = join("isolation", String(process.pid));
+  let sessions: { readonly [name in Name]: PostgresDatabase };
+  let observer: PostgresDatabase;
+  const processes: { [name: string]: unknown } = {};
 
-    const sqlOf = (statement: Statement): string => {
-      switch (statement.kind) {
-        case "Read":
-          return `select value from item where name = '${statement.row}'`;
-        case "Count":
-          return `select count(*)::int as value from item where name like '${statement.rows}%'`;
-        case "Write":
-          return `insert into item values ('${statement.row}', ${statement.value})
-          on conflict (name) do update set value = excluded.value`;
-        case "Remove":
-          return `delete from item where name = '${statement.row}'`;
-        case "Lock":
-          return `select name as value from item where name like '${statement.rows}%' order by name limit 1
-          for update ${statement.skipLocked ? "skip locked" : ""}`;
-        case "Commit":
-          return "commit";
-        case "Abort":
-          return "rollback";
-      }
-    };
-
-    const whyRefused: { readonly [code: string]: Answer } = {
-      "40001": { kind: "Refused", why: "a row has changed" },
-      "40P01": { kind: "Refused", why: "deadlock" },
-    };
-
-    async function postgres(level: string, rows: Anomaly["example"]["rows"]): Promise<Engine> {
-      // After a failure, a transaction may still be open.
-      for (const name of names) await sessions[name].query("rollback");
-      await observer.query("truncate item");
-      for (const [name, value] of Object.entries(rows))
-        await observer.query(`insert into item values ('${name}', ${value})`);
-      for (const name of names) await sessions[name].query(`begin isolation level ${level}`);
-      const asked = new Map<Name, Promise<void>>();
-      let told: Told[] = [];
-      const run = async (client: Name, statement: Statement): Promise<void> => {
-        const session = sessions[client];
-        const answer = await session.query(sqlOf(statement)).then(
-          ([row]): Answer => {
-            const plain = { Write: "Done", Remove: "Done", Commit: "Committed", Abort: "Aborted" } as const;
-            if (statement.kind in plain) return { kind: plain[statement.kind as keyof typeof plain] };
-            return { kind: "Found", value: (row?.["value"] ?? null) as number | string | null };
-          },
-          async (error: { code: string }): Promise<Answer> => {
-            await session.query("rollback");
-            return whyRefused[error.code] ?? Promise.reject(error);
-          },
-        );
-        told.push({ to: client, answer });
-        asked.delete(client);
-      };
-      /** How many of these wait for a lock. */
-      const waitingOf = async (clients: readonly Name[]): Promise<number> => {
-        const ids = clients.map((client) => processes[client]).join();
-        const [row] = await observer.query(
-          `select count(*)::int from unnest('{${ids}}'::int[]) as id where cardinality(pg_blocking_pids(id)) > 0`,
-        );
-        return Number(row!["count"]);
-      };
-      return {
-        async ask(client, statement) {
-          told = [];
-          // Of a deadlock's sessions, the one that looks for it is aborted: here the last one that has to wait.
-          if (asked.size > 0) await sessions[client].query("set local deadlock_timeout = '1ms'");
-          asked.set(client, run(client, statement));
-          // Until each session has answered or waits. If all wait, this is a deadlock, which the server ends.
-          for (let isSettled = false; !isSettled;) {
-            const open = [...asked.keys()];
-            const waiting = await waitingOf(open);
-            isSettled = asked.size === open.length && waiting === open.length && open.length < names.length;
-          }
-          // Two sessions answer in any order.
-          return told.toSorted((one, other) => Number(other.to === client) - Number(one.to === client));
-        },
-        async rows() {
-          const all = await observer.query("select name, value from item");
-          return Object.fromEntries(all.map(({ name, value }) => [String(name), Number(value)]));
-        },
-      };
+  beforeAll(async () => {
+    observer = await openOnServer(folder, address);
+    await observer.query("create table item (name text primary key, value int)");
+    sessions = { T1: await openOnServer(folder, address), T2: await openOnServer(folder, address) };
+    for (const name of names) {
+      await sessions[name].query("set deadlock_timeout = '1min'");
+      processes[name] = (await sessions[name].query("select pg_backend_pid() as id"))[0]!["id"];
     }
+  });
+  afterAll(async () => {
+    for (const name of names) await sessions[name].close();
+    await observer.remove();
+  });
 
-    const same = [
-      ["read uncommitted", "read committed"],
-      ["read committed", "read committed"],
-      ["repeatable read", "snapshot"],
-    ] as const;
-    describe.each(same)("%s is the library's level %s", (theirs, ours) => {
-      test.each(examples)(
-        "$name",
-        async ({ example }) => {
-          for (const turns of orders(example)) {
-            const expected = await play(library(ours, example.rows), example, turns);
-            expect(await play(await postgres(theirs, example.rows), example, turns), turns.join(" ")).toEqual(expected);
-          }
+  const sqlOf = (statement: Statement): string => {
+    switch (statement.kind) {
+      case "Read":
+        return `select value from item where name = '${statement.row}'`;
+      case "Count":
+        return `select count(*)::int as value from item where name like '${statement.rows}%'`;
+      case "Write":
+        return `insert into item values ('${statement.row}', ${statement.value})
+          on conflict (name) do update set value = excluded.value`;
+      case "Remove":
+        return `delete from item where name = '${statement.row}'`;
+      case "Lock":
+        return `select name as value from item where name like '${statement.rows}%' order by name limit 1
+          for update ${statement.skipLocked ? "skip locked" : ""}`;
+      case "Commit":
+        return "commit";
+      case "Abort":
+        return "rollback";
+    }
+  };
+
+  const whyRefused: { readonly [code: string]: Answer } = {
+    "40001": { kind: "Refused", why: "a row has changed" },
+    "40P01": { kind: "Refused", why: "deadlock" },
+  };
+
+  async function postgres(level: string, rows: Anomaly["example"]["rows"]): Promise<Engine> {
+    // After a failure, a transaction may still be open.
+    for (const name of names) await sessions[name].query("rollback");
+    await observer.query("truncate item");
+    for (const [name, value] of Object.entries(rows))
+      await observer.query(`insert into item values ('${name}', ${value})`);
+    for (const name of names) await sessions[name].query(`begin isolation level ${level}`);
+    const asked = new Map<Name, Promise<void>>();
+    let told: Told[] = [];
+    const run = async (client: Name, statement: Statement): Promise<void> => {
+      const session = sessions[client];
+      const answer = await session.query(sqlOf(statement)).then(
+        ([row]): Answer => {
+          const plain = { Write: "Done", Remove: "Done", Commit: "Committed", Abort: "Aborted" } as const;
+          if (statement.kind in plain) return { kind: plain[statement.kind as keyof typeof plain] };
+          return { kind: "Found", value: (row?.["value"] ?? null) as number | string | null };
         },
-        60_000,
+        async (error: { code: string }): Promise<Answer> => {
+          await session.query("rollback");
+          return whyRefused[error.code] ?? Promise.reject(error);
+        },
       );
-    });
+      told.push({ to: client, answer });
+      asked.delete(client);
+    };
+    /** How many of these wait for a lock. */
+    const waitingOf = async (clients: readonly Name[]): Promise<number> => {
+      const ids = clients.map((client) => processes[client]).join();
+      const [row] = await observer.query(
+        `select count(*)::int from unnest('{${ids}}'::int[]) as id where cardinality(pg_blocking_pids(id)) > 0`,
+      );
+      return Number(row!["count"]);
+    };
+    return {
+      async ask(client, statement) {
+        told = [];
+        // Of a deadlock's sessions, the one that looks for it is aborted: here the last one that has to wait.
+        if (asked.size > 0) await sessions[client].query("set local deadlock_timeout = '1ms'");
+        asked.set(client, run(client, statement));
+        // Until each session has answered or waits. If all wait, this is a deadlock, which the server ends.
+        for (let isSettled = false; !isSettled;) {
+          const open = [...asked.keys()];
+          const waiting = await waitingOf(open);
+          isSettled = asked.size === open.length && waiting === open.length && open.length < names.length;
+        }
+        // Two sessions answer in any order.
+        return told.toSorted((one, other) => Number(other.to === client) - Number(one.to === client));
+      },
+      async rows() {
+        const all = await observer.query("select name, value from item");
+        return Object.fromEntries(all.map(({ name, value }) => [String(name), Number(value)]));
+      },
+    };
+  }
 
-    // Its serializable level refuses fewer transactions than the library's, and sooner: only the result must be right.
+  const same = [
+    ["read uncommitted", "read committed"],
+    ["read committed", "read committed"],
+    ["repeatable read", "snapshot"],
+  ] as const;
+  describe.each(same)("%s is the library's level %s", (theirs, ours) => {
     test.each(examples)(
-      "serializable: $name has the result of a serial order",
+      "$name",
       async ({ example }) => {
         for (const turns of orders(example)) {
-          const { log, isSerial: isRight } = await play(await postgres("serializable", example.rows), example, turns);
-          expect(isRight, log.join("\n")).toBe(true);
+          const expected = await play(library(ours, example.rows), example, turns);
+          expect(await play(await postgres(theirs, example.rows), example, turns), turns.join(" ")).toEqual(expected);
         }
       },
       60_000,
     );
   });
+
+  // Its serializable level refuses fewer transactions than the library's, and sooner: only the result must be right.
+  test.each(examples)(
+    "serializable: $name has the result of a serial order",
+    async ({ example }) => {
+      for (const turns of orders(example)) {
+        const { log, isSerial: isRight } = await play(await postgres("serializable", example.rows), example, turns);
+        expect(isRight, log.join("\n")).toBe(true);
+      }
+    },
+    60_000,
+  );
+});

@@ -22,7 +22,7 @@ const volley: Protocol<{ got: number }, { kind: "Ball"; hops: number }, "idle", 
   onTimer() {},
 };
 
-test("memory is as good as flat from half a million events to three million", () => {
+test("memory is as good as flat from half a million events to three million", { tags: "long" }, () => {
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc") as () => void;
   const measured: number[] = [];

@@ -10,7 +10,7 @@ import { appLayers, learnerLayers, libraryLayers } from "./layers";
 import { machinePaths, registryHosts } from "./repository";
 import { importsOf, stagedFiles } from "./source";
 import type { Problem } from "./source";
-import { escapes, functionLength, hastyRemovals, openingComment, skippedTests } from "./style";
+import { hastyRemovals, openingComment, silencedLinter } from "./style";
 
 const file = (path: string, text: string) => ({ path, text });
 const lines = (problems: readonly Problem[]) => problems.map(({ line }) => line);
@@ -186,59 +186,20 @@ describe("style", () => {
     expect(opens("// todo\n")).toBe(false);
   });
 
-  test.each([
-    ["function f() {", "}"],
-    ["const f = () => {", "};"],
-    ["class C { method() {", "} }"],
-    ["class C { constructor() {", "} }"],
-    ["test('a', () => {", "});"],
-  ])("%s … of 61 lines is too long, of 60 is not", (open, close) => {
-    const of = (count: number) => functionLength(file("a.ts", `\n${open}\n${"x;\n".repeat(count - 2)}${close}`));
-    expect(of(60)).toEqual([]);
-    expect(lines(of(61))).toEqual([2]);
+  test.each(["// oxlint-disable-next-line no-var", "/* eslint-disable */"])("%s is found", (code) => {
+    expect(lines(silencedLinter(file("a.ts", `\n${code}`)))).toEqual([2]);
   });
 
-  test("a suite of tests is as long as it needs to be", () => {
-    expect(functionLength(file("a.ts", `describe("x", () => {\n${"x;\n".repeat(100)}});`))).toEqual([]);
-    expect(functionLength(file("a.ts", `describe.each([1])("x", () => {\n${"x;\n".repeat(100)}});`))).toEqual([]);
-  });
-
-  test.each([
-    "let x: any;",
-    "x as any;",
-    "// @ts-ignore",
-    "// @ts-expect-error",
-    "// oxlint-disable-next-line no-var",
-    "/* eslint-disable */",
-  ])("%s is found", (code) => {
-    expect(lines(escapes(file("a.ts", `\n${code}`)))).toEqual([2]);
-  });
-
-  test("words that only look alike are not, and one line may be silenced with its reason", () => {
-    expect(escapes(file("a.ts", "const any = 'any'; // any of them"))).toEqual([]);
+  test("one line may be silenced with its reason", () => {
     expect(
-      escapes(file("a.ts", "// oxlint-disable-next-line no-await-in-loop -- one after the other is meant")),
+      silencedLinter(file("a.ts", "// oxlint-disable-next-line no-await-in-loop -- one after the other is meant")),
     ).toEqual([]);
-  });
-
-  test.each([
-    "test.skip('a', f)",
-    "describe.only('a', f)",
-    "it.todo('a')",
-    "test.skipIf(x)('a', f)",
-    "test.each([1]).skip('a', f)",
-  ])("%s", (code) => {
-    expect(skippedTests(file("a.test.ts", code))).toHaveLength(1);
   });
 
   test("a folder that is removed in one attempt is found", () => {
     const removal = (more: string) => file("a.ts", `await rm(folder, { recursive: true${more} });`);
     expect(lines(hastyRemovals(removal("")))).toEqual([1]);
     expect(hastyRemovals(removal(", maxRetries: 5"))).toEqual([]);
-  });
-
-  test("a field that is called only is no skipped test", () => {
-    expect(skippedTests(file("a.test.ts", "options.only(1); it.each([1])('a', f)"))).toEqual([]);
   });
 });
 

@@ -65,7 +65,12 @@ export function stagedFiles(root: string, folder: string): TextFile[] {
   const listed = git(root, ["ls-files", "-z", "--", folder]);
   if (listed === undefined) return filesBelow(root, folder).map((path) => readFile(root, path));
   const paths = listed.split("\0").filter((path) => path !== "");
-  return paths.map((path) => ({ path, text: git(root, ["show", `:${path}`]) ?? readFile(root, path).text }));
+  const changed = new Set(git(root, ["diff", "--name-only", "--relative", "-z", "--", folder])?.split("\0"));
+  return paths.map((path) => {
+    const staged = changed.has(path) ? git(root, ["show", `:${path}`]) : undefined;
+    // A clone on Windows may have other line ends than git has.
+    return { path, text: staged ?? readFile(root, path).text.replaceAll("\r\n", "\n") };
+  });
 }
 
 function git(root: string, args: readonly string[]): string | undefined {

@@ -38,41 +38,45 @@ function possible(run: Run, event: number): readonly Intervention[] {
   ];
 }
 
-test("in 100 runs of all sorts, three changes one after the other leave what came before as it was", () => {
-  const tried = new Map<string, number>();
-  for (let number = 1; number <= 100; number++) {
-    const random = createRandom(number, "what if");
-    let run = simulate(randomOptions(number));
-    for (let turn = 0; turn < 3; turn++) {
-      const event = random.index(run.trace.events.length);
-      const choices = possible(run, event);
-      const change = choices[random.index(choices.length)];
-      if (change === undefined) break;
-      const other = whatIf(run, event, change);
-      // A cut is named by its place in the schedule, which may have changed.
-      const before = ({ trace }: Run) =>
-        trace.events
-          .filter(({ at }) => at < other.atMs)
-          .map((each) => (each.kind === "cut" || each.kind === "heal" ? { ...each, id: 0 } : each));
-      expect(before(other.run), `run ${number}: ${JSON.stringify(change)} at ${other.atMs}`).toEqual(before(run));
-      expect(before(run).length).toBeGreaterThan(event);
-      tried.set(change.kind, (tried.get(change.kind) ?? 0) + 1);
-      run = other.run;
+test(
+  "in 100 runs of all sorts, three changes one after the other leave what came before as it was",
+  { tags: "long" },
+  () => {
+    const tried = new Map<string, number>();
+    for (let number = 1; number <= 100; number++) {
+      const random = createRandom(number, "what if");
+      let run = simulate(randomOptions(number));
+      for (let turn = 0; turn < 3; turn++) {
+        const event = random.index(run.trace.events.length);
+        const choices = possible(run, event);
+        const change = choices[random.index(choices.length)];
+        if (change === undefined) break;
+        const other = whatIf(run, event, change);
+        // A cut is named by its place in the schedule, which may have changed.
+        const before = ({ trace }: Run) =>
+          trace.events
+            .filter(({ at }) => at < other.atMs)
+            .map((each) => (each.kind === "cut" || each.kind === "heal" ? { ...each, id: 0 } : each));
+        expect(before(other.run), `run ${number}: ${JSON.stringify(change)} at ${other.atMs}`).toEqual(before(run));
+        expect(before(run).length).toBeGreaterThan(event);
+        tried.set(change.kind, (tried.get(change.kind) ?? 0) + 1);
+        run = other.run;
+      }
     }
-  }
-  expect([...tried.keys()].toSorted()).toEqual([
-    "clock",
-    "crash",
-    "cut",
-    "delay",
-    "drop",
-    "duplicate",
-    "heal",
-    "pause",
-    "restart",
-    "resume",
-  ]);
-});
+    expect([...tried.keys()].toSorted()).toEqual([
+      "clock",
+      "crash",
+      "cut",
+      "delay",
+      "drop",
+      "duplicate",
+      "heal",
+      "pause",
+      "restart",
+      "resume",
+    ]);
+  },
+);
 
 describe("a change takes effect", () => {
   const run = simulate({ protocol: stream(5, 100), network: { latencyMs: 40 } });

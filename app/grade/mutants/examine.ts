@@ -71,6 +71,15 @@ export async function examine(root: string, id: string, isExplained = false): Pr
   return { id, wrong, right, stub, unread, missing: [...missing(id, plausible, variants.length), ...missingWords] };
 }
 
+/** Judges the solution alone. */
+export async function solutionFault(root: string, id: string): Promise<string | undefined> {
+  const { solution } = grading.exerciseFiles(root, id);
+  const source = readFileSync(solution, "utf8");
+  const result = await grading.checkFile({ root, id, source, types: false, drawings: "none", timeMsMax: 600_000 });
+  const fault = rightFault(result);
+  return fault && `${relative(root, solution)} ${fault}`;
+}
+
 const faultOf = (fault: string | undefined): { readonly fault?: string } => (fault === undefined ? {} : { fault });
 
 function missing(id: string, plausible: number, variants: number): readonly string[] {

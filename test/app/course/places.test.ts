@@ -79,27 +79,28 @@ function findAsNobody(course: string, cwd: string): string {
   return execFileSync(process.execPath, [program], { cwd: "/", encoding: "utf8", ...ids }).trim();
 }
 
-/** On Windows a folder's mode forbids nothing. */
-const guarded = process.platform === "win32" ? [] : ["a checkout that cannot be written"];
-
-test.each(guarded)("%s keeps only the answers of its owner", () => {
-  const course = folder("clone");
-  const cwd = folder("clone", "docs");
-  const state = folder("clone", ".distlab");
-  writeFileSync(join(cwd, "readme.md"), "");
-  chmodSync(base, 0o755);
-  chmodSync(course, 0o555);
-  try {
-    if (process.getuid?.() === 0) {
-      expect(findAsNobody(course, cwd)).toBe(join(base, "home", "distlab"));
-      chownSync(state, 65_534, 65_534);
+// On Windows a folder's mode forbids nothing.
+test.skipIf(process.platform === "win32")(
+  "a checkout that cannot be written keeps only the answers of its owner",
+  () => {
+    const course = folder("clone");
+    const cwd = folder("clone", "docs");
+    const state = folder("clone", ".distlab");
+    writeFileSync(join(cwd, "readme.md"), "");
+    chmodSync(base, 0o755);
+    chmodSync(course, 0o555);
+    try {
+      if (process.getuid?.() === 0) {
+        expect(findAsNobody(course, cwd)).toBe(join(base, "home", "distlab"));
+        chownSync(state, 65_534, 65_534);
+      }
+      chmodSync(state, 0o555);
+      expect(findAsNobody(course, cwd)).toBe(course);
+    } finally {
+      chmodSync(course, 0o755);
     }
-    chmodSync(state, 0o555);
-    expect(findAsNobody(course, cwd)).toBe(course);
-  } finally {
-    chmodSync(course, 0o755);
-  }
-});
+  },
+);
 
 test("a project may have the course under the name distlab, which can also be the library alone", () => {
   const course = folder("project", "node_modules", "distlab");

@@ -8,7 +8,7 @@ import { checkLinearizable, models } from "distlab";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { carryOut, NobodyListens, statusOf } from "../../../app/etcd/gateway";
 import { runEtcd } from "../../../app/etcd/run";
-import { apiOf, etcdEnvironment, etcdMissing, etcdVersion } from "../../../app/etcd/servers";
+import { apiOf, etcdEnvironment, etcdVersion } from "../../../app/etcd/servers";
 
 let folder: string;
 beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), "distlab-test-etcd-"))));
@@ -25,31 +25,28 @@ test("each version is asked where it has its keys, and one that is too old is na
   expect(() => apiOf("3.2.17")).toThrow("etcd 3.2.17 is installed here; 3.3 or newer is needed");
 });
 
-const version = etcdVersion();
-if (version === undefined) {
-  console.log(etcdMissing);
-} else {
-  describe(`etcd ${version}`, () => {
-    test("is linearizable while its leader is killed under load, and its history is one that a checker can refuse", async () => {
-      const options = {
-        folder: join(folder, "run"),
-        version,
-        seed: 1,
-        seconds: 4,
-        clients: 4,
-        reads: "linearizable",
-      } as const;
-      const { verdict, kills, acknowledged, history } = await runEtcd(options);
-      expect(verdict).toBe("linearizable");
-      expect(kills.length).toBeGreaterThan(0);
-      expect(kills.every(({ silentMs }) => silentMs !== null && silentMs > 0)).toBe(true);
-      expect(acknowledged).toBeGreaterThan(50);
-      const last = history.findLast(({ client }) => client === "reader")!;
-      const wrong = history.map((entry) => (entry === last ? { ...last, result: "nobody wrote this" } : entry));
-      expect(checkLinearizable(wrong, models.keyValue()).verdict).toBe("violation");
-    }, 60_000);
-  });
-}
+const version = etcdVersion() ?? "";
+
+describe.skipIf(version === "")("an installed etcd", () => {
+  test("is linearizable while its leader is killed under load, and its history is one that a checker can refuse", async () => {
+    const options = {
+      folder: join(folder, "run"),
+      version,
+      seed: 1,
+      seconds: 4,
+      clients: 4,
+      reads: "linearizable",
+    } as const;
+    const { verdict, kills, acknowledged, history } = await runEtcd(options);
+    expect(verdict).toBe("linearizable");
+    expect(kills.length).toBeGreaterThan(0);
+    expect(kills.every(({ silentMs }) => silentMs !== null && silentMs > 0)).toBe(true);
+    expect(acknowledged).toBeGreaterThan(50);
+    const last = history.findLast(({ client }) => client === "reader")!;
+    const wrong = history.map((entry) => (entry === last ? { ...last, result: "nobody wrote this" } : entry));
+    expect(checkLinearizable(wrong, models.keyValue()).verdict).toBe("violation");
+  }, 60_000);
+});
 
 describe("the gateway", () => {
   const calls: { path: string; body: unknown }[] = [];

@@ -135,10 +135,10 @@ describe(`a program in the sandbox (here: ${sandbox.level})`, () => {
     expect(report).toMatch(/^refused ESRCH/);
   });
 
-  it("is ended when it runs for ever, and nothing of it stays", async () => {
+  it("is ended when it runs for ever, and nothing of it stays", async ({ skip }) => {
     const judged = await run("setInterval(() => undefined, 1000); say(process.pid)");
     expect(judged.ending).toEqual({ kind: "stopped", why: "time" });
-    if (process.platform !== "linux") return;
+    skip(process.platform !== "linux", "only Linux lists the children of a process");
     const pid = process.pid;
     const children = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").split(" ").filter(Boolean);
     const commands = children.map((child) => readFileSync(`/proc/${child}/cmdline`, "utf8"));

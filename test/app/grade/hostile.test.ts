@@ -69,11 +69,13 @@ describe("hostile submissions", () => {
     expect([result!.score, result!.problems.join()]).toEqual([0, expect.stringContaining("symbolic link")]);
   });
 
-  it("nothing is written outside, and no process is left", () => {
+  it("nothing is written outside", () => {
     expect(existsSync("/tmp/hostile-was-here")).toBe(false);
     expect(existsSync("/tmp/hostile-was-here.ts")).toBe(false);
     expect(readdirSync(folder).toSorted()).toEqual(["handed-in", "out"]);
-    if (process.platform !== "linux") return;
+  });
+
+  it.runIf(process.platform === "linux")("no process is left", () => {
     const commands = children().map((pid) => readFileSync(`/proc/${pid}/cmdline`, "utf8"));
     expect(commands.filter((command) => command.includes("judge-"))).toEqual([]);
   });

@@ -18,15 +18,14 @@ case " $* " in
 esac
 `;
 
-test.each([
+test.for([
   ["0.6", "--size"],
   ["0.4", "--clearenv"],
-])("bubblewrap %s works, too, which does not know %s", (_, option) => {
+] as const)("bubblewrap %s works, too, which does not know %s", ([, option], { skip }) => {
   const folder = mkdtempSync(join(tmpdir(), "distlab-sandbox-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const newer = bubblewrap(folder);
-  if (newer === null || !works(newer, folder))
-    return console.log("bubblewrap does not work here, so there is nothing to try");
+  if (newer === null || !works(newer, folder)) skip("bubblewrap does not work here");
   const path = join(folder, "bwrap");
   writeFileSync(path, without(option).replaceAll(/\bbwrap (?=--help|"\$@")/g, "/usr/bin/bwrap "));
   chmodSync(path, 0o755);

@@ -150,7 +150,7 @@ const notebook = fc
     ) as Notebook["cells"],
   }));
 
-test("a canonical notebook without outputs comes back from its text form byte for byte", () => {
+test("a canonical notebook without outputs comes back from its text form byte for byte", { tags: "long" }, () => {
   fc.assert(
     fc.property(notebook, (any) => {
       const canonical = canonicalNotebook(any);

@@ -66,7 +66,7 @@ function blockedDepth(reached: Map<string, Reached>, goal: (whole: Whole) => boo
 const numRuns = Number(process.env.RUNS ?? 150);
 
 describe("explore agrees with the reference checker", () => {
-  it("reaches as many states, as deep, in both orders", () => {
+  it("reaches as many states, as deep, in both orders", { tags: "long" }, () => {
     fc.assert(
       fc.property(cases, ({ given, options }) => {
         const expected = reference(given);
@@ -105,7 +105,7 @@ describe("explore agrees with the reference checker", () => {
     );
   });
 
-  it("finds a violation where there is one, on a shortest run, and blocked states", () => {
+  it("finds a violation where there is one, on a shortest run, and blocked states", { tags: "long" }, () => {
     fc.assert(
       fc.property(cases, ({ given, options }) => {
         const expected = reference({ ...given, crashes: 0 });

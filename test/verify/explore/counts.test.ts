@@ -32,6 +32,7 @@ describe.each(published)(
     const protocol = twoPhaseSpecification({ resourceManagers: managers });
     const model = twoPhaseModel({ resourceManagers: managers });
     const symmetry = [resourceManagers(managers)];
+    const length = { tags: managers > 5 ? ["long"] : [] };
 
     test.each(["breadth-first", "depth-first"] as const)(`as a protocol, %s: ${states} states`, (order) => {
       const found = explore({ protocol, network: "persistent", order });
@@ -39,7 +40,7 @@ describe.each(published)(
       if (order === "breadth-first") expect(found.depth).toBe(depth);
     });
 
-    test.each(["breadth-first", "depth-first"] as const)(`as a plain model, %s: ${states} states`, (order) => {
+    test.each(["breadth-first", "depth-first"] as const)(`as a plain model, %s: ${states} states`, length, (order) => {
       const found = explore({ model, properties: [consistent], order });
       expect(found).toMatchObject({ distinct: states, complete: true, holds: true });
       if (order === "breadth-first") expect(found.depth).toBe(depth);

@@ -129,7 +129,7 @@ describe("what never ends", () => {
 });
 
 describe("large sets", () => {
-  test("are remembered by what they add to others, and are what they were", () => {
+  test("are remembered by what they add to others, and are what they were", { tags: "long" }, () => {
     const values = new Values();
     const names = Array.from({ length: 30 }, (_, index) => `m${index}`);
     const sets: Record<string, true>[] = [];

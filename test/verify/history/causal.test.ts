@@ -127,7 +127,7 @@ describe("histories of the literature", () => {
 describe("compared with the definition (POPL 2017, section 3)", () => {
   const drawn = fc.sample(smallHistory(), { seed: 21, numRuns: 600 });
 
-  test.each(variants)("%s: every causal order is tried, and the verdict is the same", (variant) => {
+  test.each(variants)("%s: every causal order is tried, and the verdict is the same", { tags: "long" }, (variant) => {
     const counted = { held: 0, violated: 0 };
     for (const history of drawn) {
       const expected = byDefinition(history, variant);

@@ -55,8 +55,10 @@ describe.each([
   ["sequentially consistent", () => checkSequential(registers, models.keyValue(), patient)],
   ["sequentially consistent, of a queue", () => checkSequential(queue, models.queue(), patient)],
   ["causally consistent", () => checkCausal(registers, patient)],
-])("%s", (_name, check) => {
-  test("an hour between any two looks at the clock changes nothing", () => {
+])("%s", (name, check) => {
+  const tags = name === "sequentially consistent, of a queue" ? ["long"] : [];
+
+  test("an hour between any two looks at the clock changes nothing", { tags }, () => {
     const { verdict, why, wrong, origins } = check();
     expect(verdict).toBe("violation");
     let nowMs = 0;

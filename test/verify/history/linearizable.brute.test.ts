@@ -40,7 +40,7 @@ function compare(check: Check): Comparison {
 
 const itself: Check = (history, model) => checkLinearizable(history, model).verdict;
 
-test("trying out every order gives the same verdict on 10,000 random histories", () => {
+test("trying out every order gives the same verdict on 10,000 random histories", { tags: "long" }, () => {
   const { disagreement, held, violated } = compare(itself);
   expect(disagreement).toBeUndefined();
   expect(held).toBeGreaterThan(2_000);
@@ -95,18 +95,22 @@ test("a checker that takes everything for a write is caught by this comparison",
   expect(compare(mistaken).disagreement).toBeDefined();
 });
 
-test.each([{}, { configurationsMax: 1000 }])("the order that it gives explains the history, with %j", (options) => {
-  let explained = 0;
-  for (const { of, history } of fc.sample(drawnHistory(), { seed: 5, numRuns: 4_000 })) {
-    const { whole, model } = subjectOf(of);
-    const { linearization } = checkLinearizable(history, model, options);
-    if (linearization === undefined) continue;
-    // What one client did at one moment is only compared within a part.
-    const precedes = model.partition ? earlier : realTime;
-    expect(explains(history, whole ?? model, linearization, precedes), JSON.stringify({ of, history })).toBe(true);
-    explained++;
-  }
-  expect(explained).toBeGreaterThan(1_000);
-});
+test.each([{}, { configurationsMax: 1000 }])(
+  "the order that it gives explains the history, with %j",
+  { tags: "long" },
+  (options) => {
+    let explained = 0;
+    for (const { of, history } of fc.sample(drawnHistory(), { seed: 5, numRuns: 4_000 })) {
+      const { whole, model } = subjectOf(of);
+      const { linearization } = checkLinearizable(history, model, options);
+      if (linearization === undefined) continue;
+      // What one client did at one moment is only compared within a part.
+      const precedes = model.partition ? earlier : realTime;
+      expect(explains(history, whole ?? model, linearization, precedes), JSON.stringify({ of, history })).toBe(true);
+      explained++;
+    }
+    expect(explained).toBeGreaterThan(1_000);
+  },
+);
 
 const earlier: Precedes = (history, before, after) => (history[before]!.returned ?? Infinity) < history[after]!.invoked;

@@ -1,0 +1,31 @@
+# Runs every test on Linux, with each supported version of Node. .ci/sets lists what each group runs.
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  tests:
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 22, 24, 26]
+        group: [change, nightly, full]
+    runs-on: ubuntu-latest
+    timeout-minutes: 355
+    # .ci/run installs Debian's packages. The grader's sandbox makes namespaces, which a plain container forbids.
+    container:
+      image: node:${{ matrix.node }}-bookworm
+      options: --init --privileged --shm-size 2g
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run ${{ matrix.group }}

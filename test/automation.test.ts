@@ -1,0 +1,80 @@
+/** Every test runs somewhere, and CI counts what ran. */
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { parse } from "yaml";
+import { testSets } from "../vitest.config";
+import { ownFiles } from "./tidy/source";
+
+const root = join(import.meta.dirname, "..");
+const read = (path: string): string => readFileSync(join(root, path), "utf8");
+const { scripts } = JSON.parse(read("package.json")) as { scripts: Record<string, string> };
+
+const rows = [...read(".ci/sets").matchAll(/^(\w+) +\S+ +\d+ +(\S+)/gm)].map(([, group, script]) => ({
+  group,
+  script,
+}));
+const nightly = parse(read(".github/workflows/nightly.yml"));
+
+/** Vitest's projects that an npm script runs. */
+function projectsOf(script: string): readonly string[] {
+  if (script === "test")
+    return [...read("app/bin/test.mjs").matchAll(/const quick = (\[.*\])/g)].flatMap(([, list]) => JSON.parse(list!));
+  return /--project (\w+)/.exec(scripts[script]!)?.slice(1) ?? [];
+}
+
+const automated = testSets.filter(({ name }) => rows.some(({ script }) => projectsOf(script!).includes(name)));
+const matches = (path: string, patterns: readonly string[]): boolean =>
+  patterns.some((pattern) => new RegExp(`^${pattern.replaceAll(".", "\\.").replace("**/*", ".*")}$`).test(path));
+const isRun = (path: string): boolean =>
+  automated.some(({ include, exclude = [] }) => matches(path, include) && !matches(path, exclude));
+
+test("every test file belongs to a set that .ci/run runs", () => {
+  // The template's test belongs to the projects that `distlab new` makes; test/formats holds what earlier releases stored.
+  const isOurs = (path: string): boolean => !/^(?:app\/cli\/template|test\/formats\/\d)/.test(path);
+  const tests = ownFiles(root).filter((path) => /\.(?:test|spec)\.\w+$/.test(path) && isOurs(path));
+  expect(tests.length).toBeGreaterThan(300);
+  expect(tests.filter((path) => !isRun(path))).toEqual([]);
+});
+
+test.each(["lib/sim/engine.test.ts", "test/sim/engine.spec.ts", "test/app/page/view.test.tsx"])(
+  "%s would belong to none",
+  (path) => expect(isRun(path)).toBe(false),
+);
+
+test("every npm script of tests is in .ci/sets, and the nightly workflow runs every group of it", () => {
+  const ofTests = Object.keys(scripts).filter((name) => /^(?:test\b|mutants|nemesis|etcd)/.test(name));
+  expect(rows.map(({ script }) => script)).toEqual(expect.arrayContaining(ofTests));
+  expect(new Set(nightly.jobs.tests.strategy.matrix.group)).toEqual(new Set(rows.map(({ group }) => group)));
+  expect(nightly.on.schedule).toHaveLength(1);
+});
+
+describe("the count of CI", () => {
+  function report(tests: Record<string, string>, status = "passed"): object {
+    const results = Object.entries(tests).map(([fullName, end]) => ({ fullName, status: end, failureMessages: [] }));
+    const count = (end: string): number => results.filter((one) => one.status === end).length;
+    const file = { name: "a.test.ts", status, message: "", assertionResults: results };
+    return { numPassedTests: count("passed"), numFailedTests: count("failed"), testResults: [file] };
+  }
+
+  function counted(reports: Record<string, object>, ...ends: string[]): string {
+    const folder = mkdtempSync(join(tmpdir(), "distlab-count-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    for (const [name, one] of Object.entries(reports)) writeFileSync(join(folder, `${name}.json`), JSON.stringify(one));
+    const { stdout, status } = spawnSync(process.execPath, [join(root, ".ci/count.mjs"), folder, ...ends]);
+    return [...String(stdout).trim().split("\n").slice(-2), `exit ${status}`].join("; ");
+  }
+
+  test("a test that ran in no set is skipped, and so is a set that cannot run", () => {
+    const quick = report({ one: "passed", long: "skipped", linux: "skipped" });
+    const long = report({ one: "skipped", long: "passed", linux: "skipped" });
+    expect(counted({ quick, long }, "quick=0", "long=0", "wine=skipped")).toBe("2 skipped; 2 passed, 0 failed; exit 0");
+  });
+
+  test("a failed test, a failed set-up, a missing report and an unexplained exit code each count once", () => {
+    const reports = { a: report({ a: "failed" }, "failed"), b: report({}, "failed"), d: report({ d: "passed" }) };
+    expect(counted(reports, "a=1", "b=1", "c=124", "d=1")).toBe("0 skipped; 1 passed, 4 failed; exit 1");
+  });
+});

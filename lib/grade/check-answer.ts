@@ -4,11 +4,11 @@
  */
 import type { Bundled } from "./compiler/compile";
 import type { CheckResult, ExerciseResult } from "./result";
-import { exerciseResult, notJudged } from "./score";
+import { exerciseResult, notJudged, upToStage } from "./score";
 import type { Outline } from "./score";
 import { steppedCase } from "./feedback/stepped-case";
 import { nothingYet } from "./processes/messages";
-import type { ChecksModule, Found, JudgeLimits, Task } from "./processes/messages";
+import type { ChecksModule, Found, JudgeLimits, StagedHow, Task, Watching } from "./processes/messages";
 
 /** An answer that is to be compiled. */
 export interface BundleOptions {
@@ -52,7 +52,7 @@ export interface CheckParts {
   /** Nothing where the compiler cannot be asked. */
   typeFaults(file: TypedFile): Promise<readonly TypeFault[]>;
   /** Runs the checks in a place that can be ended, whatever the answer does. */
-  judge(task: Task, limits: JudgeLimits, root: string): Promise<Found>;
+  judge(task: Task, limits: JudgeLimits, root: string, watching?: Watching): Promise<Found>;
 }
 
 /** An answer, and the exercise that it belongs to. */
@@ -67,7 +67,7 @@ export interface AnswerToCheck {
 }
 
 /** How an answer is checked. */
-export interface HowToCheck {
+export interface HowToCheck extends StagedHow, Watching {
   /** Added to all seeds. Default 0. */
   readonly seedOffset?: number;
   /** Which failing runs are drawn. Default: the smallest. */
@@ -79,8 +79,8 @@ export interface HowToCheck {
    * this one has failed and another has passed. Default: all are run and explained.
    */
   readonly verdictOf?: string;
-  /** Milliseconds for all checks together, after which the answer counts as not judged. Default 30,000. */
-  readonly timeMsMax?: number;
+  /** Milliseconds for all checks together, after which the answer counts as not judged. Default: `timeLimitMs`. */
+  readonly timeMsMax?: number | undefined;
   /** Megabytes, likewise. Default 512. */
   readonly memoryMbMax?: number;
   /** Whether TypeScript's errors are looked for too. Default true. */
@@ -89,7 +89,14 @@ export interface HowToCheck {
   readonly lines?: boolean;
 }
 
-export const defaultLimits: JudgeLimits = { timeMsMax: 30_000, memoryMbMax: 512 };
+export const defaultLimits: JudgeLimits = { timeMsMax: 120_000, memoryMbMax: 512 };
+
+/**
+ * The clock is only the last resort, for work that no counted step shows, such as a pattern that never matches. A right
+ * answer takes a second without stages, and with them a minute or two.
+ */
+export const timeLimitMs = ({ stages }: Pick<Outline, "stages">): number =>
+  stages === undefined ? defaultLimits.timeMsMax : 1_800_000;
 
 /** What the answer does is never thrown; it is in the result. */
 export async function checkAnswer(
@@ -98,9 +105,11 @@ export async function checkAnswer(
   how: HowToCheck = {},
 ): Promise<ExerciseResult> {
   const begin = performance.now();
-  const { root, path, source, exercise, checks } = answer;
+  const { root, path, source, checks } = answer;
+  const { isQuick, stage, seed, kept, onProgress, signal } = how;
+  const exercise = upToStage(answer.exercise, stage);
   const { seedOffset = 0, drawings = "smallest", only, verdictOf, types = true, lines = false } = how;
-  const { timeMsMax = defaultLimits.timeMsMax, memoryMbMax = defaultLimits.memoryMbMax } = how;
+  const { timeMsMax = timeLimitMs(exercise), memoryMbMax = defaultLimits.memoryMbMax } = how;
   const wanted = { imports: exercise.imports ?? [], exports: exercise.exports, lines };
   const compiling = parts.compile({ source, name: path.split(/[\\/]/).at(-1)!, root, ...wanted });
   const faults = types
@@ -112,6 +121,7 @@ export async function checkAnswer(
     ...(counted === undefined ? {} : { counted: counted.script }),
     seedOffset,
     drawings,
+    ...(exercise.stages && { isQuick, stage, seed, kept }),
     checkMsMax: Math.ceil(timeMsMax / 3),
     ...(only === undefined ? {} : { only }),
     ...(verdictOf === undefined ? {} : { verdictOf }),
@@ -123,6 +133,7 @@ export async function checkAnswer(
           { checks, judgement: { script: compiled.script, ...judgement } },
           { timeMsMax, memoryMbMax },
           root,
+          { onProgress, signal },
         );
   const { problems, unfinished } = found.judged ?? found;
   const results = found.results.map(({ stepped: _unread, ...result }): CheckResult => {
@@ -136,5 +147,6 @@ export async function checkAnswer(
   }
   const typeErrors = (await faults).map(({ line, message }) => `line ${line}: ${message}`);
   const milliseconds = Math.round(performance.now() - begin);
-  return exerciseResult(exercise, results, { problems, printed: found.printed, typeErrors, milliseconds });
+  const circumstances = { problems, printed: found.printed, typeErrors, milliseconds };
+  return exerciseResult(exercise, results, isQuick === true ? { ...circumstances, isQuick } : circumstances);
 }

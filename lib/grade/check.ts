@@ -12,12 +12,19 @@ import { resultBundles } from "./feedback/shown-result";
  * Checks an exercise and shows the result: the answer in your file, or one that was written in a cell.
  * @param id `NN-slug/name`
  * @param implementation what the answer's file would export, to try it without a file
+ * @param options `thorough`: an exercise with stages is checked thoroughly, and not quickly
  * @throws Error where there is no such exercise
  */
-export async function check<Id extends ExerciseId>(id: Id, implementation?: AnswerTo<Id>): Promise<void> {
+export async function check<Id extends ExerciseId>(
+  id: Id,
+  implementation?: AnswerTo<Id>,
+  options: { readonly thorough?: boolean } = {},
+): Promise<void> {
   const root = courseRoot();
-  if (implementation === undefined) return present(await checkFile({ root, id, path: learnersAnswer(root, id) }));
-  present(judgeImplementation(loadExercise(root, id), implementation));
+  const how = { isQuick: options.thorough !== true };
+  if (implementation === undefined)
+    return present(await checkFile({ root, id, path: learnersAnswer(root, id), ...how }));
+  present(judgeImplementation(loadExercise(root, id), implementation, how));
 }
 
 function present(result: ExerciseResult): void {

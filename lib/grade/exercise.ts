@@ -2,10 +2,11 @@
  * What an exercise is, for those who write and those who judge one. A file `test/exercises/NN-slug/<name>.checks.ts`
  * exports one by default: `export default grading.exercise({ … })`.
  */
+import type { Data } from "../model/data";
 import type { SimulateOptions } from "../sim/options";
 import type { Traced } from "../trace/replay";
 import type { Answer } from "./realm/answer";
-import type { CheckKind } from "./result";
+import type { CheckKind, Measure } from "./result";
 
 /** `write` it, `break` it, `predict` it, `measure` it. */
 export type ExerciseKind = "write" | "break" | "predict" | "measure";
@@ -35,6 +36,14 @@ export interface Exercise {
   readonly choices?: readonly string[];
   readonly right?: string;
   readonly checks: readonly Check[];
+  /** Of an answer that grows. Stages are checked in order, as far as they pass, either quickly or thoroughly. */
+  readonly stages?: readonly Stage[];
+}
+
+/** One part of an exercise with stages. Its checks have its number. */
+export interface Stage {
+  readonly title: string;
+  readonly hints: readonly string[];
 }
 
 /** What a check may know besides the answer. */
@@ -45,6 +54,12 @@ export interface Setting {
   readonly exports: readonly string[];
   /** Whether only the verdict is wanted: a check may then stop at its first failure, and not look for a small one. */
   readonly isBrief?: boolean;
+  /** Whether a first verdict is wanted, from fewer runs. Only in an exercise with stages. */
+  readonly isQuick?: boolean;
+  /** The one seed that is to be run, as it is. The outcome then has the run, even if it passes. */
+  readonly seed?: number;
+  /** Takes how far the check is, as often as it likes to tell. */
+  readonly onProgress?: (done: number, total: number) => void;
 }
 
 /** One claim about an answer. */
@@ -61,6 +76,10 @@ export interface Check {
   readonly smallCase?: SmallCase;
   /** Judges. What it throws, an AnswerError or a Wrong among them, has failed the check. */
   run(answer: Answer, setting: Setting): Outcome;
+  /** Plays what an earlier failure has left to `keep`. Undefined where it cannot be played any more. */
+  again?(answer: Answer, kept: Data): Outcome | undefined;
+  /** Counted from 1. */
+  readonly stage?: number;
 }
 
 /** Calls that can be followed by hand. They are tried only after their check has failed, and decide no points. */
@@ -88,6 +107,11 @@ export interface Outcome {
   readonly hint?: string;
   /** Points earned, where a check gives some without being passed in full. Default: all or none. */
   readonly points?: number;
+  /** The seed of the run that fails. */
+  readonly seed?: number;
+  /** What `again` needs to play the failing run at the next check. */
+  readonly keep?: Data;
+  readonly measures?: readonly Measure[];
 }
 
 /** A run that shows what is wrong. */
@@ -96,6 +120,8 @@ export interface FailingRun {
   readonly sentence: string;
   readonly lines: readonly string[];
   readonly size: number;
+  /** The event of the trace at which things first go wrong. Default: the last step of the answer. */
+  readonly wrongAt?: number;
 }
 
 /** Thrown by a check's code where an answer is wrong. */
@@ -153,6 +179,27 @@ export function exercise(options: ExerciseOptions): Exercise {
     names.add(name);
   }
   return given;
+}
+
+/** An exercise with stages, as it is written down. */
+export interface StagedOptions extends Omit<ExerciseOptions, "kind" | "hints" | "checks" | "stages"> {
+  readonly stages: readonly (Stage & Pick<Exercise, "checks">)[];
+}
+
+/**
+ * An exercise whose one answer grows in stages.
+ * @throws RangeError that names what is not allowed
+ */
+export function staged({ stages, ...options }: StagedOptions): Exercise {
+  for (const { title, checks } of stages)
+    if (checks.length === 0) refuse(`checks of "${title}"`, "empty", "one or more");
+  return exercise({
+    ...options,
+    kind: "write",
+    hints: stages.flatMap(({ hints }) => hints),
+    checks: stages.flatMap(({ checks }, at) => checks.map((check) => ({ ...check, stage: at + 1 }))),
+    stages: stages.map(({ title, hints }) => ({ title, hints })),
+  });
 }
 
 function refuse(option: string, value: unknown, allowed: string): never {

@@ -1,5 +1,6 @@
 /** Judges functions that a notebook's cell declares: for `check`, and for `points`, which nbgrader's cells end with. */
 import { performance } from "node:perf_hooks";
+import { timeLimitMs } from "./check-answer";
 import { directAnswer } from "./realm/direct";
 import type { Exercise } from "./exercise";
 import { withLimits } from "./realm/limited-checks";
@@ -11,8 +12,11 @@ import { exerciseResult, notJudged } from "./score";
 import { tookLonger } from "./processes/messages";
 
 /** How functions of a cell are judged. */
-export interface ImplementationOptions extends Pick<RunOptions, "drawings" | "only" | "seedOffset"> {
-  /** Milliseconds for all checks together. Default 60,000. */
+export interface ImplementationOptions extends Pick<
+  RunOptions,
+  "drawings" | "only" | "seedOffset" | "isQuick" | "seed"
+> {
+  /** Milliseconds for all checks together. Default: as for an answer in a file. */
   readonly timeMsMax?: number;
 }
 
@@ -22,7 +26,7 @@ export function judgeImplementation(
   implementation: object,
   options: ImplementationOptions = {},
 ): ExerciseResult {
-  const { timeMsMax = 60_000, ...how } = options;
+  const { timeMsMax = timeLimitMs(exercise), ...how } = options;
   const answer = directAnswer(implementation);
   const end = performance.now() + timeMsMax;
   const unfinished = new Map<string, string>();
@@ -38,5 +42,9 @@ export function judgeImplementation(
   const [first] = unfinished;
   const what = first?.[1].includes("longer") === true ? tookLonger(timeMsMax) : first?.[1];
   const problems = first === undefined ? [] : [notJudged([`the answer ${what}`], first[0])];
-  return exerciseResult(exercise, judged, { printed: answer.printed(), problems });
+  return exerciseResult(exercise, judged, {
+    printed: answer.printed(),
+    problems,
+    ...(how.isQuick === true ? { isQuick: true } : {}),
+  });
 }

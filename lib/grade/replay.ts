@@ -14,6 +14,8 @@ export interface ReplayOptions<Id extends ExerciseId> {
   readonly implementation?: AnswerTo<Id>;
   /** Added to all seeds, as the feedback says. Default 0. */
   readonly seedOffset?: number;
+  /** In an exercise with stages: the seed whose run is shown, whether it fails or not. */
+  readonly seed?: number;
 }
 
 /**
@@ -29,7 +31,7 @@ export async function replay<Id extends ExerciseId>(
   number: number,
   options: ReplayOptions<Id> = {},
 ): Promise<void> {
-  const { implementation, seedOffset = 0 } = options;
+  const { implementation, seedOffset = 0, seed } = options;
   const root = courseRoot();
   const exercise = loadExercise(root, id);
   const { checks } = exercise;
@@ -37,7 +39,7 @@ export async function replay<Id extends ExerciseId>(
   if (only === undefined) {
     throw new RangeError(`number is ${number}; it must be a whole number from 1 to ${checks.length}`);
   }
-  const how = { only, seedOffset, drawings: "all" } as const;
+  const how = { only, seedOffset, seed, drawings: "all" } as const;
   const { checks: found, problems } =
     implementation === undefined
       ? await checkFile({ root, id, path: learnersAnswer(root, id), ...how, types: false })
@@ -55,6 +57,6 @@ function present(found: CheckResult | undefined, problems: readonly string[]): v
       () => words,
     ),
   );
-  const bundle = check.passed ? undefined : check.run?.bundle;
+  const bundle = check.run?.bundle;
   if (bundle) show({ toMimeBundle: () => bundle, toString: () => "" });
 }

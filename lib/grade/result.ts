@@ -3,6 +3,7 @@
  * drawing, the page, JSON, and the formats of others.
  */
 import type { MimeBundle } from "../draw/drawing";
+import type { Data } from "../model/data";
 import type { SteppedCase } from "./feedback/stepped-case";
 
 /** How a check goes about it. */
@@ -20,6 +21,32 @@ export interface ShownRun {
   readonly diagram: string;
   /** The player and the diagram, by MIME type. Left out where no drawings were asked for. */
   readonly bundle?: MimeBundle;
+  /** What the nodes of a whole system printed, by the step in which they did. */
+  readonly printed?: readonly { readonly step: string; readonly lines: readonly string[] }[];
+}
+
+/** A figure to improve: less is better. */
+export interface Measure {
+  readonly name: string;
+  readonly value: number;
+  readonly unit: string;
+  /** What a good answer reaches. */
+  readonly par: number;
+}
+
+/** The figures of one check of an answer. */
+export interface MeasuredAttempt {
+  /** ISO 8601. */
+  readonly at: string;
+  readonly measures: readonly Measure[];
+}
+
+/** How far the checks of an exercise are. */
+export interface CheckProgress {
+  /** From 0 to 1. */
+  readonly share: number;
+  /** The name of the check that runs. */
+  readonly check: string;
 }
 
 /** What came of one check. */
@@ -49,6 +76,13 @@ export interface CheckResult {
   readonly replay?: string;
   /** The check's own hint, which is shown with its failure. */
   readonly hint?: string;
+  /** Of an exercise with stages, counted from 1. */
+  readonly stage?: number;
+  /** The seed of the run that fails. */
+  readonly seed?: number;
+  /** What it takes to try the failing run first at the next check. */
+  readonly keep?: Data;
+  readonly measures?: readonly Measure[];
 }
 
 /** What came of an exercise. */
@@ -73,6 +107,14 @@ export interface ExerciseResult {
   readonly prediction?: { readonly chosen: string; readonly right: string };
   /** No answer to this exercise was handed in: its checks have neither passed nor failed. */
   readonly missing?: true;
+  /** Stages after the first that has not passed were not checked. */
+  readonly stages?: readonly { readonly title: string; readonly passed: boolean }[];
+  /** It is a first verdict from fewer runs, and its points are not awarded. */
+  readonly isQuick?: true;
+  /** The learner's figures so far, oldest first, with those of this check. */
+  readonly attempts?: readonly MeasuredAttempt[];
+  /** The learner has gone on from the course's solution of this stage. */
+  readonly startedFrom?: number;
 }
 
 /** What `distlab check --json` prints. */

@@ -7,11 +7,13 @@ import type { CheckResult, ExerciseResult } from "./result";
 
 /** An exercise without the code of its checks: plain data, and all that is needed outside the judge. */
 export interface Outline extends Omit<Exercise, "checks" | "hints"> {
-  readonly checks: readonly Pick<Check, "name" | "kind" | "points">[];
+  readonly checks: readonly Pick<Check, "name" | "kind" | "points" | "stage">[];
 }
 
 /** What is known besides the checks' results. */
-export type Circumstances = Partial<Pick<ExerciseResult, "typeErrors" | "problems" | "printed" | "milliseconds">>;
+export type Circumstances = Partial<
+  Pick<ExerciseResult, "typeErrors" | "problems" | "printed" | "milliseconds" | "isQuick">
+>;
 
 /** The result of an exercise, from whatever results there are of its checks. */
 export function exerciseResult(
@@ -24,15 +26,21 @@ export function exerciseResult(
   const checks = exercise.checks.map((check): CheckResult => {
     const { name, kind, points: maxPoints } = check;
     const result = byName.get(name);
-    if (!result) return { name, kind, points: 0, maxPoints, passed: false, message: problems[0] ?? "was not reached" };
+    const own = { name, kind, ...(check.stage === undefined ? {} : { stage: check.stage }) };
+    if (!result) return { ...own, points: 0, maxPoints, passed: false, message: problems[0] ?? notReached };
     const passed = result.passed === true;
     // Points are those of the exercise, never more than it gives.
     const points = passed ? maxPoints : clamped(result.points, maxPoints - 1);
-    return { ...result, name, kind, maxPoints, passed, points };
+    return { ...result, ...own, maxPoints, passed, points };
   });
   const score = checks.reduce((sum, { points }) => sum + points, 0);
   const maxScore = checks.reduce((sum, { maxPoints }) => sum + maxPoints, 0);
   const passed = checks.every((check) => check.passed);
+  const stages = exercise.stages?.map(({ title }, at) => ({
+    title,
+    passed: checks.every((check) => check.passed || check.stage !== at + 1),
+  }));
+  const isQuick = stages !== undefined && circumstances.isQuick === true;
   const [chosen, right] = [checks[0]?.happened, exercise.right];
   return {
     id: exercise.id,
@@ -45,9 +53,20 @@ export function exerciseResult(
     problems,
     printed,
     milliseconds,
-    ...(passed ? { difference: exercise.difference } : {}),
+    ...(stages === undefined ? {} : { stages }),
+    ...(isQuick ? { isQuick } : {}),
+    ...(passed && !isQuick ? { difference: exercise.difference } : {}),
     ...(passed && chosen !== undefined && right !== undefined ? { prediction: { chosen, right } } : {}),
   };
+}
+
+const notReached = "was not reached";
+
+/** The exercise without the stages after `last`. One that has no stages stays as it is. */
+export function upToStage<Whole extends Outline>(exercise: Whole, last: number | undefined): Whole {
+  if (last === undefined || exercise.stages === undefined) return exercise;
+  const checks = exercise.checks.filter(({ stage = 0 }) => stage <= last);
+  return { ...exercise, checks, stages: exercise.stages.slice(0, last) };
 }
 
 function clamped(points: unknown, most: number): number {

@@ -3,7 +3,7 @@ import type { Data } from "../model/data";
 import { checkPlain, frozenCopy, PlainDataError, thawedCopy } from "../model/data";
 import type { AnyProtocol, Millis, NodeId, Out } from "../protocol";
 import { machine } from "./machine";
-import { HandlerError, Refusal } from "./types";
+import { HandlerError, Misstep, Refusal } from "./types";
 import type { Effect, EffectSink, Environment, Input } from "./types";
 
 /** The sink that only lists. */
@@ -227,6 +227,7 @@ function thawed(input: Input): Input {
 
 function reasonOf(error: unknown): string {
   if (error instanceof PlainDataError) return `: ${error.message}`;
+  if (error instanceof Misstep) return error.message;
   if (error instanceof Refusal) return `called ${error.message}`;
   const text = error instanceof Error ? error.message : String(error);
   if (error instanceof TypeError && /read only|not extensible|Cannot delete|Cannot add/.test(text)) {

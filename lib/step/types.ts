@@ -45,6 +45,11 @@ export class Refusal extends Error {
   override readonly name = "Refusal";
 }
 
+/** A handler that runs elsewhere has failed there. The message goes on after its name: `was stopped after 1000 steps`. */
+export class Misstep extends Error {
+  override readonly name = "Misstep";
+}
+
 /** A handler threw, changed a message, or did something that a protocol may not do. */
 export class HandlerError extends Error {
   override readonly name = "HandlerError";

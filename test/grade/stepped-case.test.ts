@@ -122,7 +122,7 @@ test("an answer that does something else with counters shows no lines", async ()
 });
 
 test("a very long answer is judged without lines", async () => {
-  expect(await caseOf(receiver, 1, `${silent}\n// ${"long ".repeat(6000)}`)).toBeUndefined();
+  expect(await caseOf(receiver, 1, `${silent}\n// ${"long ".repeat(12_000)}`)).toBeUndefined();
 });
 
 test("a limit that ends the search for lines is no problem of the answer", () => {

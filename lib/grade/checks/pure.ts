@@ -74,6 +74,7 @@ export function watched(answer: Answer, pure: readonly string[], { onCall, onFau
     handler: (name) => used().handler(name),
     callPure: (name, ...args) => used().callPure(name, ...args),
     ...(answer.inOneCheck === undefined ? {} : { inOneCheck: answer.inOneCheck }),
+    ...(answer.askNodes === undefined ? {} : { askNodes: answer.askNodes }),
     call(name, ...args) {
       if (!pure.includes(name)) return used().call(name, ...args);
       try {

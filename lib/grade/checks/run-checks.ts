@@ -2,6 +2,7 @@
 import { playerModel } from "../../draw/player";
 import { playerMimeType } from "../../draw/player/model";
 import { spaceTime } from "../../draw/space-time";
+import type { Data } from "../../model/data";
 import { countedOnly, OutOfMemory } from "../../verify/counted";
 import type { Answer } from "../realm/answer";
 import { AnswerError } from "../realm/answer";
@@ -13,12 +14,16 @@ import { memoryNote, remembering, withCase, withStoppedCall } from "../feedback/
 import type { CaseOutcome, Memory } from "../feedback/failing-case";
 import { watched } from "./pure";
 import { TakesTooLong } from "../realm/realm";
+import type { StagedHow } from "../processes/messages";
+import { printedIn } from "../feedback/printed";
 import { replayText } from "../feedback/replay-text";
 import type { AnswerPlace } from "../feedback/replay-text";
-import type { CheckResult, ShownRun } from "../result";
+import type { CheckProgress, CheckResult, ShownRun } from "../result";
 
 /** How the checks are run. */
-export interface RunOptions extends Partial<Pick<Setting, "seedOffset">> {
+export interface RunOptions extends Partial<Pick<Setting, "seedOffset">>, Omit<StagedHow, "stage"> {
+  /** Called when a check begins, and whenever one of an exercise with stages has got on by a hundredth. */
+  readonly onProgress?: (progress: CheckProgress) => void;
   /** Whether failing runs are drawn. Default: the smallest one. */
   readonly drawings?: "none" | "smallest" | "all";
   /** Called with each result as soon as it is there: what has been earned is not lost if a later check never
@@ -46,40 +51,45 @@ export interface Failure {
 
 /** One result for each check, in order. Never throws, whatever the answer does. */
 export function runChecks(exercise: Exercise, answer: Answer, options: RunOptions = {}): readonly CheckResult[] {
-  const { drawings = "smallest", seedOffset = 0 } = options;
-  const { id, exports, checks } = exercise;
+  const { drawings = "smallest", seedOffset = 0, seed } = options;
+  const { exports } = exercise;
   // The check that sees a changed argument first fails for it; those after it judge what the answer does otherwise.
   let pure = exercise.pure ?? [];
   // Likewise, one check fails for an answer that remembers something between calls.
   let memory: Memory = exercise.stateless === true ? "not seen" : "allowed";
-  const wanted = checks.filter(({ name }) => options.only === undefined || name === options.only);
+  const wanted = wantedChecks(exercise, options);
   const isBrief = options.verdictOf !== undefined;
-  let [isCaught, hasPassed] = [false, false];
-  const verdicts = wanted.flatMap((check) => {
-    if (isCaught && hasPassed) return [];
+  const isQuick = options.isQuick === true && exercise.stages !== undefined;
+  let [isCaught, hasPassed, failedStage] = [false, false, Infinity];
+  const verdicts = wanted.flatMap((check, at) => {
+    if ((isCaught && hasPassed) || (!isBrief && (check.stage ?? 0) > failedStage)) return [];
+    const onProgress = progressOf(check, at, wanted.length, options);
+    const setting = { seedOffset, exports, isQuick, onProgress, ...(seed === undefined ? {} : { seed }) };
     let isCalled = false;
     let failedLog: CallLog | undefined;
     const seen = watched(answer, pure, { onCall: () => (isCalled = true), onFault: () => (pure = []) });
     const tried = (one: Check, brief: boolean): Outcome => {
       const log = new CallLog();
-      const first = logged(log, () => judged(one, seen, { seedOffset, exports, isBrief: brief }, () => isCalled, log));
+      const first = logged(log, () => judged(one, seen, { ...setting, isBrief: brief }, () => isCalled, log));
       const [outcome, known] = reviewed(one, first, log, answer, memory, brief);
       memory = known;
       if (!outcome.passed) failedLog = log.trimmed();
       return outcome;
     };
-    const outcome = tried(check, isBrief);
+    const again = (): Outcome | undefined => keptFailure(check, options.kept?.[check.name], (one) => tried(one, false));
+    const outcome = (isQuick ? again() : undefined) ?? tried(check, isBrief);
+    if (!outcome.passed) failedStage = Math.min(failedStage, check.stage ?? Infinity);
     hasPassed ||= outcome.passed;
     isCaught ||= !outcome.passed && check.name === options.verdictOf;
-    const number = checks.indexOf(check) + 1;
-    const replay = replayText({ id, exports, number, seedOffset, place: options.place ?? "file" });
+    const replay = replayOf(exercise, check, outcome, options);
     options.onResult?.(resultOf(check, outcome, replay));
-    return [{ check, outcome, replay, tried, failedLog: () => failedLog }];
+    return [{ check, outcome, replay, tried, again, failedLog: () => failedLog }];
   });
-  // Small cases come after all verdicts, so that their calls cannot change any.
-  const found = verdicts.map(({ check, outcome: whole, replay, tried, failedLog }) => {
-    const outcome = isBrief ? whole : orSmaller(check, whole, (small) => tried(small, false));
+  // Small cases, and kept runs where points are awarded, come after all verdicts, so that their calls cannot change any.
+  const found = verdicts.map(({ check, outcome: whole, replay, tried, again, failedLog }) => {
+    const small = isBrief ? whole : orSmaller(check, whole, (one) => tried(one, false));
     const log = failedLog();
+    const outcome = whole.passed && !isQuick ? withRemark(whole, again()) : small;
     if (outcome !== whole) options.onResult?.(resultOf(check, outcome, replay));
     if (log !== undefined) options.onFailure?.({ name: check.name, outcome, log });
     return { check, outcome, replay };
@@ -87,11 +97,65 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
   const failing = found.flatMap(({ outcome }) => (outcome.passed || !outcome.run ? [] : [outcome.run]));
   const smallest = failing.toSorted((one, other) => one.size - other.size)[0];
   return found.map(({ check, outcome, replay }) => {
-    const drawn = drawings === "all" || (drawings === "smallest" && outcome.run === smallest);
+    const isWanted = !outcome.passed || seed !== undefined;
+    const drawn = isWanted && (drawings === "all" || (drawings === "smallest" && outcome.run === smallest));
     const result = resultOf(check, outcome, replay, drawn ? answer : undefined);
     if (result.run?.bundle) options.onResult?.(result);
     return result;
   });
+}
+
+/** A stage takes long, so where only one verdict is wanted, it comes right after the first check. */
+function wantedChecks({ checks, stages }: Exercise, { only, verdictOf }: RunOptions): readonly Check[] {
+  const wanted = checks.filter(({ name }) => only === undefined || name === only);
+  if (stages === undefined || verdictOf === undefined) return wanted;
+  return [...new Set([...wanted.slice(0, 1), ...wanted.filter(({ name }) => name === verdictOf), ...wanted])];
+}
+
+/** Tells that a check begins. @returns what takes its progress */
+function progressOf(
+  { name }: Check,
+  at: number,
+  count: number,
+  options: RunOptions,
+): (done: number, total: number) => void {
+  let told = -1;
+  const tell = (done: number, total: number): void => {
+    const hundredths = Math.floor((100 * (at + (total > 0 ? Math.min(1, done / total) : 0))) / count);
+    if (hundredths <= told) return;
+    told = hundredths;
+    options.onProgress?.({ share: hundredths / 100, check: name });
+  };
+  tell(0, 1);
+  return tell;
+}
+
+function replayOf({ id, exports, checks }: Exercise, check: Check, { seed }: Outcome, options: RunOptions): string {
+  const { seedOffset = 0, place = "file" } = options;
+  return replayText({ id, exports, number: checks.indexOf(check) + 1, seedOffset, place, seed });
+}
+
+/** The failure of a run that was kept, if it can be played and still fails. */
+function keptFailure(check: Check, kept: Data | undefined, tried: (one: Check) => Outcome): Outcome | undefined {
+  if (kept === undefined || check.again === undefined) return undefined;
+  let isPlayed = false;
+  const outcome = tried({
+    ...check,
+    run(answer) {
+      const found = check.again!(answer, kept);
+      isPlayed = found !== undefined;
+      return found ?? { passed: true, message: "" };
+    },
+  });
+  return isPlayed && !outcome.passed
+    ? { keep: kept, ...outcome, coverage: "the run that failed before fails again" }
+    : undefined;
+}
+
+/** Others have not kept that run, so it takes no points. */
+function withRemark(passed: Outcome, kept: Outcome | undefined): Outcome {
+  if (kept === undefined) return passed;
+  return { ...passed, note: `A run from an earlier check still fails, which costs no points: ${kept.message}` };
 }
 
 /** A failure as the check's small case shows it, if the answer fails there too. */
@@ -171,7 +235,7 @@ const isLimit = (error: unknown): boolean => error instanceof OutOfMemory || err
 /** @param drawnOf the answer, where the run is to be drawn */
 function resultOf(check: Check, outcome: Outcome, replay: string, drawnOf?: Answer): CheckResult {
   const { name, kind, points: maxPoints } = check;
-  const { passed, message, coverage, run, calls, note, hint = check.hint } = outcome;
+  const { passed, message, coverage, run, calls, note, hint = check.hint, seed, keep, measures } = outcome;
   // Two equal texts would say that nothing is wrong.
   const { expected, happened }: Partial<Outcome> = outcome.expected === outcome.happened ? {} : outcome;
   const points = passed ? maxPoints : Math.max(0, Math.min(outcome.points ?? 0, maxPoints - 1));
@@ -185,13 +249,19 @@ function resultOf(check: Check, outcome: Outcome, replay: string, drawnOf?: Answ
     ...(expected === undefined ? {} : { expected }),
     ...(happened === undefined ? {} : { happened }),
     ...(coverage === undefined ? {} : { coverage }),
-    ...(run === undefined ? {} : { run: shownRun(run, passed ? undefined : drawnOf) }),
+    ...(run === undefined ? {} : { run: shownRun(run, drawnOf) }),
     ...(calls === undefined || calls.length === 0 ? {} : { calls }),
     ...(note === undefined ? {} : { note }),
     ...(run === undefined || passed ? {} : { replay }),
     ...(hint === undefined || passed ? {} : { hint }),
+    ...(seed === undefined ? {} : { seed }),
+    ...(keep === undefined || passed || JSON.stringify(keep).length > keptLettersMost ? {} : { keep }),
+    ...(measures === undefined ? {} : { measures }),
   };
 }
+
+/** What is kept stands in the learner's records, which are read at every visit. */
+const keptLettersMost = 200_000;
 
 /** More than this fills several screens, and what goes wrong is among the last events. */
 const eventsDrawnMost = 60;
@@ -208,7 +278,8 @@ function shownRun({ traced, sentence, lines, size }: FailingRun, drawnOf: Answer
       const diagram = spaceTime(traced, { part, maxEvents: eventsDrawnMost });
       // The player's own HTML is left out: it is a hundred times as large, and the page has a player already.
       const bundle = { [playerMimeType]: playerModel(traced, { part, begin: "end" }), ...diagram.toMimeBundle() };
-      return { ...words, diagram: diagram.toString(), bundle };
+      const printed = printedIn(traced);
+      return { ...words, diagram: diagram.toString(), bundle, ...(printed.length === 0 ? {} : { printed }) };
     });
   } catch {
     return { ...words, diagram: "" };

@@ -5,7 +5,7 @@
 import type ts from "@tslab/typescript-for-tslab";
 import type { CodeFile } from "../../lines/model";
 import { observed, observerName, observerSource } from "./observer";
-import type { Seen } from "./observer";
+import type { Seen, SeenInStep } from "./observer";
 import { counterName, countingSteps, stopName } from "./steps";
 import type { Compiler } from "./types";
 
@@ -50,6 +50,8 @@ export interface Program {
   left(): number;
   /** Only with counters. @param object what the answer exports, or what one of its functions has made */
   look?(object: object): Seen;
+  /** Only with counters: what has run since the last look. @param hidden values that are not worth telling */
+  lookAtStep?(hidden: readonly unknown[]): SeenInStep;
 }
 
 /** Compiles an answer. It never throws for what the answer is. */
@@ -68,14 +70,21 @@ export function refused(...problems: readonly string[]): Bundled {
 }
 
 /** With counters a text is many times as long, and the compiler's time is limited. */
-const countedLettersMost = 30_000;
+const countedLettersMost = 60_000;
 
 /** An answer that cannot take counters is judged all the same. */
 function counted(typescript: Compiler, options: CompileOptions): { readonly counted?: CountedAnswer } {
   if (options.source.length > countedLettersMost) return {};
   try {
     const { name, source: text } = options;
-    const { file, code } = observed(typescript, { name, text }, (statement) => declaredBy(typescript, statement));
+    const { file, code } = observed(
+      typescript,
+      { name, text },
+      {
+        statement: (statement) => declaredBy(typescript, statement),
+        pattern: (pattern) => boundBy(typescript, pattern),
+      },
+    );
     const made = compiled(typescript, { ...options, source: code }, true);
     return made.kind === "bundled" ? { counted: { script: made.script, file } } : {};
   } catch {
@@ -233,7 +242,7 @@ function programText(output: string, library: string, isObserved: boolean): stri
   const ${stopName} = () => { throw new RangeError("the answer has no steps left"); };
   ${isObserved ? observerSource : ""}
   return {
-    ${isObserved ? `look: ${observerName}.look,` : ""}
+    ${isObserved ? `look: ${observerName}.look, lookAtStep: ${observerName}.lookAtStep,` : ""}
     grant: (steps) => { ${counterName} = steps; },
     spend: (steps) => { ${counterName} -= steps; },
     left: () => ${counterName},

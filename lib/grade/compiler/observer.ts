@@ -21,6 +21,12 @@ export interface Seen {
   readonly shared: Variables;
 }
 
+/** What has run in one step of a node, and the local variables as they were left, by `function: name`. */
+export interface SeenInStep {
+  readonly hits: readonly Hit[];
+  readonly locals: Variables;
+}
+
 /** The name of the observer in a compiled answer. */
 export const observerName = "distlab$observer";
 
@@ -29,22 +35,66 @@ export const observerSource = `const ${observerName} = (${makeObserver.toString(
   const __ran = ${observerName}.ran;`;
 
 /** An answer's text with all that is added. No line moves. */
-export function observed(typescript: Compiler, file: Pick<CodeFile, "name" | "text">, declaredBy: Declared): Counted {
+export function observed(typescript: Compiler, file: Pick<CodeFile, "name" | "text">, declared: Declared): Counted {
   const counted = withCounters(typescript, file, "0");
-  const tree = typescript.createSourceFile("answer.ts", counted.code, typescript.ScriptTarget.ES2022);
-  const readers = ({ statements }: ts.Block | ts.SourceFile): string => {
-    const names = statements.filter((one) => typescript.isVariableStatement(one)).flatMap((one) => declaredBy(one));
-    return `[${names.map((name) => `[${JSON.stringify(name)}, () => ${name}]`).join(", ")}]`;
-  };
-  let code = `${counted.code}\n;${observerName}.top(${readers(tree)});\n`;
-  for (const body of outermostBodies(typescript, tree).toReversed()) {
-    const at = body.getStart(tree) + 1;
-    code = `${code.slice(0, at)}${observerName}.enter(() => ${readers(body)});${code.slice(at)}`;
+  const tree = typescript.createSourceFile("answer.ts", counted.code, typescript.ScriptTarget.ES2022, true);
+  const variables = ({ statements }: Pick<ts.Block, "statements">): readonly string[] =>
+    statements.filter((one) => typescript.isVariableStatement(one)).flatMap((one) => declared.statement(one));
+  const entering = outermostBodies(typescript, tree).map((body) => ({
+    at: body.getStart(tree) + 1,
+    added: `${observerName}.enter(() => ${readersOf(variables(body))});`,
+  }));
+  const scopes = scopesIn(typescript, tree, declared).map(({ at, owner, given, block }, number) => {
+    const names = [...given, ...variables(block)];
+    const call = `${observerName}.scope(${number}, ${JSON.stringify(owner)}, () => ${readersOf(names)});`;
+    return { at, added: names.length === 0 ? "" : call };
+  });
+  let code = `${counted.code}\n;${observerName}.top(${readersOf(variables(tree))});\n`;
+  for (const { at, added } of [...entering, ...scopes].toSorted((one, other) => other.at - one.at)) {
+    code = `${code.slice(0, at)}${added}${code.slice(at)}`;
   }
   return { file: counted.file, code };
 }
 
-type Declared = (statement: ts.Statement) => readonly string[];
+/** The names of the values that a statement declares, and that a pattern binds. */
+interface Declared {
+  statement(statement: ts.Statement): readonly string[];
+  pattern(pattern: ts.BindingName): readonly string[];
+}
+
+const readersOf = (names: readonly string[]): string =>
+  `[${names.map((name) => `[${JSON.stringify(name)}, () => ${name}]`).join(", ")}]`;
+
+/** Statements with variables of their own, and those that their function or loop gives them. */
+interface Scope {
+  readonly at: number;
+  /** The nearest function that has a name. */
+  readonly owner: string;
+  readonly given: readonly string[];
+  readonly block: Pick<ts.Block, "statements">;
+}
+
+function scopesIn(typescript: Compiler, tree: ts.SourceFile, declared: Declared): readonly Scope[] {
+  const scopes: Scope[] = [];
+  const givenBy = (node: ts.Node): readonly ts.NamedDeclaration[] => {
+    if (typescript.isFunctionLike(node)) return node.parameters.filter(({ name }) => name.getText() !== "this");
+    const { initializer } = node as Partial<ts.ForStatement>;
+    return initializer && typescript.isVariableDeclarationList(initializer) ? initializer.declarations : [];
+  };
+  const visit = (node: ts.Node, around: string): void => {
+    // Its first statement must stay the first.
+    if (typescript.isConstructorDeclaration(node)) return;
+    const name = typescript.isFunctionLike(node) ? typescript.getNameOfDeclaration(node) : undefined;
+    const owner = name?.getText() ?? around;
+    if (owner !== "" && (typescript.isBlock(node) || typescript.isCaseOrDefaultClause(node))) {
+      const given = givenBy(node.parent).flatMap((one) => declared.pattern(one.name as ts.BindingName));
+      scopes.push({ at: node.statements.pos, owner, given, block: node });
+    }
+    typescript.forEachChild(node, (child) => visit(child, owner));
+  };
+  visit(tree, "");
+  return scopes;
+}
 
 /** Of the functions that can make an object: those at the top of the file. */
 function outermostBodies(typescript: Compiler, tree: ts.SourceFile): readonly ts.Block[] {
@@ -66,11 +116,13 @@ function makeObserver(hits: Hits, inWords: (value: unknown) => string) {
   let top: Readers = [];
   let entered: (() => Readers) | undefined;
   const makers = new Map<unknown, Readers>();
-  const read = (readers: Readers, but?: object): Variables =>
+  /** Of each scope, the last time that it was entered. */
+  const scopes = new Map<number, readonly [owner: string, readers: () => Readers]>();
+  const read = (readers: Readers, ...hidden: readonly unknown[]): Variables =>
     readers.slice(0, 40).flatMap(([name, reader]) => {
       try {
         const value = reader();
-        return typeof value === "function" || (but && value === but) ? [] : [[name, inWords(value)] as const];
+        return typeof value === "function" || hidden.includes(value) ? [] : [[name, inWords(value)] as const];
       } catch {
         // The function returned before it declared this variable.
         return [];
@@ -80,6 +132,14 @@ function makeObserver(hits: Hits, inWords: (value: unknown) => string) {
     ran: (file: number, site: number, outcome?: 0 | 1): void => hits.add(file, site, outcome),
     top: (readers: Readers): void => void (top = readers),
     enter: (readers: () => Readers): void => void (entered ??= readers),
+    scope: (number: number, owner: string, readers: () => Readers): void => void scopes.set(number, [owner, readers]),
+    lookAtStep(hidden: readonly unknown[]): SeenInStep {
+      const locals = [...scopes.values()].flatMap(([owner, readers]) =>
+        read(readers(), ...hidden).map(([name, value]) => [`${owner}: ${name}`, value] as const),
+      );
+      scopes.clear();
+      return { hits: hits.take(), locals };
+    },
     /** An object is first looked at when it has just been made, by the first function that was entered. */
     look(object: object): Seen {
       if (!makers.has(object)) makers.set(object, entered?.() ?? []);

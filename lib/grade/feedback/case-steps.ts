@@ -8,9 +8,7 @@ import { timeText } from "../../draw/words";
 import { changesBetween } from "../../lines/hits";
 import type { FieldChange, Hit } from "../../lines/model";
 import type { NodeId } from "../../protocol";
-import { snapshots } from "../../trace/replay";
 import type { Traced } from "../../trace/replay";
-import type { TraceEvent } from "../../trace/trace";
 import { AnswerError } from "../realm/answer";
 import { argumentsOf, CallLog, failingCalls, logged, recentMost, replyOf } from "./call-log";
 import type { Call, Copy } from "./call-log";
@@ -20,8 +18,11 @@ import { firstDifferent } from "./difference";
 import type { Outcome } from "../exercise";
 import { callsMost, markOf, sameReply } from "./failing-case";
 import type { JudgedAnswer } from "../realm/guest-answer";
+import { nodeStepsIn } from "../realm/system";
+import type { NodeStep } from "../realm/system";
+import { handleAgain } from "./printed";
 import type { Failure } from "../checks/run-checks";
-import type { Seen, Variables } from "../compiler/observer";
+import type { Seen, SeenInStep, Variables } from "../compiler/observer";
 import { boundedStep, hitsMost, stepsMost } from "./stepped-case";
 import type { CaseStep, CaseSteps } from "./stepped-case";
 
@@ -34,6 +35,8 @@ export interface Copies {
 /** A step before its lines are known. */
 interface Planned extends Omit<CaseStep, "hits"> {
   readonly calls: readonly Call[];
+  /** Instead of calls, where the answer is a whole system. */
+  readonly ofNodes?: readonly NodeStep[];
 }
 
 /** A case before its lines are known. */
@@ -53,7 +56,11 @@ export function caseSteps(failure: Failure, { judged, counted }: Copies): CaseSt
     const steps = unlessItFails(() => counted.inOneCheck!(() => played(plan, counted)));
     const last = steps?.findLastIndex(({ hits }) => hits.length > 0) ?? -1;
     if (steps === undefined || last === -1) continue;
-    const wrong = steps.findIndex((step) => step.wrong !== undefined && step.hits.length > 0);
+    const wrongAt = plan.kind === "run" ? failure.outcome.run?.wrongAt : undefined;
+    const wrong =
+      wrongAt === undefined
+        ? steps.findIndex((step) => step.wrong !== undefined && step.hits.length > 0)
+        : steps.findLastIndex(({ event, hits }) => event <= wrongAt && hits.length > 0);
     // A case ends where it has gone wrong, but a sample of many calls has no such end.
     const likeliest = plan.kind === "sample" ? steps.findIndex(({ hits }) => hits.length > 0) : last;
     return { kind: plan.kind, steps, opening: wrong === -1 ? likeliest : wrong, isPart: plan.isPart };
@@ -170,21 +177,24 @@ function runPlan(run: Traced): Plan {
     const before = states.get(node) ?? null;
     const noted = new CallLog();
     const own = events.slice(event, moments[at + 1]?.event);
-    logged(noted, () => {
-      for (const one of own) handleAgain(run, one, states);
-    });
+    const ofNodes = logged(noted, () =>
+      nodeStepsIn(() => {
+        for (const one of own) handleAgain(run, one, states);
+      }),
+    );
     const calls = noted.calls ?? [];
     const isOneNode = own.filter(({ kind }) => kind === "start").length <= 1;
     const { written } = callWriter(calls);
     const failure = first.kind === "violation" || first.kind === "fail";
     return {
       calls,
+      ofNodes,
       event,
       node: isOneNode ? node : "",
       when: timeText(run.trace.time, first.at),
       title: text,
       given: [
-        ...(before === null || calls.length === 0 ? [] : [`state = ${codeText(before)}`]),
+        ...(before === null || calls.length + ofNodes.length === 0 ? [] : [`state = ${codeText(before)}`]),
         ...calls.slice(0, 4).flatMap((call) => written(call)),
       ],
       changes: isOneNode && first.kind !== "crash" ? changesBetween(before, states.get(node) ?? null) : [],
@@ -200,17 +210,6 @@ function runPlan(run: Traced): Plan {
   return { ...lastSteps(steps), kind: "run" };
 }
 
-/** A node that crashed in a step, or threw, has run its lines all the same. */
-function handleAgain(run: Traced, event: TraceEvent, states: Map<NodeId, Data>): void {
-  const { effectsKept: _, ...whole } = event as TraceEvent & { readonly effectsKept?: number };
-  try {
-    const alone = { ...run, trace: { ...run.trace, events: [whole as TraceEvent] } };
-    for (const { node, state } of snapshots(alone, { event: 0, states })) states.set(node, state);
-  } catch (error) {
-    if (!((error as Error).cause instanceof AnswerError)) throw error;
-  }
-}
-
 /** Counters make a step many times slower, and a case needs few steps. */
 const stepsInCase = 5_000_000;
 /** Enough to see an endless loop go round. */
@@ -218,6 +217,7 @@ const stepsInEndlessCall = 10_000;
 
 /** @throws AnswerError where the copy does not do what the judged one did */
 function played({ before, steps }: Plan, counted: JudgedAnswer): readonly CaseStep[] {
+  if (steps.some(({ ofNodes = [] }) => ofNodes.length > 0)) return steps.map((step) => playedByNodes(step, counted));
   const first = before[0] ?? steps.find(({ calls }) => calls.length > 0)?.calls[0];
   if (first === undefined) return [];
   const replay = new Replay(first.copy("fresh", counted.place), first);
@@ -232,6 +232,14 @@ function played({ before, steps }: Plan, counted: JudgedAnswer): readonly CaseSt
     // The answer has a say in all of these, so they are cut to size before they leave its process.
     return boundedStep({ ...step, hits: [...hits.values()], changes, given }, Infinity);
   });
+}
+
+function playedByNodes({ ofNodes = [], ...step }: Planned, counted: JudgedAnswer): CaseStep {
+  const seen = ofNodes.map((one) => one.seenIn(counted) as SeenInStep);
+  const hits = new Map(seen.flatMap((one) => one.hits).map((hit) => [String(hit), hit]));
+  const locals = seen.length === 1 ? seen[0]!.locals.map(([name, value]) => `${name} = ${value}`) : [];
+  const printed = ofNodes.flatMap((one) => one.printed);
+  return boundedStep({ ...step, hits: [...hits.values()], locals: [...new Set(locals)], printed }, Infinity);
 }
 
 interface ObservedCall {

@@ -10,16 +10,18 @@ export interface ReplayCell {
   /** Which of the exercise's checks, counted from 1. */
   readonly number: number;
   readonly seedOffset: number;
+  /** The seed that fails, where the check can run one by itself. */
+  readonly seed?: number | undefined;
   readonly place: AnswerPlace;
   /** What an answer exports. */
   readonly exports: readonly string[];
 }
 
 /** A notebook's cell, in TypeScript. An answer from a cell is named by what an answer's file would export. */
-export function replayText({ id, number, seedOffset, place, exports }: ReplayCell): string {
+export function replayText({ id, number, seedOffset, seed, place, exports }: ReplayCell): string {
   const options = [
     ...(place === "cell" ? [`implementation: { ${exports.join(", ")} }`] : []),
-    ...(seedOffset === 0 ? [] : [`seedOffset: ${seedOffset}`]),
+    ...(seed !== undefined ? [`seed: ${seed}`] : seedOffset === 0 ? [] : [`seedOffset: ${seedOffset}`]),
   ];
   const more = options.length === 0 ? "" : `, { ${options.join(", ")} }`;
   return [

@@ -11,6 +11,9 @@ export interface CaseStep extends StepLines {
   readonly effects: readonly string[];
   /** Only where it goes wrong: what was expected, or else an empty text. */
   readonly wrong?: string;
+  /** Of a whole system: the local variables as the step left them, `onMessage: index = 3`, and what it printed. */
+  readonly locals?: readonly string[];
+  readonly printed?: readonly string[];
 }
 
 const kinds = ["run", "calls", "retold", "sample"] as const;
@@ -38,6 +41,7 @@ export interface SteppedCase extends CaseSteps {
 export const stepsMost = 200;
 export const hitsMost = 1000;
 const linesMost = 16;
+const localsMost = 60;
 const lettersMost = 1000;
 
 type Unknown<Shape> = { readonly [field in keyof Shape]?: unknown };
@@ -89,6 +93,8 @@ export function boundedStep(step: Unknown<CaseStep>, sites: number): CaseStep {
     title: textOf(step.title),
     given: listOf(step.given, linesMost).map((line) => textOf(line)),
     effects: listOf(step.effects, linesMost).map((line) => textOf(line)),
+    ...(step.locals === undefined ? {} : { locals: listOf(step.locals, localsMost).map((line) => textOf(line)) }),
+    ...(step.printed === undefined ? {} : { printed: listOf(step.printed, localsMost).map((line) => textOf(line)) }),
     ...(step.wrong === undefined ? {} : { wrong: textOf(step.wrong) }),
   };
 }

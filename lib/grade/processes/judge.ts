@@ -12,6 +12,7 @@ import { withLimits } from "../realm/limited-checks";
 import { TakesTooLong, withTimeLimit, realmAnswer } from "../realm/realm";
 import { runChecks } from "../checks/run-checks";
 import type { Failure } from "../checks/run-checks";
+import { upToStage } from "../score";
 import type { Judgement, Told } from "./messages";
 
 export type { Judgement, Told } from "./messages";
@@ -31,10 +32,10 @@ export function judgeScript(
   tell: (told: Told) => void,
   confinement: Confinement = inRealm,
 ): void {
-  const { script, counted, seedOffset, drawings, only, verdictOf, checkMsMax } = judgement;
+  const { script, counted, seedOffset, drawings, only, verdictOf, checkMsMax, isQuick, stage, seed, kept } = judgement;
   const unfinished = new Set<string>();
   const limited = withLimits(
-    exercise,
+    upToStage(exercise, stage),
     (run) => confinement.withTimeLimit(checkMsMax, run),
     (name, why) => {
       unfinished.add(name);
@@ -48,6 +49,10 @@ export function judgeScript(
     runChecks(limited, answer, {
       seedOffset,
       drawings,
+      isQuick,
+      seed,
+      kept,
+      ...(exercise.stages && { onProgress: (progress) => tell({ kind: "progress", progress }) }),
       ...(only === undefined ? {} : { only }),
       ...(verdictOf === undefined ? {} : { verdictOf }),
       ...(counted === undefined ? {} : { onFailure: (failure) => failures.push(failure) }),

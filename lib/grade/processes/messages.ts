@@ -2,7 +2,8 @@
  * What is said between whoever wants an answer judged and the thread, process or worker that judges it: plain data, and
  * the words for what its limits have ended.
  */
-import type { CheckResult } from "../result";
+import type { Data } from "../../model/data";
+import type { CheckProgress, CheckResult } from "../result";
 
 /** An exercise's checks as one module, which another thread can run as well. */
 export interface ChecksModule {
@@ -11,8 +12,27 @@ export interface ChecksModule {
   readonly text: string;
 }
 
+/** How the stages of an exercise are checked. An exercise without stages takes no notice. */
+export interface StagedHow {
+  /** Whether a first verdict is wanted, from fewer runs. Default: the thorough check, which awards the points. */
+  readonly isQuick?: boolean | undefined;
+  /** The last stage that counts. Default: all. */
+  readonly stage?: number | undefined;
+  /** The one seed that is run and shown, by the check that `only` names. */
+  readonly seed?: number | undefined;
+  /** By the names of checks, what their last failures have left to `keep`. */
+  readonly kept?: { readonly [check: string]: Data } | undefined;
+}
+
+/** For whoever waits for a check. */
+export interface Watching {
+  readonly onProgress?: ((progress: CheckProgress) => void) | undefined;
+  /** Ends the check. What was found until then is in the result. */
+  readonly signal?: AbortSignal | undefined;
+}
+
 /** What is judged, and how. */
-export interface Judgement {
+export interface Judgement extends StagedHow {
   /** The answer, as `bundleAnswer` made it. */
   readonly script: string;
   /** The same with counters, where the lines of failing cases are wanted. */
@@ -30,6 +50,7 @@ export interface Judgement {
 /** What is told of it. */
 export type Told =
   | { readonly kind: "result"; readonly result: CheckResult }
+  | { readonly kind: "progress"; readonly progress: CheckProgress }
   | { readonly kind: "problem"; readonly problem: string }
   /** The machine has ended something: what, and why. */
   | { readonly kind: "unfinished"; readonly what: string }
@@ -68,14 +89,21 @@ export interface Found {
 export const nothingYet = (): Found => ({ results: [], problems: [], printed: [], unfinished: [] });
 
 /** Adds what was told to what is known. */
-export function note(found: Found, told: Exclude<Told, { readonly kind: "done" }>): void {
-  if (told.kind === "result") found.results.push(told.result);
+export function note(
+  found: Found,
+  told: Exclude<Told, { readonly kind: "done" }>,
+  { onProgress }: Watching = {},
+): void {
+  if (told.kind === "progress") onProgress?.(told.progress);
+  else if (told.kind === "result") found.results.push(told.result);
   else if (told.kind === "problem") found.problems.push(told.problem);
   else if (told.kind === "unfinished") found.unfinished.push(told.what);
   else if (told.kind === "judged") found.judged = { problems: [...found.problems], unfinished: [...found.unfinished] };
   else if (told.kind === "case") found.cases = new Map(found.cases).set(told.check, told.steps);
   else found.printed.push(...told.lines);
 }
+
+export const wasStopped = "the check was stopped before its end";
 
 export const tookLonger = (milliseconds: number): string =>
   `took longer than ${milliseconds < 1000 ? `${milliseconds} ms` : `${Math.round(milliseconds / 100) / 10} s`}`;

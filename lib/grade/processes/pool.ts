@@ -6,8 +6,8 @@ import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import type { Socket } from "node:net";
 import { join } from "node:path";
-import { note, nothingYet, saysOutOfMemory, tookLonger, tookMemory } from "./messages";
-import type { Found, JudgeLimits, Task, Told } from "./messages";
+import { note, nothingYet, saysOutOfMemory, tookLonger, tookMemory, wasStopped } from "./messages";
+import type { Found, JudgeLimits, Task, Told, Watching } from "./messages";
 
 /** A process that judges one answer after the other. */
 interface Judge {
@@ -28,7 +28,8 @@ export function prepareJudge(root: string, memoryMbMax: number): void {
 }
 
 /** Judges an answer in a process of its own. @param root the course's folder, with the built library */
-export function judgedApart(task: Task, { timeMsMax, memoryMbMax }: JudgeLimits, root: string): Promise<Found> {
+export function judgedApart(task: Task, limits: JudgeLimits, root: string, watching: Watching = {}): Promise<Found> {
+  const { timeMsMax, memoryMbMax } = limits;
   const kind = kindOf(root, memoryMbMax);
   const judge = takeIdle(kind) ?? started(kind);
   const { child } = judge;
@@ -39,6 +40,7 @@ export function judgedApart(task: Task, { timeMsMax, memoryMbMax }: JudgeLimits,
       if (settled) return;
       settled = true;
       clearTimeout(timer);
+      watching.signal?.removeEventListener("abort", stop);
       forgetAbout(child);
       if (isGood && found.unfinished.length === 0) keep(judge);
       else end(child);
@@ -48,11 +50,16 @@ export function judgedApart(task: Task, { timeMsMax, memoryMbMax }: JudgeLimits,
       found.unfinished.push(what);
       settle(false);
     };
+    const stop = (): void => {
+      found.problems.push(wasStopped);
+      settle(false);
+    };
+    watching.signal?.addEventListener("abort", stop);
     // It keeps this process alive until there is a result; the judge does not.
     const timer = setTimeout(() => endBy(`the answer ${tookLonger(timeMsMax)}`), timeMsMax);
     child.on("message", (told: Told) => {
       if (told.kind === "done") settle(true);
-      else note(found, told);
+      else note(found, told, watching);
     });
     child.on("error", (error) => {
       found.problems.push(`the answer could not be checked: ${error.message}`);
@@ -64,7 +71,8 @@ export function judgedApart(task: Task, { timeMsMax, memoryMbMax }: JudgeLimits,
       if (saysOutOfMemory(words)) return endBy(`the answer ${tookMemory(memoryMbMax)}`);
       endBy(`the process that checked the answer ended (${signal ?? `exit code ${code}`})`);
     });
-    child.send(task);
+    if (watching.signal?.aborted === true) stop();
+    else child.send(task);
   });
 }
 

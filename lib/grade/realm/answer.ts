@@ -31,6 +31,8 @@ export interface Answer {
    * @throws AnswerError when it took more, and whatever `run` throws
    */
   inOneCheck?<Result>(run: () => Result): Result;
+  /** Hands a request to the nodes of a whole system, and gives back the reply. Checks use it through `systemFrom`. */
+  readonly askNodes?: (request: string) => string;
 }
 
 /** What an answer's function returned, with methods that can be called again and again. */

@@ -55,7 +55,8 @@ class Here implements Place {
   }
 
   send(request: string): string {
-    this.calls += 1;
+    // The steps of a whole system are bounded by its judge.
+    if (!request.startsWith("[")) this.calls += 1;
     if (this.calls > this.callsMax) {
       throw new AnswerError("out of time", `the answer was called more than ${this.callsMax} times and did not finish`);
     }

@@ -51,6 +51,7 @@ export function guestAnswer(place: Place, steps: number = stepsMax): JudgedAnswe
       return handleOf(client, made.objectId);
     },
     inOneCheck: (run) => client.inOneCheck(run),
+    askNodes: (request) => place.send(request),
     printed: () => client.printed(),
     place,
   };

@@ -5,6 +5,7 @@
  * gains nothing, since a reply is only ever what the answer has to say.
  */
 import type { Program } from "../compiler/compile";
+import { nodesHere, nodesSource } from "./guest-nodes";
 
 /** What is asked of the guest. `objectId` is 0 for the answer's exports, otherwise what an earlier request created. */
 export interface GuestRequest {
@@ -54,7 +55,7 @@ export function guestHere(program: Program, codes: readonly unknown[]): Guest {
   const objects = makeObjects(data, words);
   const handle = makeHandle(words, data, makeRecorder(data, program), objects);
   const perform = makePerform(program, words, data, handle, objects);
-  return { console: words.console, answer: makeGuest(words, data, perform, program) };
+  return { console: words.console, answer: makeGuest(words, data, perform, program, nodesHere(program, words, data)) };
 }
 
 export interface Guest {
@@ -74,7 +75,7 @@ export const guestSource: string = `((program, codes) => {
   const objects = (${makeObjects.toString()})(data, words);
   const handle = (${makeHandle.toString()})(words, data, recorder, objects);
   const perform = (${makePerform.toString()})(program, words, data, handle, objects);
-  return (${makeGuest.toString()})(words, data, perform, program);
+  return (${makeGuest.toString()})(words, data, perform, program, ${nodesSource}(program, words, data));
 })`;
 
 type Fields = { [name: string]: unknown };
@@ -89,7 +90,8 @@ function makeWords() {
   const { stringify } = JSON;
   const printed: string[] = [];
   let unseen = 0;
-  const manner = { isQuiet: false };
+  /** While there are `lines`, they take what is printed. */
+  const manner = { isQuiet: false, lines: undefined as string[] | undefined };
   const shorten = (text: string): string => (text.length > 300 ? `${text.slice(0, 299)}…` : text);
   /** Arguments as text: two that differ have different ones. */
   const texts = (values: readonly unknown[]): readonly unknown[] => values.map((value) => stringify(value));
@@ -105,9 +107,10 @@ function makeWords() {
     return shorten(typeof message === "string" ? `${String(name)}: ${message}` : describe(error));
   };
   const print = (...given: unknown[]): void => {
-    if (manner.isQuiet) return;
-    if (printed.length >= 100) {
-      unseen += 1;
+    if (manner.isQuiet && manner.lines === undefined) return;
+    const lines = manner.lines ?? printed;
+    if (lines.length >= 100) {
+      if (lines === printed) unseen += 1;
       return;
     }
     let line = "";
@@ -115,11 +118,11 @@ function makeWords() {
       if (line !== "") line += " ";
       line += typeof item === "string" ? shorten(item) : describe(item);
     }
-    printed[printed.length] = shorten(line);
+    lines[lines.length] = shorten(line);
   };
   const say = { log: print, info: print, warn: print, error: print, debug: print, table: print, trace: print };
-  const lines = (): readonly string[] => (unseen === 0 ? printed : [...printed, `… and ${unseen} more`]);
-  return { describe, told, lines, shorten, texts, manner, console: Object.freeze(say) };
+  const allLines = (): readonly string[] => (unseen === 0 ? printed : [...printed, `… and ${unseen} more`]);
+  return { describe, told, lines: allLines, shorten, texts, manner, console: Object.freeze(say) };
 }
 
 /** Plain data: what may go out, and what comes in. What is thrown is told apart by its class. */
@@ -338,7 +341,13 @@ function makePerform(
 }
 
 /** Takes requests and answers them. It never throws, but for want of stack. */
-function makeGuest(words: Words, data: DataTools, perform: Perform, program: Program): (text: string) => string {
+function makeGuest(
+  words: Words,
+  data: DataTools,
+  perform: Perform,
+  program: Program,
+  nodes: (text: string) => string,
+): (text: string) => string {
   const { told, lines, manner } = words;
   const { Fault, Asks } = data;
   const { parse, stringify } = JSON;
@@ -356,6 +365,7 @@ function makeGuest(words: Words, data: DataTools, perform: Perform, program: Pro
     }
   };
   return (text) => {
+    if (text[0] === "[") return nodes(text);
     if (text === "printed") return stringify({ kind: "printed", lines: lines() });
     const reply = replyTo(text);
     // Whatever it made of being stopped does not count.

@@ -10,12 +10,13 @@ import { TakesTooLong } from "./realm";
  */
 export function withLimits(
   exercise: Exercise,
-  limited: (run: () => Outcome) => Outcome,
+  limited: <Result>(run: () => Result) => Result,
   onUnfinished: (name: string, why: string) => void,
 ): Exercise {
   const checks = exercise.checks.map((check): Exercise["checks"][number] => ({
     ...check,
     ...(check.smallCase && { smallCase: withinLimit(check.smallCase, limited) }),
+    ...(check.again && { again: (answer, kept) => limited(() => check.again!(answer, kept)) }),
     run(answer, setting) {
       try {
         return limited(() => check.run(answer, setting));

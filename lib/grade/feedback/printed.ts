@@ -1,0 +1,41 @@
+/** What the nodes of a whole system print in a run. They are quiet while they are judged, so the run is played again. */
+import { stepsOf } from "../../draw/player/build";
+import { timeText } from "../../draw/words";
+import type { Data } from "../../model/data";
+import type { NodeId } from "../../protocol";
+import { Misstep } from "../../step/types";
+import { snapshots } from "../../trace/replay";
+import type { Traced } from "../../trace/replay";
+import type { TraceEvent } from "../../trace/trace";
+import { AnswerError } from "../realm/answer";
+import { nodeStepsIn } from "../realm/system";
+import type { ShownRun } from "../result";
+
+/** Of more steps that print, the last ones are told. */
+const stepsMost = 200;
+
+export function printedIn(run: Traced): NonNullable<ShownRun["printed"]> {
+  const { events, time } = run.trace;
+  const states = new Map<NodeId, Data>();
+  const printed = events.map((event) =>
+    nodeStepsIn(() => handleAgain(run, event, states)).flatMap((step) => step.printed),
+  );
+  if (printed.every((lines) => lines.length === 0)) return [];
+  const steps = stepsOf(run).steps.map(({ event, text }, at, all) => ({
+    step: `${timeText(time, events[event]!.at)}: ${text}`,
+    lines: printed.slice(event, all[at + 1]?.event).flat(),
+  }));
+  return steps.filter(({ lines }) => lines.length > 0).slice(-stepsMost);
+}
+
+/** Runs the handler of an event once more. A node that crashed in a step, or threw, has run its lines all the same. */
+export function handleAgain(run: Traced, event: TraceEvent, states: Map<NodeId, Data>): void {
+  const { effectsKept: _, ...whole } = event as TraceEvent & { readonly effectsKept?: number };
+  try {
+    const alone = { ...run, trace: { ...run.trace, events: [whole as TraceEvent] } };
+    for (const { node, state } of snapshots(alone, { event: 0, states })) states.set(node, state);
+  } catch (error) {
+    const { cause } = error as Error;
+    if (!(cause instanceof AnswerError || cause instanceof Misstep)) throw error;
+  }
+}

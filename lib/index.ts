@@ -13,6 +13,8 @@ export * from "./structures";
 export * from "./sim";
 export * from "./adversary";
 export * from "./protocols";
+export * from "./sequential";
+export * from "./experiments";
 export { broadcast, everybodyHears, nothingInvented, topologyOf } from "./protocols/messaging/broadcast";
 export type {
   Broadcast,

@@ -1,5 +1,5 @@
 /** `spaceTime`: a run as a diagram in which time runs down and each node is a line. */
-import { optionNames, refuseUnknown } from "../options/errors";
+import { OptionError, optionNames, refuseUnknown } from "../options/errors";
 import type { Traced } from "../trace/replay";
 import type { Picture } from "./drawing";
 import { picture } from "./drawing";
@@ -13,6 +13,7 @@ import { layoutOf } from "./space/plan";
 import type { Story } from "./space/story";
 import { storyOf, within } from "./space/story";
 import { textOf } from "./space/text";
+import { valuesLabel, withoutHidden, withValues } from "./space/values";
 import { brief, list, number } from "./words";
 import type { SpaceTimeOptions } from "./space/options";
 
@@ -29,6 +30,8 @@ const knownOptions = optionNames<SpaceTimeOptions>({
   maxEvents: true,
   part: true,
   label: true,
+  values: true,
+  hide: true,
   quiet: true,
   title: true,
 });
@@ -60,23 +63,24 @@ export function spaceTime(run: Traced, options: SpaceTimeOptions = {}): Picture 
 /** Checks the options and decides how much of the run is drawn. */
 export function planOf(run: Traced, options: SpaceTimeOptions): Plan {
   check(run, options);
-  const story = storyOf(run);
+  const { values = false, hide = values === false ? undefined : ["id"] } = options;
+  const story = hide ? withoutHidden(storyOf(run), hide) : storyOf(run);
   const nodes = options.nodes ?? story.nodes;
   const window = {
     from: Math.max(story.from, options.window?.fromMs ?? story.from),
     to: Math.min(story.to, options.window?.toMs ?? story.to),
   };
   const { from, to, note } = cutTo(story, window, options.maxEvents ?? eventsMost, options.part ?? "beginning");
-  const label = options.label;
+  const label = options.label ?? (values === false ? brief : valuesLabel);
   return {
-    story: within(story, from, to),
+    story: within(values === false ? story : withValues(story, run, values, from), from, to),
     from,
     to,
     nodes,
     width: options.width ?? Math.min(2000, Math.max(780, nodes.length * 46)),
     heightMax: options.heightMax ?? 1600,
     cutQuiet: options.quiet !== "keep",
-    label: (message) => (label ?? brief)(message.message),
+    label: (message) => label(message.message),
     title: options.title,
     highlight: options.highlight,
     notes: [...(note === undefined ? [] : [note]), ...(story.origin === "" ? [] : [story.origin])],
@@ -140,6 +144,10 @@ function check(run: Traced, options: SpaceTimeOptions): void {
   if (part !== "beginning" && part !== "end") {
     throw new RangeError(`part is ${String(part)}; it must be beginning or end`);
   }
+  const { values = false, hide = [] } = options;
+  if (typeof values !== "boolean" && !Array.isArray(values))
+    throw new OptionError("values", values, "true, or a list of fields");
+  if (!Array.isArray(hide)) throw new OptionError("hide", hide, "a list of fields, kinds of messages and timers");
   requireWithin("width", options.width, 240, 2000);
   requireWithin("heightMax", options.heightMax, 200, 100_000);
   requireWithin("maxEvents", options.maxEvents, 1, 100_000);

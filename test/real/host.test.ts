@@ -11,6 +11,7 @@ import type { Address, RealHostOptions } from "../../lib/real";
 import { encodeHello, encodeParcels } from "../../lib/real/network/wire";
 import { raft } from "../../lib/protocols/raft/complete";
 import { raftClient } from "../../lib/protocols/raft/raft-client";
+import { keyValueService, sequential } from "../../lib/sequential";
 import { historyOf } from "../../lib/trace/history";
 import { snapshots } from "../../lib/trace/replay";
 import { checkLinearizable } from "../../lib/verify/history";
@@ -93,6 +94,17 @@ test("Raft on three hosts serves a client; the merged trace replays to the very 
     expect(replayed.log.length).toBe(seen.log.length);
   }
   expect(last.get("c1")).toEqual(states.c1);
+});
+
+test("sequential code calls a service on another host", async () => {
+  const kv = keyValueService().at("kv");
+  const ann = sequential(function* () {
+    for (let count = 0; count < 20; count++) yield* kv.write("n", ((yield* kv.read<number>("n")) ?? 0) + 1);
+  });
+  const all = { kv: await openHost("kv", { kv: keyValueService() }), ann: await openHost("ann", { ann }) };
+  await startAll(all, []);
+  await until(() => (all.ann.state("ann") as ReturnType<typeof ann.start> | null)?.running.tasks.length === 0);
+  expect(all.kv.state("kv")).toMatchObject({ values: { n: 20 } });
 });
 
 test("a server that comes back reads what it had saved, and goes on from there", async () => {

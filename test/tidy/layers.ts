@@ -15,6 +15,8 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   step: ["protocol", "model"],
   structures: ["model", "options"],
   protocols: [...bottom, "structures"],
+  sequential: bottom,
+  experiments: [...bottom, "sequential", "trace", "sim", "verify", "draw"],
   trace: bottom,
   lines: [...bottom, "trace"],
   sim: [...bottom, "trace"],

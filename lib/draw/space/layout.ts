@@ -49,6 +49,7 @@ export interface PlacedMark {
     | "fail"
     | "save"
     | "condition"
+    | "value"
     | "more";
   readonly event: number;
   /** -1 where it is about no node. */

@@ -20,6 +20,13 @@ export interface SpaceTimeOptions {
   readonly part?: "beginning" | "end";
   /** What to write on a message. Default: its kind, with what it says where that is one word. An empty text: nothing. */
   readonly label?: (message: Data) => string;
+  /**
+   * Fields of the nodes' views to write beside their lines whenever they change: `["count", "broker.committed"]`, or true
+   * for all. Messages are then labelled with all their values; `[]` does only that. Default: none.
+   */
+  readonly values?: boolean | readonly string[];
+  /** What to leave out: fields of messages, kinds of messages, and timers. Default: `["id"]` with `values`, else nothing. */
+  readonly hide?: readonly string[];
   /** Whether to cut quiet stretches of time short: `cut` (default) or `keep` the scale even throughout. */
   readonly quiet?: "cut" | "keep";
   /** A sentence for those who cannot see it. Default: made from the run. */

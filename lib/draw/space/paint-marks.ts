@@ -44,6 +44,8 @@ function formsOf({ kind, x, y }: PlacedMark, colour: Colour): readonly Shape[] {
       return [path(stroked(colour), `${from(-7, 0)}h14`, 3)];
     case "more":
       return [element("circle", { ...filled(colour), ...stroked("bg"), cx: x, cy: y, r: 2.6, "stroke-width": 2.2 })];
+    case "value":
+      return [path(filled(colour), `${from(-3, -3)}h6v6h-6z`)];
     case "role":
       return [];
   }

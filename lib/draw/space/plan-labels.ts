@@ -93,6 +93,7 @@ const importance = {
   violation: 9,
   crash: 8,
   decided: 7,
+  value: 7,
   role: 6,
   operation: 5,
   condition: 4,
@@ -123,12 +124,13 @@ function markLabels(shown: Shown, { marks }: Places): readonly Wanted[] {
 function markLabel(mark: PlacedMark, { text }: Mark): Wanted | undefined {
   const wrong = mark.kind === "violation" || mark.kind === "fail";
   if (wrong && textWidth(text, fontSize.label, true) > 260) return undefined;
-  const bold = wrong || mark.kind === "role" || mark.kind === "crash" || mark.kind === "decided";
+  const bold =
+    wrong || mark.kind === "role" || mark.kind === "crash" || mark.kind === "decided" || mark.kind === "value";
   const short = wrong ? text : fitted(text, 190, fontSize.label, bold);
   const tone =
     wrong || mark.kind === "crash" || mark.kind === "save"
       ? "bad"
-      : mark.kind === "role" || mark.kind === "decided"
+      : mark.kind === "role" || mark.kind === "decided" || mark.kind === "value"
         ? "lane"
         : "ink";
   const rank = wrong ? "violation" : mark.kind === "restart" || mark.kind === "save" ? "condition" : mark.kind;

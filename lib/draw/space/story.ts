@@ -43,7 +43,17 @@ export interface Stretch {
 }
 
 export interface Mark {
-  readonly kind: "crash" | "restart" | "timer" | "role" | "decided" | "violation" | "fail" | "save" | "condition";
+  readonly kind:
+    | "crash"
+    | "restart"
+    | "timer"
+    | "role"
+    | "decided"
+    | "violation"
+    | "fail"
+    | "save"
+    | "condition"
+    | "value";
   readonly at: number;
   readonly event: number;
   /** Missing for a violation of the whole system. */

@@ -153,6 +153,7 @@ const signs: { readonly [kind in Mark["kind"]]: string } = {
   decided: "◆",
   save: "□",
   condition: "═",
+  value: "▪",
 };
 
 function markLine({ kind, at, event, node, text }: Mark, laneOf: ReadonlyMap<string, number>): TextLine {
@@ -165,6 +166,7 @@ function markLine({ kind, at, event, node, text }: Mark, laneOf: ReadonlyMap<str
     decided: `${who}decides ${text}`,
     save: `${who}${text}`,
     condition: `${who}${text}`,
+    value: `${who}has ${text}`,
     fail: `${who}fails: ${text}`,
     violation: `VIOLATION: ${text}`,
   };

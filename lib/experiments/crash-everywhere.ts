@@ -1,0 +1,167 @@
+/** `crashEverywhere`: one run for each point at which a node can crash, and what each run ends with. */
+import type { Drawing } from "../draw/drawing";
+import { table } from "../draw/table";
+import { data, list } from "../draw/words";
+import { frozenCopy, sameData } from "../model/data";
+import type { Nodes, StatesOf } from "../model/node-states";
+import { checkOneOf, checkTime, optionNames, refuseUnknown } from "../options/errors";
+import type { Data, Millis, NodeId } from "../protocol";
+import { crash } from "../sim/faults";
+import type { NetworkOptions } from "../sim/options";
+import { simulate } from "../sim/simulate";
+import type { Run } from "../sim/simulate";
+import { kindOf } from "../step";
+import { stepAgain } from "../trace/replay";
+import { checkMeasure, namedValues, withFields } from "./measure";
+import type { StatesMeasure } from "./measure";
+
+/** How the runs of `crashEverywhere` go, and how they should end. */
+export interface CrashEverywhereOptions<Value extends Data = Data> {
+  /** The right result, or a test for it. Default: the result of the run without a crash. */
+  readonly expected?: Value | ((value: Value) => boolean);
+  /** Default: every message takes 5 ms. */
+  readonly network?: NetworkOptions;
+  /** Default 10 ms. */
+  readonly restartAfterMs?: Millis;
+  /** When the result is read. Default 3000 ms. */
+  readonly untilMs?: Millis;
+}
+
+/** One run with one crash. */
+export interface CrashRun<Value extends Data = Data, System = Nodes> {
+  /** What the node did last: `db.save`, `reply to ann` or `saving`. */
+  readonly after: string;
+  readonly value: Value;
+  readonly isRight: boolean;
+  readonly run: Run<Data, Data, StatesOf<System>>;
+}
+
+/** A table with a row for each kind of call. */
+export interface Crashes<Value extends Data = Data, System = Nodes> extends Drawing {
+  /** In the order of their crashes. */
+  readonly runs: readonly CrashRun<Value, System>[];
+  /** Whether every run ended with the right result. */
+  readonly holds: boolean;
+  /** The first run with a crash after this call that ended wrongly, or else the first of them: draw it with `spaceTime`. */
+  after(call: string): Run<Data, Data, StatesOf<System>>;
+}
+
+const known = optionNames<CrashEverywhereOptions>({
+  expected: true,
+  network: true,
+  restartAfterMs: true,
+  untilMs: true,
+});
+
+/** Each point costs a whole run. */
+const pointsMax = 500;
+
+/**
+ * Crashes and restarts a node after each of its calls, messages and saves, one crash per run. A call counts as made when its
+ * reply arrives.
+ * @throws OptionError where an option is not allowed
+ * @throws RangeError where the node has more than 500 such points
+ * @example
+ * const db = rowStore({ count: 0 }).at("db");
+ * function* addOne() {
+ *   const { count } = yield* db.load();
+ *   yield* db.save({ count: count + 1 });
+ * }
+ * const crashes = crashEverywhere({ ann: sequential(addOne), db: rowStore({ count: 0 }) }, "ann", ({ db }) => db.count);
+ * crashes.runs.map(({ after, value }) => [after, value]); // → [["db.load", 1], ["db.save", 2]]
+ */
+export function crashEverywhere<System extends Nodes, Value extends Data>(
+  system: System,
+  node: keyof System & NodeId,
+  measure: StatesMeasure<System, Value>,
+  options: CrashEverywhereOptions<Value> = {},
+): Crashes<Value, System> {
+  refuseUnknown("", options, known);
+  checkOneOf("node", node, Object.keys(system));
+  checkMeasure(measure);
+  const { network = { latencyMs: 5 }, restartAfterMs = 10, untilMs = 3000 } = options;
+  checkTime("restartAfterMs", restartAfterMs);
+  const setting = { protocol: system as Nodes, network, untilMs };
+  const resultOf = ({ states }: Run): Value => frozenCopy(measure(states as never), "the measure");
+  const calm: Run = simulate(setting);
+  const { expected = resultOf(calm) } = options;
+  const points = crashPoints(calm, node);
+  if (points.length > pointsMax)
+    throw new RangeError(
+      `${node} can crash at ${points.length} points; the limit is ${pointsMax}: give it less work, or lower untilMs`,
+    );
+  const runs = points.map(({ after, event, effects }): CrashRun<Value> => {
+    const run: Run = simulate({ ...setting, faults: [crash(node, { event, effects, restartAfterMs })] });
+    const value = resultOf(run);
+    return { after, value, run, isRight: typeof expected === "function" ? expected(value) : sameData(value, expected) };
+  });
+  return crashesOf(runs) as Crashes<Value, System>;
+}
+
+function crashesOf<Value extends Data>(runs: readonly CrashRun<Value>[]): Crashes<Value> {
+  const calls = [...new Set(runs.map(({ after }) => after))];
+  const runsAfter = (call: string): readonly CrashRun<Value>[] => runs.filter(({ after }) => after === call);
+  const names = [...new Set(runs.flatMap(({ value }) => Object.keys(namedValues(value))))];
+  const drawn = table(
+    calls.map((call) => {
+      const own = runsAfter(call);
+      const column = (name: string): string => own.map(({ value }) => data(namedValues(value)[name])).join(", ");
+      return {
+        "crash after": call,
+        ...Object.fromEntries(names.map((name) => [`final ${name}, one per run`, column(name)])),
+        verdict: own.every(({ isRight }) => isRight) ? "✓" : "✗",
+      };
+    }),
+  );
+  const after = (call: string): Run => {
+    const own = runsAfter(call);
+    if (own.length === 0) throw new RangeError(`call is ${call}; the crashes come after ${list(calls)}`);
+    return (own.find(({ isRight }) => !isRight) ?? own[0]!).run;
+  };
+  return withFields(drawn, { runs, holds: runs.every(({ isRight }) => isRight), after });
+}
+
+interface Point {
+  readonly after: string;
+  /** Which of the node's steps, from 1, and how many of that step's effects take place. */
+  readonly event: number;
+  readonly effects: number;
+}
+
+const idOf = (message: Data): Data | undefined => (message as { readonly id?: Data } | null)?.id;
+
+function crashPoints(run: Run, node: NodeId): readonly Point[] {
+  const points = new Set<Point>();
+  /** Requests by receiver and id. Until its reply arrives, a request's point is right after it is sent. */
+  const requests = new Map<string, Point | undefined>();
+  let state: Data = null;
+  let event = 0;
+  for (const handled of run.trace.events) {
+    if ((handled.kind !== "start" && handled.kind !== "deliver" && handled.kind !== "timer") || handled.node !== node)
+      continue;
+    event += 1;
+    if (handled.kind === "deliver" && kindOf(handled.message) === "ok") {
+      const key = JSON.stringify([handled.from, idOf(handled.message)]);
+      const sent = requests.get(key);
+      if (sent) points.delete(sent);
+      if (sent) points.add({ after: sent.after, event, effects: 0 });
+      requests.set(key, undefined);
+    }
+    const done = stepAgain(run, state, handled);
+    state = done.state;
+    for (const [place, effect] of done.effects.entries()) {
+      const at = { event, effects: place + 1 };
+      // What a node saves first at its boot comes before any of its work.
+      if (effect.kind === "save" && (event > 1 || place > 0)) points.add({ after: "saving", ...at });
+      if (effect.kind !== "send") continue;
+      const [kind, id] = [kindOf(effect.message), idOf(effect.message)];
+      const point = { after: kind === "ok" ? `reply to ${effect.to}` : `${effect.to}.${kind}`, ...at };
+      const key = JSON.stringify([effect.to, id]);
+      const isRequest = kind !== "ok" && id !== undefined;
+      if (isRequest && requests.has(key)) continue;
+      if (isRequest) requests.set(key, point);
+      points.add(point);
+    }
+  }
+  return [...points];
+}

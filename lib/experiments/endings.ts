@@ -1,0 +1,185 @@
+/** `endings`: every result with which a system can end, found by the checker. */
+import type { Drawing } from "../draw/drawing";
+import { textual } from "../draw/drawing";
+import { count, data, list } from "../draw/words";
+import { canonical, frozenCopy } from "../model/data";
+import type { Nodes } from "../model/node-states";
+import { optionNames, refuseUnknown } from "../options/errors";
+import { checkFaultBounds } from "../options/fault-bounds";
+import type { Bound, FaultBounds } from "../options/fault-bounds";
+import { always, canAlwaysReach } from "../protocol";
+import type { Data, Property, World } from "../protocol";
+import { isService } from "../sequential/service";
+import type { Traced } from "../trace/replay";
+import { explore } from "../verify/explore";
+import type { Exploration } from "../verify/explore";
+import { checkMeasure, namedValues, withFields } from "./measure";
+import type { StatesMeasure } from "./measure";
+
+/** Which runs `endings` goes through. */
+export interface EndingsOptions {
+  /** As for `explore`. Default `ordered`: each link keeps the order of its messages. */
+  readonly network?: "ordered" | "unordered";
+  /** As for `explore`. Default `synchronous`: a timer fires only when no message is on its way. */
+  readonly time?: "synchronous" | "asynchronous";
+  /** How many timers may fire in one run. In asynchronous time, retries never end without it. Default: any number. */
+  readonly firings?: number;
+  /** The most states to go through. Default 200,000. */
+  readonly states?: number;
+}
+
+/** A sentence that says how the runs can end. */
+export interface Endings<Value extends Data = Data> extends Drawing {
+  /** Every final result, in order. Null stands for a result that cannot be read, because its node is down for good. */
+  readonly values: readonly Value[];
+  /** A shortest run after which this is the final result: draw it with `spaceTime`. */
+  runTo(value: Value): Traced;
+}
+
+const known = optionNames<EndingsOptions>({ network: true, time: true, firings: true, states: true });
+
+/** The checker takes so many goals at once. */
+const goalsAtOnce = 30;
+const valuesMax = 300;
+
+/**
+ * Goes through every run within these bounds on faults, and gives the final results. A result is final once only another
+ * fault could change it; a run whose result changes for ever has none. A crashed node restarts, unless `restarts` says
+ * otherwise. If the system has services, a number of `crashes` is for each of the other nodes.
+ * @throws RangeError where an option is not allowed, there are too many states, or the measure takes more than 300 values
+ * @example
+ * const db = rowStore({ count: 0 }).at("db");
+ * function* addOne() {
+ *   const { count } = yield* db.load();
+ *   yield* db.save({ count: count + 1 });
+ * }
+ * const system = { ann: sequential(addOne), bob: sequential(addOne), db: rowStore({ count: 0 }) };
+ * endings(system, {}, ({ db }) => db.count).values; // → [1, 2]
+ */
+export function endings<System extends Nodes, Value extends Data>(
+  system: System,
+  faults: FaultBounds,
+  measure: StatesMeasure<System, Value>,
+  options: EndingsOptions = {},
+): Endings<Value> {
+  refuseUnknown("", options, known);
+  checkFaultBounds(faults, Object.keys(system));
+  checkMeasure(measure);
+  const { network = "ordered", time = "synchronous", firings = Infinity, states = 200_000 } = options;
+  const bounds = boundsFor(system, faults);
+  const search = (properties: readonly Property[]): Exploration => {
+    const limits = { states };
+    const found = explore({
+      protocol: system as Nodes,
+      faults: bounds,
+      network,
+      time,
+      firings,
+      limits,
+      properties,
+      until: "everything",
+    });
+    if (found.complete) return found;
+    throw new RangeError(
+      `the system has more than ${count(found.distinct, "state")}, or never stops: give it less work, or raise states`,
+    );
+  };
+  const seen = new Map<string, Value>();
+  const resultIn = (world: World): string => {
+    const value = measured(world, measure as StatesMeasure<Nodes>) as Value;
+    const text = canonical(value, "the measure");
+    if (!seen.has(text)) seen.set(text, frozenCopy(value));
+    return text;
+  };
+  search([always("each result is noted", (world) => resultIn(world) !== "")]);
+  if (seen.size > valuesMax) throw new RangeError(`measure takes ${seen.size} values; the limit is ${valuesMax}`);
+  // A result is final in a state from which no other result can be reached.
+  const runs = new Map<string, Traced>();
+  for (const candidates = [...seen.keys()]; candidates.length > 0;) {
+    const some = candidates.splice(0, goalsAtOnce);
+    const goals = some.map((text) =>
+      canAlwaysReach(`a result other than ${text}`, (world) => resultIn(world) !== text),
+    );
+    for (const [place, { run }] of search(goals).verdicts.entries())
+      if (run) runs.set(some[place]!, withoutVerdict(run));
+  }
+  const values = [...runs.keys()].map((text) => seen.get(text)!).toSorted(inOrder);
+  return endingsOf(values, runs, boundsText(bounds, network, firings));
+}
+
+function endingsOf<Value extends Data>(
+  values: readonly Value[],
+  runs: ReadonlyMap<string, Traced>,
+  bounds: string,
+): Endings<Value> {
+  const runTo = (value: Value): Traced => {
+    const run = runs.get(canonical(value));
+    if (run) return run;
+    throw new RangeError(`value is ${canonical(value)}; the runs end with ${list([...runs.keys()])}`);
+  };
+  const text = `${bounds} → ${valuesText(values)}`;
+  return withFields(
+    textual(
+      () => ({}),
+      () => text,
+    ),
+    { values, runTo },
+  );
+}
+
+function boundsFor(system: Nodes, faults: FaultBounds): FaultBounds {
+  const others = Object.keys(system).filter((node) => !isService(system[node]!));
+  const spread = (bound: Bound = 0): Bound =>
+    typeof bound === "number" && bound > 0 && others.length < Object.keys(system).length
+      ? Object.fromEntries(others.map((node) => [node, bound]))
+      : bound;
+  return { ...faults, crashes: spread(faults.crashes), restarts: spread(faults.restarts ?? faults.crashes) };
+}
+
+function measured(world: World, measure: StatesMeasure<Nodes>): Data {
+  const states = Object.fromEntries(world.nodes.map((node) => [node, world.state(node)]));
+  try {
+    return measure(states);
+  } catch (error) {
+    if (Object.values(states).includes(null)) return null;
+    throw error;
+  }
+}
+
+/** An ending is no violation. */
+function withoutVerdict(run: Traced): Traced {
+  const { protocols, trace, isOrdered = false } = run;
+  return { protocols, isOrdered, trace: { ...trace, events: trace.events.filter(({ kind }) => kind !== "violation") } };
+}
+
+function inOrder(one: Data, other: Data): number {
+  if (typeof one === "number" && typeof other === "number") return one - other;
+  return canonical(one) < canonical(other) ? -1 : 1;
+}
+
+function boundsText(faults: FaultBounds, network: string, firings: number): string {
+  const { crashes = 0, lostSaves = 0, drops = 0, duplicates = 0 } = faults;
+  const counted = (bound: Bound, noun: string): readonly string[] =>
+    (typeof bound === "number" ? [["", bound] as const] : Object.entries(bound))
+      .filter(([, most]) => most > 0)
+      .map(([node, most]) => `${count(most, noun)}${node && ` of ${node}`}`);
+  const parts = [
+    ...counted(crashes, "crash"),
+    ...counted(lostSaves, "lost disk"),
+    ...counted(drops, "lost message"),
+    ...counted(duplicates, "duplicate"),
+    ...(firings === Infinity ? [] : [count(firings, "timeout")]),
+  ];
+  return `${parts.length === 0 ? "no faults" : `at most ${list(parts)}`}, ${network} links`;
+}
+
+function valuesText(values: readonly Data[]): string {
+  if (values.length === 0) return "no run comes to a final result";
+  const rows = values.map(namedValues);
+  const names = [...new Set(rows.flatMap((row) => Object.keys(row)))];
+  const either = (name: string): string => {
+    const own = rows.flatMap((row) => (name in row ? [row[name]!] : [])).toSorted(inOrder);
+    return [...new Set(own.map((value) => (value === null ? "none" : data(value))))].join(" or ");
+  };
+  return names.map((name) => `${name}: ${either(name)}`).join("; ");
+}

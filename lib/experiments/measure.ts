@@ -1,0 +1,27 @@
+/** What experiments share: they read a result from the nodes' states, and give a drawing that also has the data. */
+import type { Drawing } from "../draw/drawing";
+import type { StateOf } from "../model/node-states";
+import { OptionError } from "../options/errors";
+import type { Data } from "../protocol";
+
+/** Reads a result from the nodes' states: `({ db }) => db.count`. An object with several fields gives each a name. */
+export type StatesMeasure<System, Value extends Data = Data> = (states: {
+  readonly [Node in keyof System]: StateOf<System[Node]>;
+}) => Value;
+
+export function checkMeasure(measure: unknown): void {
+  if (typeof measure !== "function")
+    throw new OptionError("measure", measure, "a function such as ({ db }) => db.count");
+}
+
+/** The measured values by name. A single value is called `result`. */
+export function namedValues(value: Data): { readonly [name: string]: Data } {
+  return typeof value === "object" && value !== null && !Array.isArray(value)
+    ? (value as { readonly [name: string]: Data })
+    : { result: value };
+}
+
+/** The same drawing, which `console.log` still prints as its text, with further fields. */
+export function withFields<Fields extends object>(drawing: Drawing, fields: Fields): Drawing & Fields {
+  return Object.freeze(Object.assign(Object.create(drawing) as Drawing, fields));
+}

@@ -1,0 +1,148 @@
+/** `sequential`: a node that is written as ordinary code, one call after the other, instead of as handlers. */
+import { sameData, thawedCopy } from "../model/data";
+import { checkBoolean, checkPositive, OptionError, optionNames, refuseUnknown } from "../options/errors";
+import type { Data, Millis, NodeId, NodeView, Protocol } from "../protocol";
+import { admit, handlerFor, withKind } from "./messages";
+import { nodeFor } from "./steps";
+import type { SequentialNode, StateFields, Steps } from "./steps";
+import { Tasks } from "./tasks";
+import type { Program, Running, SequentialSaved } from "./tasks";
+import { callsTo } from "./typed-calls";
+import type { Callable, TypedCall } from "./typed-calls";
+
+/** The code for each kind of request. What it returns is the result of the call. */
+export type SequentialRequests<State> = {
+  readonly [kind: string]: (request: never, node: SequentialNode<State>, from: NodeId) => Steps<unknown>;
+};
+
+/** What a sequential node does. */
+export interface SequentialOptions<State, Requests> {
+  /** Default: the name of `main`, or `sequential`. */
+  readonly name?: string;
+  /** What its code shares through `node.local`, at each boot. `saved` is what it last gave to `out.save`, or null. */
+  readonly state?: (saved: never) => State;
+  /** Runs from the top at each boot. */
+  readonly main?: (node: SequentialNode<State>) => Steps<unknown>;
+  /** Requests are served at the same time: while one waits, others go on. A repeat of an unfinished one is ignored. */
+  readonly requests?: Requests & SequentialRequests<State>;
+  /** Whether a repeat of a finished request gets the earlier reply, and does not run again. A crash forgets them. Default false. */
+  readonly once?: boolean;
+  /** How long a call waits before it is sent again. Default 1000 ms. */
+  readonly retryMs?: Millis;
+}
+
+type SequentialCalls<Requests> = {
+  readonly [Kind in keyof Requests]: Requests[Kind] extends (
+    request: infer Fields,
+    ...others: never[]
+  ) => Steps<infer Result>
+    ? TypedCall<unknown extends Fields ? {} : Fields, Result>
+    : never;
+};
+
+/** A protocol whose state has your own fields, and in `running` where its code is. */
+export type Sequential<State extends StateFields = {}, Requests = {}> = Protocol<
+  State & { running: Running },
+  Data,
+  string,
+  SequentialSaved
+> &
+  Callable<SequentialCalls<Requests>>;
+
+const known = optionNames<SequentialOptions<{}, {}>>({
+  name: true,
+  state: true,
+  main: true,
+  requests: true,
+  once: true,
+  retryMs: true,
+});
+
+/**
+ * Makes a protocol of a generator: read `yield*` as `await`. Each call is retried until its reply arrives, and after a crash
+ * the code starts again from the top. Given the same replies, the code must do the same.
+ * @throws OptionError where an option is not allowed
+ * @example
+ * const db = rowStore({ count: 0 }).at("db");
+ * function* addOne() {
+ *   const { count } = yield* db.load();
+ *   yield* db.save({ count: count + 1 });
+ * }
+ * simulate({ protocol: { ann: sequential(addOne), db: rowStore({ count: 41 }) } }).states.db?.count; // → 42
+ */
+export function sequential(main: (node: SequentialNode) => Steps<unknown>): Sequential;
+export function sequential<State extends StateFields = {}, Requests = {}>(
+  options: SequentialOptions<State, Requests>,
+): Sequential<State, Requests>;
+export function sequential(given: Options | Main): Sequential<StateFields> {
+  const options = checked(typeof given === "function" ? { main: given } : given);
+  const { main, requests = {}, once = false, retryMs = 1000 } = options;
+  const program: Program = {
+    retryMs,
+    waiting: new WeakMap(),
+    begin: (self, { from, request }) =>
+      request
+        ? handlerFor(requests, request.kind)(thawedCopy(request) as never, nodeFor(self), from)
+        : main!(nodeFor(self)),
+  };
+  return {
+    name: options.name ?? (main?.name && main.name !== "main" ? main.name : "sequential"),
+    start(self, saved, out) {
+      const [boot, data] = [(saved?.boot ?? 0) + 1, saved?.data ?? null];
+      out.save({ boot, data });
+      const own = options.state?.(thawedCopy(data) as never) ?? {};
+      if ("running" in own) throw new RangeError("state has a field running, which sequential adds; rename yours");
+      const state = { ...own, running: { self, boot, calls: 0, tasks: [], waits: [], answered: once ? {} : null } };
+      if (main) new Tasks(program, state, out).start(self, null);
+      return state;
+    },
+    onMessage(state, arrived, from, out) {
+      const message = withKind(arrived);
+      const tasks = new Tasks(program, state, out);
+      if (message.kind === "ok") return tasks.hearReply(from, message);
+      const verdict = verdictOn(state.running, from, message["id"]);
+      if (verdict === "new") tasks.start(from, message);
+      else if (verdict !== "ignored") out.send(from, verdict);
+    },
+    onTimer: (state, timer, out) => new Tasks(program, state, out).fire(timer),
+    view,
+    at: (node) => callsTo(node, requests),
+  };
+}
+
+type Options = SequentialOptions<StateFields, {}>;
+type Main = NonNullable<Options["main"]>;
+
+function verdictOn({ tasks, answered }: Running, from: NodeId, id: Data | undefined): ReturnType<typeof admit> {
+  if (id === undefined) return "new";
+  if (answered) return admit(answered, from, id);
+  return tasks.some((task) => task?.from === from && sameData(task.request?.["id"] ?? null, id)) ? "ignored" : "new";
+}
+
+function view({ running, ...own }: StateFields & { running: Running }): NodeView {
+  const waits = running.waits.flatMap((wait) =>
+    wait ? [wait.request ? `${wait.to}.${wait.request.kind}` : "sleep"] : [],
+  );
+  return { fields: { ...own, "waits for": waits.join(", ") || "nothing" } };
+}
+
+function checked(options: Options): Options {
+  if (typeof options !== "object" || options === null) throw new OptionError("main", options, generator);
+  refuseUnknown("", options, known);
+  const { main, requests, state, once = false, retryMs = 1000 } = options;
+  if (main !== undefined || requests === undefined) checkGenerator("main", main);
+  for (const [kind, handler] of Object.entries(requests ?? {})) checkGenerator(`requests.${kind}`, handler);
+  if (state !== undefined && typeof state !== "function")
+    throw new OptionError("state", state, "a function that returns the first state: () => ({ count: 0 })");
+  checkBoolean("once", once);
+  checkPositive("retryMs", retryMs);
+  return options;
+}
+
+const generator = "a generator function: function* () { … }";
+
+/** A plain function is fine if it returns a generator, which shows only when it is called. */
+function checkGenerator(option: string, value: unknown): void {
+  if (typeof value !== "function" || value.constructor.name.startsWith("Async"))
+    throw new OptionError(option, value, generator);
+}

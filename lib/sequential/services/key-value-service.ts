@@ -1,0 +1,62 @@
+/** A linearizable key-value service: one server, with read, write and compare-and-set. */
+import { frozenCopy, ownField, sameData } from "../../model/data";
+import { refuseUnknown } from "../../options/errors";
+import type { Data } from "../../protocol";
+import { service } from "../service";
+import type { Service } from "../service";
+import { call } from "../steps";
+import type { Steps } from "../steps";
+
+/** The calls to a key-value service. A key that was never written has the value null. */
+export interface KeyValueCalls {
+  read<Value extends Data = Data>(key: string): Steps<Value | null>;
+  write(key: string, value: Data): Steps;
+  /** Writes `to` if the key's value equals `from`, and says whether it did. */
+  compareAndSet(key: string, from: Data, to: Data): Steps<boolean>;
+}
+
+/** What a key-value service holds at first, and whether that survives a crash. */
+export interface KeyValueServiceOptions {
+  /** Default: no keys. */
+  readonly values?: { readonly [key: string]: Data };
+  /** As for `service`. Default true. */
+  readonly durable?: boolean;
+}
+
+type Stored = { values: { [key: string]: Data } };
+
+const read = ({ values }: Stored, { key }: { key: string }): Data => ownField(values, key) ?? null;
+
+function write({ values }: Stored, { key, value }: { key: string; value: Data }): void {
+  if (typeof key !== "string" || key === "__proto__")
+    throw new RangeError(`key is ${key}; it must be a text other than __proto__`);
+  values[key] = frozenCopy(value);
+}
+
+function compareAndSet(state: Stored, { key, from, to }: { key: string; from: Data; to: Data }): boolean {
+  if (!sameData(read(state, { key }), from)) return false;
+  write(state, { key, value: to });
+  return true;
+}
+
+/**
+ * A key-value service. A call takes effect once, however often it is retried.
+ * @example
+ * const kv = keyValueService().at("kv");
+ * const ann = sequential(() => kv.compareAndSet("owner", null, "Ann"));
+ * simulate({ protocol: { ann, kv: keyValueService() } }).states.kv?.values; // → { owner: "Ann" }
+ */
+export function keyValueService(options: KeyValueServiceOptions = {}): Service<Stored, KeyValueCalls> {
+  refuseUnknown("", options, ["values", "durable"]);
+  const { values = {}, durable = true } = options;
+  const state: Stored = { values };
+  return {
+    ...service({ name: "key-value service", state, requests: { read, write, compareAndSet }, once: true, durable }),
+    view: (now) => ({ fields: now.values }),
+    at: (node) => ({
+      read: (key) => call(node, { kind: "read", key }),
+      write: (key, value) => call(node, { kind: "write", key, value }),
+      compareAndSet: (key, from, to) => call(node, { kind: "compareAndSet", key, from, to }),
+    }),
+  };
+}

@@ -1,0 +1,50 @@
+/** A mail service: what it has delivered cannot be taken back. */
+import { ownField } from "../../model/data";
+import { refuseUnknown } from "../../options/errors";
+import type { CallRequest } from "../messages";
+import { service } from "../service";
+import type { Service } from "../service";
+import { call, send } from "../steps";
+import type { Steps } from "../steps";
+
+/** The calls to a mail service. It drops an email whose idempotency `key` it has seen before. */
+export interface MailCalls {
+  /** Sends the request once, and expects no reply. */
+  send(text: string, options?: { readonly key?: string }): Steps;
+  /** Retries until the service acknowledges. */
+  sendAndWait(text: string, options?: { readonly key?: string }): Steps;
+}
+
+type Mailbox = { delivered: { [text: string]: number }; keys: string[] };
+
+function deliver({ delivered, keys }: Mailbox, { text, key }: { text: string; key?: string }): void {
+  if (key !== undefined && keys.includes(key)) return;
+  if (key !== undefined) keys.push(key);
+  delivered[text] = (ownField(delivered, text) ?? 0) + 1;
+}
+
+function requestFor(text: string, options: { readonly key?: string } = {}): CallRequest {
+  refuseUnknown("", options, ["key"]);
+  return { kind: "send", text, ...(options.key === undefined ? {} : { key: options.key }) };
+}
+
+/**
+ * A mail service. `delivered` in its state says how often each text was delivered.
+ * @example
+ * const mail = mailService().at("mail");
+ * const shop = sequential(function* () {
+ *   for (const text of ["lamp", "lamp"]) yield* mail.send(text);
+ *   for (const text of ["desk", "desk"]) yield* mail.send(text, { key: text });
+ * });
+ * simulate({ protocol: { shop, mail: mailService() } }).states.mail?.delivered; // → { lamp: 2, desk: 1 }
+ */
+export function mailService(): Service<Mailbox, MailCalls> {
+  const state: Mailbox = { delivered: {}, keys: [] };
+  return {
+    ...service({ name: "mail service", state, requests: { send: deliver } }),
+    at: (node) => ({
+      send: (text, options) => send(node, requestFor(text, options)),
+      sendAndWait: (text, options) => call(node, requestFor(text, options)),
+    }),
+  };
+}

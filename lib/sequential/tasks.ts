@@ -1,0 +1,230 @@
+/**
+ * Runs a sequential node's generators, one for its main code and one for each request that it serves. A generator cannot
+ * be copied, so the state holds a journal of what it was handed, and running it anew on that journal brings it back.
+ * That is only needed where a run branches: otherwise the generator itself is still there, and goes on.
+ */
+import { frozenCopy, sameData, thawedCopy } from "../model/data";
+import { printed } from "../options/errors";
+import type { Data, Millis, NodeId, Out } from "../protocol";
+import { appended, emptyJournal, entriesOf } from "./journal";
+import type { Journal } from "./journal";
+import { callId, noteResult, replyTo } from "./messages";
+import type { Answered, CallRequest } from "./messages";
+import type { LocalOut, Steps, StepWish } from "./steps";
+
+/** The main code has no request. */
+export type Task = { readonly from: NodeId; readonly request: CallRequest | null; journal: Journal };
+
+/** An open call, or a sleep, which has no request. */
+export type Wait = {
+  readonly task: number;
+  readonly ticket: number;
+  readonly to: NodeId;
+  readonly request: CallRequest | null;
+};
+
+/** What a sequential node keeps about its own code. A free place in a list is null. */
+export type Running = {
+  readonly self: NodeId;
+  readonly boot: number;
+  calls: number;
+  tasks: (Task | null)[];
+  /** By slot. */
+  waits: (Wait | null)[];
+  /** Null unless each request is to take effect once. */
+  answered: Answered | null;
+};
+
+/** Counting boots keeps a reply to the node's earlier life from being taken for a new one. */
+export type SequentialSaved = { readonly boot: number; readonly data: Data };
+
+/** A generator, and how many tickets it has been given. */
+interface Live {
+  readonly steps: Steps<unknown>;
+  tickets: number;
+}
+
+/** What all steps of a protocol's nodes share. */
+export interface Program {
+  readonly retryMs: Millis;
+  begin(self: NodeId, task: Task): Steps<unknown>;
+  /** Each waiting generator, by the very journal that led to it. Going on takes it out, so no other branch finds it. */
+  readonly waiting: WeakMap<Journal, Live>;
+}
+
+/** So many wishes without a wait are taken for a loop that never ends. */
+const inARowMax = 10_000;
+
+/** One step of a sequential node. */
+export class Tasks {
+  private readonly running: Running;
+
+  constructor(
+    private readonly program: Program,
+    private readonly state: { readonly running: Running },
+    private readonly out: Out<Data, string, Data>,
+  ) {
+    this.running = state.running;
+  }
+
+  start(from: NodeId, request: CallRequest | null): void {
+    const task = { from, request, journal: emptyJournal() };
+    const place = freePlace(this.running.tasks);
+    this.running.tasks[place] = task;
+    this.goOn(place, { steps: this.begin(task), tickets: 0 }, undefined);
+  }
+
+  hearReply(from: NodeId, reply: CallRequest): void {
+    const slot = this.running.waits.findIndex(
+      (wait) => wait?.request && wait.to === from && wait.request["id"] === reply["id"],
+    );
+    if (slot < 0) return;
+    this.out.cancelTimer(timerOf(this.running.waits[slot]!, slot));
+    this.resume(slot, reply["result"] ?? null);
+  }
+
+  fire(timer: string): void {
+    const slot = Number(timer.split(" ")[1] ?? 0);
+    const wait = this.running.waits[slot];
+    if (wait?.request) this.ask(wait, slot);
+    else if (wait) this.resume(slot, null);
+  }
+
+  private begin(task: Task): Steps<unknown> {
+    const steps = this.program.begin(this.running.self, task) as Steps<unknown> | undefined;
+    if (typeof steps?.next === "function") return steps;
+    throw new TypeError(`${task.request?.kind ?? "main"} is a plain function; write it as a generator, with a star`);
+  }
+
+  private resume(slot: number, result: Data): void {
+    const { task: place, ticket } = this.running.waits[slot]!;
+    const task = this.running.tasks[place]!;
+    const live = this.program.waiting.get(task.journal) ?? this.replayed(place);
+    this.program.waiting.delete(task.journal);
+    release(this.running.waits, slot);
+    this.goOn(place, live, this.noted(task, [ticket, result]));
+  }
+
+  /** The code gets a copy of its own, which it may change. */
+  private noted(task: Task, entry: Data): Data {
+    task.journal = appended(task.journal, entry);
+    return thawedCopy(entry);
+  }
+
+  private goOn(place: number, live: Live, given: unknown): void {
+    const task = this.running.tasks[place]!;
+    let answer = given;
+    for (let count = 0; count < inARowMax; count++) {
+      const next = live.steps.next(answer);
+      if (next.done) return this.end(place, frozenCopy((next.value ?? null) as Data, "the result"));
+      const wish = checked(next.value);
+      if (wish.kind === "wait") return void this.program.waiting.set(task.journal, live);
+      if (wish.kind === "call" || wish.kind === "sleep") answer = this.open(place, live.tickets++, wish);
+      else if (wish.kind === "local") answer = this.noted(task, this.runLocal(wish));
+      else answer = this.cancel(place, wish.tickets);
+    }
+    throw new RangeError(`the code took ${inARowMax} steps without waiting; a loop needs a call or node.sleep(…)`);
+  }
+
+  private runLocal({ run }: Extract<StepWish, { kind: "local" }>): Data {
+    const { out, running } = this;
+    const own: LocalOut = {
+      get localTime() {
+        return out.localTime;
+      },
+      send: (to, message) => out.send(to, message),
+      save: (data) => out.save({ boot: running.boot, data }),
+      choose: (options) => out.choose(options),
+      guard: (name, condition) => out.guard(name, condition),
+      invoke: (operation) => out.invoke(operation),
+      complete: (result) => out.complete(result),
+    };
+    return frozenCopy((run(this.state as never, own) ?? null) as Data, "the result of node.local");
+  }
+
+  private open(task: number, ticket: number, wish: Extract<StepWish, { kind: "call" | "sleep" }>): number {
+    const { running } = this;
+    const slot = freePlace(running.waits);
+    if (wish.kind === "sleep") {
+      const wait = (running.waits[slot] = { task, ticket, to: "", request: null });
+      this.out.setTimer(timerOf(wait, slot), [wish.ms, wish.ms]);
+    } else {
+      const request = frozenCopy({ ...wish.request, id: callId(running.boot, ++running.calls, slot) }, "request");
+      this.ask((running.waits[slot] = { task, ticket, to: wish.to, request }), slot);
+    }
+    return ticket;
+  }
+
+  private ask(wait: Wait, slot: number): void {
+    this.out.send(wait.to, wait.request);
+    this.out.setTimer(timerOf(wait, slot), [this.program.retryMs, this.program.retryMs]);
+  }
+
+  private cancel(task: number, tickets: readonly number[]): void {
+    for (const [slot, wait] of this.running.waits.entries()) {
+      if (wait?.task !== task || !tickets.includes(wait.ticket)) continue;
+      this.out.cancelTimer(timerOf(wait, slot));
+      release(this.running.waits, slot);
+    }
+  }
+
+  private end(place: number, result: Data): void {
+    const { tasks, answered } = this.running;
+    const { from, request } = tasks[place]!;
+    release(tasks, place);
+    const id = request?.["id"];
+    if (id === undefined) return;
+    if (answered) noteResult(answered, from, id, result);
+    this.out.send(from, replyTo(id, result));
+  }
+
+  /** Runs a task's code anew up to where it waits, without any effects. */
+  private replayed(place: number): Live {
+    const task = this.running.tasks[place]!;
+    const entries = entriesOf(task.journal);
+    const steps = this.begin(task);
+    const opened: StepWish[] = [];
+    let used = 0;
+    let next = steps.next();
+    while (!next.done && used <= entries.length && !(next.value.kind === "wait" && used === entries.length)) {
+      const wish = next.value;
+      if (wish.kind === "call" || wish.kind === "sleep") next = steps.next(opened.push(wish) - 1);
+      else next = steps.next(wish.kind === "cancel" ? undefined : thawedCopy(entries[used++]));
+    }
+    const waits = this.running.waits.filter((wait) => wait?.task === place);
+    if (!next.done && used === entries.length && waits.every((wait) => isSameWait(wait!, opened[wait!.ticket])))
+      return { steps, tickets: opened.length };
+    throw new Error(
+      "the code did something else when it was run again on the same replies. It must not use variables that " +
+        "something else changes: keep those in the node's state, and use them through node.local(…)",
+    );
+  }
+}
+
+function isSameWait({ to, request }: Wait, wish: StepWish | undefined): boolean {
+  if (request === null) return wish?.kind === "sleep";
+  return wish?.kind === "call" && wish.to === to && sameData({ ...wish.request, id: request["id"] }, request);
+}
+
+function checked(wish: StepWish | undefined): StepWish {
+  if (["call", "sleep", "wait", "cancel", "local"].includes(wish?.kind ?? "")) return wish!;
+  if (typeof (wish as Partial<Steps> | undefined)?.next === "function")
+    throw new TypeError("the code has a yield without its star; write yield* before each call");
+  throw new TypeError(`the code yielded ${printed(wish)}; it may only use yield* with a call or a method of its node`);
+}
+
+function timerOf({ request }: Wait, slot: number): string {
+  const name = request ? "retry" : "sleep";
+  return slot === 0 ? name : `${name} ${slot}`;
+}
+
+function freePlace(list: readonly unknown[]): number {
+  const place = list.indexOf(null);
+  return place < 0 ? list.length : place;
+}
+
+/** Lists end with a place that is taken, so that equal situations are equal states. */
+function release(list: unknown[], place: number): void {
+  list[place] = null;
+  while (list.at(-1) === null) list.pop();
+}

@@ -43,6 +43,7 @@ const arrowWords: { readonly [end in Arrow["end"]]: string } = {
 };
 
 const markWords: { readonly [kind in PlacedMark["kind"]]: string } = {
+  value: "a value that the node holds",
   timer: "a timer fires",
   restart: "a node restarts",
   crash: "a node crashes",

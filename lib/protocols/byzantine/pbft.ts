@@ -2,11 +2,14 @@
  * PBFT: a replicated log among n = 3f + 1 replicas, f of which may lie.
  *
  * A primary gives each request a number and says so (*pre-prepare*). Since it may say different things to different
- * replicas, they tell each other what they heard (*prepare*): whoever holds equal words of 2f + 1 knows that no other
+ * replicas, they tell each other what they heard (*prepare*). A replica with 2f + 1 equal votes knows that no other
  * request can get as many under this number in this view, because two such quorums share f + 1 replicas, one of which
- * is honest. Then they tell each other that they know it (*commit*): whoever holds 2f + 1 of these knows that it will
- * survive a change of the primary, and executes. A silent primary is voted out; everybody brings along what it had
- * prepared, and the next primary must propose it again.
+ * is honest. Then they tell each other that they know it (*commit*). A replica with 2f + 1 of these votes knows that
+ * the request will survive a change of the primary, and executes it. A silent primary is voted out; every replica
+ * brings along what it had prepared, and the next primary must propose it again.
+ *
+ * Each message calls the rule of its name: a PrePrepare calls `prePrepare`. `out.guard` returns its condition, unless
+ * an experiment has switched off the guard of that name.
  *
  * Source: Castro and Liskov, "Practical Byzantine fault tolerance", OSDI 1999, section 4. Simplified: requests are given
  * to all replicas when they boot, and there are no clients; signatures are names that a traitor does not forge; nothing
@@ -15,34 +18,35 @@
  */
 import { ownField, sameData } from "../../model/data";
 import { always, sometimes } from "../../protocol";
-import type { Data, NodeId, Out, Property, Protocol } from "../../protocol";
-import { option, readOptions } from "../define";
+import type { Data, NodeId, NodeView, Out, Property, Protocol } from "../../protocol";
+import { byKind, option, readOptions } from "../define";
 import type { ConfigOf, Members, OptionsOf } from "../define";
 
+// Messages
+
 /** "In this view this number is for this request"; null is a request that does nothing. */
-export type PbftPhase = {
-  kind: "PrePrepare" | "Prepare" | "Commit";
-  view: number;
-  sequence: number;
-  request: Data;
-};
+export type PbftPhase = { kind: "PrePrepare" | "Prepare" | "Commit"; view: number; sequence: number; request: Data };
 /** What a replica had prepared, and in which view: the certificate, whose 2f + 1 names are `by`. */
 export type PreparedCertificate = { view: number; sequence: number; request: Data; by: NodeId[] };
+/** "I want the primary of this view", with all that the sender had prepared before. */
 export type ViewChange = { kind: "ViewChange"; view: number; prepared: PreparedCertificate[] };
 /** The new primary's proof: a quorum of view changes. What it must propose follows from them. */
 export type NewView = { kind: "NewView"; view: number; changes: { [from: NodeId]: PreparedCertificate[] } };
 /** All that replicas say to each other. */
 export type PbftMessage = PbftPhase | ViewChange | NewView;
 
-/** What one replica has heard about a number in a view: who said which request. */
-type Words = { request: Data; by: NodeId[] }[];
+// State
+
+/** The votes of one phase: which replicas have named which request. */
+type Votes = { request: Data; by: NodeId[] }[];
+/** What a replica knows about one number in one view. */
 export type PbftSlot = {
   view: number;
   sequence: number;
   /** The request that the primary named to this replica. */
   proposed: { request: Data } | null;
-  prepares: Words;
-  commits: Words;
+  prepares: Votes;
+  commits: Votes;
   prepared: boolean;
 };
 /** A replica while it is up. */
@@ -58,24 +62,9 @@ export type PbftState = {
   executed: Data[];
 };
 
-interface Config extends ConfigOf<typeof options> {}
-export type PbftOut = Out<PbftMessage, "patience">;
-/** What `pbft` returns. */
-export type Pbft = Protocol<PbftState, PbftMessage, "patience">;
-
-function primaryOf(view: number, { members }: Config): NodeId {
-  return members[view % members.length]!;
-}
-
 function slotOf(state: PbftState, view: number, sequence: number): PbftSlot {
-  return (state.slots[`${view}/${sequence}`] ??= {
-    view,
-    sequence,
-    proposed: null,
-    prepares: [],
-    commits: [],
-    prepared: false,
-  });
+  const key = `${view}/${sequence}`;
+  return (state.slots[key] ??= { view, sequence, proposed: null, prepares: [], commits: [], prepared: false });
 }
 
 /** By view and number, in whichever order they came. */
@@ -83,201 +72,196 @@ function slotsInOrder({ slots }: PbftState): PbftSlot[] {
   return Object.values(slots).toSorted((one, other) => one.view - other.view || one.sequence - other.sequence);
 }
 
-/** Everybody has one word a phase. Names are kept in order: who spoke first does not matter. */
-function hear(words: Words, request: Data, from: NodeId): void {
-  if (words.some(({ by }) => by.includes(from))) return;
-  const same = words.find((one) => sameData(one.request, request));
-  if (same === undefined) words.push({ request, by: [from] });
-  else same.by = [...same.by, from].toSorted();
+/** Each replica has one vote per phase. Names are kept sorted, since it does not matter which vote came first. */
+function addVote(votes: Votes, request: Data, voter: NodeId): void {
+  if (votes.some(({ by }) => by.includes(voter))) return;
+  const same = votes.find((one) => sameData(one.request, request));
+  if (same === undefined) votes.push({ request, by: [voter] });
+  else same.by = [...same.by, voter].toSorted();
 }
 
-function support(words: Words, request: Data): NodeId[] {
-  return words.find((one) => sameData(one.request, request))?.by ?? [];
+function votersFor(votes: Votes, request: Data): NodeId[] {
+  return votes.find((one) => sameData(one.request, request))?.by ?? [];
 }
 
-function phase(state: PbftState, message: PbftPhase, from: NodeId, out: PbftOut, config: Config): void {
-  const { view, sequence, request } = message;
-  // Whoever wants another primary has done with this one's view: what it had prepared there, it has told.
-  if (view < state.view) return;
-  const slot = slotOf(state, view, sequence);
-  if (message.kind === "Commit") hear(slot.commits, request, from);
-  else if (message.kind === "Prepare") hear(slot.prepares, request, from);
-  else if (from !== primaryOf(view, config) || slot.proposed !== null) return;
-  else slot.proposed = { request };
+function primaryOf(view: number, { members }: Config): NodeId {
+  return members[view % members.length]!;
+}
+
+function sendToOthers(state: PbftState, message: PbftMessage, out: PbftOut, config: Config): void {
+  for (const member of config.members) if (member !== state.self) out.send(member, message);
+}
+
+// Rules of the normal case (section 4.2). A replica that has left a view ignores it: it has told what it prepared there.
+
+/** The primary gives a request its number. */
+function propose(state: PbftState, sequence: number, request: Data, out: PbftOut, config: Config): void {
+  const slot = slotOf(state, state.view, sequence);
+  slot.proposed = { request };
+  sendToOthers(state, { kind: "PrePrepare", view: state.view, sequence, request }, out, config);
   advance(state, slot, out, config);
 }
 
-/** A pre-prepare is its primary's prepare. Whoever has a quorum of them commits; whoever has one of commits executes. */
+/** Only the view's primary may name a number's request, and only once. */
+function prePrepare(state: PbftState, message: PbftPhase, from: NodeId, out: PbftOut, config: Config): void {
+  if (message.view < state.view) return;
+  const slot = slotOf(state, message.view, message.sequence);
+  if (from !== primaryOf(message.view, config) || slot.proposed !== null) return;
+  slot.proposed = { request: message.request };
+  advance(state, slot, out, config);
+}
+
+/** A vote of the second phase. It is kept even if it comes before the pre-prepare, or before its view. */
+function prepare(state: PbftState, message: PbftPhase, from: NodeId, out: PbftOut, config: Config): void {
+  if (message.view < state.view) return;
+  const slot = slotOf(state, message.view, message.sequence);
+  addVote(slot.prepares, message.request, from);
+  advance(state, slot, out, config);
+}
+
+/** A vote of the third phase. */
+function commit(state: PbftState, message: PbftPhase, from: NodeId, out: PbftOut, config: Config): void {
+  if (message.view < state.view) return;
+  const slot = slotOf(state, message.view, message.sequence);
+  addVote(slot.commits, message.request, from);
+  advance(state, slot, out, config);
+}
+
+/** A proposal leads to a Prepare, a quorum of prepares to a Commit, and a quorum of commits to the decision. */
 function advance(state: PbftState, slot: PbftSlot, out: PbftOut, config: Config): void {
   const { view, sequence, proposed } = slot;
   if (proposed === null || view !== state.view || !state.active) return;
   const { request } = proposed;
-  if (!support(slot.prepares, request).includes(state.self)) {
-    hear(slot.prepares, request, primaryOf(view, config));
-    hear(slot.prepares, request, state.self);
-    if (state.self !== primaryOf(view, config)) tell({ kind: "Prepare", view, sequence, request }, state, out, config);
+  const primary = primaryOf(view, config);
+  if (!votersFor(slot.prepares, request).includes(state.self)) {
+    // A pre-prepare is its primary's prepare.
+    addVote(slot.prepares, request, primary);
+    addVote(slot.prepares, request, state.self);
+    if (state.self !== primary) sendToOthers(state, { kind: "Prepare", view, sequence, request }, out, config);
   }
-  if (!slot.prepared && support(slot.prepares, request).length >= config.quorum) {
+  if (!slot.prepared && votersFor(slot.prepares, request).length >= config.quorum) {
     slot.prepared = true;
-    hear(slot.commits, request, state.self);
-    tell({ kind: "Commit", view, sequence, request }, state, out, config);
+    addVote(slot.commits, request, state.self);
+    sendToOthers(state, { kind: "Commit", view, sequence, request }, out, config);
   }
-  if (!slot.prepared || support(slot.commits, request).length < config.quorum) return;
+  if (!slot.prepared || votersFor(slot.commits, request).length < config.quorum) return;
   state.decided[sequence] ??= { request };
   execute(state, out, config);
 }
 
+/** What is decided is executed in the order of the numbers, up to the first gap. */
 function execute(state: PbftState, out: PbftOut, config: Config): void {
-  for (let next = state.decided[state.executed.length + 1]; next !== undefined;) {
-    state.executed.push(next.request);
-    next = state.decided[state.executed.length + 1];
+  const { decided, executed } = state;
+  while (decided[executed.length + 1] !== undefined) {
+    const { request } = decided[executed.length + 1]!;
+    executed.push(request);
   }
-  const isDone = config.requests.every((request) => state.executed.some((one) => sameData(one, request)));
-  if (isDone) out.cancelTimer("patience");
+  if (config.requests.every((request) => timesIn(executed, request) > 0)) out.cancelTimer("patience");
 }
 
-function tell(message: PbftMessage, state: PbftState, out: PbftOut, config: Config): void {
-  for (const member of config.members) if (member !== state.self) out.send(member, message);
+function timesIn(requests: readonly Data[], request: Data): number {
+  return requests.filter((one) => sameData(one, request)).length;
 }
 
-function propose(state: PbftState, sequence: number, request: Data, out: PbftOut, config: Config): void {
-  const slot = slotOf(state, state.view, sequence);
-  slot.proposed = { request };
-  tell({ kind: "PrePrepare", view: state.view, sequence, request }, state, out, config);
-  advance(state, slot, out, config);
+// Rules of the view change (section 4.4)
+
+/** Each view is given more time than the one before, so that in the end one has enough. */
+function waitForPrimary({ view }: PbftState, out: PbftOut, { patienceMs }: Config): void {
+  out.setTimer("patience", [patienceMs * (view + 1), patienceMs * (view + 1)]);
 }
 
-/** The primary is silent, or a liar: everybody brings along what it had prepared. */
-function changeView(state: PbftState, view: number, out: PbftOut, config: Config): void {
+/** When the timer fires, the primary is silent or a liar: the replica asks for another, with all that it has prepared. */
+function startViewChange(state: PbftState, view: number, out: PbftOut, config: Config): void {
   state.view = view;
   state.active = false;
   const prepared: PreparedCertificate[] = [];
   for (const slot of slotsInOrder(state)) {
     if (!slot.prepared || slot.view >= view) continue;
     const { request } = slot.proposed!;
-    prepared.push({ view: slot.view, sequence: slot.sequence, request, by: support(slot.prepares, request) });
+    prepared.push({ view: slot.view, sequence: slot.sequence, request, by: votersFor(slot.prepares, request) });
   }
-  tell({ kind: "ViewChange", view, prepared }, state, out, config);
-  viewChange(state, { kind: "ViewChange", view, prepared }, state.self, out, config);
-  out.setTimer("patience", [config.patienceMs * (view + 1), config.patienceMs * (view + 1)]);
+  const message: ViewChange = { kind: "ViewChange", view, prepared };
+  sendToOthers(state, message, out, config);
+  viewChange(state, message, state.self, out, config);
+  waitForPrimary(state, out, config);
 }
 
-/** Each certificate has a quorum's names. */
-function areProven(certificates: readonly PreparedCertificate[], { quorum }: Config): boolean {
-  return certificates.every(({ by }) => new Set(by).size >= quorum);
-}
-
+/** A replica joins f + 1 others, because one of them is honest. With a quorum, the view's primary begins. */
 function viewChange(state: PbftState, message: ViewChange, from: NodeId, out: PbftOut, config: Config): void {
   const { view, prepared } = message;
   if (!areProven(prepared, config)) return;
   const changes = (state.changes[view] ??= {});
   changes[from] = ownField(changes, from) ?? prepared;
   const count = Object.keys(changes).length;
-  // One of f + 1 is honest: there is a reason to change.
-  if (view > state.view && count > config.faulty) changeView(state, view, out, config);
-  if (view !== state.view || state.active || primaryOf(view, config) !== state.self || count < config.quorum) return;
-  tell({ kind: "NewView", view, changes }, state, out, config);
-  enter(state, view, out, config);
-  const known = bound(state, view, out);
-  const open = config.requests.filter((request) => !Object.values(known).some((one) => sameData(one, request)));
-  let sequence = Math.max(0, ...Object.keys(known).map(Number));
-  for (const request of open) propose(state, (sequence += 1), request, out, config);
+  if (view > state.view && count > config.faulty) startViewChange(state, view, out, config);
+  const isDue = view === state.view && !state.active && count >= config.quorum;
+  if (isDue && primaryOf(view, config) === state.self) lead(state, out, config);
 }
 
-/** By number, what view changes oblige the new primary to: the request of the highest view, or nothing in a gap. */
-function bound(state: PbftState, view: number, out: PbftOut): { [sequence: string]: Data } {
-  const changes = state.changes[view] ?? {};
-  const certificates = Object.keys(changes)
-    .toSorted()
-    .flatMap((from) => changes[from]!);
-  if (out.guard("a new view keeps prepared requests", certificates.length === 0)) return {};
-  const highest: { [sequence: string]: PreparedCertificate } = {};
-  for (const one of certificates) {
-    if (one.view > (highest[one.sequence]?.view ?? -1)) highest[one.sequence] = one;
-  }
-  const last = Math.max(...certificates.map(({ sequence }) => sequence));
-  const numbers = Array.from({ length: last }, (_, place) => place + 1);
-  return Object.fromEntries(numbers.map((sequence) => [sequence, highest[sequence]?.request ?? null]));
+/** Each certificate has a quorum's names. */
+function areProven(certificates: readonly PreparedCertificate[], config: Config): boolean {
+  return certificates.every(({ by }) => new Set(by).size >= config.quorum);
 }
 
-function newView(state: PbftState, message: NewView, from: NodeId, out: PbftOut, config: Config): void {
-  const { view, changes } = message;
+/** The new primary shows its proof. After what it has inherited, it proposes the requests that are still open. */
+function lead(state: PbftState, out: PbftOut, config: Config): void {
+  const { view } = state;
+  sendToOthers(state, { kind: "NewView", view, changes: state.changes[view]! }, out, config);
+  enterView(state, view, out, config);
+  const inherited = inheritedRequests(state, view, out);
+  const open = config.requests.filter((request) => timesIn(inherited, request) === 0);
+  open.forEach((request, place) => propose(state, inherited.length + place + 1, request, out, config));
+}
+
+/** A replica follows a new primary only with a proof. */
+function newView(state: PbftState, { view, changes }: NewView, from: NodeId, out: PbftOut, config: Config): void {
   if (from !== primaryOf(view, config) || view < state.view || (view === state.view && state.active)) return;
   if (Object.keys(changes).length < config.quorum || !areProven(Object.values(changes).flat(), config)) return;
   state.changes[view] = { ...changes };
-  enter(state, view, out, config);
+  enterView(state, view, out, config);
 }
 
-function enter(state: PbftState, view: number, out: PbftOut, config: Config): void {
+/** Every replica works out from the proof what the view inherits, and takes that as proposed. */
+function enterView(state: PbftState, view: number, out: PbftOut, config: Config): void {
   state.view = view;
   state.active = true;
-  for (const [sequence, request] of Object.entries(bound(state, view, out))) {
-    const slot = slotOf(state, view, Number(sequence));
+  for (const [place, request] of inheritedRequests(state, view, out).entries()) {
+    const slot = slotOf(state, view, place + 1);
     // Its pre-prepare may have come before the proof. It stays where it says the same: what is proven counts.
     const guard = "a new primary proposes prepared requests again";
     const isAsProven = slot.proposed !== null && out.guard(guard, sameData(slot.proposed.request, request));
     if (!isAsProven) slot.proposed = { request };
   }
   for (const slot of slotsInOrder(state)) if (slot.view === view) advance(state, slot, out, config);
-  out.setTimer("patience", [config.patienceMs * (view + 1), config.patienceMs * (view + 1)]);
+  waitForPrimary(state, out, config);
   execute(state, out, config);
 }
 
-const options = {
-  /** How many replicas, or their names. The primary of view v is number v modulo n. Default 4. */
-  members: option.nodes.or(4),
-  /** f, how many of them may lie. Default 1. */
-  faulty: option.number.or(1),
-  /** What all replicas have been asked for. Default one request, `x`. */
-  requests: option.of<readonly Data[]>().or(["x"]),
-  /** How many equal words are believed. Default n - f, which is 2f + 1 where n is 3f + 1. */
-  quorum: option
-    .quorumOf("members")
-    .orFrom(({ members, faulty }: Members & { faulty: number }) => members.length - faulty),
-  /** How long a replica waits for its requests to be executed before it wants another primary. Default 200 ms. */
-  patienceMs: option.number.or(200),
-};
-
-/** Who takes part, what is to be executed, and how patient replicas are. */
-export interface PbftOptions extends OptionsOf<typeof options> {}
-
-/**
- * PBFT for one list of requests.
- * @throws RangeError where an option is not allowed
- */
-export function pbft(given: PbftOptions = {}): Pbft {
-  const config = readOptions(options, given);
-  const { members, requests, patienceMs } = config;
-  return {
-    name: "pbft",
-    members,
-    start(self, _saved, out) {
-      const state: PbftState = { self, view: 0, active: true, slots: {}, changes: {}, decided: {}, executed: [] };
-      out.setTimer("patience", [patienceMs, patienceMs]);
-      if (self === members[0]) requests.forEach((request, place) => propose(state, place + 1, request, out, config));
-      return state;
-    },
-    onMessage(state, message, from, out) {
-      if (message.kind === "ViewChange") viewChange(state, message, from, out, config);
-      else if (message.kind === "NewView") newView(state, message, from, out, config);
-      else phase(state, message, from, out, config);
-    },
-    onTimer: (state, _timer, out) => changeView(state, state.view + 1, out, config),
-    view: (state) => ({
-      role: state.self === primaryOf(state.view, config) ? "primary" : "replica",
-      fields: { view: state.view, executed: state.executed },
-      ...(state.executed.length === 0 ? {} : { decided: state.executed[0]! }),
-    }),
-    contract: {
-      time: "partially synchronous",
-      failures: "Byzantine",
-      links: { loss: false, duplication: true, reordering: true },
-      safety: [sameOrder, somethingIsExecuted],
-      liveness: [],
-      source: "Castro and Liskov 1999, section 4",
-    },
-  };
+/** From number 1 on, what a view must propose again: the request prepared in the highest view, or null in a gap. */
+function inheritedRequests(state: PbftState, view: number, out: PbftOut): Data[] {
+  const changes = state.changes[view] ?? {};
+  const senders = Object.keys(changes).toSorted();
+  const certificates = senders.flatMap((from) => changes[from]!);
+  if (out.guard("a new view keeps prepared requests", certificates.length === 0)) return [];
+  const highest: { [sequence: string]: PreparedCertificate } = {};
+  for (const one of certificates) {
+    if (one.view > (highest[one.sequence]?.view ?? -1)) highest[one.sequence] = one;
+  }
+  const last = Math.max(...certificates.map(({ sequence }) => sequence));
+  return Array.from({ length: last }, (_, place) => highest[place + 1]?.request ?? null);
 }
+
+/** The first primary proposes all requests at once. */
+function start(self: NodeId, out: PbftOut, config: Config): PbftState {
+  const state: PbftState = { self, view: 0, active: true, slots: {}, changes: {}, decided: {}, executed: [] };
+  waitForPrimary(state, out, config);
+  if (self === primaryOf(0, config)) {
+    config.requests.forEach((request, place) => propose(state, place + 1, request, out, config));
+  }
+  return state;
+}
+
+// Properties
 
 /** No two honest replicas execute different requests under one number. Traitors have states of another shape. */
 export const sameOrder: Property = always<PbftState>(
@@ -301,3 +285,59 @@ export const sameOrder: Property = always<PbftState>(
 export const somethingIsExecuted: Property = sometimes<PbftState>("a request is executed", (world) =>
   world.nodes.some((node) => (world.state(node)?.executed ?? []).length > 0),
 );
+
+// The protocol
+
+const options = {
+  /** How many replicas, or their names. The primary of view v is number v modulo n. Default 4. */
+  members: option.nodes.or(4),
+  /** f, how many of them may lie. Default 1. */
+  faulty: option.number.or(1),
+  /** What all replicas have been asked for. Default one request, `x`. */
+  requests: option.of<readonly Data[]>().or(["x"]),
+  /** How many equal votes are a quorum. Default n - f, which is 2f + 1 where n is 3f + 1. */
+  quorum: option
+    .quorumOf("members")
+    .orFrom(({ members, faulty }: Members & { faulty: number }) => members.length - faulty),
+  /** How long a replica waits for its requests to be executed before it wants another primary. Default 200 ms. */
+  patienceMs: option.number.or(200),
+};
+
+/** Who takes part, what is to be executed, and how patient replicas are. */
+export interface PbftOptions extends OptionsOf<typeof options> {}
+interface Config extends ConfigOf<typeof options> {}
+/** The recorder that handlers get. */
+export type PbftOut = Out<PbftMessage, "patience">;
+/** What `pbft` returns. */
+export type Pbft = Protocol<PbftState, PbftMessage, "patience">;
+
+const rules = { prePrepare, prepare, commit, viewChange, newView };
+
+/**
+ * PBFT for one list of requests.
+ * @throws RangeError where an option is not allowed
+ */
+export function pbft(given: PbftOptions = {}): Pbft {
+  const config = readOptions(options, given);
+  return {
+    name: "pbft",
+    members: config.members,
+    start: (self, _saved, out) => start(self, out, config),
+    onMessage: byKind(rules, config),
+    onTimer: (state, _timer, out) => startViewChange(state, state.view + 1, out, config),
+    view: (state) => viewOf(state, config),
+    contract: {
+      time: "partially synchronous",
+      failures: "Byzantine",
+      links: { loss: false, duplication: true, reordering: true },
+      safety: [sameOrder, somethingIsExecuted],
+      liveness: [],
+      source: "Castro and Liskov 1999, section 4",
+    },
+  };
+}
+
+function viewOf({ self, view, executed }: PbftState, config: Config): NodeView {
+  const role = self === primaryOf(view, config) ? "primary" : "replica";
+  return { role, fields: { view, executed }, ...(executed.length === 0 ? {} : { decided: executed[0]! }) };
+}

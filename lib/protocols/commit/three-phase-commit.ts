@@ -12,16 +12,23 @@
  * All of this hangs on silence meaning death. Let one timer fire while a message is on its way, and a node decides for
  * the dead who are alive: two nodes and four steps are enough to disagree, without a crash and without a partition.
  *
+ * Each message calls the rule of its name: a PreCommit calls `preCommit`. The *leader* is the coordinator, or the
+ * participant that has taken over. `out.guard` returns its condition, unless an experiment has switched off the guard
+ * of that name.
+ *
  * Source: Skeen, "Nonblocking commit protocols", SIGMOD 1981; Bernstein, Hadzilacos and Goodman, "Concurrency control
  * and recovery in database systems", 1987, section 7.5, whose termination rules TR1 to TR4 are below. Simplified: who
  * crashes stays down, so nothing is saved; the terminator is elected by position, each waiting longer than the one
  * before it; one transaction, as in `two-phase-commit.ts`.
  */
 import type { Millis, NodeId, Out, Protocol } from "../../protocol";
-import { commitClaims, commitView, intentionOf, isOutcome, participantsOption } from "./atomic-commitment";
+import { canCommit as isAbleToCommit, commitClaims, commitView } from "./atomic-commitment";
+import { isOutcome, participantsOption } from "./atomic-commitment";
 import type { Outcome, Votes } from "./atomic-commitment";
-import { option, protocolWith } from "../define";
+import { byKind, option, protocolWith } from "../define";
 import type { ConfigOf, OptionsOf, With } from "../define";
+
+// Messages
 
 /** How far a node has come. `uncertain`: it has voted yes. */
 export type Phase = "working" | "uncertain" | "precommitted" | Outcome;
@@ -53,6 +60,8 @@ export type ThreePhaseMessage =
 /** `replies`: a leader has waited long enough. `silence`: a participant has not heard from its leader. */
 export type ThreePhaseTimer = "replies" | "silence";
 
+// State
+
 /** A node's state, whichever part it plays. */
 export type ThreePhaseState = {
   self: NodeId;
@@ -66,127 +75,101 @@ export type ThreePhaseState = {
   reports: { [node: NodeId]: Phase };
 };
 
+type State = ThreePhaseState;
+
 /** What a node has decided, for whoever looks at its disk when it is dead. */
 export type ThreePhaseSaved = { record: Outcome };
 
-/** The options with their defaults filled in, as handlers see them. */
-export interface ThreePhaseConfig {
-  /** The coordinator, and the participants in the order in which they take over. */
-  readonly members: readonly NodeId[];
-  readonly replyTimeoutMs: Millis;
-  readonly votes: Votes;
-  readonly rules: ThreePhaseRules;
-}
-
-/** What a terminator does, by the phases of all the living, its own among them. */
-export type TerminationRule = (phases: readonly Phase[]) => Outcome | "precommit";
-
-/** The rules that can be replaced one by one. */
-export interface ThreePhaseRules {
-  readonly terminate: TerminationRule;
-  /** A follower's leader has been silent for too long. */
-  readonly silence: (state: ThreePhaseState, out: ThreePhaseOut, config: ThreePhaseConfig) => void;
-}
-
-/** The recorder that handlers get. */
-export type ThreePhaseOut = Out<ThreePhaseMessage, ThreePhaseTimer, ThreePhaseSaved>;
-export type ThreePhaseCommit = Protocol<ThreePhaseState, ThreePhaseMessage, ThreePhaseTimer, ThreePhaseSaved>;
-
-/** TR1 to TR4. Nobody has committed while a living node is uncertain, nobody has aborted once one is precommitted. */
-export function terminate(phases: readonly Phase[]): Outcome | "precommit" {
-  if (phases.includes("abort") || phases.includes("working")) return "abort";
-  if (phases.includes("commit")) return "commit";
-  return phases.includes("precommitted") ? "precommit" : "abort";
-}
-
-/** The next in line takes over; whoever has not voted yet may leave without asking. */
-function silence(state: ThreePhaseState, out: ThreePhaseOut, config: ThreePhaseConfig): void {
-  if (out.guard("aborts on its own only before its vote", state.phase === "working"))
-    return decide(state, "abort", out, config);
-  state.leader += 1;
-  const next = config.members[state.leader];
-  if (next === undefined || next === state.self) return takeOver(state, out, config);
-  out.send(next, { kind: "TakeOver" });
-  follow(state, state.leader, out, config);
-}
-
-/** The rules of the papers. */
-export const threePhaseRules: ThreePhaseRules = { terminate, silence };
-
-/** Waits for the leader: longer than a leader waits twice for replies, so that a living leader is never silent. */
-function follow(state: ThreePhaseState, leader: number, out: ThreePhaseOut, config: ThreePhaseConfig): void {
-  state.leader = leader;
-  out.setTimer("silence", [3 * config.replyTimeoutMs, 3 * config.replyTimeoutMs]);
-}
-
-/** Those who follow a leader: whoever comes after it. Whoever comes before it is dead. */
-function followers(state: ThreePhaseState, config: ThreePhaseConfig): readonly NodeId[] {
+/** A leader's followers are the members after it. Those before it are dead. */
+function followers(state: State, config: Config): readonly NodeId[] {
   return config.members.slice(config.members.indexOf(state.self) + 1);
 }
 
-/** As a leader: sends to all of `nodes`, and goes on when all have replied or the time is over. */
-function collect(
-  state: ThreePhaseState,
-  what: "votes" | "acknowledgements" | "reports",
-  nodes: readonly NodeId[],
-  out: ThreePhaseOut,
-  config: ThreePhaseConfig,
-): void {
-  const request = { votes: "CanCommit", acknowledgements: "PreCommit", reports: "PhaseRequest" } as const;
-  state.collecting = what;
+// Rules of a leader: it asks, collects the replies, and goes on
+
+const requestFor = { votes: "CanCommit", acknowledgements: "PreCommit", reports: "PhaseRequest" } as const;
+type Round = keyof typeof requestFor;
+
+/** Begins a round. It ends when all of `nodes` have replied, or when the timer fires. */
+function collect(state: State, round: Round, nodes: readonly NodeId[], out: ThreePhaseOut, config: Config): void {
+  state.collecting = round;
   state.waitingFor = {};
   for (const node of nodes) {
     state.waitingFor[node] = true;
-    out.send(node, { kind: request[what] });
+    out.send(node, { kind: requestFor[round] });
   }
   out.setTimer("replies", [config.replyTimeoutMs, config.replyTimeoutMs]);
-  if (nodes.length === 0) goOn(state, out, config);
+  if (nodes.length === 0) endRound(state, out, config);
 }
 
-function reply(state: ThreePhaseState, from: NodeId, out: ThreePhaseOut, config: ThreePhaseConfig): void {
+function countReply(state: State, from: NodeId, out: ThreePhaseOut, config: Config): void {
   delete state.waitingFor[from];
-  if (Object.keys(state.waitingFor).length === 0) goOn(state, out, config);
+  if (Object.keys(state.waitingFor).length === 0) endRound(state, out, config);
 }
 
-/** As a leader: all have replied, or those who have not are dead. */
-function goOn(state: ThreePhaseState, out: ThreePhaseOut, config: ThreePhaseConfig): void {
-  switch (state.collecting) {
-    case "votes": {
-      const complete = Object.keys(state.waitingFor).length === 0;
-      if (!out.guard("precommits only if all have voted yes", complete)) return decide(state, "abort", out, config);
-      state.phase = "precommitted";
-      return collect(state, "acknowledgements", followers(state, config), out, config);
-    }
-    case "acknowledgements":
-      return decide(state, "commit", out, config);
-    case "reports":
-      return endByReports(state, out, config);
-    case "nothing":
+/** All have replied, or those that have not are taken for dead. */
+function endRound(state: State, out: ThreePhaseOut, config: Config): void {
+  if (state.collecting === "votes") endVoting(state, out, config);
+  else if (state.collecting === "acknowledgements") decide(state, "commit", out, config);
+  else if (state.collecting === "reports") endByReports(state, out, config);
+}
+
+// Phase 1: the votes
+
+/** A participant votes. After a no it aborts at once; after a yes it is uncertain, and waits for the coordinator. */
+function canCommit(state: State, _message: CanCommit, from: NodeId, out: ThreePhaseOut, config: Config): void {
+  if (state.phase === "working") {
+    if (isAbleToCommit(state.self, out, config)) {
+      state.phase = "uncertain";
+      follow(state, 0, out, config);
+    } else learn(state, "abort", out);
   }
+  out.send(from, { kind: "Vote", yes: state.phase === "uncertain" });
 }
 
-function takeOver(state: ThreePhaseState, out: ThreePhaseOut, config: ThreePhaseConfig): void {
-  state.leader = config.members.indexOf(state.self);
-  state.reports = {};
-  out.cancelTimer("silence");
-  collect(state, "reports", followers(state, config), out, config);
+/** One no is an abort. */
+function vote(state: State, { yes }: Vote, from: NodeId, out: ThreePhaseOut, config: Config): void {
+  if (state.collecting !== "votes") return;
+  if (yes) countReply(state, from, out, config);
+  else decide(state, "abort", out, config);
 }
 
-function endByReports(state: ThreePhaseState, out: ThreePhaseOut, config: ThreePhaseConfig): void {
-  const outcome = config.rules.terminate([state.phase, ...Object.values(state.reports)]);
-  if (outcome !== "precommit") return decide(state, outcome, out, config);
+// Phase 2: the precommit
+
+/** A missing vote is an abort too. Otherwise the coordinator says that it is going to commit. */
+function endVoting(state: State, out: ThreePhaseOut, config: Config): void {
+  const all = Object.keys(state.waitingFor).length === 0;
+  if (!out.guard("precommits only if all have voted yes", all)) return decide(state, "abort", out, config);
   state.phase = "precommitted";
-  const uncertain = followers(state, config).filter((node) => state.reports[node] === "uncertain");
-  collect(state, "acknowledgements", uncertain, out, config);
+  collect(state, "acknowledgements", followers(state, config), out, config);
 }
 
-/** Saves the outcome and tells all who follow. */
-function decide(state: ThreePhaseState, outcome: Outcome, out: ThreePhaseOut, config: ThreePhaseConfig): void {
+/** A participant is no longer uncertain: all have voted yes. */
+function preCommit(state: State, _message: PreCommit, from: NodeId, out: ThreePhaseOut, config: Config): void {
+  if (isOutcome(state.phase)) return;
+  state.phase = "precommitted";
+  follow(state, config.members.indexOf(from), out, config);
+  out.send(from, { kind: "Acknowledgement" });
+}
+
+/** When no living participant is uncertain any more, the leader commits. */
+function acknowledgement(state: State, _: Acknowledgement, from: NodeId, out: ThreePhaseOut, config: Config): void {
+  if (state.collecting === "acknowledgements") countReply(state, from, out, config);
+}
+
+// Phase 3: the decision
+
+/** Saves the outcome, and tells all followers. */
+function decide(state: State, outcome: Outcome, out: ThreePhaseOut, config: Config): void {
   learn(state, outcome, out);
   for (const node of followers(state, config)) out.send(node, { kind: "Decision", outcome });
 }
 
-function learn(state: ThreePhaseState, outcome: Outcome, out: ThreePhaseOut): void {
+function decision(state: State, { outcome }: Decision, _from: NodeId, out: ThreePhaseOut): void {
+  learn(state, outcome, out);
+}
+
+function learn(state: State, outcome: Outcome, out: ThreePhaseOut): void {
   if (isOutcome(state.phase)) return;
   state.phase = outcome;
   state.collecting = "nothing";
@@ -195,52 +178,79 @@ function learn(state: ThreePhaseState, outcome: Outcome, out: ThreePhaseOut): vo
   out.save({ record: outcome });
 }
 
-function asked(state: ThreePhaseState, from: NodeId, out: ThreePhaseOut, config: ThreePhaseConfig): void {
-  if (state.phase === "working") {
-    const intention = intentionOf(config.votes, state.self);
-    const yes = intention === "either" ? out.choose([true, false]) : intention === "yes";
-    if (yes) {
-      state.phase = "uncertain";
-      follow(state, 0, out, config);
-    } else learn(state, "abort", out);
-  }
-  out.send(from, { kind: "Vote", yes: state.phase === "uncertain" });
+// Termination: when the leader falls silent
+
+/** Waits for the leader: longer than a leader waits twice for replies, so that a living leader is never silent. */
+function follow(state: State, leader: number, out: ThreePhaseOut, config: Config): void {
+  state.leader = leader;
+  out.setTimer("silence", [3 * config.replyTimeoutMs, 3 * config.replyTimeoutMs]);
 }
 
-function receive(
-  state: ThreePhaseState,
-  message: ThreePhaseMessage,
-  from: NodeId,
-  out: ThreePhaseOut,
-  config: ThreePhaseConfig,
-): void {
-  switch (message.kind) {
-    case "CanCommit":
-      return asked(state, from, out, config);
-    case "Vote":
-      if (state.collecting !== "votes") return;
-      return message.yes ? reply(state, from, out, config) : decide(state, "abort", out, config);
-    case "PreCommit":
-      if (isOutcome(state.phase)) return;
-      state.phase = "precommitted";
-      follow(state, config.members.indexOf(from), out, config);
-      return out.send(from, { kind: "Acknowledgement" });
-    case "Acknowledgement":
-      return state.collecting === "acknowledgements" ? reply(state, from, out, config) : undefined;
-    case "Decision":
-      return learn(state, message.outcome, out);
-    case "PhaseRequest":
-      if (!isOutcome(state.phase)) follow(state, config.members.indexOf(from), out, config);
-      return out.send(from, { kind: "PhaseReport", phase: state.phase });
-    case "PhaseReport":
-      if (state.collecting !== "reports") return;
-      state.reports[from] = message.phase;
-      return reply(state, from, out, config);
-    case "TakeOver":
-      if (isOutcome(state.phase)) out.send(from, { kind: "Decision", outcome: state.phase });
-      else if (state.collecting === "nothing") takeOver(state, out, config);
+/** When that timer fires, the next in line takes over. A participant that has not voted yet may abort on its own. */
+function silence(state: State, out: ThreePhaseOut, config: Config): void {
+  if (out.guard("aborts on its own only before its vote", state.phase === "working")) {
+    return decide(state, "abort", out, config);
   }
+  state.leader += 1;
+  const next = config.members[state.leader];
+  if (next === undefined || next === state.self) return lead(state, out, config);
+  out.send(next, { kind: "TakeOver" });
+  follow(state, state.leader, out, config);
 }
+
+/** The next in line tells the outcome if it knows it. Otherwise it leads, unless it does so already. */
+function takeOver(state: State, _message: TakeOver, from: NodeId, out: ThreePhaseOut, config: Config): void {
+  if (isOutcome(state.phase)) out.send(from, { kind: "Decision", outcome: state.phase });
+  else if (state.collecting === "nothing") lead(state, out, config);
+}
+
+/** The new leader asks its followers how far they have come. */
+function lead(state: State, out: ThreePhaseOut, config: Config): void {
+  state.leader = config.members.indexOf(state.self);
+  state.reports = {};
+  out.cancelTimer("silence");
+  collect(state, "reports", followers(state, config), out, config);
+}
+
+function phaseRequest(state: State, _message: PhaseRequest, from: NodeId, out: ThreePhaseOut, config: Config): void {
+  if (!isOutcome(state.phase)) follow(state, config.members.indexOf(from), out, config);
+  out.send(from, { kind: "PhaseReport", phase: state.phase });
+}
+
+function phaseReport(state: State, { phase }: PhaseReport, from: NodeId, out: ThreePhaseOut, config: Config): void {
+  if (state.collecting !== "reports") return;
+  state.reports[from] = phase;
+  countReply(state, from, out, config);
+}
+
+/** The new leader decides by the reports. Before it commits, it precommits those that are still uncertain. */
+function endByReports(state: State, out: ThreePhaseOut, config: Config): void {
+  const outcome = config.rules.terminate([state.phase, ...Object.values(state.reports)]);
+  if (outcome !== "precommit") return decide(state, outcome, out, config);
+  state.phase = "precommitted";
+  const uncertain = followers(state, config).filter((node) => state.reports[node] === "uncertain");
+  collect(state, "acknowledgements", uncertain, out, config);
+}
+
+/** TR1 to TR4. Nobody has committed while a living node is uncertain, nobody has aborted once one is precommitted. */
+export function terminate(phases: readonly Phase[]): Outcome | "precommit" {
+  if (phases.includes("abort") || phases.includes("working")) return "abort";
+  if (phases.includes("commit")) return "commit";
+  return phases.includes("precommitted") ? "precommit" : "abort";
+}
+
+/** The coordinator begins with the votes. A node that boots again with an outcome takes no further part. */
+function start(self: NodeId, saved: ThreePhaseSaved | null, out: ThreePhaseOut, config: Config): State {
+  const isCoordinator = self === config.members[0];
+  const phase = saved?.record ?? (isCoordinator ? "uncertain" : "working");
+  const state: State = { self, phase, leader: 0, collecting: "nothing", waitingFor: {}, reports: {} };
+  if (saved !== null) return state;
+  if (isCoordinator) collect(state, "votes", followers(state, config), out, config);
+  else follow(state, 0, out, config);
+  return state;
+}
+
+// The protocol. Its properties are those of `atomic-commitment.ts`.
 
 const options = {
   /** Default `C`. */
@@ -256,6 +266,35 @@ const options = {
 /** Who takes part, and how each votes. */
 export interface ThreePhaseCommitOptions extends OptionsOf<typeof options> {}
 
+/** The options with their defaults filled in, as handlers see them. */
+export interface ThreePhaseConfig {
+  /** The coordinator, and the participants in the order in which they take over. */
+  readonly members: readonly NodeId[];
+  readonly replyTimeoutMs: Millis;
+  readonly votes: Votes;
+  readonly rules: ThreePhaseRules;
+}
+
+type Config = ThreePhaseConfig;
+
+/** What a terminator does, by the phases of all the living, its own among them. */
+export type TerminationRule = (phases: readonly Phase[]) => Outcome | "precommit";
+
+/** The rules that can be replaced one by one. */
+export interface ThreePhaseRules {
+  readonly terminate: TerminationRule;
+  /** A follower's leader has been silent for too long. */
+  readonly silence: (state: ThreePhaseState, out: ThreePhaseOut, config: ThreePhaseConfig) => void;
+}
+
+/** The recorder that handlers get. */
+export type ThreePhaseOut = Out<ThreePhaseMessage, ThreePhaseTimer, ThreePhaseSaved>;
+export type ThreePhaseCommit = Protocol<ThreePhaseState, ThreePhaseMessage, ThreePhaseTimer, ThreePhaseSaved>;
+
+/** The rules of the papers. */
+export const threePhaseRules: ThreePhaseRules = { terminate, silence };
+const handlers = { canCommit, vote, preCommit, acknowledgement, decision, takeOver, phaseRequest, phaseReport };
+
 /** Three-phase commit with rules replaced: `threePhaseCommitWith({ terminate: mine })({ participants: 3 })`. */
 export const threePhaseCommitWith: With<ThreePhaseRules, ThreePhaseCommitOptions, ThreePhaseCommit> = protocolWith(
   options,
@@ -266,26 +305,17 @@ export const threePhaseCommitWith: With<ThreePhaseRules, ThreePhaseCommitOptions
 /** Three-phase commit of one transaction. Throws a RangeError for a wrong option. */
 export const threePhaseCommit = threePhaseCommitWith({});
 
-function build(
-  { coordinator, participants, ...given }: ConfigOf<typeof options>,
-  rules: ThreePhaseRules,
-): ThreePhaseCommit {
+function build(given: ConfigOf<typeof options>, rules: ThreePhaseRules): ThreePhaseCommit {
+  const { coordinator, participants, votes, replyTimeoutMs } = given;
   const members = [coordinator, ...participants];
-  const config: ThreePhaseConfig = { members, ...given, rules };
+  const config: Config = { members, votes, replyTimeoutMs, rules };
   return {
     name: "three-phase-commit",
     members,
-    start(self, saved, out) {
-      const phase = saved?.record ?? (self === members[0] ? "uncertain" : "working");
-      const state: ThreePhaseState = { self, phase, leader: 0, collecting: "nothing", waitingFor: {}, reports: {} };
-      if (saved !== null) return state;
-      if (self === members[0]) collect(state, "votes", followers(state, config), out, config);
-      else follow(state, 0, out, config);
-      return state;
-    },
-    onMessage: (state, message, from, out) => receive(state, message, from, out, config),
+    start: (self, saved, out) => start(self, saved, out, config),
+    onMessage: byKind(handlers, config),
     onTimer(state, timer, out) {
-      if (timer === "replies") goOn(state, out, config);
+      if (timer === "replies") endRound(state, out, config);
       else rules.silence(state, out, config);
     },
     view: (state) => commitView(state.self === members[state.leader] ? "coordinator" : "participant", state.phase),

@@ -9,6 +9,10 @@
  *
  * Several nodes may take themselves for the leader at the same time. That costs time, never agreement.
  *
+ * Each message calls the rule of its name: a Promise calls `promise`. What a rule asks of `out` happens in that order,
+ * so a save is on the disk before a later message leaves. `out.guard` returns its condition, unless an experiment has
+ * switched off the guard of that name.
+ *
  * Source: Lamport, "Paxos made simple", 2001, section 3; van Renesse and Altinbuken, "Paxos made moderately complex",
  * ACM Computing Surveys 47(3), 2015, sections 2 and 4. Simplified: every node is leader, acceptor and replica; the
  * members are fixed; nothing is ever forgotten, so that a node that boots again learns the log from its beginning;
@@ -16,16 +20,16 @@
  */
 import { canonical, ownField, sameData } from "../../model/data";
 import { always, canAlwaysReach, sometimes } from "../../protocol";
-import type { Data, NodeId, Out, Property, Protocol, World } from "../../protocol";
+import type { Data, NodeId, NodeView, Out as Recorder, Property, Protocol, World } from "../../protocol";
 import { majority } from "../../structures/quorum";
-import { option, protocolWith } from "../define";
-import type { ConfigOf, OptionsOf, Range, With } from "../define";
+import { byKind, option, protocolWith } from "../define";
+import type { ConfigOf, Handler, OptionsOf, Range, With } from "../define";
 import { compareBallots } from "./paxos";
 import type { Ballot } from "./paxos";
 import { applyCommand, emptyMachine, sessionOf } from "../raft/key-value";
 import type { Command, KeyValueOperation, Machine } from "../raft/key-value";
 
-// Messages and state
+// Messages
 
 /** What a slot holds: a command, or null where it was filled to close a gap. */
 export type SlotEntry = Command | null;
@@ -64,6 +68,8 @@ export type MultiPaxosMessage =
 /** `election`: nothing was heard of a leader. `heartbeat`: a leader shows that it lives. */
 export type MultiPaxosTimer = "election" | "heartbeat";
 
+// State
+
 /** A server's state. */
 export type MultiPaxosState = {
   self: NodeId;
@@ -83,60 +89,221 @@ export type MultiPaxosState = {
   applied: number;
   machine: Machine;
 };
+type State = MultiPaxosState;
 
 /** What survives a crash: an acceptor's memory, and which round is taken. */
-export type MultiPaxosSaved = {
-  promised: Ballot | null;
-  accepted: { [slot: string]: SlotVote };
-  round: number;
-};
+export type MultiPaxosSaved = { promised: Ballot | null; accepted: { [slot: string]: SlotVote }; round: number };
 
-/** The options with their defaults filled in, as handlers see them. */
-export interface MultiPaxosConfig extends ConfigOf<typeof options> {
-  readonly majority: number;
-  /** The rules in force, for one that leads to another. */
-  readonly rules: MultiPaxosHandlers;
+export function save(state: State, out: Out): void {
+  out.save({ promised: state.promised, accepted: state.accepted, round: state.ballot?.round ?? 0 });
 }
 
-/** The recorder that handlers get. */
-export type MultiPaxosOut = Out<MultiPaxosMessage, MultiPaxosTimer, MultiPaxosSaved>;
-/** What `multiPaxos` returns. */
-export type MultiPaxos = Protocol<MultiPaxosState, MultiPaxosMessage, MultiPaxosTimer, MultiPaxosSaved>;
-/** What a node does with one kind of message. */
-export type MultiPaxosHandler<Message> = (
-  state: MultiPaxosState,
-  message: Message,
-  from: NodeId,
-  out: MultiPaxosOut,
-  config: MultiPaxosConfig,
-) => void;
-
-/** The rules that can be replaced one by one. */
-export interface MultiPaxosHandlers {
-  readonly prepare: MultiPaxosHandler<PrepareSlots>;
-  readonly promise: MultiPaxosHandler<PromiseSlots>;
-  readonly accept: MultiPaxosHandler<AcceptSlot>;
-  readonly accepted: MultiPaxosHandler<AcceptedSlot>;
-  readonly clientRequest: MultiPaxosHandler<SlotRequest>;
-  /** A majority has promised: a new leader proposes again what it has learnt, and closes the gaps. */
-  lead(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void;
-  /** Applies what has been chosen, in the order of the slots. */
-  apply(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void;
+/** The highest round that this server has used or promised. */
+export function roundOf(state: State): number {
+  return Math.max(state.ballot?.round ?? 0, state.promised?.round ?? 0);
 }
 
-// Boot and saves
+function sendToAll(message: MultiPaxosMessage, out: Out, config: Config): void {
+  for (const member of config.members) out.send(member, message);
+}
 
-export function start(
-  self: NodeId,
-  saved: MultiPaxosSaved | null,
-  out: MultiPaxosOut,
-  config: MultiPaxosConfig,
-): MultiPaxosState {
+function sendToOthers(state: State, message: MultiPaxosMessage, out: Out, config: Config): void {
+  for (const member of config.members) if (member !== state.self) out.send(member, message);
+}
+
+// Rules of phase 1: a new leader
+
+/** Phase 1a, when the election timer fires: a new ballot. It is saved first, so that no crash has it used twice. */
+function campaign(state: State, out: Out, config: Config): void {
+  state.role = "preparing";
+  state.ballot = { round: roundOf(state) + 1, proposer: state.self };
+  state.promises = {};
+  state.proposed = {};
+  save(state, out);
+  sendToAll({ kind: "Prepare", ballot: state.ballot, firstSlot: state.applied + 1 }, out, config);
+  out.setTimer("election", config.electionTimeoutMs);
+}
+
+/** Phase 1b: promise, and say what was accepted in the slots that the new leader does not know to be chosen. */
+function prepare(state: State, { ballot, firstSlot }: PrepareSlots, from: NodeId, out: Out, config: Config): void {
+  if (!follow(state, ballot, from, out, config)) return;
+  const known = Object.values(state.accepted).filter(({ slot }) => slot >= firstSlot);
+  out.send(from, { kind: "Promise", ballot, accepted: known });
+}
+
+/** First of all for every message of a leader: a lower ballot is refused, any other is promised and saved. */
+function follow(state: State, ballot: Ballot, from: NodeId, out: Out, config: Config): boolean {
+  if (!out.guard("never promises a lower ballot", compareBallots(ballot, state.promised) >= 0)) {
+    out.send(from, { kind: "Refused", ballot, promised: state.promised! });
+    return false;
+  }
+  if (compareBallots(ballot, state.promised) !== 0) {
+    state.promised = ballot;
+    save(state, out);
+  }
+  state.leader = ballot.proposer;
+  if (from !== state.self) stepDown(state, out, config);
+  return true;
+}
+
+/** An acceptor has promised a higher ballot: this one is given up, and the next must be above that. */
+function refused(state: State, { ballot, promised }: RefusedBallot, _from: NodeId, out: Out, config: Config): void {
+  if (state.role === "follower" || compareBallots(ballot, state.ballot) !== 0) return;
+  state.ballot = { round: Math.max(roundOf(state), promised.round), proposer: state.self };
+  state.leader = promised.proposer;
+  stepDown(state, out, config);
+}
+
+function stepDown(state: State, out: Out, config: Config): void {
+  if (state.role !== "follower") out.cancelTimer("heartbeat");
+  state.role = "follower";
+  state.promises = {};
+  state.proposed = {};
+  out.setTimer("election", config.electionTimeoutMs);
+}
+
+/** The promises of a majority make a leader. */
+function promise(state: State, message: PromiseSlots, from: NodeId, out: Out, config: Config): void {
+  if (state.role !== "preparing" || compareBallots(message.ballot, state.ballot) !== 0) return;
+  state.promises[from] = message.accepted;
+  if (Object.keys(state.promises).length < config.majority) return;
+  state.role = "leader";
+  out.cancelTimer("election");
+  config.rules.lead(state, out, config);
+  state.promises = {};
+  sendAlive(state, out, config);
+}
+
+/** A new leader proposes again, slot by slot, the entry of the highest ballot, and a no-op where there is none. */
+function lead(state: State, out: Out, config: Config): void {
+  const votes = Object.values(state.promises).flat();
+  const isFree = out.guard("proposes accepted entries again", votes.length === 0);
+  const known = [...Object.keys(state.chosen).map(Number), ...(isFree ? [] : votes.map(({ slot }) => slot))];
+  state.nextSlot = Math.max(state.applied, ...known) + 1;
+  for (let slot = state.applied + 1; slot < state.nextSlot; slot++) {
+    if (state.chosen[slot] === undefined) propose(state, slot, highestVote(votes, slot)?.entry ?? null, out, config);
+  }
+}
+
+function highestVote(votes: readonly SlotVote[], slot: number): SlotVote | null {
+  let highest: SlotVote | null = null;
+  for (const vote of votes) {
+    if (vote.slot === slot && compareBallots(vote.ballot, highest?.ballot ?? null) > 0) highest = vote;
+  }
+  return highest;
+}
+
+// Rules of phase 2: a command, from its request to its answer
+
+/** A command that is on its way is not proposed twice; one that was applied is answered from its session. */
+function clientRequest(
+  state: State,
+  { serial, operation }: SlotRequest,
+  client: NodeId,
+  out: Out,
+  config: Config,
+): void {
+  if (state.role !== "leader") {
+    return out.send(client, { kind: "ClientReply", serial, done: false, result: null, leader: state.leader });
+  }
+  const session = sessionOf(state.machine, client);
+  if (session?.serial === serial) return answer(state, client, serial, session.result, out);
+  const waiting = [...Object.values(state.proposed), ...Object.values(state.chosen)];
+  if (waiting.some(({ entry }) => entry?.client === client && entry.serial === serial)) return;
+  state.nextSlot += 1;
+  propose(state, state.nextSlot - 1, Object.freeze({ client, serial, operation }), out, config);
+}
+
+/** Phase 2a. */
+function propose(state: State, slot: number, entry: SlotEntry, out: Out, config: Config): void {
+  state.proposed[slot] = { entry, acceptedBy: {} };
+  sendToAll({ kind: "Accept", ballot: state.ballot!, slot, entry }, out, config);
+}
+
+/** Phase 2b: accept unless a higher ballot was promised. Saved before it is said. */
+function accept(state: State, { ballot, slot, entry }: AcceptSlot, from: NodeId, out: Out, config: Config): void {
+  if (!follow(state, ballot, from, out, config)) return;
+  // Frozen, it is shared from then on, however often the state is copied.
+  state.accepted[slot] = Object.freeze({ slot, ballot, entry });
+  save(state, out);
+  out.send(from, { kind: "Accepted", ballot, slot });
+}
+
+/** The leader counts acceptors: a majority within its ballot has chosen the entry, and it tells the others. */
+function accepted(state: State, { ballot, slot }: AcceptedSlot, from: NodeId, out: Out, config: Config): void {
+  const proposal = state.proposed[slot];
+  if (state.role !== "leader" || compareBallots(ballot, state.ballot) !== 0 || proposal === undefined) return;
+  proposal.acceptedBy[from] = true;
+  if (Object.keys(proposal.acceptedBy).length < config.majority) return;
+  delete state.proposed[slot];
+  state.chosen[slot] = Object.freeze({ entry: proposal.entry });
+  sendToOthers(state, { kind: "Chosen", slot, entry: proposal.entry }, out, config);
+  config.rules.apply(state, out, config);
+}
+
+/** What is chosen stays chosen, so this message needs no ballot. */
+function chosen(state: State, { slot, entry }: ChosenSlot, _from: NodeId, out: Out, config: Config): void {
+  state.chosen[slot] ??= Object.freeze({ entry });
+  config.rules.apply(state, out, config);
+}
+
+/** All servers: what is chosen is applied in the order of the slots. A leader then answers the client. */
+function apply(state: State, out: Out): void {
+  const last = Math.max(0, ...Object.keys(state.chosen).map(Number));
+  while (state.applied < last) {
+    const next = state.chosen[state.applied + 1];
+    if (!out.guard("applies no entry after a gap", next !== undefined)) return;
+    state.applied += 1;
+    const command = next?.entry ?? null;
+    if (command === null) continue;
+    const result = applyCommand(state.machine, command, out);
+    if (state.role === "leader") answer(state, command.client, command.serial, result, out);
+  }
+}
+
+function answer(state: State, client: NodeId, serial: number, result: Data, out: Out): void {
+  out.send(client, { kind: "ClientReply", serial, done: true, result, leader: state.self });
+}
+
+// Rules that replace what was lost
+
+/** When the heartbeat timer fires, a leader also asks again for what has not been accepted. */
+function heartbeat(state: State, out: Out, config: Config): void {
+  sendAlive(state, out, config);
+  for (const [slot, { entry, acceptedBy }] of Object.entries(state.proposed)) {
+    const silent = config.members.filter((member) => !ownField(acceptedBy, member));
+    for (const member of silent) out.send(member, { kind: "Accept", ballot: state.ballot!, slot: Number(slot), entry });
+  }
+}
+
+function sendAlive(state: State, out: Out, config: Config): void {
+  sendToOthers(state, { kind: "Alive", ballot: state.ballot!, applied: state.applied }, out, config);
+  out.setTimer("heartbeat", [config.heartbeatMs, config.heartbeatMs]);
+}
+
+/** A follower that has applied less than its leader asks for the rest. */
+function alive(state: State, { ballot, applied }: LeaderAlive, from: NodeId, out: Out, config: Config): void {
+  if (!follow(state, ballot, from, out, config)) return;
+  if (applied > state.applied) out.send(from, { kind: "CatchUp", firstSlot: state.applied + 1 });
+}
+
+/** How many slots an answer to CatchUp has at most: the rest is asked for at the next heartbeat. */
+const slotsAtOnce = 50;
+
+function catchUp(state: State, { firstSlot }: CatchUp, from: NodeId, out: Out): void {
+  for (let slot = firstSlot; slot <= state.applied && slot < firstSlot + slotsAtOnce; slot++) {
+    const known = state.chosen[slot];
+    if (known !== undefined) out.send(from, { kind: "Chosen", slot, entry: known.entry });
+  }
+}
+
+/** The first boot, and every later one: only what was saved comes back. */
+export function start(self: NodeId, saved: MultiPaxosSaved | null, out: Out, config: Config): State {
   const { firstLeader } = config;
   const isFirstLeader = self === firstLeader && saved === null;
   const first: Ballot | null = firstLeader === null ? null : { round: 1, proposer: firstLeader };
   const round = saved?.round ?? (isFirstLeader ? 1 : 0);
-  const state: MultiPaxosState = {
+  const state: State = {
     self,
     role: isFirstLeader ? "leader" : "follower",
     leader: firstLeader,
@@ -154,14 +321,6 @@ export function start(
   if (isFirstLeader) out.setTimer("heartbeat", [config.heartbeatMs, config.heartbeatMs]);
   else out.setTimer("election", config.electionTimeoutMs);
   return state;
-}
-
-export function save(state: MultiPaxosState, out: MultiPaxosOut): void {
-  out.save({ promised: state.promised, accepted: state.accepted, round: state.ballot?.round ?? 0 });
-}
-
-export function roundOf(state: MultiPaxosState): number {
-  return Math.max(state.ballot?.round ?? 0, state.promised?.round ?? 0);
 }
 
 // Properties
@@ -217,248 +376,7 @@ export const progressIsPossible: Property = canAlwaysReach<MultiPaxosState>("a l
   servers(world).some(({ state }) => state.role === "leader"),
 );
 
-// Rules
-
-/** Phase 1b. What is known to be chosen was accepted, too: nothing must be added. */
-function prepare(
-  state: MultiPaxosState,
-  { ballot, firstSlot }: PrepareSlots,
-  from: NodeId,
-  out: MultiPaxosOut,
-  config: MultiPaxosConfig,
-): void {
-  if (!follow(state, ballot, from, out, config)) return;
-  const known = Object.values(state.accepted).filter(({ slot }) => slot >= firstSlot);
-  out.send(from, { kind: "Promise", ballot, accepted: known });
-}
-
-/** Phase 2b. */
-function accept(
-  state: MultiPaxosState,
-  { ballot, slot, entry }: AcceptSlot,
-  from: NodeId,
-  out: MultiPaxosOut,
-  config: MultiPaxosConfig,
-): void {
-  if (!follow(state, ballot, from, out, config)) return;
-  // Frozen, it is shared from then on, however often the state is copied.
-  state.accepted[slot] = Object.freeze({ slot, ballot, entry });
-  save(state, out);
-  out.send(from, { kind: "Accepted", ballot, slot });
-}
-
-/** Promises a ballot that is not below what was promised already; refuses the others. */
-function follow(
-  state: MultiPaxosState,
-  ballot: Ballot,
-  from: NodeId,
-  out: MultiPaxosOut,
-  config: MultiPaxosConfig,
-): boolean {
-  if (!out.guard("never promises a lower ballot", compareBallots(ballot, state.promised) >= 0)) {
-    out.send(from, { kind: "Refused", ballot, promised: state.promised! });
-    return false;
-  }
-  if (compareBallots(ballot, state.promised) !== 0) {
-    state.promised = ballot;
-    save(state, out);
-  }
-  state.leader = ballot.proposer;
-  if (from !== state.self) stepDown(state, out, config);
-  return true;
-}
-
-function stepDown(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void {
-  if (state.role !== "follower") out.cancelTimer("heartbeat");
-  state.role = "follower";
-  state.promises = {};
-  state.proposed = {};
-  out.setTimer("election", config.electionTimeoutMs);
-}
-
-function stand(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void {
-  state.role = "preparing";
-  state.ballot = { round: roundOf(state) + 1, proposer: state.self };
-  state.promises = {};
-  state.proposed = {};
-  // A ballot must never be used twice, not even after a crash.
-  save(state, out);
-  sendToAll({ kind: "Prepare", ballot: state.ballot, firstSlot: state.applied + 1 }, out, config);
-  out.setTimer("election", config.electionTimeoutMs);
-}
-
-function promise(
-  state: MultiPaxosState,
-  message: PromiseSlots,
-  from: NodeId,
-  out: MultiPaxosOut,
-  config: MultiPaxosConfig,
-): void {
-  if (state.role !== "preparing" || compareBallots(message.ballot, state.ballot) !== 0) return;
-  state.promises[from] = message.accepted;
-  if (Object.keys(state.promises).length < config.majority) return;
-  state.role = "leader";
-  out.cancelTimer("election");
-  config.rules.lead(state, out, config);
-  state.promises = {};
-  showLife(state, out, config);
-}
-
-function lead(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void {
-  const votes = Object.values(state.promises).flat();
-  const isFree = out.guard("proposes accepted entries again", votes.length === 0);
-  const known = [...Object.keys(state.chosen).map(Number), ...(isFree ? [] : votes.map(({ slot }) => slot))];
-  state.nextSlot = Math.max(state.applied, ...known) + 1;
-  for (let slot = state.applied + 1; slot < state.nextSlot; slot++) {
-    if (state.chosen[slot] === undefined) proposeIn(state, slot, highestVote(votes, slot)?.entry ?? null, out, config);
-  }
-}
-
-function highestVote(votes: readonly SlotVote[], slot: number): SlotVote | null {
-  let highest: SlotVote | null = null;
-  for (const vote of votes) {
-    if (vote.slot === slot && compareBallots(vote.ballot, highest?.ballot ?? null) > 0) highest = vote;
-  }
-  return highest;
-}
-
-/** Phase 2a. */
-function proposeIn(
-  state: MultiPaxosState,
-  slot: number,
-  entry: SlotEntry,
-  out: MultiPaxosOut,
-  config: MultiPaxosConfig,
-): void {
-  state.proposed[slot] = { entry, acceptedBy: {} };
-  sendToAll({ kind: "Accept", ballot: state.ballot!, slot, entry }, out, config);
-}
-
-function accepted(
-  state: MultiPaxosState,
-  { ballot, slot }: AcceptedSlot,
-  from: NodeId,
-  out: MultiPaxosOut,
-  config: MultiPaxosConfig,
-): void {
-  const proposal = state.proposed[slot];
-  if (state.role !== "leader" || compareBallots(ballot, state.ballot) !== 0 || proposal === undefined) return;
-  proposal.acceptedBy[from] = true;
-  if (Object.keys(proposal.acceptedBy).length < config.majority) return;
-  delete state.proposed[slot];
-  state.chosen[slot] = Object.freeze({ entry: proposal.entry });
-  const others = config.members.filter((member) => member !== state.self);
-  for (const member of others) out.send(member, { kind: "Chosen", slot, entry: proposal.entry });
-  config.rules.apply(state, out, config);
-}
-
-function apply(state: MultiPaxosState, out: MultiPaxosOut): void {
-  const last = Math.max(0, ...Object.keys(state.chosen).map(Number));
-  while (state.applied < last) {
-    const chosen = state.chosen[state.applied + 1];
-    if (!out.guard("applies no entry after a gap", chosen !== undefined)) return;
-    state.applied += 1;
-    const command = chosen?.entry ?? null;
-    if (command === null) continue;
-    const result = applyCommand(state.machine, command, out);
-    if (state.role === "leader") answer(state, command.client, command.serial, result, out);
-  }
-}
-
-function answer(state: MultiPaxosState, client: NodeId, serial: number, result: Data, out: MultiPaxosOut): void {
-  out.send(client, { kind: "ClientReply", serial, done: true, result, leader: state.self });
-}
-
-/** A command that is on its way is not proposed twice; one that was carried out is answered from its session. */
-function clientRequest(
-  state: MultiPaxosState,
-  { serial, operation }: SlotRequest,
-  client: NodeId,
-  out: MultiPaxosOut,
-  config: MultiPaxosConfig,
-): void {
-  if (state.role !== "leader") {
-    return out.send(client, { kind: "ClientReply", serial, done: false, result: null, leader: state.leader });
-  }
-  const session = sessionOf(state.machine, client);
-  if (session?.serial === serial) return answer(state, client, serial, session.result, out);
-  const waiting = [...Object.values(state.proposed), ...Object.values(state.chosen)];
-  if (waiting.some(({ entry }) => entry?.client === client && entry.serial === serial)) return;
-  state.nextSlot += 1;
-  proposeIn(state, state.nextSlot - 1, Object.freeze({ client, serial, operation }), out, config);
-}
-
-/** The rules of the papers. */
-export const multiPaxosHandlers: MultiPaxosHandlers = {
-  prepare,
-  promise,
-  accept,
-  accepted,
-  clientRequest,
-  lead,
-  apply,
-};
-
-/** A leader says that it lives. */
-function showLife(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void {
-  const message: LeaderAlive = { kind: "Alive", ballot: state.ballot!, applied: state.applied };
-  for (const member of config.members) if (member !== state.self) out.send(member, message);
-  out.setTimer("heartbeat", [config.heartbeatMs, config.heartbeatMs]);
-}
-
-/** And asks again for what has not been accepted: the request or its answer may be lost. */
-function beat(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void {
-  showLife(state, out, config);
-  for (const [slot, { entry, acceptedBy }] of Object.entries(state.proposed)) {
-    for (const member of config.members) {
-      if (ownField(acceptedBy, member)) continue;
-      out.send(member, { kind: "Accept", ballot: state.ballot!, slot: Number(slot), entry });
-    }
-  }
-}
-
-function hearLeader(
-  state: MultiPaxosState,
-  message: LeaderAlive,
-  from: NodeId,
-  out: MultiPaxosOut,
-  config: MultiPaxosConfig,
-): void {
-  if (!follow(state, message.ballot, from, out, config)) return;
-  if (message.applied > state.applied) out.send(from, { kind: "CatchUp", firstSlot: state.applied + 1 });
-}
-
-/** How many slots an answer to CatchUp has at most: the rest is asked for at the next sign of life. */
-const slotsAtOnce = 50;
-
-function catchUp(state: MultiPaxosState, { firstSlot }: CatchUp, from: NodeId, out: MultiPaxosOut): void {
-  for (let slot = firstSlot; slot <= state.applied && slot < firstSlot + slotsAtOnce; slot++) {
-    const known = state.chosen[slot];
-    if (known !== undefined) out.send(from, { kind: "Chosen", slot, entry: known.entry });
-  }
-}
-
-function learn(
-  state: MultiPaxosState,
-  { slot, entry }: ChosenSlot,
-  out: MultiPaxosOut,
-  config: MultiPaxosConfig,
-): void {
-  state.chosen[slot] ??= Object.freeze({ entry });
-  config.rules.apply(state, out, config);
-}
-
-/** Somebody has promised more: the next ballot must be above that. */
-function refused(state: MultiPaxosState, message: RefusedBallot, out: MultiPaxosOut, config: MultiPaxosConfig): void {
-  if (state.role === "follower" || compareBallots(message.ballot, state.ballot) !== 0) return;
-  state.ballot = { round: Math.max(roundOf(state), message.promised.round), proposer: state.self };
-  state.leader = message.promised.proposer;
-  stepDown(state, out, config);
-}
-
-function sendToAll(message: MultiPaxosMessage, out: MultiPaxosOut, config: MultiPaxosConfig): void {
-  for (const member of config.members) out.send(member, message);
-}
+// The protocol
 
 const options = {
   /** How many servers, or their names. Default 3. */
@@ -477,6 +395,46 @@ const options = {
 /** Who takes part, and how patient they are. */
 export interface MultiPaxosOptions extends OptionsOf<typeof options> {}
 
+/** The options with their defaults filled in, as handlers see them. */
+export interface MultiPaxosConfig extends ConfigOf<typeof options> {
+  readonly majority: number;
+  /** The rules in force, for one that leads to another. */
+  readonly rules: MultiPaxosHandlers;
+}
+type Config = MultiPaxosConfig;
+
+/** The recorder that handlers get. */
+export type MultiPaxosOut = Recorder<MultiPaxosMessage, MultiPaxosTimer, MultiPaxosSaved>;
+type Out = MultiPaxosOut;
+/** What `multiPaxos` returns. */
+export type MultiPaxos = Protocol<MultiPaxosState, MultiPaxosMessage, MultiPaxosTimer, MultiPaxosSaved>;
+/** What a node does with one kind of message. */
+export type MultiPaxosHandler<Message> = Handler<MultiPaxosState, Message, MultiPaxosOut, MultiPaxosConfig>;
+
+/** The rules that can be replaced one by one. */
+export interface MultiPaxosHandlers {
+  readonly prepare: MultiPaxosHandler<PrepareSlots>;
+  readonly promise: MultiPaxosHandler<PromiseSlots>;
+  readonly accept: MultiPaxosHandler<AcceptSlot>;
+  readonly accepted: MultiPaxosHandler<AcceptedSlot>;
+  readonly clientRequest: MultiPaxosHandler<SlotRequest>;
+  /** A majority has promised: a new leader proposes again what it has learnt, and closes the gaps. */
+  lead(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void;
+  /** Applies what has been chosen, in the order of the slots. */
+  apply(state: MultiPaxosState, out: MultiPaxosOut, config: MultiPaxosConfig): void;
+}
+
+/** The rules of the papers. */
+export const multiPaxosHandlers: MultiPaxosHandlers = {
+  prepare,
+  promise,
+  accept,
+  accepted,
+  clientRequest,
+  lead,
+  apply,
+};
+
 /** Multi-Paxos with some of its rules replaced: `multiPaxosWith({ lead: mine })({ members: 5 })`. */
 export const multiPaxosWith: With<MultiPaxosHandlers, MultiPaxosOptions, MultiPaxos> = protocolWith(
   options,
@@ -491,20 +449,17 @@ export const multiPaxosWith: With<MultiPaxosHandlers, MultiPaxosOptions, MultiPa
 export const multiPaxos = multiPaxosWith({});
 
 function build(given: ConfigOf<typeof options>, rules: MultiPaxosHandlers): MultiPaxos {
-  const config = { ...given, majority: majority(given.members.length), rules };
+  const config: Config = { ...given, majority: majority(given.members.length), rules };
   return {
     name: "multi-paxos",
     members: config.members,
     start: (self, saved, out) => start(self, saved, out, config),
-    onMessage: (state, message, from, out) => deliver(state, message, from, out, config),
+    onMessage: byKind({ ...rules, refused, chosen, alive, catchUp }, config),
     onTimer(state, timer, out) {
-      if (timer === "election" && state.role !== "leader") stand(state, out, config);
-      if (timer === "heartbeat" && state.role === "leader") beat(state, out, config);
+      if (timer === "election" && state.role !== "leader") campaign(state, out, config);
+      if (timer === "heartbeat" && state.role === "leader") heartbeat(state, out, config);
     },
-    view: (state) => ({
-      role: state.role,
-      fields: { promised: print(state.promised), applied: state.applied },
-    }),
+    view,
     contract: {
       time: "partially synchronous",
       failures: "recovery",
@@ -516,37 +471,6 @@ function build(given: ConfigOf<typeof options>, rules: MultiPaxosHandlers): Mult
   };
 }
 
-function deliver(
-  state: MultiPaxosState,
-  message: MultiPaxosMessage,
-  from: NodeId,
-  out: MultiPaxosOut,
-  config: MultiPaxosConfig,
-): void {
-  const { rules } = config;
-  switch (message.kind) {
-    case "Prepare":
-      return rules.prepare(state, message, from, out, config);
-    case "Promise":
-      return rules.promise(state, message, from, out, config);
-    case "Accept":
-      return rules.accept(state, message, from, out, config);
-    case "Accepted":
-      return rules.accepted(state, message, from, out, config);
-    case "ClientRequest":
-      return rules.clientRequest(state, message, from, out, config);
-    case "Alive":
-      return hearLeader(state, message, from, out, config);
-    case "CatchUp":
-      return catchUp(state, message, from, out);
-    case "Chosen":
-      return learn(state, message, out, config);
-    case "Refused":
-      return refused(state, message, out, config);
-    case "ClientReply":
-  }
-}
-
-function print(ballot: Ballot | null): string {
-  return ballot === null ? "–" : `${ballot.round}${ballot.proposer}`;
+function view({ role, promised, applied }: State): NodeView {
+  return { role, fields: { promised: promised === null ? "–" : `${promised.round}${promised.proposer}`, applied } };
 }

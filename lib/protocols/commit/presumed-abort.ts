@@ -8,14 +8,13 @@
  * Source: Mohan, Lindsay and Obermarck, "Transaction management in the R* distributed database management system",
  * ACM TODS 11(4), 1986.
  */
-import type { NodeId } from "../../protocol";
-import { commitOptions } from "./atomic-commitment";
 import type { Outcome } from "./atomic-commitment";
-import { option, protocolWith } from "../define";
-import type { ConfigOf, OptionsOf, With } from "../define";
-import { begin, coordinatorRecovery, decide, decision, learn } from "./two-phase-commit";
+import { protocolWith } from "../define";
+import type { ConfigOf, With } from "../define";
+import { begin, coordinatorRecovery, decide, decision, learn, twoPhaseOptions } from "./two-phase-commit";
 import { participantRecovery, participantTimeout, plainTwoPhaseCommit, prepare, vote } from "./two-phase-commit";
-import type { CoordinatorState, TwoPhaseOut, Log, ParticipantState, TwoPhaseCommit } from "./two-phase-commit";
+import type { CoordinatorState, TwoPhaseOut, ParticipantState, TwoPhaseCommit } from "./two-phase-commit";
+import type { TwoPhaseCommitOptions, TwoPhaseConfig, TwoPhaseRules } from "./two-phase-commit";
 
 const isPresumed = (outcome: Outcome, config: TwoPhaseConfig): boolean => outcome === config.presume;
 
@@ -49,47 +48,7 @@ function presumingAbort(protocol: TwoPhaseCommit, config: TwoPhaseConfig): TwoPh
 
 // Both protocols under one name
 
-const ownOptions = {
-  /** How the coordinator keeps its log. Default `nothing`. */
-  presume: option.oneOf("nothing", "abort").or("nothing"),
-  /** How long the coordinator waits for votes; participants wait twice as long to be asked. Default 100 ms. */
-  voteTimeoutMs: option.time.or(100),
-  /** After how long an outcome or an inquiry is repeated. Default 200 ms. */
-  retryMs: option.time.or(200),
-};
-const options: typeof commitOptions & typeof ownOptions = { ...commitOptions, ...ownOptions };
-
-/** Who takes part, and how each votes. */
-export interface TwoPhaseCommitOptions extends OptionsOf<typeof options> {}
-
-/** The options with their defaults filled in, as handlers see them. */
-export interface TwoPhaseConfig extends ConfigOf<typeof options> {
-  /** The rules in force, for one that leads to another. */
-  readonly rules: TwoPhaseRules;
-}
-
-/** The rules that can be replaced one by one. */
-export interface TwoPhaseRules {
-  /** A participant is asked to promise; `yes` says whether it can. */
-  prepare(state: ParticipantState, yes: boolean, out: TwoPhaseOut, config: TwoPhaseConfig): void;
-  /** A participant's patience is over: `prepare` before it was asked, `inquire` after its promise. */
-  participantTimeout(
-    state: ParticipantState,
-    timer: "prepare" | "inquire",
-    out: TwoPhaseOut,
-    config: TwoPhaseConfig,
-  ): void;
-  /** A participant is told the outcome. */
-  decision(state: ParticipantState, outcome: Outcome, out: TwoPhaseOut, config: TwoPhaseConfig): void;
-  /** A participant boots again with what it had saved. Returns its phase. */
-  participantRecovery(record: Log, out: TwoPhaseOut, config: TwoPhaseConfig): ParticipantState["phase"];
-  /** The coordinator hears a vote. */
-  vote(state: CoordinatorState, yes: boolean, from: NodeId, out: TwoPhaseOut, config: TwoPhaseConfig): void;
-  /** The coordinator has decided: it saves what it must, tells everybody, and sees to it that everybody hears. */
-  decide(state: CoordinatorState, outcome: Outcome, out: TwoPhaseOut, config: TwoPhaseConfig): void;
-  /** The coordinator boots again: what was decided, or what must be decided now; null if there is nothing to do. */
-  coordinatorRecovery(record: Log): Outcome | null;
-}
+export type { TwoPhaseCommitOptions, TwoPhaseConfig, TwoPhaseRules };
 
 /** The rules of the papers. */
 export const twoPhaseRules: TwoPhaseRules = {
@@ -104,14 +63,14 @@ export const twoPhaseRules: TwoPhaseRules = {
 
 /** Two-phase commit with some of its rules replaced: `twoPhaseCommitWith({ prepare: mine })({ participants: 3 })`. */
 export const twoPhaseCommitWith: With<TwoPhaseRules, TwoPhaseCommitOptions, TwoPhaseCommit> = protocolWith(
-  options,
+  twoPhaseOptions,
   twoPhaseRules,
   build,
 );
 /** Two-phase commit of one transaction. Throws a RangeError for a wrong option. */
 export const twoPhaseCommit = twoPhaseCommitWith({});
 
-function build(given: ConfigOf<typeof options>, rules: TwoPhaseRules): TwoPhaseCommit {
+function build(given: ConfigOf<typeof twoPhaseOptions>, rules: TwoPhaseRules): TwoPhaseCommit {
   const config = { ...given, rules };
   const protocol = plainTwoPhaseCommit(config);
   return config.presume === "abort" ? presumingAbort(protocol, config) : protocol;

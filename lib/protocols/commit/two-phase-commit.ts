@@ -14,6 +14,7 @@
  * This is the plain protocol, which *presumes nothing*: the coordinator saves that the transaction has begun, and each
  * outcome, and remembers it until all have acknowledged it. `presumed-abort.ts` saves less, and makes `twoPhaseCommit`.
  *
+ * Each message calls the rule of its name: a Vote calls `vote`, which is therefore the coordinator's.
  * What a rule asks of `out` happens in that order, so a save is on the disk before a later message leaves. `out.guard`
  * returns its condition, unless an experiment has switched off the guard of that name.
  *
@@ -25,10 +26,10 @@
  */
 import { ownField } from "../../model/data";
 import type { NodeId, Out, Protocol } from "../../protocol";
-import { canCommit, commitClaims, commitView, isOutcome } from "./atomic-commitment";
+import { canCommit, commitClaims, commitOptions, commitView, isOutcome } from "./atomic-commitment";
 import type { Outcome } from "./atomic-commitment";
-import { crashRecovery } from "../define";
-import type { TwoPhaseConfig as Config } from "./presumed-abort";
+import { byKind, crashRecovery, option } from "../define";
+import type { ConfigOf, HandlersOf, OptionsOf } from "../define";
 
 // Messages
 
@@ -122,6 +123,7 @@ export function learn(state: ParticipantState, outcome: Outcome, out: TwoPhaseOu
 
 /** The coordinator may forget the outcome, a commit or an abort, when nobody will ask about it any more. */
 function acknowledgement(state: CoordinatorState, from: NodeId, out: TwoPhaseOut, config: Config): void {
+  if (!isOutcome(state.phase)) return;
   state.acknowledged[from] = true;
   const all = config.participants.every((participant) => ownField(state.acknowledged, participant));
   if (!out.guard("remembers a commit until all have acknowledged it", all)) return;
@@ -154,6 +156,11 @@ function inquire(out: TwoPhaseOut, config: Config): void {
   out.setTimer("inquire", [config.retryMs, config.retryMs]);
 }
 
+/** The coordinator repeats its decision. Until it has decided, and when it has forgotten, it has no answer. */
+function inquiry(state: CoordinatorState, from: NodeId, out: TwoPhaseOut): void {
+  if (isOutcome(state.phase)) out.send(from, { kind: "Decision", outcome: state.phase });
+}
+
 // Recovery after a crash
 
 /** What the coordinator decides (again), if anything. Begun and not decided is an abort: the votes are lost. */
@@ -170,40 +177,101 @@ export function participantRecovery(record: Log, out: TwoPhaseOut, config: Confi
   return record === "prepared" || isOutcome(record) ? record : "abort";
 }
 
-// The protocol: which rule follows which event. `config.rules` are the rules above, unless a caller has replaced one.
-
-export const plainTwoPhaseCommit = (config: Config): TwoPhaseCommit => ({
-  name: "two-phase-commit",
-  members: [config.coordinator, ...config.participants],
-  start(self, saved, out) {
-    if (self === config.coordinator) return saved ? resume(saved.record, out, config) : begin("begun", out, config);
-    if (saved) return { role: "participant", self, phase: config.rules.participantRecovery(saved.record, out, config) };
-    // Saved so that a later boot is known to follow a crash.
-    out.save({ record: "nothing" });
-    out.setTimer("prepare", [2 * config.voteTimeoutMs, 2 * config.voteTimeoutMs]);
-    return { role: "participant", self, phase: "working" };
-  },
-  onMessage(state, message, from, out) {
-    if (state.role === "participant") {
-      if (message.kind === "Prepare") config.rules.prepare(state, canCommit(state.self, out, config), out, config);
-      if (message.kind === "Decision") config.rules.decision(state, message.outcome, out, config);
-    } else if (message.kind === "Vote") config.rules.vote(state, message.yes, from, out, config);
-    // Until it has decided, and when it has forgotten, the coordinator has no answer.
-    else if (!isOutcome(state.phase)) return;
-    else if (message.kind === "Inquiry") out.send(from, { kind: "Decision", outcome: state.phase });
-    else if (message.kind === "Acknowledgement") acknowledgement(state, from, out, config);
-  },
-  onTimer(state, timer, out) {
-    if (state.role === "coordinator") coordinatorTimeout(state, timer, out, config);
-    else if (timer === "prepare" || timer === "inquire") config.rules.participantTimeout(state, timer, out, config);
-  },
-  view: (state) => commitView(state.role, state.phase),
-  contract: { ...crashRecovery, ...commitClaims, source: "Bernstein, Hadzilacos and Goodman 1987, section 7.4" },
-});
-
+/** The coordinator boots again. If it has nothing to decide, it has forgotten the transaction. */
 function resume(record: Log, out: TwoPhaseOut, config: Config): CoordinatorState {
   const state: CoordinatorState = { role: "coordinator", phase: "forgotten", votes: {}, acknowledged: {} };
   const outcome = config.rules.coordinatorRecovery(record);
   if (outcome !== null) config.rules.decide(state, outcome, out, config);
   return state;
+}
+
+/** The first boot, and every later one: only what was saved comes back. */
+function start(self: NodeId, saved: TwoPhaseSaved | null, out: TwoPhaseOut, config: Config): TwoPhaseState {
+  if (self === config.coordinator) return saved ? resume(saved.record, out, config) : begin("begun", out, config);
+  if (saved) return { role: "participant", self, phase: config.rules.participantRecovery(saved.record, out, config) };
+  // Saved so that a later boot is known to follow a crash.
+  out.save({ record: "nothing" });
+  out.setTimer("prepare", [2 * config.voteTimeoutMs, 2 * config.voteTimeoutMs]);
+  return { role: "participant", self, phase: "working" };
+}
+
+// The protocol. Its properties are those of `atomic-commitment.ts`.
+
+const ownOptions = {
+  /** How the coordinator keeps its log. Default `nothing`. */
+  presume: option.oneOf("nothing", "abort").or("nothing"),
+  /** How long the coordinator waits for votes; participants wait twice as long to be asked. Default 100 ms. */
+  voteTimeoutMs: option.time.or(100),
+  /** After how long an outcome or an inquiry is repeated. Default 200 ms. */
+  retryMs: option.time.or(200),
+};
+export const twoPhaseOptions: typeof commitOptions & typeof ownOptions = { ...commitOptions, ...ownOptions };
+
+/** Who takes part, and how each votes. */
+export interface TwoPhaseCommitOptions extends OptionsOf<typeof twoPhaseOptions> {}
+
+/** The options with their defaults filled in, as handlers see them. */
+export interface TwoPhaseConfig extends ConfigOf<typeof twoPhaseOptions> {
+  /** The rules in force, for one that leads to another. */
+  readonly rules: TwoPhaseRules;
+}
+type Config = TwoPhaseConfig;
+
+/** The rules that can be replaced one by one. */
+export interface TwoPhaseRules {
+  /** A participant is asked to promise; `yes` says whether it can. */
+  prepare(state: ParticipantState, yes: boolean, out: TwoPhaseOut, config: TwoPhaseConfig): void;
+  /** A participant's patience is over: `prepare` before it was asked, `inquire` after its promise. */
+  participantTimeout(
+    state: ParticipantState,
+    timer: "prepare" | "inquire",
+    out: TwoPhaseOut,
+    config: TwoPhaseConfig,
+  ): void;
+  /** A participant is told the outcome. */
+  decision(state: ParticipantState, outcome: Outcome, out: TwoPhaseOut, config: TwoPhaseConfig): void;
+  /** A participant boots again with what it had saved. Returns its phase. */
+  participantRecovery(record: Log, out: TwoPhaseOut, config: TwoPhaseConfig): ParticipantState["phase"];
+  /** The coordinator hears a vote. */
+  vote(state: CoordinatorState, yes: boolean, from: NodeId, out: TwoPhaseOut, config: TwoPhaseConfig): void;
+  /** The coordinator has decided: it saves what it must, tells everybody, and sees to it that everybody hears. */
+  decide(state: CoordinatorState, outcome: Outcome, out: TwoPhaseOut, config: TwoPhaseConfig): void;
+  /** The coordinator boots again: what was decided, or what must be decided now; null if there is nothing to do. */
+  coordinatorRecovery(record: Log): Outcome | null;
+}
+
+/** Which rule follows which message. `config.rules` are the rules above, unless a caller has replaced one. */
+type Handlers<State> = Partial<HandlersOf<State, TwoPhaseMessage, TwoPhaseOut, Config>>;
+
+const participantHandlers: Handlers<ParticipantState> = {
+  prepare: (state, _, _from, out, config) =>
+    config.rules.prepare(state, canCommit(state.self, out, config), out, config),
+  decision: (state, { outcome }, _from, out, config) => config.rules.decision(state, outcome, out, config),
+};
+
+const coordinatorHandlers: Handlers<CoordinatorState> = {
+  vote: (state, { yes }, from, out, config) => config.rules.vote(state, yes, from, out, config),
+  acknowledgement: (state, _, from, out, config) => acknowledgement(state, from, out, config),
+  inquiry: (state, _, from, out) => inquiry(state, from, out),
+};
+
+/** Two-phase commit that presumes nothing. */
+export function plainTwoPhaseCommit(config: Config): TwoPhaseCommit {
+  const asParticipant = byKind<ParticipantState, TwoPhaseMessage, TwoPhaseOut, Config>(participantHandlers, config);
+  const asCoordinator = byKind<CoordinatorState, TwoPhaseMessage, TwoPhaseOut, Config>(coordinatorHandlers, config);
+  return {
+    name: "two-phase-commit",
+    members: [config.coordinator, ...config.participants],
+    start: (self, saved, out) => start(self, saved, out, config),
+    onMessage(state, message, from, out) {
+      if (state.role === "coordinator") asCoordinator(state, message, from, out);
+      else asParticipant(state, message, from, out);
+    },
+    onTimer(state, timer, out) {
+      if (state.role === "coordinator") coordinatorTimeout(state, timer, out, config);
+      else if (timer === "prepare" || timer === "inquire") config.rules.participantTimeout(state, timer, out, config);
+    },
+    view: (state) => commitView(state.role, state.phase),
+    contract: { ...crashRecovery, ...commitClaims, source: "Bernstein, Hadzilacos and Goodman 1987, section 7.4" },
+  };
 }

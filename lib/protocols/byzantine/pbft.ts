@@ -154,7 +154,9 @@ function execute(state: PbftState, out: PbftOut, config: Config): void {
   const { decided, executed } = state;
   while (decided[executed.length + 1] !== undefined) {
     const { request } = decided[executed.length + 1]!;
-    executed.push(request);
+    // Two view changes can leave one request under two numbers. Every replica then skips the same repetition.
+    const isRepetition = timesIn(executed, request) >= Math.max(1, timesIn(config.requests, request));
+    executed.push(isRepetition ? null : request);
   }
   if (config.requests.every((request) => timesIn(executed, request) > 0)) out.cancelTimer("patience");
 }

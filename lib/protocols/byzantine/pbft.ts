@@ -92,6 +92,29 @@ function sendToOthers(state: PbftState, message: PbftMessage, out: PbftOut, conf
   for (const member of config.members) if (member !== state.self) out.send(member, message);
 }
 
+// What a replica refuses to read
+
+/** How many numbers each view may use, besides one for each request. */
+const spareNumbers = 100;
+
+/**
+ * The paper's *high-water mark*: a new view fills every gap, so a traitor must not prepare a number far ahead. Without
+ * checkpoints, the mark rises with the view, and leaves each primary room for all requests.
+ */
+function isInRange({ view, sequence }: { view: number; sequence: number }, { requests }: Config): boolean {
+  const highWaterMark = (view + 1) * (requests.length + spareNumbers);
+  return isView(view) && Number.isInteger(sequence) && sequence >= 1 && sequence <= highWaterMark;
+}
+
+const isView = (view: number): boolean => Number.isSafeInteger(view) && view >= 0;
+
+/** Whether an honest replica could have written these numbers. A certificate is from an earlier view. */
+function hasPossibleNumbers(message: PbftMessage, config: Config): boolean {
+  if (message.kind !== "ViewChange" && message.kind !== "NewView") return isInRange(message, config);
+  const certificates = message.kind === "ViewChange" ? message.prepared : Object.values(message.changes).flat();
+  return isView(message.view) && certificates.every((one) => one.view < message.view && isInRange(one, config));
+}
+
 // Rules of the normal case (section 4.2). A replica that has left a view ignores it: it has told what it prepared there.
 
 /** The primary gives a request its number. */
@@ -321,11 +344,14 @@ const rules = { prePrepare, prepare, commit, viewChange, newView };
  */
 export function pbft(given: PbftOptions = {}): Pbft {
   const config = readOptions(options, given);
+  const toRule = byKind<PbftState, PbftMessage, PbftOut, Config>(rules, config);
   return {
     name: "pbft",
     members: config.members,
     start: (self, _saved, out) => start(self, out, config),
-    onMessage: byKind(rules, config),
+    onMessage(state, message, from, out) {
+      if (hasPossibleNumbers(message, config)) toRule(state, message, from, out);
+    },
     onTimer: (state, _timer, out) => startViewChange(state, state.view + 1, out, config),
     view: (state) => viewOf(state, config),
     contract: {

@@ -84,6 +84,11 @@ function votersFor(votes: Votes, request: Data): NodeId[] {
   return votes.find((one) => sameData(one.request, request))?.by ?? [];
 }
 
+/** Only members count, and each once: a traitor forges no name, but can invent some. */
+function isQuorum(names: readonly NodeId[], { members, quorum }: Config): boolean {
+  return members.filter((member) => names.includes(member)).length >= quorum;
+}
+
 function primaryOf(view: number, { members }: Config): NodeId {
   return members[view % members.length]!;
 }
@@ -162,12 +167,12 @@ function advance(state: PbftState, slot: PbftSlot, out: PbftOut, config: Config)
     addVote(slot.prepares, request, state.self);
     if (state.self !== primary) sendToOthers(state, { kind: "Prepare", view, sequence, request }, out, config);
   }
-  if (!slot.prepared && votersFor(slot.prepares, request).length >= config.quorum) {
+  if (!slot.prepared && isQuorum(votersFor(slot.prepares, request), config)) {
     slot.prepared = true;
     addVote(slot.commits, request, state.self);
     sendToOthers(state, { kind: "Commit", view, sequence, request }, out, config);
   }
-  if (!slot.prepared || votersFor(slot.commits, request).length < config.quorum) return;
+  if (!slot.prepared || !isQuorum(votersFor(slot.commits, request), config)) return;
   state.decided[sequence] ??= { request };
   execute(state, out, config);
 }
@@ -214,7 +219,7 @@ function startViewChange(state: PbftState, view: number, out: PbftOut, config: C
 /** A replica joins f + 1 others, because one of them is honest. With a quorum, the view's primary begins. */
 function viewChange(state: PbftState, message: ViewChange, from: NodeId, out: PbftOut, config: Config): void {
   const { view, prepared } = message;
-  if (!areProven(prepared, config)) return;
+  if (!config.members.includes(from) || !areProven(prepared, config)) return;
   const changes = (state.changes[view] ??= {});
   changes[from] = ownField(changes, from) ?? prepared;
   const count = Object.keys(changes).length;
@@ -225,7 +230,7 @@ function viewChange(state: PbftState, message: ViewChange, from: NodeId, out: Pb
 
 /** Each certificate has a quorum's names. */
 function areProven(certificates: readonly PreparedCertificate[], config: Config): boolean {
-  return certificates.every(({ by }) => new Set(by).size >= config.quorum);
+  return certificates.every(({ by }) => isQuorum(by, config));
 }
 
 /** The new primary shows its proof. After what it has inherited, it proposes the requests that are still open. */
@@ -241,7 +246,7 @@ function lead(state: PbftState, out: PbftOut, config: Config): void {
 /** A replica follows a new primary only with a proof. */
 function newView(state: PbftState, { view, changes }: NewView, from: NodeId, out: PbftOut, config: Config): void {
   if (from !== primaryOf(view, config) || view < state.view || (view === state.view && state.active)) return;
-  if (Object.keys(changes).length < config.quorum || !areProven(Object.values(changes).flat(), config)) return;
+  if (!isQuorum(Object.keys(changes), config) || !areProven(Object.values(changes).flat(), config)) return;
   state.changes[view] = { ...changes };
   enterView(state, view, out, config);
 }

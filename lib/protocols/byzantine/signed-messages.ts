@@ -164,7 +164,9 @@ function build({ order, decideMs, ...given }: ConfigOf<typeof options>, rules: S
     onMessage(state, message, _from, out) {
       if (!state.loyal) return lie(state.self, message, audience(state.self, message, config), out, config);
       if (state.ordered !== null || state.signed[message.order]) return;
-      if (!out.guard("accepts only signed orders", rules.verify(message, config))) return;
+      // An invented general would make a chain so long that nobody passes the order on.
+      const areGenerals = message.signatures.every(({ signer }) => members.includes(signer));
+      if (!out.guard("accepts only signed orders", rules.verify(message, config) && areGenerals)) return;
       state.signed[message.order] = true;
       rules.relay(state, message, out, config);
     },

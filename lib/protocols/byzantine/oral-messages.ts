@@ -9,7 +9,7 @@
  * Source: Lamport, Shostak and Pease, "The Byzantine generals problem", TOPLAS 4(3), 1982, section 3. The number of
  * messages is (n − 1)(n − 2)…(n − m − 1) summed over the levels: 9 for n = 4, m = 1; 156 for n = 7, m = 2.
  * Simplified: rounds are a timer that every node sets at the start; a report that is missing counts as RETREAT.
- * A general who falls counts among the traitors: nothing is saved.
+ * Nobody lies at the last moment. A general who falls counts among the traitors: nothing is saved.
  */
 import { ownField } from "../../model/data";
 import { always, sometimes } from "../../protocol";
@@ -84,6 +84,8 @@ export function oralMessages(given: OralMessagesOptions = {}): OralMessages {
     onMessage(state, report, from, out) {
       // A report is believed to come from whoever the link says it comes from: that much oral messages give.
       if (report.path.at(-1) !== from || report.path.includes(state.self)) return;
+      // Only the first report counts. If a second one were passed on too, the two could arrive in either order.
+      if (Object.hasOwn(state.heard, report.path.join(">"))) return;
       state.heard[report.path.join(">")] = report.order;
       if (report.path.length <= traitorsTolerated) tell(state, report.path, report.order, out);
     },

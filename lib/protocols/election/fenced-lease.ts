@@ -8,8 +8,9 @@
  * storage refuses a token lower than one it has seen. The one who must check is the one who cannot be paused past it.
  *
  * Source: Gray and Cheriton, "Leases", SOSP 1989; Kleppmann, "How to do distributed locking", 2016 (tokens 33 and 34).
- * Simplified: one lock, and the lock service does not fail. The storage saves each write together with its token; a
- * holder saves nothing, and asks for the lock again when it comes back.
+ * Simplified: one lock, whose service saves only the next token, and forgets in a crash who holds the lock or waits for
+ * it. The storage saves each write together with its token; a holder saves nothing, and asks for the lock again when it
+ * comes back.
  */
 import { always, sometimes } from "../../protocol";
 import type { Data, Millis, NodeId, Out, Property, Protocol, World } from "../../protocol";
@@ -41,7 +42,7 @@ export type LeaseState = LockState | HolderState | StorageState;
 export type LeaseSaved = { highestToken: number; writes: StorageState["writes"] };
 
 type Holder = Protocol<HolderState, LeaseMessage, "write">;
-type Lock = Protocol<LockState, LeaseMessage, "expire">;
+type Lock = Protocol<LockState, LeaseMessage, "expire", { nextToken: number }>;
 type Storage = Protocol<StorageState, LeaseMessage, never, LeaseSaved>;
 
 const options = {
@@ -95,18 +96,20 @@ function leaseHolder(writes: number, leaseMs: Millis): Holder {
 }
 
 function lockService(leaseMs: Millis, firstToken: number): Lock {
-  function grant(state: LockState, out: Out<LeaseMessage, "expire">): void {
+  function grant(state: LockState, out: Out<LeaseMessage, "expire", { nextToken: number }>): void {
     const [next, ...waiting] = state.waiting;
     state.waiting = waiting;
     state.holder = next ?? null;
     if (next === undefined) return;
+    // Saved before it is given out: after a crash, no token may come a second time.
+    out.save({ nextToken: state.nextToken + 1 });
     out.send(next, { kind: "Granted", token: state.nextToken, leaseMs });
     out.setTimer("expire", [leaseMs, leaseMs]);
     state.nextToken += 1;
   }
   return {
     name: "lock service",
-    start: () => ({ role: "lock", holder: null, waiting: [], nextToken: firstToken }),
+    start: (_self, saved) => ({ role: "lock", holder: null, waiting: [], nextToken: saved?.nextToken ?? firstToken }),
     onMessage(state, message, from, out) {
       if (message.kind !== "Acquire" || state.waiting.includes(from)) return;
       state.waiting.push(from);

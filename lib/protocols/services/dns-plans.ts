@@ -10,7 +10,8 @@
  *
  * Source: Amazon Web Services, "Summary of the Amazon DynamoDB service disruption in the Northern Virginia (US-EAST-1)
  * Region", October 2025, https://aws.amazon.com/message/101925/. Simplified: one endpoint; every older plan is deleted,
- * not only those that are many generations old. The cure is ours: the summary promises one and does not describe it.
+ * not only those that are many generations old; a plan is only its number, so a planner that restarts makes the same
+ * plans again. The cure is ours: the summary promises one and does not describe it.
  */
 import { always, sometimes } from "../../protocol";
 import type { Millis, NodeId, Out, Property, Protocol, World } from "../../protocol";

@@ -1,8 +1,8 @@
 /** A message from an earlier term, ballot or view arrives in a later one, and must count for nothing there. */
 import { describe, expect, test } from "vitest";
 import { checkLinearizable, crash, delay, duplicate, partition, raft, simulate, withClients } from "distlab";
-import { withoutGuards } from "distlab";
-import type { Fault, RaftOptions } from "distlab";
+import { pbft, withoutGuards } from "distlab";
+import type { Fault, PbftState, RaftOptions } from "distlab";
 
 describe("Raft: the refusal of an old AppendEntries reaches its sender, which leads again", () => {
   const guard = "confirms only rounds of the current term";
@@ -40,5 +40,29 @@ describe("Raft: the refusal of an old AppendEntries reaches its sender, which le
   ])("%s: the read is fresh, and only because of the guard", (_name, late, options, crashMs) => {
     const verdicts = [[], [guard]].map((guards) => verdict(late, options, crashMs, guards));
     expect(verdicts).toEqual(["linearizable", "violation"]);
+  });
+});
+
+describe("PBFT: a certificate of view 0 is missed by view 1, and reaches view 2", () => {
+  const late = (link: string, message: string, nth: number) =>
+    delay({ from: link[0]!, to: link[1]!, message, nth, byMs: 5000 });
+  // Only D prepares x as number 1. The next primary does not hear of it, and gives x number 3.
+  const first = [late("AB", "PrePrepare", 1), late("DA", "Prepare", 1), late("DC", "Prepare", 1)];
+  // The null that fills number 1 is not prepared at B, C or D, so view 2 takes D's certificate again.
+  const second = [
+    ...["AB", "AC", "AD"].map((link) => late(link, "Prepare", 1)),
+    ...["CB", "CD", "DC"].map((link) => late(link, "Prepare", 3)),
+  ];
+  const faults = [...first, late("DB", "ViewChange", 1), ...second, late("AC", "ViewChange", 2)];
+
+  test("the request that now has two numbers is executed once", () => {
+    const protocol = pbft({ requests: ["x", "y"] });
+    const { states } = simulate({ protocol, network: { latencyMs: 10 }, faults, untilMs: 3000, trace: false });
+    expect((states["C"] as PbftState).executed).toEqual(["x", "y", null]);
+  });
+
+  test("a request that was made twice is still executed twice", () => {
+    const { states } = simulate({ protocol: pbft({ requests: ["x", "x"] }), trace: false });
+    expect((states["C"] as PbftState).executed).toEqual(["x", "x"]);
   });
 });

@@ -66,3 +66,10 @@ describe("PBFT: a certificate of view 0 is missed by view 1, and reaches view 2"
     expect((states["C"] as PbftState).executed).toEqual(["x", "x"]);
   });
 });
+
+test("PBFT: a replica that loses its patience alone waits in the next view until the others come", () => {
+  const [patient, hasty] = [400, 50].map((patienceMs) => pbft({ patienceMs }));
+  const protocol = { A: patient!, B: patient!, C: patient!, D: hasty! };
+  const { states } = simulate({ protocol, faults: [crash("A", { atMs: 0 })], untilMs: 3000, trace: false });
+  for (const node of ["B", "C", "D"] as const) expect(states[node]).toMatchObject({ view: 1, executed: ["x"] });
+});

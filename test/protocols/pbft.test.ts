@@ -154,7 +154,7 @@ describe("every run of four replicas, one request and links that keep their orde
 
   test("with a primary that never says a word: the next one is elected, and the request is executed", () => {
     const found = everything({ protocol: silentAfter([]), within: upToView(1) });
-    expect([found.complete, found.counterexample, found.distinct]).toEqual([true, undefined, 2381]);
+    expect([found.complete, found.counterexample, found.distinct]).toEqual([true, undefined, 2109]);
   });
 
   /** D has heard nothing from the primary, C can execute before the view changes, B leads the next one. */
@@ -170,7 +170,7 @@ describe("every run of four replicas, one request and links that keep their orde
     { tags: "long" },
     () => {
       const found = everything({ protocol: half("x"), within: upToView(1), firings: 2 });
-      expect([found.complete, found.counterexample, found.distinct]).toEqual([true, undefined, 261_772]);
+      expect([found.complete, found.counterexample, found.distinct]).toEqual([true, undefined, 259_086]);
     },
   );
 
@@ -237,7 +237,7 @@ describe("a traitor who leads view 1 and names another request than the one that
 
   test("is not believed", () => {
     const found = everything(options);
-    expect([found.complete, found.counterexample, found.distinct]).toEqual([true, undefined, 245_195]);
+    expect([found.complete, found.counterexample, found.distinct]).toEqual([true, undefined, 238_178]);
   });
 
   test("is believed by replicas that keep what it said before it showed the proof", { tags: "long" }, () => {

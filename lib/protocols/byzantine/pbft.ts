@@ -16,7 +16,7 @@
  * is collected, so there are no checkpoints; quorums are n - f, which is 2f + 1 where n is 3f + 1. Nothing is saved:
  * a replica that crashes counts among the f, and stays away.
  */
-import { ownField, sameData } from "../../model/data";
+import { sameData } from "../../model/data";
 import { always, sometimes } from "../../protocol";
 import type { Data, NodeId, NodeView, Out, Property, Protocol } from "../../protocol";
 import { byKind, option, readOptions } from "../define";
@@ -193,7 +193,7 @@ function timesIn(requests: readonly Data[], request: Data): number {
   return requests.filter((one) => sameData(one, request)).length;
 }
 
-// Rules of the view change (section 4.4)
+// Rules of the view change (sections 4.4 and 4.5.2)
 
 /** Each view is given more time than the one before, so that in the end one has enough. */
 function waitForPrimary({ view }: PbftState, out: PbftOut, { patienceMs }: Config): void {
@@ -212,8 +212,9 @@ function startViewChange(state: PbftState, view: number, out: PbftOut, config: C
   }
   const message: ViewChange = { kind: "ViewChange", view, prepared };
   sendToOthers(state, message, out, config);
+  // Its patience begins again only when a quorum wants this view too. Alone, it would run ahead of the others for ever.
+  out.cancelTimer("patience");
   viewChange(state, message, state.self, out, config);
-  waitForPrimary(state, out, config);
 }
 
 /** A replica joins f + 1 others, because one of them is honest. With a quorum, the view's primary begins. */
@@ -221,11 +222,13 @@ function viewChange(state: PbftState, message: ViewChange, from: NodeId, out: Pb
   const { view, prepared } = message;
   if (!config.members.includes(from) || !areProven(prepared, config)) return;
   const changes = (state.changes[view] ??= {});
-  changes[from] = ownField(changes, from) ?? prepared;
+  if (Object.hasOwn(changes, from)) return;
+  changes[from] = prepared;
   const count = Object.keys(changes).length;
   if (view > state.view && count > config.faulty) startViewChange(state, view, out, config);
-  const isDue = view === state.view && !state.active && count >= config.quorum;
-  if (isDue && primaryOf(view, config) === state.self) lead(state, out, config);
+  if (view !== state.view || state.active || count < config.quorum) return;
+  if (primaryOf(view, config) === state.self) lead(state, out, config);
+  else waitForPrimary(state, out, config);
 }
 
 /** Each certificate has a quorum's names. */

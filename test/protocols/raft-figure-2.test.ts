@@ -1,6 +1,9 @@
 /** `raft.ts` alone, without any file that adds to it, is a whole Raft: what a reader is shown is what is right. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { checkLinearizable, crash, explore, raftSafety, raftUpTo, simulate, withClients } from "distlab";
+import { raft as completeRaft, withoutGuards } from "distlab";
 import type { ExploreOptions, NodeId, Protocol } from "distlab";
 import { Server, stateAtBoot } from "../../lib/protocols/raft/raft";
 import type * as raft from "../../lib/protocols/raft/raft";
@@ -72,3 +75,33 @@ test.each(["votes once per term", "votes only for an up-to-date log", "the entry
   "and fails without the guard: %s",
   (guard) => expect(explored({ knockedOut: [guard], firings: 3 }).counterexample).toBeDefined(),
 );
+
+test("raft() reaches every guard of raft.ts: no addition has replaced a rule and dropped its guard", () => {
+  const source = readFileSync(join(import.meta.dirname, "../../lib/protocols/raft/raft.ts"), "utf8");
+  const guards = [...source.matchAll(/guard\(\s*"([^"]+)"/g)].map(([, name]) => name!);
+  const server = completeRaft({ members: 3 });
+  const reached = new Set<string>();
+  const watched: typeof server = {
+    ...server,
+    onMessage(state, message, from, out) {
+      const guard = (name: string, condition: boolean) => reached.add(name) && condition;
+      server.onMessage(state, message, from, Object.create(out, { guard: { value: guard } }));
+    },
+  };
+  simulate({ protocol: watched, untilMs: 1000, trace: false });
+  expect(guards).toContain("counts each voter once");
+  expect(guards.filter((name) => !reached.has(name))).toEqual([]);
+});
+
+test("without the guard that counts each voter once, raft() elects a leader with two of five servers", () => {
+  const leaders = (guards: readonly string[]) => {
+    const { states } = simulate({
+      protocol: withoutGuards(completeRaft({ members: 5 }), guards),
+      network: { duplication: 1 },
+      faults: ["C", "D", "E"].map((node) => crash(node, { atMs: 0 })),
+      untilMs: 1000,
+    });
+    return Object.values(states).filter((state) => state?.role === "leader").length;
+  };
+  expect([leaders([]), leaders(["counts each voter once"])]).toEqual([0, 1]);
+});

@@ -5,7 +5,7 @@
  * a caller writes (`OptionsOf`), the type of what the rules see (`ConfigOf`), the defaults, the checks and the errors.
  * Where tables are joined, say the type (`typeof one & typeof other`): an inferred one loses the options' comments.
  */
-import { checkOneOf, refuseUnknown, replaceRules } from "../options/errors";
+import { checkOneOf, OptionError, refuseUnknown, replaceRules } from "../options/errors";
 import { members } from "../protocol";
 import type { Contract, Data, Millis, NodeId } from "../protocol";
 
@@ -87,6 +87,13 @@ const given = <Value>(): Option<Value> =>
   new Option((value, name) => (value === undefined ? refuse(name, value, "given") : value));
 const checked = <Value>(test: (value: Value) => boolean, allowed: string): Option<Value> =>
   new Option((value, name) => (value !== undefined && test(value) ? value : refuse(name, value, allowed)));
+/** Like `checked`, for a value that may have the wrong type: its error shows a text in quotes. */
+const typed = <Value>(test: (value: Value) => boolean, allowed: string): Option<Value> =>
+  new Option((value, name) => {
+    if (!test(value)) throw new OptionError(name, value, allowed);
+    return value;
+  });
+const isNumber = (value: unknown): boolean => typeof value === "number" && value >= 0;
 const nodesOf = (earlier: Earlier, name: string): readonly NodeId[] => earlier[name] as readonly NodeId[];
 const isCount = (value: number, least: number): boolean => Number.isInteger(value) && value >= least;
 
@@ -94,9 +101,15 @@ const isCount = (value: number, least: number): boolean => Number.isInteger(valu
 export const option = {
   /** Whatever its type allows. */
   of: given,
-  flag: given<boolean>(),
-  name: given<NodeId>(),
-  number: given<number>(),
+  /** Besides true and false, what plainly means one of them. The text "no" would count as true. */
+  flag: typed<boolean>((value) => [true, false, 1, 0, "true", "yes", "on"].includes(value), "true or false"),
+  name: typed<NodeId>((value) => typeof value === "string" && value !== "", "a node's name"),
+  /** Any number, with a fraction or without, of 0 or more. */
+  number: typed<number>((value) => isNumber(value) && value < Infinity, "a number, 0 or more"),
+  /** A time that may be 0. */
+  delay: typed<Millis>((ms) => isNumber(ms) && ms < Infinity, "a time of 0 or more"),
+  /** How often something may happen, from never to without end. */
+  times: typed<number>((n) => n === Infinity || isCount(n, 0), "a whole number, 0 or more, or Infinity"),
   time: checked<Millis>((ms) => ms > 0 && ms < Infinity, "a time above 0"),
   timeOrNever: checked<Millis>((ms) => ms > 0, "a time above 0, or Infinity"),
   /** For a timer that must not fire at once. */

@@ -43,11 +43,11 @@ const options = {
   /** Levels of recursion: how many traitors are to be withstood. Default 1. */
   traitorsTolerated: option.count(0).or(1),
   /** Default attack. */
-  order: option.of<Order>().or("attack"),
+  order: option.oneOf<Order>("attack", "retreat").or("attack"),
   /** Traitors. They choose, for each message, what to say. */
   traitors: option.of<readonly NodeId[]>().or([]),
   /** When everybody decides: later than m + 1 messages one after the other take. Default 1000 ms. */
-  decideMs: option.number.or(1000),
+  decideMs: option.delay.or(1000),
 };
 
 /** How many generals and rounds. */

@@ -333,7 +333,7 @@ const options = {
     .quorumOf("members")
     .orFrom(({ members, faulty }: Members & { faulty: number }) => members.length - faulty),
   /** How long a replica waits for its requests to be executed before it wants another primary. Default 200 ms. */
-  patienceMs: option.number.or(200),
+  patienceMs: option.delay.or(200),
 };
 
 /** Who takes part, what is to be executed, and how patient replicas are. */

@@ -126,11 +126,11 @@ const options = {
   /** How often an order is passed on: how many traitors are to be withstood. Default 1. */
   traitorsTolerated: option.count(0).or(1),
   /** Default attack. */
-  order: option.of<Order>().or("attack"),
+  order: option.oneOf<Order>("attack", "retreat").or("attack"),
   /** Traitors. For each message they choose silence, the truth or the opposite. */
   traitors: option.someNodes("members").or([]),
   /** When everybody decides: later than m + 1 messages one after the other take. Default 1000 ms. */
-  decideMs: option.number.or(1000),
+  decideMs: option.delay.or(1000),
 };
 
 /** How many generals, how many rounds, and who lies. */

@@ -115,9 +115,9 @@ const options = {
   /** The nodes that miss the coordinator at the start. Default: the lowest. */
   starters: option.someNodes("members").orFrom(({ members }: Members) => members.slice(0, 1)),
   /** How long an answer may take; it must be more than a round trip. Default 100 ms. */
-  answerTimeoutMs: option.number.or(100),
+  answerTimeoutMs: option.delay.or(100),
   /** How long an announcement may take after an answer. Default 300 ms. */
-  coordinatorTimeoutMs: option.number.or(300),
+  coordinatorTimeoutMs: option.delay.or(300),
   /** Whether a winner halts those below before it announces itself, as in the paper. Default false. */
   halt: option.flag.or(false),
 };

@@ -49,9 +49,9 @@ const options = {
   /** Who wants the lock. Default A and B. */
   holders: option.of<readonly NodeId[]>().or(["A", "B"]),
   /** Default 100 ms. */
-  leaseMs: option.number.or(100),
+  leaseMs: option.delay.or(100),
   /** How often a holder writes before it is done. Default 2. */
-  writes: option.number.or(2),
+  writes: option.times.or(2),
   /** Whether the storage checks tokens. Default true; without it the pause does its damage. */
   fencing: option.flag.or(true),
   /** The first token. Default 33. */

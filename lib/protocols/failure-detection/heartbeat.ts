@@ -90,7 +90,10 @@ const options = {
   /** How long a node may be silent before it is suspected, at first. Default two and a half periods. */
   timeoutMs: option.time.orFrom(({ periodMs }: { periodMs: Millis }) => 2.5 * periodMs),
   /** How much longer a node may be silent after each false suspicion of it. Default 0: the time limit is fixed. */
-  growthMs: option.number.where((ms) => ms >= 0 && ms < Infinity, "0 or more").or(0),
+  growthMs: option
+    .of<number>()
+    .where((ms) => ms >= 0 && ms < Infinity, "0 or more")
+    .or(0),
 };
 
 /** Who watches each other, how often they speak, and how long they wait. */

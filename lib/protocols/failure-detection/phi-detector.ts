@@ -121,7 +121,10 @@ const options = {
   /** How often each node looks at who is silent. Default a tenth of a period. */
   judgeMs: option.time.orFrom(({ periodMs }: { periodMs: Millis }) => 0.1 * periodMs),
   /** From which phi on a node is suspected: at phi, one silence in 10^phi is thought to be as long. Default 8. */
-  threshold: option.number.where((value) => value > 0 && value < Infinity, "a number above 0").or(8),
+  threshold: option
+    .of<number>()
+    .where((value) => value > 0 && value < Infinity, "a number above 0")
+    .or(8),
   /** How many intervals are remembered of each node. Default 200. */
   window: option.count(1).or(200),
   /** The intervals' standard deviation is taken to be at least this. Default a tenth of a period. */

@@ -125,7 +125,7 @@ const options = {
   /** Who begins the snapshot. Default: the first. */
   initiators: option.someNodes("members").orFrom(({ members }: Members) => members.slice(0, 1)),
   /** When they begin. Default 50 ms. */
-  recordAtMs: option.number.or(50),
+  recordAtMs: option.delay.or(50),
 };
 
 /** Who has how much, how often they pay each other, and who begins the snapshot when. */

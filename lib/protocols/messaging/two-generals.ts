@@ -105,7 +105,7 @@ const options = {
   /** How many messengers carry each message, one after the other. Default 1. */
   copies: option.count(1).or(1),
   /** When both generals decide. Default 1000 ms. */
-  dawnMs: option.number.or(1000),
+  dawnMs: option.delay.or(1000),
   /** Default A, who gives the order, and B. */
   members: option.of<readonly [NodeId, NodeId]>().or(["A", "B"]),
 };

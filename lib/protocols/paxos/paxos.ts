@@ -201,7 +201,7 @@ const options = {
   /** How long a proposer waits before it tries (again) with a higher ballot. Default [50, 150]. */
   retryMs: option.pause.or([50, 150]),
   /** How many ballots a proposer may start. Default 10. */
-  tries: option.number.or(10),
+  tries: option.times.or(10),
   /** Who is told what acceptors accept. Default all members; one distinguished learner keeps explorations small. */
   learners: option.someNodes("members").orFrom(({ members }: Members) => members),
 };

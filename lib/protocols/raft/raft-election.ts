@@ -137,7 +137,7 @@ const ownOptions = {
   /** How long each server's log is, for experiments: its last index, in term 1. Default 0 for all. */
   logLengths: option.byNode<number>().or({}),
   /** A server that boots as the leader of term 1, with everybody's vote: where an experiment begins. */
-  firstLeader: option.name.orNull(),
+  firstLeader: option.node("members").orNull(),
 };
 const options: typeof electionOptions & typeof ownOptions = { ...electionOptions, ...ownOptions };
 

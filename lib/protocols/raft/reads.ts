@@ -61,7 +61,10 @@ export const readOptions = {
    */
   reads: option.oneOf("log", "read index", "lease", "local").or("read index"),
   /** How far from the true rate any server's clock may be, in millionths: it shortens leases. Default 1000. */
-  driftPpmMax: option.number.where((ppm) => ppm >= 0 && ppm < 1e6, "0 or more and less than 1000000").or(1000),
+  driftPpmMax: option
+    .of<number>()
+    .where((ppm) => ppm >= 0 && ppm < 1e6, "0 or more and less than 1000000")
+    .or(1000),
 };
 
 /** How long a lease lasts by the leader's clock: the voters' clocks may be fast, and the leader's slow. */

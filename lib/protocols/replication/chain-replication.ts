@@ -52,7 +52,7 @@ const options = {
   /** How long a client waits between two operations. Default 0 to 100 ms. */
   pauseMs: option.pause.or([0, 100]),
   /** After how long a client sends its request again. Default 200 ms. */
-  retryMs: option.number.or(200),
+  retryMs: option.delay.or(200),
 };
 
 /** The row of replicas, and its clients. */

@@ -85,7 +85,10 @@ const options = {
    * How long after a deletion its tombstone is kept, by each node's clock. Default: for ever. `explore` has no clocks,
    * so it checks only gossip that keeps its tombstones.
    */
-  tombstoneMs: option.number.where((ms) => ms > 0, "a time above 0").or(Infinity),
+  tombstoneMs: option
+    .of<number>()
+    .where((ms) => ms > 0, "a time above 0")
+    .or(Infinity),
 };
 
 /** Who gossips, how, and about what. */

@@ -105,7 +105,7 @@ const options = {
   /** How many replicas, or their names. Default 3. */
   replicas: option.nodes.or(3),
   /** Default "last write wins". */
-  conflicts: option.of<ConflictRule>().or("last write wins"),
+  conflicts: option.oneOf<ConflictRule>("last write wins", "keep all").or("last write wins"),
   /** How often a replica tells the others what they have not confirmed. Default 50 ms. */
   spreadMs: option.time.or(50),
   /** What each client does, one operation after the other. */
@@ -113,7 +113,7 @@ const options = {
   /** The pause before each operation. Default [10, 10] ms. */
   pauseMs: option.pause.or([10, 10]),
   /** How long a client waits for an answer before it leaves the operation open. Default 200 ms. */
-  timeoutMs: option.number.or(200),
+  timeoutMs: option.delay.or(200),
 };
 
 /** The replicas, what becomes of conflicts, and what the clients do. */

@@ -177,9 +177,9 @@ const options = {
   /** How many replicas, or their names; the first is the primary. Default 3. */
   replicas: option.nodes.or(3),
   /** Default "asynchronous". */
-  mode: option.of<ReplicationMode>().or("asynchronous"),
+  mode: option.oneOf<ReplicationMode>("asynchronous", "semi-synchronous", "synchronous").or("asynchronous"),
   /** How long after a write, at most, the primary sends its log to the backups: their lag. Default 0 ms: at once. */
-  lagMs: option.number.where((ms) => ms >= 0 && ms < Infinity, "a time of 0 or more").or(0),
+  lagMs: option.delay.or(0),
   /** The operator's commands: who becomes primary, and when by its own clock, from its boot, in this order. Default: none. */
   promotions: option.of<readonly { readonly node: NodeId; readonly atMs: Millis }[]>().or([]),
   /** What each client does, one operation after the other. */
@@ -187,7 +187,7 @@ const options = {
   /** The pause before each operation. Default [10, 10] ms. */
   pauseMs: option.pause.or([10, 10]),
   /** How long a client waits for an answer before it leaves the operation open. Default 200 ms. */
-  timeoutMs: option.number.or(200),
+  timeoutMs: option.delay.or(200),
   /**
    * Whether each client carries the position that it has seen from replica to replica, and a replica that is behind
    * it answers the client's read only when it has caught up: read your writes and monotonic reads, at the price of

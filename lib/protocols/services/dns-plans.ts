@@ -51,9 +51,9 @@ const options = {
   /** How many plans there are. The first is in force at the beginning. Default 3. */
   plans: option.count(1).or(3),
   /** The time between two plans. Default 50 ms. */
-  everyMs: option.number.or(50),
+  everyMs: option.delay.or(50),
   /** How long an enactor works on a plan between its check and its write. Default 20 ms. */
-  workMs: option.number.or(20),
+  workMs: option.delay.or(20),
   /** Whether the DNS refuses a plan that is older than the one in force. Default true. */
   compares: option.flag.or(true),
 };

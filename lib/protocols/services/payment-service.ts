@@ -44,9 +44,9 @@ const options = {
   /** Whether the bank recognises a key that it has served. Default false. */
   bankRemembers: option.flag.or(false),
   /** How long the client waits before it sends its request again. Default 50 ms. */
-  timeoutMs: option.number.or(50),
+  timeoutMs: option.delay.or(50),
   /** How often the client sends its request before it gives up. Default 3. */
-  attempts: option.number.or(3),
+  attempts: option.count(1).or(3),
 };
 
 /** How the shop and the bank treat keys. */

@@ -61,11 +61,14 @@ const options = {
   /** Each teller's operations, by the teller's name. */
   tellers: option.byNode<readonly BankOperation[]>(),
   /** What every account holds at first. Default 100. */
-  opening: option.number.where((sum) => Number.isSafeInteger(sum) && sum >= 0, "a whole number, 0 or more").or(100),
+  opening: option
+    .of<number>()
+    .where((sum) => Number.isSafeInteger(sum) && sum >= 0, "a whole number, 0 or more")
+    .or(100),
   /** How many slots there are. Default 16. */
   slots: option.upTo(16_384).or(16),
   /** How long a teller waits for an answer before it asks another server. Default 150 ms. */
-  timeoutMs: option.number.or(150),
+  timeoutMs: option.delay.or(150),
   /** How long it lets somebody's lock stand in the way. Default [200, 400] ms. */
   patienceMs: option.pause.or([200, 400]),
   /** The pause before each operation. Default [0, 20] ms. */

@@ -13,7 +13,7 @@
  * coordinates the group and stores the results, each in one save with the offset; members are known from the beginning;
  * the network does not repeat messages.
  */
-import { checkBoolean, checkCount, checkList, checkPositive } from "../../options/errors";
+import { checkCount, checkList, checkPositive } from "../../options/errors";
 import { always, canAlwaysReach, sometimes } from "../../protocol";
 import type { Millis, NodeId, NodeView, Out, Property, Protocol, World } from "../../protocol";
 import { option, readOptions } from "../define";
@@ -47,13 +47,13 @@ const options = {
   /** How many, or their names. Default 2: A and B. */
   members: option.nodes.or(2),
   /** Default 2. */
-  partitions: option.number.by(checkCount, 1).or(2),
+  partitions: option.of<number>().by(checkCount, 1).or(2),
   /** How many orders each partition has. Default 2. */
-  orders: option.number.by(checkCount, 1).or(2),
+  orders: option.of<number>().by(checkCount, 1).or(2),
   /** After how long without a result a partition gets another reader. Default 100 ms. */
-  silenceMs: option.number.by(checkPositive).or(100),
+  silenceMs: option.of<number>().by(checkPositive).or(100),
   /** Whether results of an older generation are refused. Default true. */
-  fencing: option.flag.by(checkBoolean).or(true),
+  fencing: option.flag.or(true),
 };
 
 /** Who reads how much. */

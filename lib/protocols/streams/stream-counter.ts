@@ -17,7 +17,7 @@
  * orders are there from the beginning; the log and the mail service lose nothing when they crash.
  */
 import { ownField } from "../../model/data";
-import { checkBoolean, checkCount, checkOneOf, checkPositive } from "../../options/errors";
+import { checkCount, checkOneOf, checkPositive } from "../../options/errors";
 import { always, canAlwaysReach, sometimes } from "../../protocol";
 import type { Contract, NodeId, NodeView, Out, Property, Protocol, World } from "../../protocol";
 import { option, readOptions } from "../define";
@@ -55,17 +55,17 @@ const mail: NodeId = "mail";
 
 const options = {
   /** How many orders are in the log. Default 4. */
-  orders: option.number.by(checkCount, 1).or(4),
+  orders: option.of<number>().by(checkCount, 1).or(4),
   /** How many orders the counter reads before it saves. Default 1. */
-  batch: option.number.by(checkCount, 1).or(1),
+  batch: option.of<number>().by(checkCount, 1).or(1),
   /** Default `together`. */
   saves: option.of<SavingOrder>().by(checkOneOf, ["offset first", "count first", "together"]).or("together"),
   /** Whether the customer gets a mail for each order, and when it is sent. Default `never`. */
   mails: option.oneOf("never", "before the save", "after the save").or("never"),
   /** Whether the mail service ignores an order for which it has sent a mail. Default false. */
-  mailOnce: option.flag.by(checkBoolean).or(false),
+  mailOnce: option.flag.or(false),
   /** After how long without an answer the counter asks again. Default 200 ms. */
-  retryMs: option.number.by(checkPositive).or(200),
+  retryMs: option.of<number>().by(checkPositive).or(200),
 };
 
 /** How many orders there are, and how they are counted. */

@@ -58,6 +58,7 @@ const programs = {
   // After an update that was cut off, a newer distlab.mjs looks for this file in an older build: its name must stay.
   "course/unfinished-update": "work/disk/unfinished-update",
   "kernel/launcher": "kernel/launcher",
+  "site/compile-thread": "site/compile-thread",
   "server/main": "server/main",
   "server/large-thread": "server/large-thread",
   "grade/mutants-main": "grade/mutants-main",

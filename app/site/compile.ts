@@ -1,7 +1,7 @@
 /** Compiles a chapter's cells with the compiler that readers' browsers have, so that they run there without it. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { createContext, runInContext } from "node:vm";
+import { constants, createContext, runInContext } from "node:vm";
 import type { FromCompiler, ToCompiler } from "../browser-kernel/messages";
 import type { PreparedCell } from "../kernel/prepared";
 import { differenceOf } from "./contents";
@@ -16,7 +16,8 @@ const scope = { atob, btoa, clearTimeout, performance, queueMicrotask, setTimeou
 export function openCompiler(folder: string): Compile {
   const read = (name: string): string => readFileSync(join(folder, name), "utf8");
   let told: FromCompiler | undefined;
-  const context = createContext({
+  // An ordinary global object: in one that is made of ours, each use of a global name is slow.
+  const context = Object.assign(createContext(constants.DONT_CONTEXTIFY), {
     ...scope,
     console,
     postMessage: (message: FromCompiler) => {

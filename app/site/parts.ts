@@ -5,7 +5,8 @@ import { parseNotebook } from "../notebook/nbformat";
 import { text } from "../notebook/canonical";
 import { frameDocument, framePolicy } from "./frame";
 import { blankPage } from "./blank-file";
-import { compileChapter, openCompiler } from "./compile";
+import type { SourceCell } from "./compile";
+import { compileAll } from "./compile-all";
 import { exercisesFile, type RecordedOutput } from "./contents";
 import { wholeCourse, type WholeCourse } from "./course";
 import { blankFile } from "./one-file";
@@ -43,19 +44,19 @@ async function addCourse(parts: Parts, { course, findables, exercises }: WholeCo
 }
 
 async function addChapters(parts: Parts, root: string, names: readonly string[]): Promise<void> {
-  const compile = openCompiler(join(root, "app/dist/browser-kernel"));
-  for (const name of names) {
-    const notebook = await readFile(join(root, name), "utf8");
-    const cells = parseNotebook(notebook).cells.filter(({ cell_type: type }) => type === "code");
-    const compiled = compileChapter(
-      compile,
-      cells.map(({ source, outputs }) => ({ code: text(source), outputs: (outputs ?? []) as RecordedOutput[] })),
-    );
+  const notebooks = await Promise.all(names.map((name) => readFile(join(root, name), "utf8")));
+  const compiled = await compileAll(root, notebooks.map(codeCellsOf));
+  for (const [at, name] of names.entries()) {
     // Without the spaces that keep differences small in git.
-    await parts.add(name, JSON.stringify(JSON.parse(notebook)));
-    await parts.add(name.replace(/\.ipynb$/, ".cells.json"), JSON.stringify(compiled));
+    await parts.add(name, JSON.stringify(JSON.parse(notebooks[at]!)));
+    await parts.add(name.replace(/\.ipynb$/, ".cells.json"), compiled[at]!);
   }
 }
+
+const codeCellsOf = (notebook: string): readonly SourceCell[] =>
+  parseNotebook(notebook)
+    .cells.filter(({ cell_type: type }) => type === "code")
+    .map(({ source, outputs }) => ({ code: text(source), outputs: (outputs ?? []) as RecordedOutput[] }));
 
 /** @returns what the site tells of the course */
 export async function addParts(parts: Parts, { root, solutions, paths }: WantedParts): Promise<WholeCourse> {

@@ -1,0 +1,36 @@
+/** Compiles the chapters of a site on all cores: that is most of the time that a site takes. */
+import { once } from "node:events";
+import { availableParallelism } from "node:os";
+import { join } from "node:path";
+import { Worker } from "node:worker_threads";
+import type { SourceCell } from "./compile";
+
+/** Each has a compiler of its own, which takes some 400 MB. */
+const threadsMax = 4;
+
+/** @returns for each chapter its `CompiledChapter`, as JSON */
+export async function compileAll(
+  root: string,
+  chapters: readonly (readonly SourceCell[])[],
+): Promise<readonly string[]> {
+  const compiled: string[] = [];
+  // The longest first, so that no thread is left alone with one at the end.
+  const waiting = [...chapters.keys()].toSorted((one, other) => chapters[other]!.length - chapters[one]!.length);
+  const options = { workerData: join(root, "app/dist/browser-kernel"), execArgv: [] };
+  const threads = Array.from(
+    { length: Math.min(availableParallelism(), threadsMax, chapters.length) },
+    () => new Worker(join(root, "app/dist/site/compile-thread.js"), options),
+  );
+  const work = async (thread: Worker): Promise<void> => {
+    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+      thread.postMessage(chapters[next], []);
+      [compiled[next]] = (await once(thread, "message")) as [string];
+    }
+  };
+  try {
+    await Promise.all(threads.map(work));
+    return compiled;
+  } finally {
+    await Promise.all(threads.map((thread) => thread.terminate()));
+  }
+}

@@ -15,15 +15,6 @@ export * from "./adversary";
 export * from "./protocols";
 export * from "./sequential";
 export * from "./experiments";
-export { broadcast, everybodyHears, nothingInvented, topologyOf } from "./protocols/messaging/broadcast";
-export type {
-  Broadcast,
-  BroadcastOptions,
-  BroadcastProtocol,
-  BroadcastState,
-  Topology,
-  TopologyName,
-} from "./protocols/messaging/broadcast";
 export * from "./grade/predict";
 export type * from "./exercise-types";
 export { capstone } from "./grade/capstone";

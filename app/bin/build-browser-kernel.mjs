@@ -101,7 +101,8 @@ const onlyNamed = (types) => types.match(/^declare module "[^"]+"/gm).join(";\n"
 
 /** The library's declarations, as far as `distlab` leads to them. */
 function libraryTypes() {
-  const program = ts.createProgram([join(root, "lib/dist/index.d.ts")], { noLib: true, types: [] });
+  const entries = ["index", "core"].map((name) => join(root, `lib/dist/${name}.d.ts`));
+  const program = ts.createProgram(entries, { noLib: true, types: [] });
   const library = join(root, "lib/dist");
   const own = program.getSourceFiles().filter(({ fileName }) => !relative(library, fileName).startsWith(".."));
   return own.map(({ fileName, text }) => [relative(library, fileName).replaceAll("\\", "/"), text]);
@@ -129,7 +130,8 @@ function writeTypes() {
   files["/tslab/dist/public.d.ts"] = withoutComments(require.resolve("tslab/dist/public.d.ts"));
   files["/tslab/package.json"] = JSON.stringify({ name: "tslab", types: "dist/public.d.ts" });
   for (const [name, types] of libraryTypes()) files[`/course/lib/dist/${name}`] = types;
-  files["/course/lib/package.json"] = JSON.stringify({ name: "distlab", types: "dist/index.d.ts" });
+  const { name, types, typesVersions } = require(join(root, "lib/package.json"));
+  files["/course/lib/package.json"] = JSON.stringify({ name, types, typesVersions });
   writeFileSync(join(output, "types.json"), JSON.stringify(files));
 }
 

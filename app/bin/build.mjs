@@ -1,39 +1,17 @@
 // Builds the library (CommonJS and declarations, for notebooks), the app (ES modules for Node), the page, and the kernel
 // that runs in a tab.
-import { spawnSync } from "node:child_process";
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { dirname, join, posix } from "node:path";
+import { join } from "node:path";
 import { build } from "esbuild";
 import { buildBrowserKernel } from "./build-browser-kernel.mjs";
+import { buildLibrary } from "./build-library.mjs";
 import { buildPage, buildPrerender } from "./build-page.mjs";
 import { countProtocols } from "./count-protocols.mjs";
 import { writeLicences } from "./licences.mjs";
 import { addMissing, root } from "./setup.mjs";
 
 const at = (path) => join(root, path);
-
-function buildLibrary() {
-  const compiler = join(dirname(createRequire(import.meta.url).resolve("typescript-native/package.json")), "bin/tsc");
-  const tsc = spawnSync(process.execPath, [compiler, "-p", at("lib/tsconfig.json")], { stdio: "inherit" });
-  if (tsc.status !== 0) throw new Error("the library does not compile");
-  // The compiler leaves what it once made of files that are gone.
-  for (const built of readdirSync(at("lib/dist"), { recursive: true })) {
-    const source = built.replace(/\.(?:d\.ts|js)(?:\.map)?$/, ".ts");
-    if (source !== built && !existsSync(at(`lib/${source}`))) rmSync(at(`lib/dist/${built}`));
-  }
-}
-
-/** Programs that import a file of the library by its path find it where an earlier release had it. */
-function forwardMovedFiles() {
-  const { movedFiles } = createRequire(import.meta.url)(at("lib/dist/aliases/files.js"));
-  for (const [former, present] of Object.entries(movedFiles)) {
-    const path = JSON.stringify(`./${posix.relative(posix.dirname(former), present)}`);
-    mkdirSync(dirname(at(`lib/dist/${former}`)), { recursive: true });
-    writeFileSync(at(`lib/dist/${former}.js`), `module.exports = require(${path});\n`);
-    writeFileSync(at(`lib/dist/${former}.d.ts`), `export * from ${path};\n`);
-  }
-}
 
 /**
  * The app finds the library beside itself, not by its name: where the course is installed as a package, the name may
@@ -102,8 +80,7 @@ addMissing();
 try {
   mkdirSync(at("app/dist"), { recursive: true });
   rmSync(at("app/dist/.built"), { force: true });
-  buildLibrary();
-  forwardMovedFiles();
+  await buildLibrary();
   countProtocols();
   const inNode = [await buildApp(), await buildPrerender(at("app/dist/prerender/main.js"))];
   const inBrowsers = [await buildPage(), ...(await buildBrowserKernel())];

@@ -33,6 +33,19 @@ for (const [, heading, code] of examples.matchAll(/^### (.*?)$.*?(^```ts$.*?^```
     shown.comment.blockTags.push(new CommentTag("@example", [{ kind: "code", text: code }]));
   }
 }
+// The first page: the names of `distlab/core`, under the headings that they have in its file.
+const lead =
+  "Most programs need only these names, which `distlab/core` exports. The list at the side has all of `distlab`.";
+project.readme = [{ kind: "text", text: `# distlab\n\n${lead}` }];
+for (const [, subject, lines] of readFileSync(join(root, "lib/core.ts"), "utf8").matchAll(
+  /^\/\/ (.*)\n((?:.+\n)+)/gm,
+)) {
+  project.readme.push({ kind: "text", text: `\n\n## ${subject}\n` });
+  for (const name of [...lines.matchAll(/^export \{([^}]*)/gm)].flatMap(([, list]) => list.match(/\w+/g))) {
+    const target = project.children.find((child) => child.name === name);
+    project.readme.push({ kind: "text", text: "\n- " }, { kind: "inline-tag", tag: "@link", text: name, target });
+  }
+}
 await application.generateDocs(project, out);
 const names = (project.children ?? []).length;
 console.log(`${names} public names: ${relative(process.cwd(), join(out, "index.html"))}`);

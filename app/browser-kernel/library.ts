@@ -22,7 +22,7 @@ let complete: Promise<unknown> | undefined;
 
 export function provideLibrary(): void {
   provideFiles(distlabLibrary);
-  provide("distlab", () => load("./index"));
+  for (const entry of ["distlab", "distlab/core", "distlab/protocols"]) provide(entry, () => load("./index"));
   (load("./draw/player/html") as { setViewScript(script: string): void }).setViewScript(PLAYER_VIEW);
   if (typeof distlabLaterFiles === "undefined") return;
   provideFiles(distlabLaterFiles);

@@ -70,7 +70,9 @@ export class CellModules {
       apply: (target, self, args: [string]) => {
         const [id] = args;
         if (id === "tslab") return this.#tslab;
-        if (id === "distlab") return (this.#library ??= withCountedProtocols(() => target(libraryFolder())));
+        // The narrow entries are parts of the whole library, and the compiler lets a cell see only their names.
+        if (/^distlab(?:\/core|\/protocols)?$/.test(id))
+          return (this.#library ??= withCountedProtocols(() => target(libraryFolder())));
         const own = this.#load(id, folder);
         return own === undefined ? Reflect.apply(target, self, args) : own.exports;
       },

@@ -1,5 +1,5 @@
 /** Makes one script of many files, with esbuild. It is loaded when it is first needed. */
-import { createRequire } from "node:module";
+import { requireOptional } from "./optional";
 
 type Options = { readonly [option: string]: unknown };
 
@@ -16,7 +16,7 @@ let busy: Bundler | undefined;
 export function scriptOf(from: string, options: Options): string {
   // The answer that nobody waited for would be taken for that of the next build.
   busy?.stop();
-  busy = createRequire(from)("esbuild") as Bundler;
+  busy = requireOptional(from, "esbuild", "a player needs it: npm install esbuild") as Bundler;
   try {
     // The paths of the course's own configuration would lead to the library's sources.
     const always = { bundle: true, write: false, tsconfigRaw: {}, logLevel: "silent" };

@@ -4,7 +4,7 @@ import type { Traced } from "../trace/replay";
 import type { Picture } from "./drawing";
 import { picture } from "./drawing";
 import { markup } from "./element";
-import { fingerprint } from "./player/html";
+import { fingerprint } from "./player/fingerprint";
 import { runMimeType } from "./player/model";
 import { rememberRun } from "./player/recent";
 import { paint } from "./space/paint";

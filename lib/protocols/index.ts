@@ -329,3 +329,12 @@ export { resourceManagers, twoPhaseModel, twoPhaseSpecification } from "./commit
 export type { SpecificationState, TwoPhaseModelState } from "./commit/two-phase-specification";
 export { brokenProtocols } from "./broken";
 export type { BrokenProtocol } from "./broken";
+export { broadcast, everybodyHears, nothingInvented, topologyOf } from "./messaging/broadcast";
+export type {
+  Broadcast,
+  BroadcastOptions,
+  BroadcastProtocol,
+  BroadcastState,
+  Topology,
+  TopologyName,
+} from "./messaging/broadcast";

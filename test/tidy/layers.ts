@@ -68,9 +68,8 @@ const appFolders: Readonly<Record<string, readonly string[]>> = {
 const packages: readonly { readonly path: string; readonly names: readonly string[]; readonly why: string }[] = [
   { path: "sim/random.ts", names: ["seedrandom"], why: "the one source of randomness, seeded" },
   { path: "draw/", names: ["vega", "vega-lite"], why: "charts are drawn as SVG without a browser" },
-  { path: "draw/chart/render.ts", names: ["node:module"], why: "vega is heavy: loaded when the first chart is drawn" },
   { path: "draw/show.ts", names: ["node:module"], why: "finds the kernel among the modules that are loaded" },
-  { path: "bundler/", names: ["node:module"], why: "esbuild is loaded when the first script is made" },
+  { path: "bundler/", names: ["node:module"], why: "esbuild and vega are heavy: loaded when first needed" },
   { path: "draw/player/html.ts", names: ["node:path"], why: "finds the source of the player's view" },
   { path: "verify/explore/limits.ts", names: ["node:os", "node:v8"], why: "how much memory a search may take" },
   { path: "lines/counters.ts", names: ["@tslab/typescript-for-tslab"], why: "types of the parser that it is given" },
@@ -102,7 +101,7 @@ const target = (file: TextFile, specifier: string): string =>
 export function libraryLayers(file: TextFile): Problem[] {
   const inside = file.path.replace(/^lib\//, "");
   const layer = layerOf(inside);
-  const allowed = layer === "index" ? Object.keys(layers) : layers[layer];
+  const allowed = layer === "index" || layer === "core" ? Object.keys(layers) : layers[layer];
   if (allowed === undefined) return [{ path: file.path, line: 1, message: `lib/${layer} is no layer that is known` }];
   return importsOf(file).flatMap(({ specifier, node }) => {
     const fault = specifier.startsWith(".")

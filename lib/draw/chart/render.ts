@@ -3,7 +3,7 @@
  * What vega leaves to chance is taken out: it counts its ids through the process's life, and writes more digits than
  * machines agree on.
  */
-import { createRequire } from "node:module";
+import { requireOptional } from "../../bundler/optional";
 import { written } from "../element";
 import { textWidth } from "../measure";
 import type { Colour } from "../theme";
@@ -51,7 +51,8 @@ let loaded: { readonly vega: Vega; readonly vegaLite: VegaLite } | undefined;
 
 function libraries(): { readonly vega: Vega; readonly vegaLite: VegaLite } {
   if (!loaded) {
-    const load = createRequire(__filename);
+    const advice = "the picture of a chart needs it: npm install vega@5 vega-lite@5";
+    const load = (name: string): unknown => requireOptional(__filename, name, advice);
     loaded = { vega: load("vega") as Vega, vegaLite: load("vega-lite") as VegaLite };
     // Vega measures with a canvas where one is installed and guesses elsewhere: one measure makes one picture.
     loaded.vega.textMetrics.width = ({ fontSize = 11, fontWeight }, text) =>

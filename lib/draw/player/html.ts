@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { scriptOf } from "../../bundler";
 import { escaped } from "../element";
 import type { Still } from "../machines/still";
+import { fingerprint } from "./fingerprint";
 import type { PlayerModel } from "./model";
 
 /** The view is for browsers and is not compiled with the library: it is bundled from its source. */
@@ -71,11 +72,4 @@ export function playerHtml(model: PlayerModel, svg: string, script: string, mach
     : place;
   const html = `${shown}<script>(()=>{${script.replaceAll("</", "<\\/")};distlabPlayer.mountAll(${JSON.stringify(name)},${json})})()</script>`;
   return { name, html };
-}
-
-/** FNV-1a, 1991. */
-export function fingerprint(text: string): string {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  return (hash >>> 0).toString(16).padStart(8, "0");
 }

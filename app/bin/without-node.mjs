@@ -1,0 +1,11 @@
+// What `distlab/core` asks of Node, answered for a browser: no terminal, no kernel, and no way to measure memory.
+const tabBytes = 4e9;
+
+export const process = {
+  versions: { v8: "0" },
+  stderr: { isTTY: false, write: () => true },
+  memoryUsage: () => ({ rss: 0, heapUsed: 0 }),
+};
+export const totalmem = () => tabBytes;
+export const getHeapStatistics = () => ({ heap_size_limit: tabBytes });
+export const createRequire = () => ({ cache: {} });

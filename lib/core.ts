@@ -1,0 +1,46 @@
+/**
+ * `distlab/core`: what it takes to describe a protocol of your own, to test it and to read what went wrong. It runs in Node
+ * and in browsers. Everything here is also in `distlab`, as the same object.
+ */
+
+// Protocols and properties
+export { always, canAlwaysReach, sometimes } from "./protocol";
+export type {
+  AnyProtocol,
+  Contract,
+  Data,
+  Millis,
+  NodeId,
+  NodeView,
+  Operation,
+  Out,
+  Property,
+  Protocol,
+  World,
+} from "./protocol";
+export type { Script, ScriptContext } from "./model/clients";
+
+// Simulation
+export { crash, cutLinks, drop, latency, partition, pause, simulate, SimulationFailure } from "./sim";
+export type { Fault, Run, SimulateOptions } from "./sim";
+
+// Many runs, and shrinking
+export { adversary } from "./adversary";
+export type { AdversaryOptions } from "./adversary";
+export { checkSeeds, playSchedule, toSimulation } from "./seeds";
+export type { CheckSeedsOptions, Move, ScheduledRun, SeedsReport } from "./seeds";
+
+// Every run
+export { explore, withoutGuards } from "./verify/explore";
+export type { Counterexample, Exploration, ExploreOptions } from "./verify/explore";
+
+// Histories
+export { checkLinearizable, linearizable, models } from "./verify/history";
+export type { HistoryModel, LinearizabilityVerdict } from "./verify/history";
+
+// Drawings
+export { show } from "./draw/show";
+export { spaceTime } from "./draw/space-time";
+export { timeline } from "./draw/timeline";
+export { traceText } from "./trace/text";
+export type { Drawing } from "./draw/drawing";

@@ -19,3 +19,18 @@ test("each former path gives the same module as the present one, with its types"
 test("a program written for an earlier release finds its function", () => {
   expect(load("distlab/dist/protocols/raft-election").raftElection).toBe(load("distlab").raftElection);
 });
+
+test.each([
+  "dist",
+  "dist/sim",
+  "dist/net",
+  "dist/verify/explore",
+  "dist/protocols/raft",
+  "dist/step",
+  "sim/simulate.ts",
+])("distlab/%s is found as in earlier releases, although the package now lists its entries", (path) => {
+  const [whole, part] = [load("distlab"), load(`distlab/${path}`)];
+  const shared = Object.keys(part).filter((name) => name in whole);
+  expect(shared.filter((name) => part[name] !== whole[name])).toEqual([]);
+  expect(Object.keys(part)).not.toEqual([]);
+});

@@ -136,23 +136,6 @@ export type Fault =
   | ScaleFault
   | MessageFault;
 
-/** The roles that a fault may name instead of a node. */
-export const roles: readonly string[] = [
-  "leader",
-  "candidate",
-  "follower",
-  "coordinator",
-  "participant",
-  "primary",
-  "backup",
-  "replica",
-  "proposer",
-  "acceptor",
-  "commander",
-  "holder",
-  "member",
-];
-
 type But<Of, Fields extends string> = Omit<Of, Fields | "kind">;
 
 /**

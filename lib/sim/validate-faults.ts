@@ -1,7 +1,6 @@
 /** Checks each fault of a schedule, and that no two of them contradict each other. */
 import type { NodeId } from "../protocol";
 import { checkContradictions } from "./contradictions";
-import { roles } from "./faults";
 import type { Fault } from "./faults";
 import {
   checkCount,
@@ -14,6 +13,23 @@ import {
 } from "../options/errors";
 import { checkLink } from "./validate-network";
 import type { LinkOptions } from "./options";
+
+/** The roles that a fault may name instead of a node. */
+const roles: readonly string[] = [
+  "leader",
+  "candidate",
+  "follower",
+  "coordinator",
+  "participant",
+  "primary",
+  "backup",
+  "replica",
+  "proposer",
+  "acceptor",
+  "commander",
+  "holder",
+  "member",
+];
 
 interface Names {
   /** Nodes with a protocol. */

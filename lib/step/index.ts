@@ -1,7 +1,7 @@
 /**
- * `step`: the one way in which a protocol's handlers are run, by the simulator, the checker, real processes and
- * grading alike. A handler gets a private draft of the state and a recorder; what comes back is the new state and
- * the list of effects, in the order in which the handler asked for them.
+ * `step`: one handler of a protocol as a pure function. The handler gets a private draft of the state and a recorder;
+ * what comes back is the new state and the list of effects, in the order in which the handler asked for them. Like
+ * the simulator, the checker and real processes, it calls the handler through `Recorder.perform`.
  */
 import type { Data } from "../model/data";
 import { cloneDraft } from "../model/data";

@@ -34,9 +34,6 @@ export interface Context {
   onInterrupt(stop: () => void): () => void;
 }
 
-/** What a command's action returns: its exit code. */
-export type Action<Arguments extends readonly unknown[]> = (...args: Arguments) => Promise<number>;
-
 /** A file of the learner's folder as it is told: where that is the course or the current folder, relative to it. */
 export const shownPath = ({ root, learner, cwd }: Context, path: string): string =>
   learner === root || learner === cwd ? path : join(learner, path);

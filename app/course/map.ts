@@ -6,13 +6,15 @@ import { readNotebook } from "../notebook/notebook";
 import { copiesFolder } from "./places";
 import { placesIn } from "./find";
 import type { Place } from "./find";
-import { isObject, parseNotebook } from "../notebook/nbformat";
-import type { Json, Notebook } from "../notebook/nbformat";
+import { parseNotebook } from "../notebook/nbformat";
+import type { Notebook } from "../notebook/nbformat";
 import { hasPage } from "./numbered";
 import type { Places } from "./places";
 import { questionsIn, withAnswersOf } from "./questions";
 import type { ChapterQuestion } from "./questions";
 import { inReadingOrder } from "./reading-order";
+import type { Json } from "../notebook/json";
+import { isObject } from "../notebook/json";
 
 export interface ChapterInfo {
   /** "05-two-generals". */

@@ -3,6 +3,7 @@ import { existsSync, writeFileSync } from "node:fs";
 import { relative } from "node:path";
 import { parseArgs } from "node:util";
 import { grading } from "distlab";
+import pLimit from "p-limit";
 import { choose } from "./mutants/choose";
 import { examine, isKilled, solutionFault } from "./mutants/examine";
 import type { Examined, Judged } from "./mutants/examine";
@@ -65,7 +66,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const examined = await examineAll(root, sample, values, Infinity);
   examined.push(...(await examineAll(root, changed, values, changedSecondsMax)));
   const rest = ids.filter((id) => !examined.some((one) => one.id === id));
-  const solutions = await inTwoLanes(rest, (id) => solutionFault(root, id));
+  const solutions = await twoLanes.map(rest, (id) => solutionFault(root, id));
   const total = totals(examined, solutions);
   if (values.json) console.log(JSON.stringify(total));
   else {
@@ -96,7 +97,7 @@ async function examineAll(
     for (const news of await follow(root, id)) if (!json) console.log(news);
   }
   const uncompiled = await typeFaults(root, ids);
-  const examined = await inTwoLanes(ids, async (id) => {
+  const examined = await twoLanes.map(ids, async (id) => {
     if (performance.now() > endMs) return [];
     const judged = await examine(root, id, show);
     const one = { ...judged, missing: [...judged.missing, ...(uncompiled.get(id) ?? [])] };
@@ -107,15 +108,7 @@ async function examineAll(
 }
 
 /** Two exercises at a time. */
-async function inTwoLanes<Result>(ids: readonly string[], run: (id: string) => Promise<Result>): Promise<Result[]> {
-  const waiting = [...ids];
-  const results: Result[] = [];
-  const lane = async (): Promise<void> => {
-    for (let id = waiting.shift(); id !== undefined; id = waiting.shift()) results.push(await run(id));
-  };
-  await Promise.all([lane(), lane()]);
-  return results;
-}
+const twoLanes = pLimit(2);
 
 const answers = ({ stub, wrong, right }: Examined): readonly Judged[] => [stub, ...wrong, ...right];
 

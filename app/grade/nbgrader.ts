@@ -6,7 +6,8 @@
 import type { Exercise } from "../../lib/grade/exercise";
 import { pointsOf } from "../../lib/grade/exercise";
 import { formatNotebook } from "../notebook/nbformat";
-import type { Cell, JsonObject, Notebook } from "../notebook/nbformat";
+import type { Cell, Notebook } from "../notebook/nbformat";
+import type { JsonObject } from "../notebook/json";
 
 export { exerciseFiles } from "../../lib/grade/loader";
 

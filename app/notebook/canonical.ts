@@ -10,9 +10,10 @@
  *
  * Making a canonical notebook canonical changes nothing.
  */
-import { isObject } from "./nbformat";
-import type { Cell, Json, JsonObject, Notebook } from "./nbformat";
+import type { Cell, Notebook } from "./nbformat";
 import { foldAnswers, unfolded } from "./folded";
+import type { Json, JsonObject } from "./json";
+import { isObject } from "./json";
 
 /** The kernelspec of every notebook of the course. */
 export const kernelspec: JsonObject = { display_name: "TypeScript", language: "typescript", name: "tslab" };

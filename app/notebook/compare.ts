@@ -5,12 +5,12 @@
  * message carries it: all text together, then the drawings in order; stock tslab sends values and errors as streams.
  * What is normalised first is told in `normalise.ts`.
  */
-import { isObject } from "./nbformat";
-import type { Json, JsonObject } from "./nbformat";
 import { canonicalOutputs, text } from "./canonical";
 import { normaliseText } from "./normalise";
 import type { PathCleaner } from "./normalise";
 import { outputText } from "./shown";
+import type { Json, JsonObject } from "./json";
+import { isObject } from "./json";
 
 export type ComparisonMode = "exact" | "shown";
 

@@ -1,6 +1,7 @@
 /** Which of a bundle's MIME types the page shows. The richest that it can show wins; unknown types are passed over. */
 import { stripAnsi } from "./ansi";
-import { isObject, joined, type MimeBundle, type Output } from "./notebook";
+import { joined, type MimeBundle, type Output } from "./notebook";
+import { isObject } from "./json";
 
 export const playerMime = "application/vnd.distlab.player+json";
 export const runMime = "application/vnd.distlab.run+json";

@@ -1,7 +1,7 @@
 /** Which exercise a code cell belongs to: its metadata says so, or it checks one. */
 import { checkMimeType } from "../../lib/grade/feedback/shown-result";
 import type { Cell } from "./notebook";
-import { isObject } from "./notebook";
+import { isObject } from "./json";
 
 /** `check("05-two-generals/idempotent-receiver")`, with either quote; a second argument checks what a cell holds. */
 const call = /(?<![\w.])check\(\s*(["'`])(\d\d-[a-z0-9-]+\/[a-z0-9-]+)\1\s*(,)?/;

@@ -3,8 +3,9 @@
  * between a prediction and the end of its section are therefore committed folded: a click opens them, and so does a
  * run. The course's page holds them back by itself and does not read this.
  */
-import { isObject } from "./nbformat";
-import type { Cell, Json, JsonObject } from "./nbformat";
+import type { Cell } from "./nbformat";
+import type { Json, JsonObject } from "./json";
+import { isObject } from "./json";
 
 /** Metadata without Jupyter's marks of a folded output. */
 export function unfolded(all: JsonObject): Record<string, Json> {

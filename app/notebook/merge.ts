@@ -3,8 +3,10 @@
  * cell, given the notebook that both started from. What only one side changed is taken; where both changed the text
  * of one cell, both texts are kept, the other one in a cell of its own that is marked, so that nothing is lost.
  */
-import type { Cell, JsonObject, Notebook, Output } from "./notebook";
-import { isObject, unused } from "./notebook";
+import type { Cell, Notebook, Output } from "./notebook";
+import { unused } from "./notebook";
+import { isObject } from "./json";
+import type { JsonObject } from "./json";
 
 /**
  * What a merge needs of the common ancestor: the cells' ids, kinds and texts; and their outputs, if known, to tell who

@@ -1,11 +1,8 @@
 // Notebooks on the disk and in memory (nbformat 4). In memory a text is one string; on the disk it is a list of lines
 // and the keys are sorted, exactly as Jupyter's own nbformat writes it, so that a save here and a save there differ
 // only in what the person changed.
-
-export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
-export interface JsonObject {
-  readonly [key: string]: Json;
-}
+import { isObject } from "./json";
+import type { Json, JsonObject } from "./json";
 
 export interface Notebook extends JsonObject {
   readonly nbformat: number;
@@ -19,10 +16,6 @@ export interface Cell extends JsonObject {
   readonly cell_type: string;
   readonly metadata: JsonObject;
   readonly source: string | readonly string[];
-}
-
-export function isObject(value: unknown): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 const isText = (value: unknown): value is string | readonly string[] =>

@@ -1,6 +1,7 @@
 /** News for the reader that a notebook carries in its metadata until the page has told them. */
-import type { JsonObject, Notebook } from "./notebook";
-import { isObject } from "./notebook";
+import type { Notebook } from "./notebook";
+import { isObject } from "./json";
+import type { JsonObject } from "./json";
 
 const aboutOf = ({ metadata }: Notebook): JsonObject => {
   const about = metadata["distlab"];

@@ -4,10 +4,10 @@
  * Sources and stream texts are single strings here (nbformat allows lists of lines); whatever this page does not
  * understand (metadata, attachments) is carried along untouched, so that a save loses nothing.
  */
+import type { Json, JsonObject } from "./json";
+import { isObject } from "./json";
 
 export type CellKind = "code" | "markdown" | "raw";
-export type Json = null | boolean | number | string | readonly Json[] | { readonly [field: string]: Json };
-export type JsonObject = { readonly [field: string]: Json };
 
 /** MIME type to value: text for text types, parsed JSON for JSON types. */
 export type MimeBundle = JsonObject;
@@ -39,10 +39,6 @@ export interface Notebook {
   readonly cells: readonly Cell[];
   readonly metadata: JsonObject;
   readonly formatMinor: number;
-}
-
-export function isObject(value: unknown): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** nbformat's "multiline string": a string, or a list of strings to be joined. */

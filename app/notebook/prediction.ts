@@ -1,7 +1,8 @@
 /** A question that a chapter asks before a run, as its cell's output carries it. */
 import { inTodaysForm, isSameChoice } from "../../lib/draw/units";
 import { predictMime } from "./display";
-import { isObject, type Cell } from "./notebook";
+import { type Cell } from "./notebook";
+import { isObject } from "./json";
 
 export interface Question {
   /** "14-raft-election/no-randomness". */

@@ -3,12 +3,13 @@
  * as it is; the executed copy is part of the report.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import type { Cell, Json, Notebook } from "./nbformat";
+import type { Cell, Notebook } from "./nbformat";
 import { canonicalNotebook, canonicalOutputs, text } from "./canonical";
 import { uncaughtIn } from "./uncaught";
 import { compareOutputs } from "./compare";
 import type { CompareOptions, Difference } from "./compare";
 import type { PathCleaner } from "./normalise";
+import type { Json } from "./json";
 
 /** What the runner needs of a kernel: `KernelClient` is one. */
 export interface CellRunner {

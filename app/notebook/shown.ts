@@ -3,9 +3,9 @@
  * without colours.
  */
 import { stripVTControlCharacters } from "node:util";
-import { isObject } from "./nbformat";
-import type { Json, JsonObject } from "./nbformat";
 import { text } from "./canonical";
+import type { Json, JsonObject } from "./json";
+import { isObject } from "./json";
 
 /** The text of one output; for a bundle without text, its types in brackets. */
 export function outputText(output: JsonObject): string {

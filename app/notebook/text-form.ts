@@ -20,11 +20,12 @@
  * and `raw`; an id of `-`, or none, is made from the cell's words. A line of a cell that itself begins with `%%` is
  * written `\%%`. Cells `%% out` show outputs to a reviewer and are not read back.
  */
-import { isObject } from "./nbformat";
-import type { Cell, Json, JsonObject, Notebook } from "./nbformat";
+import type { Cell, Notebook } from "./nbformat";
 import { canonicalNotebook, text, trimBlankLines } from "./canonical";
 import { unfolded } from "./folded";
 import { shownText } from "./shown";
+import type { Json, JsonObject } from "./json";
+import { isObject } from "./json";
 
 /** A fault of the text, with the line it is on (from 1). */
 export class TextFormError extends Error {

@@ -6,6 +6,7 @@ import type { Answers } from "../work/answers";
 import type { Grader } from "../course/contract";
 import { badRequest, conflict, forbidden, fromFileSystem, HttpError, notFound } from "./errors";
 import { body, parameter } from "./requests";
+import { exclusively } from "../work/disk/files";
 
 export interface ExerciseServices {
   readonly answers: Answers;
@@ -31,22 +32,6 @@ async function within<Result>(work: Promise<Result>, milliseconds: number, id: s
     return await Promise.race([work, late]);
   } finally {
     clearTimeout(timer);
-  }
-}
-
-/** One after another for each exercise: two checks at once would judge the same file twice at half the speed. */
-class Turns {
-  private readonly last = new Map<string, Promise<unknown>>();
-
-  take<Result>(id: string, task: () => Promise<Result>): Promise<Result> {
-    const before = this.last.get(id) ?? Promise.resolve();
-    const mine = before.then(task, task);
-    this.last.set(id, mine);
-    const forget = (): void => {
-      if (this.last.get(id) === mine) this.last.delete(id);
-    };
-    mine.then(forget, forget);
-    return mine;
   }
 }
 
@@ -99,7 +84,6 @@ function fileRoutes(app: FastifyInstance, route: string, answers: Answers): void
 
 export function exerciseRoutes(app: FastifyInstance, { answers, grader, checkMsMax }: ExerciseServices): void {
   const route = "/course/exercises/:chapter/:name";
-  const turns = new Turns();
   fileRoutes(app, route, answers);
 
   /** The exercise's id and its grader. @throws HttpError 404 for what is no exercise, 501 without a grader */
@@ -113,7 +97,8 @@ export function exerciseRoutes(app: FastifyInstance, { answers, grader, checkMsM
 
   app.post(`${route}/check`, async (request) => {
     const { id, grader: judge } = await graded(request);
-    return turns.take(id, () => within(judge.check(id), checkMsMax, id));
+    // Two checks at once would judge the same file twice at half the speed.
+    return exclusively(`check ${id}`, () => within(judge.check(id), checkMsMax, id));
   });
   app.get(`${route}/state`, async (request) => {
     const { id, grader: judge } = await graded(request);

@@ -1,5 +1,6 @@
 // A kernel as the page knows it: one id, one state, any number of connected pages, and a process that may die and be
 // replaced. Every message between the page and the process passes through here.
+import pLimit from "p-limit";
 import { createMessage } from "../kernel/messages";
 import type { Channel, Message } from "../kernel/messages";
 import type { Ending } from "../kernel/process";
@@ -50,7 +51,7 @@ export class Kernel {
   private readonly askers = new Map<string, string>();
   private session = "";
   /** Restarts, interrupts and the end happen one after the other. */
-  private turn: Promise<unknown> = Promise.resolve();
+  private readonly inTurn = pLimit(1);
 
   constructor(
     readonly id: string,
@@ -268,11 +269,5 @@ export class Kernel {
       for (const subscriber of this.subscribers.values()) subscriber.close(1000, "the kernel was shut down");
       await old?.stop();
     });
-  }
-
-  private inTurn<Result>(task: () => Promise<Result>): Promise<Result> {
-    const mine = this.turn.then(task, task);
-    this.turn = mine.catch(() => {});
-    return mine;
   }
 }

@@ -2,6 +2,7 @@
 // binary when there are buffers) and `v1.kernel.websocket.jupyter.org` (always binary).
 // Source: "WebSocket protocols", https://jupyter-server.readthedocs.io/en/latest/developers/websocket-protocols.html.
 import type { Channel, Header, Message } from "../kernel/messages";
+import { isObject } from "../notebook/json";
 
 export const v1Protocol = "v1.kernel.websocket.jupyter.org";
 
@@ -42,9 +43,6 @@ export function decodeFrame(data: Buffer, isBinary: boolean, protocol: string): 
   }
 }
 
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
-
 function channelOf(value: unknown): Channel {
   if (value === "shell" || value === "control" || value === "stdin" || value === "iopub") return value;
   if (value === undefined || value === null) return "shell";
@@ -52,7 +50,7 @@ function channelOf(value: unknown): Channel {
 }
 
 function headerOf(value: unknown): Header {
-  if (!isRecord(value)) throw new BadFrame("the header is missing");
+  if (!isObject(value)) throw new BadFrame("the header is missing");
   for (const field of ["msg_id", "msg_type", "session"]) {
     if (typeof value[field] !== "string") throw new BadFrame(`the header's ${field} is missing`);
   }
@@ -60,8 +58,8 @@ function headerOf(value: unknown): Header {
 }
 
 function fromJson(value: unknown, buffers: readonly Uint8Array[]): ChannelMessage {
-  if (!isRecord(value)) throw new BadFrame("not an object");
-  const object = (field: string): Record<string, unknown> => (isRecord(value[field]) ? value[field] : {});
+  if (!isObject(value)) throw new BadFrame("not an object");
+  const object = (field: string): Record<string, unknown> => (isObject(value[field]) ? value[field] : {});
   return {
     channel: channelOf(value["channel"]),
     message: {

@@ -1,8 +1,9 @@
 // What a chapter was like when a learner's copy of it was made, as digests of its cells: enough to tell, when the
 // chapter changes, which cells the learner has edited or run, without keeping the whole chapter twice.
 import { readNotebook } from "../notebook/notebook";
-import { isObject } from "../notebook/nbformat";
-import type { Json, Notebook } from "../notebook/nbformat";
+import type { Notebook } from "../notebook/nbformat";
+import type { Json } from "../notebook/json";
+import { isObject } from "../notebook/json";
 
 export interface ChapterBase {
   /** Names the file's content: its SHA-256, or on a site its address. */

@@ -1,5 +1,5 @@
 /** `spaceTime`: a run as a diagram in which time runs down and each node is a line. */
-import { OptionError, optionNames, refuseUnknown } from "../options/errors";
+import { OptionError, optionNames, refuseUnknown, checkWithin } from "../options/errors";
 import type { Traced } from "../trace/replay";
 import type { Picture } from "./drawing";
 import { picture } from "./drawing";
@@ -148,14 +148,8 @@ function check(run: Traced, options: SpaceTimeOptions): void {
   if (typeof values !== "boolean" && !Array.isArray(values))
     throw new OptionError("values", values, "true, or a list of fields");
   if (!Array.isArray(hide)) throw new OptionError("hide", hide, "a list of fields, kinds of messages and timers");
-  requireWithin("width", options.width, 240, 2000);
-  requireWithin("heightMax", options.heightMax, 200, 100_000);
-  requireWithin("maxEvents", options.maxEvents, 1, 100_000);
-  requireWithin("highlight", options.highlight, 0, Math.max(0, trace.events.length - 1));
-}
-
-function requireWithin(name: string, value: number | undefined, least: number, most: number): void {
-  if (value !== undefined && !(value >= least && value <= most)) {
-    throw new RangeError(`${name} is ${value}; it must be from ${least} to ${most}`);
-  }
+  checkWithin("width", options.width, 240, 2000);
+  checkWithin("heightMax", options.heightMax, 200, 100_000);
+  checkWithin("maxEvents", options.maxEvents, 1, 100_000);
+  checkWithin("highlight", options.highlight, 0, Math.max(0, trace.events.length - 1));
 }

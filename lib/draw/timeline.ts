@@ -1,5 +1,5 @@
 /** `timeline`: the operations of clients as bars from call to return, with what is wrong marked. */
-import { optionNames, refuseUnknown } from "../options/errors";
+import { optionNames, refuseUnknown, checkWithin } from "../options/errors";
 import type { Operation } from "../protocol";
 import type { Picture } from "./drawing";
 import { picture } from "./drawing";
@@ -68,14 +68,8 @@ function check(history: readonly Operation[], options: TimelineOptions): void {
     if (outside !== undefined)
       throw new RangeError(`${name} has ${outside}; it may only have indices from 0 to ${history.length - 1}`);
   }
-  within("width", options.width, 320, 2000);
-  within("maxOperations", options.maxOperations, 1, 2000);
-}
-
-function within(name: string, value: number | undefined, least: number, most: number): void {
-  if (value !== undefined && !(value >= least && value <= most)) {
-    throw new RangeError(`${name} is ${value}; it must be from ${least} to ${most}`);
-  }
+  checkWithin("width", options.width, 320, 2000);
+  checkWithin("maxOperations", options.maxOperations, 1, 2000);
 }
 
 function planOf(history: readonly Operation[], options: TimelineOptions): TimelinePlan {

@@ -2,7 +2,7 @@
 import type { AnyProtocol, Data, NodeId, Protocol, World } from "../protocol";
 import type { Starts, StatesOf } from "./state-types";
 
-export type { AnyKind, StateOf, StatesOf } from "./state-types";
+export type { StateOf, StatesOf } from "./state-types";
 
 /** One protocol for each node, by name. */
 export type Nodes = { readonly [node: NodeId]: AnyProtocol };

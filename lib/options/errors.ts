@@ -50,6 +50,17 @@ export function checkCount(option: string, value: unknown, least: number): void 
   throw new OptionError(option, value, `a whole number, ${least} or more`);
 }
 
+export function checkWhole(option: string, value: unknown, least: number, most: number): void {
+  if (typeof value === "number" && Number.isInteger(value) && value >= least && value <= most) return;
+  throw new OptionError(option, value, `a whole number from ${least}${most < Infinity ? ` to ${most}` : ""}`);
+}
+
+/** Accepts an option that was left out. */
+export function checkWithin(option: string, value: number | undefined, least: number, most: number): void {
+  if (value === undefined || (value >= least && value <= most)) return;
+  throw new OptionError(option, value, `from ${least} to ${most}`);
+}
+
 export function checkBoolean(option: string, value: unknown): void {
   if (typeof value !== "boolean") throw new OptionError(option, value, "true or false");
 }

@@ -19,6 +19,7 @@ import type { TraceSink } from "./trace-file";
 import { Transport } from "./network/transport";
 import type { Directory } from "./network/transport";
 import type { Parcel } from "./network/wire";
+import { OptionError } from "../options/errors";
 
 /** What a process needs to be one node of a protocol: its name and address, its peers, its folder, its disk and clock. */
 export interface RealHostOptions {
@@ -103,7 +104,7 @@ export class RealHost {
   static async open(options: RealHostOptions): Promise<RealHost> {
     const { folder, life, process: name, nodes, groupCommit, disk } = options;
     if (!(Number.isInteger(life) && life >= 1 && life < 2 ** 20)) {
-      throw new RangeError(`life is ${life}; it must be a whole number from 1 to ${2 ** 20 - 1}`);
+      throw new OptionError("life", life, `a whole number from 1 to ${2 ** 20 - 1}`);
     }
     mkdirSync(folder, { recursive: true });
     const saveFiles = new Map<NodeId, SaveFile>();

@@ -3,7 +3,7 @@
  * ends, with all of them, when whoever asked is gone. What comes back is plain data. Times are real: they are others in
  * every run, so a cell that shows them has the tag `real-time`, which keeps it out of comparisons.
  */
-import { optionNames, refuseUnknown } from "../options/errors";
+import { optionNames, refuseUnknown, checkWhole } from "../options/errors";
 import { fork } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -61,12 +61,6 @@ export async function measureEtcd(options: MeasureEtcdOptions = {}): Promise<Etc
     throw new RangeError(`reads is ${String(reads)}; it must be "linearizable" or "serializable"`);
   }
   return (await askProgram({ program: "etcd", options: { seed, seconds, clients, reads } })) as EtcdFigures | null;
-}
-
-/** @throws RangeError that names the option, its value and what is allowed */
-export function checkWhole(name: string, value: number, least: number, most: number): void {
-  if (Number.isInteger(value) && value >= least && value <= most) return;
-  throw new RangeError(`${name} is ${String(value)}; it must be a whole number from ${least} to ${most}`);
 }
 
 /** The programs are built beside the library: from lib/dist/real, or from lib/real where the sources themselves run. */

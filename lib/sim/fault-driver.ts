@@ -24,6 +24,7 @@ import type { Network } from "./network";
 import type { Delivery, TimedNode } from "./timed-node";
 import { Boot } from "./timed-node";
 import type { Link } from "./link";
+import { counted } from "../text/plural";
 
 /** Faults that befall one node. */
 type NodeFault = CrashFault | PauseFault | SlowFault | DiskFault | ClockFault;
@@ -222,10 +223,6 @@ export class FaultDriver {
     if (this.inStep.length === 0) return undefined;
     return this.inStep.find((fault) => fault.node === node.id && fault.event === node.steps);
   }
-}
-
-function counted(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? "" : "s"}`;
 }
 
 function endOf(fault: Fault): number | undefined {

@@ -2,6 +2,7 @@
 import type { Ending } from "./engine";
 import type { Run } from "./run";
 import { replayLine, roundMs } from "./run";
+import { counted } from "../text/plural";
 
 const endings: { readonly [why in Ending]: string } = {
   until: "the condition in `until` was met",
@@ -52,8 +53,4 @@ function describeCounts({ counts }: Run): string {
 function describeHistory({ history }: Run): string {
   const open = history.filter((operation) => operation.returned === undefined).length;
   return `${counted(history.length, "client operation")}${open > 0 ? `, ${open} without an answer` : ""}`;
-}
-
-function counted(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? "" : "s"}`;
 }

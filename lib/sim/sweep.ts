@@ -1,6 +1,7 @@
 /** `sweep`: one measurement over many seeds and settings, as rows for a chart. */
 import type { Data } from "../protocol";
 import { checkCount, checkList, OptionError } from "../options/errors";
+import { StatusLine } from "../text/status-line";
 
 /** Settings to go through; `seeds` is how many seeds, from 1 on, or which. Default: the seed 1. */
 export type Grid = { readonly seeds?: number | readonly number[] } & {
@@ -106,7 +107,7 @@ const betweenMs = 100;
 export class Progress {
   private readonly startedMs = performance.now();
   private nextMs = this.startedMs + quietAtFirstMs;
-  private printed = false;
+  private readonly line = new StatusLine();
 
   constructor(
     /** What it is, for example `sweep`. */
@@ -117,19 +118,16 @@ export class Progress {
   /** Call it after every piece of work: it looks at the clock, and seldom prints. */
   tell(done: number): void {
     const nowMs = performance.now();
-    if (nowMs < this.nextMs || !process.stderr.isTTY) return;
+    if (nowMs < this.nextMs) return;
     this.nextMs = nowMs + betweenMs;
-    this.printed = true;
     const leftSeconds = ((nowMs - this.startedMs) / done) * (this.total - done) * 0.001;
     const percent = Math.floor((100 * done) / this.total);
-    process.stderr.write(
-      `\r\u001b[K${this.what}: ${percent}% (${done} of ${this.total}), ${leftText(leftSeconds)} left`,
-    );
+    this.line.show(`${this.what}: ${percent}% (${done} of ${this.total}), ${leftText(leftSeconds)} left`);
   }
 
   /** Takes the line away again. */
   end(): void {
-    if (this.printed) process.stderr.write("\r\u001b[K");
+    this.line.clear();
   }
 }
 

@@ -8,7 +8,7 @@
  * Source: Brooker, "Exponential backoff and jitter", AWS Architecture Blog, 2015, and the simulator published with it:
  * base 5 ms, cap 2000 ms, each way over the network |N(10, 2)| ms, the first retry counted as attempt 1.
  */
-import { optionNames, refuseUnknown } from "../options/errors";
+import { optionNames, refuseUnknown, checkCount } from "../options/errors";
 import { backoffMs } from "./flow";
 import type { Backoff } from "./flow";
 
@@ -62,9 +62,7 @@ type Call = {
 export function simulateContention(options: ContentionOptions): ContentionResult {
   refuseUnknown("", options, knownOptions);
   const { clients, backoff, random, baseMs = 5, capMs = 2000, networkMs = [10, 2], serverMs = 0 } = options;
-  if (!(Number.isInteger(clients) && clients >= 1)) {
-    throw new RangeError(`clients is ${clients}; it must be a whole number, 1 or more`);
-  }
+  checkCount("clients", clients, 1);
   const wayMs = (): number => Math.abs(networkMs[0] + networkMs[1] * drawNormal(random));
   const waits = Array.from({ length: clients }, () => ({ attempt: 0, previousMs: baseMs }));
   const calls = createCalls();

@@ -4,6 +4,7 @@
  * Sources: Barlow and Proschan, "Mathematical theory of reliability", 1965, chapter 2 (series, parallel, k of n);
  * Amdahl, AFIPS 1967; Gunther, "Guerrilla capacity planning", 2007, chapter 4 (universal scalability law).
  */
+import { checkCount, OptionError } from "../options/errors";
 
 /** A year of 365 days. */
 export const hoursAYear: number = 365 * 24;
@@ -33,9 +34,7 @@ export function inParallel(...availabilities: readonly number[]): number {
  * kOutOfN(2, 0.5, 0.5, 0.5); // → 0.5
  */
 export function kOutOfN(needed: number, ...availabilities: readonly number[]): number {
-  if (!(Number.isInteger(needed) && needed >= 0)) {
-    throw new RangeError(`needed is ${needed}; it must be a whole number, 0 or more`);
-  }
+  checkCount("needed", needed, 0);
   // chances[up] is the chance that exactly `up` of the machines looked at so far work.
   let chances = [1];
   for (const availability of availabilities.map(requireChance)) {
@@ -55,8 +54,8 @@ export function kOutOfN(needed: number, ...availabilities: readonly number[]): n
  * availabilityOf(99, 1); // → 0.99
  */
 export function availabilityOf(untilFailure: number, repair: number): number {
-  if (!(untilFailure > 0)) throw new RangeError(`untilFailure is ${untilFailure}; it must be a time above 0`);
-  if (!(repair >= 0)) throw new RangeError(`repair is ${repair}; it must be a time of 0 or more`);
+  if (!(untilFailure > 0)) throw new OptionError("untilFailure", untilFailure, "a time above 0");
+  if (!(repair >= 0)) throw new OptionError("repair", repair, "a time of 0 or more");
   return untilFailure / (untilFailure + repair);
 }
 
@@ -118,7 +117,7 @@ export function scalabilityPeak(contention: number, coherence: number): number {
  * machinesFor(32, 0.02, 0.0001); // → Infinity
  */
 export function machinesFor(speed: number, contention: number, coherence: number): number {
-  if (!(speed > 0)) throw new RangeError(`speed is ${speed}; it must be a number above 0`);
+  if (!(speed > 0)) throw new OptionError("speed", speed, "a number above 0");
   requireShare("contention", contention);
   requireShare("coherence", coherence);
   if (speed <= 1) return 1;
@@ -137,9 +136,9 @@ function requireChance(value: number): number {
 
 function requireShare(name: string, value: number): number {
   if (value >= 0 && value <= 1) return value;
-  throw new RangeError(`${name} is ${value}; it must be from 0 to 1`);
+  throw new OptionError(name, value, "from 0 to 1");
 }
 
 function requireMachines(machines: number): void {
-  if (!(machines >= 1)) throw new RangeError(`machines is ${machines}; it must be 1 or more`);
+  if (!(machines >= 1)) throw new OptionError("machines", machines, "1 or more");
 }

@@ -13,7 +13,7 @@
  * "Streaming Systems", 2018, chapter 2, whose figures the tests reproduce. Simplified: windows of one length without
  * overlap, sums only, one key.
  */
-import { checkPositive, optionNames, refuseUnknown } from "../options/errors";
+import { checkPositive, optionNames, refuseUnknown, OptionError } from "../options/errors";
 
 /** A value of a stream. All times are numbers in one unit of your choice, such as seconds. */
 export interface TimedValue {
@@ -72,7 +72,7 @@ export function windowSums(values: readonly TimedValue[], options: WindowSumsOpt
   refuseUnknown("", options, knownOptions);
   const { length, earlyAfter = Infinity } = options;
   checkPositive("length", length);
-  if (!(earlyAfter > 0)) throw new RangeError(`earlyAfter is ${earlyAfter}; it must be a number above 0`);
+  if (!(earlyAfter > 0)) throw new OptionError("earlyAfter", earlyAfter, "a number above 0");
   const windowOf = ({ happened }: TimedValue): number => Math.floor(happened / length) * length;
   const windows = [...new Set(values.map(windowOf))].toSorted((left, right) => left - right);
   return windows.flatMap((window) => {
@@ -113,7 +113,7 @@ function panesOf(window: number, values: readonly TimedValue[], options: WindowS
  * watermarkBehind([{ happened: 7, arrived: 8, value: 1 }], 2); // → [{ happened: 5, arrived: 8 }]
  */
 export function watermarkBehind(values: readonly TimedValue[], delay: number): readonly Watermark[] {
-  if (!(delay >= 0)) throw new RangeError(`delay is ${delay}; it must be 0 or more`);
+  if (!(delay >= 0)) throw new OptionError("delay", delay, "0 or more");
   const steps: Watermark[] = [];
   for (const { happened, arrived } of values.toSorted((left, right) => left.arrived - right.arrived)) {
     if (happened - delay > (steps.at(-1)?.happened ?? -Infinity)) steps.push({ happened: happened - delay, arrived });

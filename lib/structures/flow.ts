@@ -6,7 +6,7 @@
  * "Release it!", 2007, chapter 5 (circuit breaker); Turner, "New directions in communications", IEEE
  * Communications 24(10), 1986 (leaky and token buckets).
  */
-import { optionNames, refuseUnknown } from "../options/errors";
+import { optionNames, refuseUnknown, checkPositive, checkCount, OptionError } from "../options/errors";
 
 /** Tokens drip in at a rate, up to a limit; a request takes some or is refused. */
 export type TokenBucket = {
@@ -30,8 +30,8 @@ export type TokenBucket = {
  * takeTokens(first.bucket, 100).taken; // → true
  */
 export function createTokenBucket(capacity: number, perSecond: number, nowMs = 0): TokenBucket {
-  requirePositive("capacity", capacity);
-  requirePositive("perSecond", perSecond);
+  checkPositive("capacity", capacity);
+  checkPositive("perSecond", perSecond);
   return { capacity, perSecond, tokens: capacity, atMs: nowMs };
 }
 
@@ -46,7 +46,7 @@ export function takeTokens(
   cost = 1,
 ): { readonly bucket: TokenBucket; readonly taken: boolean } {
   if (!(cost >= 0 && cost <= bucket.capacity)) {
-    throw new RangeError(`cost is ${cost}; it must be from 0 to the capacity, ${bucket.capacity}`);
+    throw new OptionError("cost", cost, `from 0 to the capacity, ${bucket.capacity}`);
   }
   const elapsedMs = Math.max(0, nowMs - bucket.atMs);
   const tokens = Math.min(bucket.capacity, bucket.tokens + (elapsedMs * bucket.perSecond) / 1000);
@@ -72,7 +72,7 @@ export type BoundedQueue<Item> = {
  * takeFromQueue(queue).item; // → "first"
  */
 export function createBoundedQueue<Item>(capacity: number): BoundedQueue<Item> {
-  requireWhole("capacity", capacity);
+  checkCount("capacity", capacity, 1);
   return { capacity, items: [], refused: 0 };
 }
 
@@ -126,8 +126,8 @@ const knownOptions = optionNames<BackoffOptions>({ baseMs: true, capMs: true, ra
 export function backoffMs(kind: Backoff, attempt: number, previousMs: number, options: BackoffOptions): number {
   refuseUnknown("", options, knownOptions);
   const { baseMs, capMs, random } = options;
-  requireWhole("attempt", attempt);
-  requirePositive("baseMs", baseMs);
+  checkCount("attempt", attempt, 1);
+  checkPositive("baseMs", baseMs);
   if (!(capMs >= baseMs)) throw new RangeError(`capMs is ${capMs}; it must not be less than baseMs, ${baseMs}`);
   const exponential = Math.min(capMs, baseMs * powerOfTwo(attempt));
   switch (kind) {
@@ -174,8 +174,8 @@ export type CircuitBreaker = {
  * recordCall(trial.breaker, true, 1010).state; // → "closed"
  */
 export function createCircuitBreaker(threshold: number, cooldownMs: number): CircuitBreaker {
-  requireWhole("threshold", threshold);
-  requirePositive("cooldownMs", cooldownMs);
+  checkCount("threshold", threshold, 1);
+  checkPositive("cooldownMs", cooldownMs);
   return { state: "closed", failures: 0, openedAtMs: 0, threshold, cooldownMs };
 }
 
@@ -201,14 +201,4 @@ export function recordCall(breaker: CircuitBreaker, succeeded: boolean, nowMs: n
   const failures = breaker.failures + 1;
   const opens = breaker.state === "half-open" || failures >= breaker.threshold;
   return opens ? { ...breaker, state: "open", failures, openedAtMs: nowMs } : { ...breaker, failures };
-}
-
-function requirePositive(option: string, value: number): void {
-  if (!(value > 0 && value < Infinity)) throw new RangeError(`${option} is ${value}; it must be a number above 0`);
-}
-
-function requireWhole(option: string, value: number): void {
-  if (!(Number.isInteger(value) && value >= 1)) {
-    throw new RangeError(`${option} is ${value}; it must be a whole number, 1 or more`);
-  }
 }

@@ -9,6 +9,7 @@
  */
 
 import { countOf, mergeCounts } from "./record";
+import { OptionError } from "../options/errors";
 
 /** How much each replica has counted, from 0. Begins as `{}`. */
 export type GCounter = { readonly [replica: string]: number };
@@ -21,7 +22,7 @@ export type GCounter = { readonly [replica: string]: number };
  * gCounterValue(likes); // → 3
  */
 export function incrementGCounter(counter: GCounter, replica: string, by = 1): GCounter {
-  if (!(by >= 0 && by < Infinity)) throw new RangeError(`by is ${by}; it must be 0 or more`);
+  if (!(by >= 0 && by < Infinity)) throw new OptionError("by", by, "0 or more");
   return { ...counter, [replica]: countOf(counter, replica) + by };
 }
 

@@ -9,6 +9,7 @@
  * "A fast, minimal memory, consistent hash algorithm", 2014, section 5.
  */
 import { hash53 } from "./hash";
+import { checkCount } from "../options/errors";
 
 /** The places in order, each with its owner. */
 export type HashRing = {
@@ -27,9 +28,7 @@ export type HashRing = {
  * moved.every((key) => ringOwner(after, key) === "D"); // → true
  */
 export function createHashRing(nodes: readonly string[], virtualNodes = 100): HashRing {
-  if (!(Number.isInteger(virtualNodes) && virtualNodes >= 1)) {
-    throw new RangeError(`virtualNodes is ${virtualNodes}; it must be a whole number, 1 or more`);
-  }
+  checkCount("virtualNodes", virtualNodes, 1);
   const places = nodes.flatMap((node) =>
     Array.from({ length: virtualNodes }, (_, copy) => ({ position: hash53(`${node}#${copy}`), node })),
   );
@@ -76,8 +75,7 @@ export function ringShares(ring: HashRing): { readonly [node: string]: number } 
  */
 export function ringStandardError(nodes: number, virtualNodes: number): number {
   for (const [name, value] of Object.entries({ nodes, virtualNodes })) {
-    if (Number.isInteger(value) && value >= 1) continue;
-    throw new RangeError(`${name} is ${value}; it must be a whole number, 1 or more`);
+    checkCount(name, value, 1);
   }
   return Math.sqrt((nodes - 1) / (virtualNodes * nodes + 1));
 }

@@ -7,7 +7,7 @@
  *
  * Source: Corbett et al., "Spanner: Google's globally-distributed database", OSDI 2012, section 3 (TrueTime).
  */
-import { optionNames, refuseUnknown } from "../options/errors";
+import { optionNames, refuseUnknown, OptionError } from "../options/errors";
 
 /** The true time is within it. Milliseconds. */
 export type TimeInterval = { readonly earliestMs: number; readonly latestMs: number };
@@ -31,7 +31,7 @@ const knownOptions = optionNames<IntervalClockOptions>({ atSyncMs: true, driftMi
 export function uncertaintyMs(sinceSyncMs: number, options: IntervalClockOptions): number {
   refuseUnknown("", options, knownOptions);
   for (const [name, value] of Object.entries({ sinceSyncMs, ...options })) {
-    if (!(value >= 0)) throw new RangeError(`${name} is ${value}; it must be 0 or more`);
+    if (!(value >= 0)) throw new OptionError(name, value, "0 or more");
   }
   return options.atSyncMs + (sinceSyncMs * options.driftMicrosPerSecond) / 1_000_000;
 }

@@ -5,6 +5,7 @@
  * Source: Mitzenmacher, "The power of two choices in randomized load balancing", IEEE TPDS 12(10), 2001. What it gains
  * is `twoChoicesTime`, in queueing.ts. A balancer may remember (round robin does): make a new one for each run.
  */
+import { checkCount } from "../options/errors";
 
 /** A rule for spreading requests. */
 export interface LoadBalancer {
@@ -76,9 +77,7 @@ export function leastLoaded(random?: () => number): LoadBalancer {
  * @param choices default 2
  */
 export function randomChoices(random: () => number, choices = 2): LoadBalancer {
-  if (!(Number.isInteger(choices) && choices >= 1)) {
-    throw new RangeError(`choices is ${choices}; it must be a whole number, 1 or more`);
-  }
+  checkCount("choices", choices, 1);
   return {
     name: `${choices} random choices`,
     pick(loads) {
@@ -100,9 +99,7 @@ export function randomChoices(random: () => number, choices = 2): LoadBalancer {
  * [balancer.pick([0, 1]), balancer.pick([9, 1]), balancer.pick([9, 1])]; // → [0, 0, 1]
  */
 export function withReportsEvery(requests: number, balancer: LoadBalancer): LoadBalancer {
-  if (!(Number.isInteger(requests) && requests >= 1)) {
-    throw new RangeError(`requests is ${requests}; it must be a whole number, 1 or more`);
-  }
+  checkCount("requests", requests, 1);
   let reported: readonly number[] = [];
   let picked = 0;
   return {

@@ -5,6 +5,7 @@
  * Source: Sleator and Tarjan, "Amortized efficiency of list update and paging rules", CACM 28(2), 1985, section 3:
  * LRU misses at most k / (k − h + 1) times as often as the best that could be done with h entries instead of k.
  */
+import { checkCount } from "../options/errors";
 
 /**
  * A cache of at most `capacity` entries; every operation takes the same time, however many there are.
@@ -25,9 +26,7 @@ export class LruCache<Key, Value> {
 
   /** @param capacity how many entries it holds: a whole number from 1, or a RangeError is thrown */
   constructor(readonly capacity: number) {
-    if (!(Number.isInteger(capacity) && capacity >= 1)) {
-      throw new RangeError(`capacity is ${capacity}; it must be a whole number, 1 or more`);
-    }
+    checkCount("capacity", capacity, 1);
   }
 
   /** How many entries are there now. */

@@ -9,7 +9,7 @@
  * Source: Bailis, Venkataraman, Franklin, Hellerstein and Stoica, "Probabilistically bounded staleness for practical
  * partial quorums", PVLDB 5(8), 2012, section 5 and the fits of table 3.
  */
-import { optionNames, refuseUnknown } from "../options/errors";
+import { optionNames, refuseUnknown, checkWhole } from "../options/errors";
 /** A Pareto distribution with this chance, an exponential one otherwise: the shape of the paper's fits. */
 export interface PbsLeg {
   /** 0 to 1. */
@@ -79,20 +79,15 @@ export const pbsFits: {
 export function simulatePbs(options: PbsOptions): PbsResult {
   refuseUnknown("", options, knownOptions);
   const { replicas = 3, trials = 100_000, random } = options;
-  checkWhole("trials", trials, Infinity);
-  checkWhole("writeQuorum", options.writeQuorum, replicas);
-  checkWhole("readQuorum", options.readQuorum, replicas);
+  checkWhole("trials", trials, 1, Infinity);
+  checkWhole("writeQuorum", options.writeQuorum, 1, replicas);
+  checkWhole("readQuorum", options.readQuorum, 1, replicas);
   const draw = (leg: PbsLeg): number => drawLeg(leg, random);
   const waits = Array.from({ length: trials }, () => leastWait(options, replicas, draw)).toSorted((a, b) => a - b);
   return {
     consistentAfter: (afterMs) => waits.filter((wait) => wait <= afterMs).length / trials,
     waitMsFor: (chance) => Math.max(0, waits[Math.min(trials - 1, Math.max(0, Math.ceil(chance * trials) - 1))]!),
   };
-}
-
-function checkWhole(option: string, value: number, max: number): void {
-  if (Number.isInteger(value) && value >= 1 && value <= max) return;
-  throw new RangeError(`${option} is ${value}; it must be a whole number from 1${max < Infinity ? ` to ${max}` : ""}`);
 }
 
 /** The least time after its acknowledgement at which one write is seen by one read; below 0: at once. */

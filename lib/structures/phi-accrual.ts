@@ -8,7 +8,7 @@
  * Source: Hayashibara, Défago, Yared and Katayama, "The phi accrual failure detector", SRDS 2004, section 4. Akka's
  * detector replaces the normal distribution's tail by a logistic approximation; both are here, named as such.
  */
-import { refuseUnknown } from "../options/errors";
+import { refuseUnknown, checkCount, OptionError } from "../options/errors";
 
 /** The last intervals between heartbeats, oldest first, and when the last heartbeat came (null before the first). */
 export type PhiDetector = {
@@ -35,11 +35,10 @@ export function createPhiDetector(
 ): PhiDetector {
   refuseUnknown("", options, ["window", "minStdDevMs", "firstIntervalMs"]);
   const { window = 1000, minStdDevMs = 50, firstIntervalMs } = options;
-  if (!(Number.isInteger(window) && window >= 1))
-    throw new RangeError(`window is ${window}; it must be a whole number, 1 or more`);
-  if (!(minStdDevMs > 0)) throw new RangeError(`minStdDevMs is ${minStdDevMs}; it must be a time above 0`);
+  checkCount("window", window, 1);
+  if (!(minStdDevMs > 0)) throw new OptionError("minStdDevMs", minStdDevMs, "a time above 0");
   if (firstIntervalMs !== undefined && !(firstIntervalMs > 0)) {
-    throw new RangeError(`firstIntervalMs is ${firstIntervalMs}; it must be a time above 0`);
+    throw new OptionError("firstIntervalMs", firstIntervalMs, "a time above 0");
   }
   const guess = firstIntervalMs === undefined ? [] : [firstIntervalMs * 0.75, firstIntervalMs * 1.25];
   return { intervalsMs: guess, lastHeartbeatMs: null, window, minStdDevMs };

@@ -6,7 +6,7 @@
  * (rendezvous); Lamping and Veach, "A fast, minimal memory, consistent hash algorithm", 2014, figure 1 (jump);
  * Cidon et al., "Copysets: reducing the frequency of data loss in cloud storage", USENIX ATC 2013, section 3.
  */
-import { optionNames, refuseUnknown } from "../options/errors";
+import { optionNames, refuseUnknown, checkCount, OptionError } from "../options/errors";
 import { hash32, hash53 } from "./hash";
 
 /**
@@ -54,10 +54,10 @@ const mask64 = (1n << 64n) - 1n;
  */
 export function jumpHash(key: number | bigint, buckets: number): number {
   if (!(Number.isInteger(buckets) && buckets >= 1 && buckets <= 0x80000000)) {
-    throw new RangeError(`buckets is ${buckets}; it must be a whole number from 1 to 2147483648`);
+    throw new OptionError("buckets", buckets, "a whole number from 1 to 2147483648");
   }
   if (typeof key === "number" && !Number.isSafeInteger(key)) {
-    throw new RangeError(`key is ${key}; it must be a safe integer or a BigInt`);
+    throw new OptionError("key", key, "a safe integer or a BigInt");
   }
   let state = BigInt(key) & mask64;
   let bucket = -1;
@@ -100,9 +100,7 @@ export function copysets(nodes: readonly string[], options: CopysetOptions): rea
       `replicas is ${replicas}; it must be a whole number from 2 to the number of nodes, ${nodes.length}`,
     );
   }
-  if (!(Number.isInteger(scatterWidth) && scatterWidth >= 1)) {
-    throw new RangeError(`scatterWidth is ${scatterWidth}; it must be a whole number, 1 or more`);
-  }
+  checkCount("scatterWidth", scatterWidth, 1);
   const permutations = Math.ceil(scatterWidth / (replicas - 1));
   const groups: Copyset[] = [];
   for (let round = 0; round < permutations; round++) {
@@ -140,7 +138,7 @@ export function chanceOfDataLoss(options: {
       `${name} is ${value}; it must be a whole number from ${least} to the number of nodes, ${nodes}`,
     );
   }
-  if (!(sets >= 0)) throw new RangeError(`sets is ${sets}; it must be 0 or more`);
+  if (!(sets >= 0)) throw new OptionError("sets", sets, "0 or more");
   let dies = 1;
   for (let copy = 0; copy < replicas; copy++) dies *= Math.max(0, down - copy) / (nodes - copy);
   return dies === 1 && sets > 0 ? 1 : -Math.expm1(sets * Math.log1p(-dies)) + 0;

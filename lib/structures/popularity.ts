@@ -4,6 +4,7 @@
  *
  * Source: Breslau et al., "Web caching and Zipf-like distributions: evidence and implications", INFOCOM 1999.
  */
+import { checkCount } from "../options/errors";
 
 /**
  * A function that draws an item, from 0 (the most popular) to `items` − 1, with a chance of 1 / (item + 1) relative to
@@ -15,9 +16,7 @@
  * zipf(2, () => 0.7)(); // → 1
  */
 export function zipf(items: number, random: () => number): () => number {
-  if (!(Number.isInteger(items) && items >= 1)) {
-    throw new RangeError(`items is ${items}; it must be a whole number, 1 or more`);
-  }
+  checkCount("items", items, 1);
   // sums[item] is the popularity of this item and of all before it.
   const sums = new Float64Array(items);
   let total = 0;

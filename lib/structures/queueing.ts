@@ -5,7 +5,7 @@
  * Sources: Kleinrock, "Queueing systems", volume 1, 1975, section 3.2 (M/M/1); Dean and Barroso, "The tail at scale",
  * CACM 56(2), 2013; Mitzenmacher, "The power of two choices in randomized load balancing", IEEE TPDS 12(10), 2001.
  */
-import { optionNames, refuseUnknown } from "../options/errors";
+import { optionNames, refuseUnknown, checkCount, OptionError } from "../options/errors";
 import type { LoadBalancer } from "./load-balancers";
 
 /**
@@ -47,10 +47,8 @@ export function twoChoicesTime(load: number): number {
  * chanceOfAny(0.01, 100).toFixed(2); // → "0.63"
  */
 export function chanceOfAny(chanceEach: number, calls: number): number {
-  if (!(chanceEach >= 0 && chanceEach <= 1))
-    throw new RangeError(`chanceEach is ${chanceEach}; it must be from 0 to 1`);
-  if (!(Number.isInteger(calls) && calls >= 0))
-    throw new RangeError(`calls is ${calls}; it must be a whole number, 0 or more`);
+  if (!(chanceEach >= 0 && chanceEach <= 1)) throw new OptionError("chanceEach", chanceEach, "from 0 to 1");
+  checkCount("calls", calls, 0);
   // By logarithms: 1 − (1 − p)^n loses all its digits where p is small.
   return -Math.expm1(calls * Math.log1p(-chanceEach)) + 0;
 }
@@ -97,8 +95,7 @@ export function simulateBalancing(options: BalancingOptions): number {
     ["requests", requests, 1],
     ["warmUp", warmUp, 0],
   ] as const) {
-    if (Number.isInteger(value) && value >= least) continue;
-    throw new RangeError(`${name} is ${value}; it must be a whole number, ${least} or more`);
+    checkCount(name, value, least);
   }
   if (load === 0) return 1;
   const queues = Array.from({ length: servers }, () => 0);
@@ -125,5 +122,5 @@ export function simulateBalancing(options: BalancingOptions): number {
 
 function requireLoad(load: number): number {
   if (load >= 0 && load < 1) return load;
-  throw new RangeError(`load is ${load}; it must be 0 or more and less than 1`);
+  throw new OptionError("load", load, "0 or more and less than 1");
 }

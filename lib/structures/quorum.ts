@@ -9,6 +9,7 @@
  * and practice", 2014, section 4.3 (joint consensus); Howard, Malkhi and Spiegelman, "Flexible Paxos", OPODIS 2016.
  */
 import { countOf } from "./record";
+import { OptionError } from "../options/errors";
 
 /**
  * How many of `nodes` nodes are a majority: more than half.
@@ -108,7 +109,7 @@ export function quorumPromises(nodes: number, reads: number, writes: number): Qu
     ["writes", writes],
   ] as const) {
     if (Number.isInteger(value) && value >= 1 && value <= nodes) continue;
-    throw new RangeError(`${name} is ${value}; it must be a whole number from 1 to the number of nodes, ${nodes}`);
+    throw new OptionError(name, value, `a whole number from 1 to the number of nodes, ${nodes}`);
   }
   return {
     readsMeetWrites: reads + writes > nodes,

@@ -9,6 +9,7 @@
  */
 import { contextOf, syncVersions, writeVersion } from "./version-vector";
 import type { Version } from "./version-vector";
+import { OptionError } from "../options/errors";
 
 /** Ties of time are broken by the replica's name, so that all replicas drop the same one. */
 export type LwwRegister<Value> = {
@@ -36,7 +37,7 @@ export function writeLww<Value>(
   const written = { value, time, replica };
   if (register === null) return written;
   if (register.time === time && register.replica === replica) {
-    throw new RangeError(`time is ${time}; it must be a time that ${replica} has not used for an earlier write`);
+    throw new OptionError("time", time, `a time that ${replica} has not used for an earlier write`);
   }
   return mergeLww(register, written);
 }

@@ -11,7 +11,7 @@
  * tables 1 and 2. As there, a call's usefulness is judged by what the called knew when the cycle began, and a useful
  * call sets the counter back.
  */
-import { optionNames, refuseUnknown } from "../options/errors";
+import { optionNames, refuseUnknown, checkCount, OptionError } from "../options/errors";
 /** When a caller loses interest. */
 export interface RumourOptions {
   /** How many nodes, 2 or more. Default 1000. */
@@ -44,9 +44,8 @@ export interface RumourOutcome {
 export function spreadRumour(options: RumourOptions, random: () => number): RumourOutcome {
   refuseUnknown("", options, allOptions);
   const { nodes = 1000, k, judging = "feedback", stopping = "counter" } = options;
-  if (!(Number.isInteger(nodes) && nodes >= 2))
-    throw new RangeError(`nodes is ${nodes}; it must be a whole number, 2 or more`);
-  if (!(k >= 1)) throw new RangeError(`k is ${k}; it must be 1 or more`);
+  checkCount("nodes", nodes, 2);
+  if (!(k >= 1)) throw new OptionError("k", k, "1 or more");
   const knew = new Uint8Array(nodes);
   const counts = new Float64Array(nodes);
   knew[0] = 1;

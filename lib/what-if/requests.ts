@@ -25,6 +25,7 @@ import { differencesBetween } from "./difference";
 import type { RunChange } from "./intervention";
 import type { ChangedRun, Difference, NextStep, OtherPart, WhatIfAnswer, WhatIfRequest } from "./messages";
 import { timeAfter } from "./moment";
+import { OptionError } from "../options/errors";
 
 /** A run that a cell shows, or a future of it. */
 interface Subject extends ShownRun, Changed {
@@ -73,7 +74,7 @@ function answerAbout(subject: Subject, request: WhatIfRequest): WhatIfAnswer {
     return subject.changes.length > 0 ? futureOf(subject) : partOf(run, { ...playerModel(run, options), whole: true });
   if (part) return partAround(subject, event, part === "before" ? original : run);
   if (run.trace.events[event] === undefined)
-    throw new RangeError(`event is ${event}; it must be from 0 to ${run.trace.events.length - 1}`);
+    throw new OptionError("event", event, `from 0 to ${run.trace.events.length - 1}`);
   if (isSimulation(run)) {
     if (outlook) throw new RangeError("This run is simulated: you can change its faults, but not choose its steps.");
     const at = timeAfter(run.trace, event);

@@ -2,12 +2,14 @@
 import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { isObject, parseNotebook } from "../../app/notebook/nbformat";
-import type { Cell, Json, JsonObject, Notebook } from "../../app/notebook/nbformat";
+import { parseNotebook } from "../../app/notebook/nbformat";
+import type { Cell, Notebook } from "../../app/notebook/nbformat";
 import { isNumbered } from "../../app/course/numbered";
 import { text } from "../../app/notebook/canonical";
 import { exerciseOf } from "../../app/notebook/exercise";
 import { readNotebook } from "../../app/notebook/notebook";
+import type { Json, JsonObject } from "../../app/notebook/json";
+import { isObject } from "../../app/notebook/json";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 

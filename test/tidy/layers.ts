@@ -3,12 +3,13 @@ import { posix } from "node:path";
 import { importsOf, problemAt } from "./source";
 import type { Problem, TextFile } from "./source";
 
-/** What every layer stands on: what a protocol is, plain data, one step of a node, and the checks of options. */
-const bottom = ["protocol", "model", "step", "options"];
+/** What every layer stands on: what a protocol is, plain data, one step of a node, options, and words. */
+const bottom = ["protocol", "model", "step", "options", "text"];
 
 /** Each layer of lib/ and the layers below it that it may import; its own files always. */
 const layers: Readonly<Record<string, readonly string[]>> = {
   bundler: [],
+  text: [],
   protocol: ["model"],
   model: ["protocol", "options"],
   options: ["protocol", "model"],

@@ -1,11 +1,12 @@
 /** The rules for notebooks: a good chapter passes, and each fault is found by name. */
 import { describe, expect, test } from "vitest";
 import { formatNotebook } from "../../app/notebook/nbformat";
-import type { Cell, Json, Notebook } from "../../app/notebook/nbformat";
+import type { Cell, Notebook } from "../../app/notebook/nbformat";
 import { canonicalNotebook } from "../../app/notebook/canonical";
 import { fromText } from "../../app/notebook/text-form";
 import { nbformatFaults } from "./nbformat";
 import { notebookForm } from "./notebooks";
+import type { Json } from "../../app/notebook/json";
 
 const chapter = `---
 id: 05-two-generals

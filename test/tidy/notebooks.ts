@@ -1,13 +1,15 @@
 /** The form of a committed chapter. */
 import { basename } from "node:path";
-import { formatNotebook, isObject, parseNotebook } from "../../app/notebook/nbformat";
-import type { Cell, Json, JsonObject, Notebook } from "../../app/notebook/nbformat";
+import { formatNotebook, parseNotebook } from "../../app/notebook/nbformat";
+import type { Cell, Notebook } from "../../app/notebook/nbformat";
 import { galleryId } from "../../app/course/numbered";
 import { canonicalNotebook, text } from "../../app/notebook/canonical";
 import { tagsOf } from "../../app/notebook/run";
 import { nbformatFaults } from "./nbformat";
 import { importsOf } from "./source";
 import type { Problem, TextFile } from "./source";
+import type { Json, JsonObject } from "../../app/notebook/json";
+import { isObject } from "../../app/notebook/json";
 
 const bytesMax = 1.5 * 1024 * 1024;
 const codeLinesMax = 25;

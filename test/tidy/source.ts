@@ -18,9 +18,6 @@ export interface Problem {
   readonly message: string;
 }
 
-/** A rule looks at one file at a time. */
-export type Rule = (file: TextFile) => Problem[];
-
 export const describeProblem = ({ path, line, message }: Problem): string => `${path}:${line}: ${message}`;
 
 const skipped = new Set(["node_modules", "dist", "coverage"]);

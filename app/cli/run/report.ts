@@ -1,7 +1,5 @@
 /** What `distlab run` says about a notebook: a line when all is well, and what a person needs when it is not. */
 import { stripVTControlCharacters } from "node:util";
-import type { Json } from "../../notebook/nbformat";
-import { isObject } from "../../notebook/nbformat";
 import { text } from "../../notebook/canonical";
 import { describeDifference } from "../../notebook/compare";
 import { shownText } from "../../notebook/shown";
@@ -10,6 +8,8 @@ import { counted, duration } from "../terminal";
 import type { Writer } from "../terminal";
 import { codeCells, isOk } from "./result";
 import type { RunResult } from "./result";
+import { isObject } from "../../notebook/json";
+import type { Json } from "../../notebook/json";
 
 const sourceLinesMax = 30;
 const errorLinesMax = 20;

@@ -7,10 +7,11 @@ import { dirname, join } from "node:path";
 import { grading } from "distlab";
 import { makeFolder, readIfPresent, writeAtomically } from "../../work/disk/files";
 import { Checkout } from "../../course/git";
-import { formatNotebook, isObject, parseNotebook } from "../../notebook/nbformat";
-import type { Json, JsonObject } from "../../notebook/nbformat";
+import { formatNotebook, parseNotebook } from "../../notebook/nbformat";
 import { exerciseOf } from "../../notebook/exercise";
 import { readNotebook } from "../../notebook/notebook";
+import type { Json, JsonObject } from "../../notebook/json";
+import { isObject } from "../../notebook/json";
 
 /** @returns what was changed, or is left to do, in sentences */
 export async function follow(root: string, id: string): Promise<readonly string[]> {

@@ -5,7 +5,7 @@
  * submission_metadata.yml tells whose each folder is.
  */
 import { parseAllDocuments } from "yaml";
-import { isObject } from "../../notebook/nbformat";
+import { isObject } from "../../notebook/json";
 
 /** What a platform made of the name of a learner's file or folder. */
 export interface PlatformName {

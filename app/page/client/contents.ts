@@ -4,9 +4,10 @@
  * refusal, so the page looks at the file's date first, as JupyterLab does.
  */
 import type { Notebook } from "../../notebook/notebook";
-import { isObject, readNotebook, writeNotebook } from "../../notebook/notebook";
+import { readNotebook, writeNotebook } from "../../notebook/notebook";
 import type { NotebookModel } from "../../work/readers-work";
 import { readersWork } from "./settings";
+import { isObject } from "../../notebook/json";
 
 /** Which state of a file an edit is based on. */
 export interface Version {

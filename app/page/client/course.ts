@@ -5,21 +5,18 @@ import { readersWork, request } from "./settings";
 
 export { titleFromId } from "./title";
 
-export type { ExerciseSave } from "../../work/answers";
 export type {
   Chapter,
   ChapterProgress,
   CourseMap,
   Execution,
   ExerciseFile,
-  ExerciseReset,
   ExerciseResult,
   ExerciseState,
   Findable,
   KeptText,
   LastCheck,
   Prediction,
-  ProgressChange,
   SettledPrediction,
   ShownSolution,
   TypeFault,

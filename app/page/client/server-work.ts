@@ -6,11 +6,11 @@ import type { Chapter, CourseMap, ExerciseFile } from "../../course/contract";
 import { hasPage } from "../../course/numbered";
 import { inReadingOrder } from "../../course/reading-order";
 import type { NotebookModel, ReadersWork } from "../../work/readers-work";
-import { isObject } from "../../notebook/notebook";
 import { RequestError } from "./request-error";
 import { request } from "./server-request";
 import { titleFromId } from "./title";
 import { escapePath, type RequestOptions } from "./address";
+import { isObject } from "../../notebook/json";
 
 /** @throws RequestError for anything but 2xx */
 const ask = async <Answer>(path: string, method = "GET", options: RequestOptions = {}): Promise<Answer> =>

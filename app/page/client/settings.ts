@@ -4,8 +4,6 @@ import { isSite } from "./site/site";
 import { base } from "./address";
 import type { RequestOptions } from "./address";
 
-export { RequestError } from "./request-error";
-
 type Server = typeof import("./server");
 
 let loaded: Server | null = null;

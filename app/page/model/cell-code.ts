@@ -1,7 +1,8 @@
 /** A notebook's cells as the analysis of what they need sees them. */
 import type { CellCode } from "../../notebook/needs/needs";
-import { isObject, type Cell, type Notebook, type Output } from "../../notebook/notebook";
+import { type Cell, type Notebook, type Output } from "../../notebook/notebook";
 import { controlsIn } from "./control";
+import { isObject } from "../../notebook/json";
 
 /** Ids of the cells that a cell's metadata says it needs. */
 function needsOf(cell: Cell): readonly string[] {

@@ -3,7 +3,8 @@
  * output itself: so it is saved with the notebook, it is there after a reload, and other tabs get it.
  */
 import { controlMime } from "../../notebook/display";
-import { isObject, type Json, type JsonObject, type Output } from "../../notebook/notebook";
+import { type Output } from "../../notebook/notebook";
+import { isObject, type Json, type JsonObject } from "../../notebook/json";
 
 interface Common {
   /** What stands in the code. */

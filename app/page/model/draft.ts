@@ -3,8 +3,9 @@
  * a crashed tab loses nothing. Only texts are kept, not outputs, so that it is small enough to be written at each key.
  */
 import type { Ancestor } from "../../notebook/merge";
-import type { Cell, JsonObject, Notebook } from "../../notebook/notebook";
-import { isObject } from "../../notebook/notebook";
+import type { Cell, Notebook } from "../../notebook/notebook";
+import { isObject } from "../../notebook/json";
+import type { JsonObject } from "../../notebook/json";
 
 export interface Draft {
   /** The cells' texts at the last save: what `cells` is a change of. */

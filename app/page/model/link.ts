@@ -8,7 +8,7 @@ import type { RunChange } from "../../../lib/what-if/intervention";
 import type { ChangedRun } from "../../../lib/what-if/messages";
 import { fingerprintOf } from "../../notebook/needs/fingerprint";
 import { linkAddress, type LinkAddress } from "./link-address";
-import { isObject, type JsonObject } from "../../notebook/notebook";
+import { isObject, type JsonObject } from "../../notebook/json";
 
 const version = "2";
 

@@ -2,8 +2,10 @@
  * How a cell's outputs grow with the kernel's messages: text of one stream is joined, a display with an id can be
  * updated later from any cell, and a clearing may wait for the next output so that an animation does not flicker.
  */
-import type { JsonObject, Notebook, Output } from "../../notebook/notebook";
-import { isObject, joined, readBundle } from "../../notebook/notebook";
+import type { Notebook, Output } from "../../notebook/notebook";
+import { joined, readBundle } from "../../notebook/notebook";
+import { isObject } from "../../notebook/json";
+import type { JsonObject } from "../../notebook/json";
 
 export interface OutputState {
   readonly outputs: readonly Output[];

@@ -2,9 +2,10 @@
 import { nothingRun, planOf, snapshots, type CellCode } from "../../notebook/needs/needs";
 import { asOutputs, movedControls } from "./control";
 import type { Sent, SentCell } from "./link";
-import { isObject, type Notebook } from "../../notebook/notebook";
+import { type Notebook } from "../../notebook/notebook";
 import { change, indexOf, insertAt } from "./operations";
 import { codeOf } from "./cell-code";
+import { isObject } from "../../notebook/json";
 
 const noNotebook: Notebook = { cells: [], metadata: {}, formatMinor: 5 };
 

@@ -12,7 +12,7 @@ import {
   vegaMime,
 } from "../../notebook/display";
 import type { Mark } from "../model/errors";
-import { isObject, joined, type Json, type MimeBundle, type Output } from "../../notebook/notebook";
+import { joined, type MimeBundle, type Output } from "../../notebook/notebook";
 import type { Settlement } from "../../notebook/prediction";
 import { surroundings } from "../surroundings";
 import type { WhatIf } from "../state/what-if";
@@ -26,6 +26,7 @@ import { StillRun } from "../player/still";
 import { PredictOutput } from "./predict";
 import { ShadowContent, type Size } from "./shadow";
 import { TextOutput } from "./text";
+import { isObject, type Json } from "../../notebook/json";
 
 export interface OutputContext {
   readonly cellId: string;

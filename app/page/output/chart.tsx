@@ -2,12 +2,12 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { isNotLoaded } from "../client/connected";
-import type { JsonObject } from "../../notebook/notebook";
 import { presenting } from "../state/presenting";
 import { theme } from "../theme";
 import { loadCharts } from "./load-vega";
 import { useNear } from "./use-near";
 import type { Room } from "./vega";
+import type { JsonObject } from "../../notebook/json";
 
 type Drawn = "waiting" | "drawn" | { readonly failed: string };
 

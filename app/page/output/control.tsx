@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import { withUnit } from "../../../lib/draw/units";
 import { readControl, type Choice, type Control, type Slider } from "../model/control";
-import type { Json } from "../../notebook/notebook";
+import type { Json } from "../../notebook/json";
 
 /** `isHeld`: the reader has not let go yet. */
 export type OnMove = (value: Control["value"], isHeld: boolean) => void;

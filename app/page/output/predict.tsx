@@ -8,13 +8,13 @@ import { useState } from "preact/hooks";
 import { confidences } from "../../course/calibration";
 import { announce } from "../announcer";
 import * as course from "../client/course";
-import type { Json } from "../../notebook/notebook";
 import { readPrediction, todaysWords } from "../../notebook/prediction";
 import type { Question, Settlement } from "../../notebook/prediction";
 import { notePrediction, predictionsMade } from "../state/predictions";
 import { presenting } from "../state/presenting";
 import { Hands } from "./hands";
 import { Words } from "./words";
+import type { Json } from "../../notebook/json";
 
 /** How sure: from a coin's toss to certain. */
 function Confidence({ onChoose }: { onChoose: (confidence: number) => void }): JSX.Element {

@@ -5,7 +5,7 @@
 import embed, { type VisualizationSpec } from "vega-embed";
 import { recoloured } from "../../../lib/draw/chart/recolour";
 import { wrapped } from "../../../lib/draw/measure";
-import { isObject, type Json, type JsonObject } from "../../notebook/notebook";
+import { isObject, type Json, type JsonObject } from "../../notebook/json";
 
 /** Loads nothing, and remembers that it was asked to; links lead out to the web only, in a window of their own. */
 class NoLoader {

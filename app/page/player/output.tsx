@@ -7,7 +7,6 @@ import type { ComponentChildren, JSX, RefObject } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import type { RunLines } from "../../../lib/lines/model";
-import { isObject } from "../../notebook/notebook";
 import { announce } from "../announcer";
 import { whenIdleAfterRun } from "../near";
 import { useNear } from "../output/use-near";
@@ -19,6 +18,7 @@ import { FutureHead, spokenOf } from "./future";
 import type { LongRuns, PageAdditions, PagePlayer, Runs } from "./page-player";
 import { ThingMenu, type Clicked } from "./thing-menu";
 import { WhatIfOffer } from "./what-if";
+import { isObject } from "../../notebook/json";
 
 const loadCode = (): Promise<typeof import("../lines/beside")> => import("../lines/beside");
 /** If it fails, the page says so when the code is wanted. */

@@ -5,11 +5,12 @@ import Markdown, { type MarkdownIt } from "markdown-it";
 import footnote from "markdown-it-footnote";
 import { hasPage } from "../../course/numbered";
 import { codeColours } from "../editor/theme";
-import { isObject, joined, type JsonObject } from "../../notebook/notebook";
+import { joined } from "../../notebook/notebook";
 import { slug } from "../../notebook/outline";
 import { addressOf } from "../state/address";
 import { mathRules, renderMath } from "./math";
 import { surroundings } from "../surroundings";
+import { isObject, type JsonObject } from "../../notebook/json";
 
 function makeMarkdown(): MarkdownIt {
   const markdown = new Markdown({ html: true, linkify: true, typographer: false });

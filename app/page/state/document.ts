@@ -5,9 +5,10 @@
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
 import { emptyHistory, redo, remember, undo, type History } from "../model/history";
 import { asOutputs } from "../model/control";
-import type { Cell, CellKind, JsonObject, Notebook } from "../../notebook/notebook";
+import type { Cell, CellKind, Notebook } from "../../notebook/notebook";
 import { emptyCell } from "../../notebook/notebook";
 import * as operations from "../model/operations";
+import type { JsonObject } from "../../notebook/json";
 
 export type Mode = "command" | "edit";
 

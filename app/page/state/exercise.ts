@@ -5,9 +5,9 @@
 import { signal } from "@preact/signals";
 import * as course from "../client/course";
 import { reasonOf } from "../model/errors";
-import { isObject } from "../../notebook/notebook";
 import { DraftStore } from "./drafts";
 import { ownKey } from "./own-key";
+import { isObject } from "../../notebook/json";
 
 export type ExerciseState =
   | { readonly kind: "loading" }

@@ -4,9 +4,9 @@
  */
 import type { ChapterKernel, Said } from "../client/kernel";
 import * as course from "../client/course";
-import { isObject } from "../../notebook/notebook";
 import type { ChapterDocument } from "./document";
 import type { Runner } from "./runner";
+import { isObject } from "../../notebook/json";
 
 interface Parsed {
   readonly id: string;

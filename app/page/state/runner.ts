@@ -6,11 +6,12 @@ import { signal, type ReadonlySignal } from "@preact/signals";
 import { forgetTarget } from "../../kernel/asked";
 import type { ChapterKernel, Message, RunOutcome } from "../client/kernel";
 import { controlsIn, redrawn } from "../model/control";
-import { isObject, type Cell, type Output } from "../../notebook/notebook";
+import { type Cell, type Output } from "../../notebook/notebook";
 import { change } from "../model/operations";
 import { noOutputs, receive, updateDisplay, type OutputState } from "../model/outputs";
 import type { ChapterDocument } from "./document";
 import type { Freshness } from "./freshness";
+import { isObject } from "../../notebook/json";
 
 export type Run =
   | { readonly kind: "queued" }

@@ -8,12 +8,13 @@ import { announce } from "../announcer";
 import { courseText } from "../client/course";
 import { checksumOf } from "../model/link";
 import { linkIn } from "../model/link-address";
-import { isObject, readNotebook } from "../../notebook/notebook";
+import { readNotebook } from "../../notebook/notebook";
 import { failureIn, galleryId } from "../../course/numbered";
 import { send } from "./copy-link";
 import { courseCell, openLinked, type LinkedCode } from "./linked";
 import type { WhatIf } from "./what-if";
 import type { Notice } from "./chapter-parts";
+import { isObject } from "../../notebook/json";
 
 export class Stage {
   /** Code that is not the course's is `held` until the reader wants it to run. */

@@ -2,8 +2,8 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { surroundings } from "../surroundings";
-import type { JsonObject } from "../../notebook/notebook";
 import { renderProse } from "../prose/markdown";
+import type { JsonObject } from "../../notebook/json";
 
 export function Prose({
   source,

@@ -3,9 +3,10 @@ import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { outline, type Heading } from "../../notebook/outline";
 import { galleryId } from "../../course/numbered";
-import { isObject, type Notebook } from "../../notebook/notebook";
+import { type Notebook } from "../../notebook/notebook";
 import { addressOf, route, stepTo } from "../state/route";
 import { goToSection } from "./arrival";
+import { isObject } from "../../notebook/json";
 
 /** The address of the section that is in view. */
 export const sectionInView = signal<string | null>(null);

@@ -5,7 +5,8 @@ import type { Notebook } from "../../notebook/notebook";
 import { cellMarks } from "../chapter-marks";
 import type { ChapterBase } from "../chapter-marks";
 import { digest } from "./files";
-import { isObject, parseNotebook } from "../../notebook/nbformat";
+import { parseNotebook } from "../../notebook/nbformat";
+import { isObject } from "../../notebook/json";
 
 /** A short digest of a cell's text. */
 export const markOf = (text: string): string => createHash("sha256").update(text).digest("hex").slice(0, 8);

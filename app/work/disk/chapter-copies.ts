@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { baseOf, isChapter, markOf } from "./chapter-base";
 import type { ChapterBase } from "../chapter-marks";
 import { digest, exclusively, keepAside, makeFolder, readIfPresent, writeAtomically } from "./files";
-import { isObject } from "../../notebook/nbformat";
 import { copiesFolder, type Places } from "../../course/places";
 import { renewCopy, type ChapterText, type CopyBase, type CopyPlace } from "../renew-copy";
+import { isObject } from "../../notebook/json";
 
 export class ChapterCopies implements CopyPlace {
   constructor(private readonly places: Places) {}

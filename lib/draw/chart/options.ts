@@ -1,6 +1,6 @@
 /** What charts can be told, and the checks of it. */
 import { ownField } from "../../model/data";
-import { optionNames, refuseUnknown } from "../../options/errors";
+import { optionNames, refuseUnknown, checkWithin } from "../../options/errors";
 import { list } from "../words";
 import { titleOf } from "../table";
 
@@ -133,15 +133,9 @@ export function checkRows(rows: unknown): asserts rows is readonly ChartRow[] {
 export function checkSizes(options: ChartOptions): void {
   refuseUnknown("", options, chartOptions);
   const { width, height, bins } = options;
-  within("width", width, 160, 1600);
-  within("height", height, 80, 1200);
-  within("bins", bins, 1, 500);
-}
-
-function within(name: string, value: number | undefined, least: number, most: number): void {
-  if (value !== undefined && !(value >= least && value <= most)) {
-    throw new RangeError(`${name} is ${value}; it must be from ${least} to ${most}`);
-  }
+  checkWithin("width", width, 160, 1600);
+  checkWithin("height", height, 80, 1200);
+  checkWithin("bins", bins, 1, 500);
 }
 
 /** The number in a row; true and false are 1 and 0, and null is no value. */

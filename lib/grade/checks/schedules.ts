@@ -15,6 +15,7 @@ import { dataText } from "../feedback/difference";
 import { Wrong } from "../exercise";
 import type { Check, Outcome } from "../exercise";
 import { impossibleCase, longCase, scheduleText } from "../feedback/schedule-text";
+import { counted } from "../../text/plural";
 
 /** The check of an answer that is a schedule. */
 export interface ScheduleOptions extends CheckOptions {
@@ -130,7 +131,7 @@ export function possible({ exported = "schedule", wrong, kinds, forbidden, ...ch
       }
       // Without properties the run does not end where something goes wrong.
       play({ ...wrong, properties: [] }, moves, exported);
-      return `${moves.length} move${moves.length === 1 ? "" : "s"}`;
+      return counted(moves.length, "move");
     },
   });
 }
@@ -203,7 +204,7 @@ function movesOf(answer: Answer, exported: string): readonly Move[] {
 const notAllowed = (place: string, value: Data, allowed: string): Wrong =>
   new Wrong({ message: `${place} is ${dataText(value)}; it must be ${allowed}` });
 
-const events = (count: number): string => `${count} event${count === 1 ? "" : "s"}`;
+const events = (count: number): string => counted(count, "event");
 
 /** What the clients were told last; whoever looks for a wrong answer wants to know which ones there were. */
 function answersIn({ trace }: ScheduledRun): string {

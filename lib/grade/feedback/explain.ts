@@ -1,5 +1,6 @@
 /** A result in words, for a terminal and for whoever has no pictures. */
 import type { CheckResult, ExerciseResult, ShownRun } from "../result";
+import { counted } from "../../text/plural";
 
 /** How words are set off; plain by default. */
 export interface Emphasis {
@@ -139,7 +140,7 @@ function runLines(run: ShownRun, title: string, { full, diagram, seeAll }: Manne
 
 /** What stands above a failing run. A schedule was the learner's choice: it is played as it is, right or wrong. */
 export function runTitle({ size }: Pick<ShownRun, "size">, kind: CheckResult["kind"]): string {
-  const events = `${size} event${size === 1 ? "" : "s"}`;
+  const events = counted(size, "event");
   if (kind === "schedule") return `Your schedule, ${events}:`;
   if (size === 0) return "It fails at start-up, before any message arrives or timer fires.";
   return `The ${kind === "example" ? "" : "smallest "}run that shows the problem, ${events}:`;

@@ -1,6 +1,6 @@
 /** The store as real processes, measured: for cells, which tag themselves `real-time`. */
-import { optionNames, refuseUnknown } from "../../options/errors";
-import { askProgram, checkWhole } from "../programs";
+import { optionNames, refuseUnknown, checkWhole } from "../../options/errors";
+import { askProgram } from "../programs";
 import type { ClusterFigures } from "./figures";
 
 /** How `measureCluster` goes. */

@@ -5,6 +5,7 @@
  * Source: NIST SP 800-38D (2007). Simplified: the key is the hash of a text. A real program takes random bytes as its
  * key, and usually leaves all of this to TLS.
  */
+import { OptionError } from "../../options/errors";
 
 const nonceBytes = 12;
 
@@ -50,7 +51,7 @@ async function imported(key: string) {
 /** The message's number as the bytes that make its encryption unique. */
 function nonce(number: number): Uint8Array {
   if (!Number.isSafeInteger(number) || number < 0) {
-    throw new RangeError(`number is ${number}; it must be a whole number, 0 or more`);
+    throw new OptionError("number", number, "a whole number, 0 or more");
   }
   const bytes = new Uint8Array(nonceBytes);
   new DataView(bytes.buffer).setBigUint64(nonceBytes - 8, BigInt(number));

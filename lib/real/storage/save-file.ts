@@ -16,6 +16,7 @@ import type { Difference } from "./difference";
 import { realDisk } from "./disk";
 import type { Disk, OpenFile } from "./disk";
 import { confirmation, CorruptSaveError, encodeRecord, scanRecords } from "./save-format";
+import { OptionError } from "../../options/errors";
 
 export interface SaveFileOptions {
   readonly path: string;
@@ -210,9 +211,9 @@ function record(content: unknown, confirmed: number, place: number): Uint8Array 
 function withDefaults(given: SaveFileOptions): Required<SaveFileOptions> {
   const options = { groupCommit: true, compactAtFactor: 8, compactFromBytes: 1024 * 1024, disk: realDisk, ...given };
   const { compactAtFactor, compactFromBytes } = options;
-  if (!(compactAtFactor >= 2)) throw new RangeError(`compactAtFactor is ${compactAtFactor}; it must be 2 or more`);
+  if (!(compactAtFactor >= 2)) throw new OptionError("compactAtFactor", compactAtFactor, "2 or more");
   if (!(compactFromBytes >= 0)) {
-    throw new RangeError(`compactFromBytes is ${compactFromBytes}; it must be 0 or more`);
+    throw new OptionError("compactFromBytes", compactFromBytes, "0 or more");
   }
   return options;
 }

@@ -6,6 +6,7 @@ import { totalmem } from "node:os";
 import { getHeapStatistics } from "node:v8";
 import { isCountedOnly } from "../counted";
 import type { Limits, Progress, SearchSetting } from "./options";
+import { StatusLine } from "../../text/status-line";
 
 /** Why an exploration ended before everything was explored. */
 export type Stop = "violation" | "states" | "depth" | "time" | "memory" | "interrupt";
@@ -56,7 +57,7 @@ export class Gauge {
   private nextMemoryMs = 0;
   private readonly heapBytesMax: number;
   private readonly bytesMax: number;
-  private printed = false;
+  private readonly line = new StatusLine();
 
   constructor(
     private readonly limits: Limits,
@@ -105,20 +106,18 @@ export class Gauge {
     if (milliseconds < this.nextProgressMs) return;
     this.nextProgressMs = milliseconds + progressEveryMs;
     if (this.onProgress) this.onProgress({ ...progress(), milliseconds });
-    else if (milliseconds > quietAtFirstMs && process.stderr.isTTY) this.print(progress());
+    else if (milliseconds > quietAtFirstMs) this.print(progress());
   }
 
   private print({ distinct, waiting, depth }: Omit<Progress, "milliseconds">): void {
     const rate = Math.round((distinct / this.milliseconds) * 1000);
     const line = `exploring: ${grouped(distinct)} states, ${grouped(waiting)} waiting, depth ${depth}, ${grouped(rate)} per second`;
-    process.stderr.write(`\r\u001b[K${line}`);
-    this.printed = true;
+    this.line.show(line);
   }
 
   /** Takes the line of progress away. */
   clear(): void {
-    if (this.printed) process.stderr.write("\r\u001b[K");
-    this.printed = false;
+    this.line.clear();
   }
 }
 

@@ -15,6 +15,7 @@ import type { Outcome } from "./handlers";
 import type { Setting } from "./options";
 import type { Path } from "./subject";
 import type { Doing, ProtocolRows } from "./protocol-rows";
+import { counted } from "../../text/plural";
 
 /** Tells a path, of which `wayOn` is the last part. */
 export function tell(
@@ -298,7 +299,7 @@ function drawn({ choices, effectsKept }: Outcome): { choices?: readonly number[]
 export function describe(setting: Setting): string {
   const names = [...new Set(setting.protocols.map((protocol) => protocol.name))].join(" + ");
   const count = setting.nodes.length;
-  const parts = [`${names}, ${count} ${count === 1 ? "node" : "nodes"}`, `${setting.time} time`];
+  const parts = [`${names}, ${counted(count, "node")}`, `${setting.time} time`];
   parts.push(`${setting.network} network`);
   for (const [fault, bound] of Object.entries(setting.faults) as [keyof FaultBounds, Bound | undefined][]) {
     if (bound !== undefined && bound !== 0) parts.push(boundText(bound, faultWords[fault]));
@@ -329,5 +330,5 @@ function boundText(bound: Bound, word: Word): string {
 
 function countText(most: number, [one, many]: Word): string {
   if (most === Infinity) return `any number of ${many}`;
-  return `at most ${most} ${most === 1 ? one : many}`;
+  return `at most ${counted(most, one, many)}`;
 }

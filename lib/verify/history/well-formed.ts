@@ -2,6 +2,7 @@
 import { canonical, sameData } from "../../model/data";
 import { printed } from "../../options/errors";
 import type { Data, Operation } from "../../protocol";
+import { counted } from "../../text/plural";
 
 /** @throws RangeError or TypeError that names the first operation that is wrong, and what is wrong with it */
 export function assertHistory(history: readonly Operation[]): void {
@@ -51,7 +52,7 @@ function onMissingResults(history: readonly Operation[]): string | undefined {
   const first = history.findIndex(isSilent);
   if (first < 0) return undefined;
   const others = history.filter(isSilent).length - 1;
-  const more = others === 0 ? "" : `, and so did ${others} other${others === 1 ? "" : "s"}`;
+  const more = others === 0 ? "" : `, and so did ${counted(others, "other")}`;
   return (
     `history[${first}] returned without a result (${named(history, first)})${more}: any answer would do. ` +
     "If it found nothing, its result is null"

@@ -7,8 +7,9 @@ import { readMutant } from "../../../app/grade/mutants/read";
 import { KernelClient } from "../../../app/kernel/client";
 import { parseNotebook } from "../../../app/notebook/nbformat";
 import { exerciseIds } from "../../../lib/grade/loader";
-import type { Cell, JsonObject } from "../../../app/notebook/nbformat";
+import type { Cell } from "../../../app/notebook/nbformat";
 import { schemaFaults } from "./formats/schemas";
+import type { JsonObject } from "../../../app/notebook/json";
 
 const root = join(import.meta.dirname, "../../..");
 const id = "05-two-generals/idempotent-receiver";

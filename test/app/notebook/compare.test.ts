@@ -1,10 +1,10 @@
 /** Comparing outputs: what is normalised, what is not, and how a difference is told. */
 import { homedir, tmpdir } from "node:os";
 import { describe, expect, test } from "vitest";
-import type { Json } from "../../../app/notebook/nbformat";
 import { compareOutputs, describeDifference } from "../../../app/notebook/compare";
 import type { ComparisonMode } from "../../../app/notebook/compare";
 import { normaliseText, pathCleaner } from "../../../app/notebook/normalise";
+import type { Json } from "../../../app/notebook/json";
 
 const root = "/srv/course";
 const cleanPaths = pathCleaner(root);

@@ -1,12 +1,12 @@
 /** Running a notebook: order, failures, tags, comparison and the executed copy, with a kernel made for the test. */
 import { describe, expect, test } from "vitest";
 import { formatNotebook } from "../../../app/notebook/nbformat";
-import type { Json } from "../../../app/notebook/nbformat";
 import { compareOutputs } from "../../../app/notebook/compare";
 import { pathCleaner } from "../../../app/notebook/normalise";
 import { keepUnchanged, runNotebook } from "../../../app/notebook/run";
 import type { CellResult, Progress } from "../../../app/notebook/run";
 import { fromText } from "../../../app/notebook/text-form";
+import type { Json } from "../../../app/notebook/json";
 
 const cleanPaths = pathCleaner("/srv/course");
 const stdout = (text: string): Json => ({ output_type: "stream", name: "stdout", text });

@@ -2,9 +2,10 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { formatNotebook, parseNotebook } from "../../../app/notebook/nbformat";
-import type { Json, Notebook } from "../../../app/notebook/nbformat";
+import type { Notebook } from "../../../app/notebook/nbformat";
 import { canonicalNotebook } from "../../../app/notebook/canonical";
 import { fromText, TextFormError, toText } from "../../../app/notebook/text-form";
+import type { Json } from "../../../app/notebook/json";
 
 const chapter = `---
 id: 05-two-generals

@@ -2,9 +2,10 @@
 import { describe, expect, test, vi } from "vitest";
 import { controlAt, controlsIn, redrawn, withValue } from "../../../app/page/model/control";
 import { controlMime } from "../../../app/notebook/display";
-import type { Json, Output } from "../../../app/notebook/notebook";
+import type { Output } from "../../../app/notebook/notebook";
 import { ChapterDocument } from "../../../app/page/state/document";
 import { Redraw } from "../../../app/page/state/redraw";
+import type { Json } from "../../../app/notebook/json";
 
 const slider = (value: number, more: Record<string, Json> = {}): Output => ({
   kind: "display",

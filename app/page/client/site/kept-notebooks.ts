@@ -4,11 +4,12 @@ import { isFields, type Fields } from "../../../work/fields";
 import type { Notebook as SavedNotebook } from "../../../notebook/nbformat";
 import { fingerprintOf } from "../../../notebook/needs/fingerprint";
 import { when } from "../../model/dates";
-import { isObject, readNotebook, unused, type Notebook } from "../../../notebook/notebook";
+import { readNotebook, unused, type Notebook } from "../../../notebook/notebook";
 import { titleFromId } from "../title";
 import { keepText } from "../../../work/kept";
 import type { TextFile } from "../../../work/text-store";
 import { readersStore, readFields, siteText } from "./site";
+import { isObject } from "../../../notebook/json";
 
 /** What the reader's copies of chapters began as, by the chapters' paths. */
 export const basesPath = ".distlab/chapter-bases.json";

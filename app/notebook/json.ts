@@ -1,0 +1,7 @@
+/** JSON as a notebook holds it. */
+export type Json = null | boolean | number | string | readonly Json[] | { readonly [field: string]: Json };
+export type JsonObject = { readonly [field: string]: Json };
+
+export function isObject(value: unknown): value is JsonObject {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}

@@ -1,0 +1,167 @@
+/**
+ * Options listed once, as a table: `{ retryMs: option.time.or(200) }`. The table gives the type of what a caller writes
+ * (`OptionsOf`), the type of what the code sees (`ConfigOf`), the defaults, the checks and the errors.
+ * Where tables are joined, say the type (`typeof one & typeof other`): an inferred one loses the options' comments.
+ */
+import { checkOneOf, refuseUnknown, OptionError } from "./errors";
+import { members } from "../protocol";
+import type { Millis, NodeId } from "../protocol";
+
+/** A time that is drawn from a range. */
+export type Range = readonly [min: Millis, max: Millis];
+
+/** The options that stand higher in the table, checked and with their defaults. */
+type Earlier = { readonly [name: string]: unknown };
+
+/** For a default or a check that depends on the option `members`. */
+export type Members = { readonly members: readonly NodeId[] };
+
+/** One option: a caller writes a `Given`, and the rules see a `Value`. It must be given unless it has an `or`. */
+export class Option<Given, Value = Given, IsNeeded extends boolean = true> {
+  constructor(
+    readonly read: (given: Given, name: string, earlier: Earlier) => Value,
+    readonly isNeeded = true as IsNeeded,
+  ) {}
+
+  /** With a default. */
+  or(fallback: Given): Option<Given, Value, false> {
+    return this.orFrom(() => fallback);
+  }
+
+  /** With a default that depends on options higher in the table. */
+  orFrom<Others>(fallback: (earlier: Others) => Given): Option<Given, Value, false> {
+    return new Option((given, name, earlier) => this.read(given ?? fallback(earlier as Others), name, earlier), false);
+  }
+
+  /** Null where it is left out. */
+  orNull(): Option<Given, Value | null, false> {
+    return new Option(
+      (given, name, earlier) => ((given ?? null) === null ? null : this.read(given, name, earlier)),
+      false,
+    );
+  }
+
+  /** Refuses a value that fails the test. @param allowed ends the error's sentence, after "it must be" */
+  where(test: (value: Value) => boolean, allowed: string): Option<Given, Value, IsNeeded> {
+    return this.to((value, name) => (test(value) ? value : refuse(name, value, allowed)));
+  }
+
+  /** Has the value checked by one of the functions of `errors.ts`, with these further arguments. */
+  by<Rest extends unknown[]>(
+    check: (name: string, value: Value, ...rest: Rest) => void,
+    ...rest: Rest
+  ): Option<Given, Value, IsNeeded> {
+    return this.to((value, name) => {
+      check(name, value, ...rest);
+      return value;
+    });
+  }
+
+  /** Refuses a value that names a node which the option `among`, higher in the table, does not have. */
+  naming(among: string, namesIn: (value: Value) => readonly NodeId[]): Option<Given, Value, IsNeeded> {
+    return this.to((value, name, earlier: Earlier) => {
+      const nodes = nodesOf(earlier, among);
+      const stranger = namesIn(value).find((node) => !nodes.includes(node));
+      if (stranger === undefined) return value;
+      throw new RangeError(`${name} names ${stranger}; it must be one of ${nodes.join(", ")}`);
+    });
+  }
+
+  /** The rules see what `convert` makes of the value. */
+  to<Next, Others>(convert: (value: Value, name: string, earlier: Others) => Next): Option<Given, Next, IsNeeded> {
+    return new Option(
+      (given, name, earlier) => convert(this.read(given, name, earlier), name, earlier as Others),
+      this.isNeeded,
+    );
+  }
+}
+
+/** @throws OptionError that names the option, its value and what is allowed */
+export function refuse(name: string, value: unknown, allowed: string): never {
+  throw new OptionError(
+    name,
+    value,
+    allowed,
+    `${name} is ${Array.isArray(value) ? `[${value.join(", ")}]` : value}; it must be ${allowed}`,
+  );
+}
+
+const given = <Value>(): Option<Value> =>
+  new Option((value, name) => (value === undefined ? refuse(name, value, "given") : value));
+const checked = <Value>(test: (value: Value) => boolean, allowed: string): Option<Value> =>
+  new Option((value, name) => (value !== undefined && test(value) ? value : refuse(name, value, allowed)));
+/** Like `checked`, for a value that may have the wrong type: its error shows a text in quotes. */
+const typed = <Value>(test: (value: Value) => boolean, allowed: string): Option<Value> =>
+  new Option((value, name) => {
+    if (!test(value)) throw new OptionError(name, value, allowed);
+    return value;
+  });
+const isNumber = (value: unknown): boolean => typeof value === "number" && value >= 0;
+const nodesOf = (earlier: Earlier, name: string): readonly NodeId[] => earlier[name] as readonly NodeId[];
+const isCount = (value: number, least: number): boolean => Number.isInteger(value) && value >= least;
+
+/** The kinds of options. */
+export const option = {
+  /** Whatever its type allows. */
+  of: given,
+  /** Besides true and false, what plainly means one of them. The text "no" would count as true. */
+  flag: typed<boolean>((value) => [true, false, 1, 0, "true", "yes", "on"].includes(value), "true or false"),
+  name: typed<NodeId>((value) => typeof value === "string" && value !== "", "a node's name"),
+  /** Any number, with a fraction or without, of 0 or more. */
+  number: typed<number>((value) => isNumber(value) && value < Infinity, "a number, 0 or more"),
+  /** A time that may be 0. */
+  delay: typed<Millis>((ms) => isNumber(ms) && ms < Infinity, "a time of 0 or more"),
+  /** How often something may happen, from never to without end. */
+  times: typed<number>((n) => n === Infinity || isCount(n, 0), "a whole number, 0 or more, or Infinity"),
+  time: checked<Millis>((ms) => ms > 0 && ms < Infinity, "a time above 0"),
+  timeOrNever: checked<Millis>((ms) => ms > 0, "a time above 0, or Infinity"),
+  /** For a timer that must not fire at once. */
+  timeout: checked<Range>(([min, max]) => min > 0 && min <= max && max < Infinity, "[min, max] with 0 < min <= max"),
+  pause: checked<Range>(([min, max]) => min >= 0 && min <= max && max < Infinity, "[min, max] with 0 <= min <= max"),
+  count: (least: number): Option<number> => checked((n) => isCount(n, least), `a whole number, ${least} or more`),
+  upTo: (most: number): Option<number> =>
+    checked((n) => isCount(n, 1) && n <= most, `a whole number from 1 to ${most}`),
+  /** How many of the nodes of the option `among`. */
+  quorumOf: (among: string): Option<number> =>
+    given<number>().to((n, name, earlier: Earlier) =>
+      option.upTo(nodesOf(earlier, among).length).read(n, name, earlier),
+    ),
+  /** A count that may be without end. */
+  limit: checked<number>((n) => n === Infinity || isCount(n, 1), "a whole number, 1 or more, or Infinity"),
+  oneOf: <Word extends string>(...words: readonly Word[]): Option<Word> => given<Word>().by(checkOneOf, words),
+  /** How many nodes, or their names. */
+  nodes: given<number | readonly NodeId[]>().to((nodes) => members(nodes)),
+  /** One of the nodes of the option `among`. */
+  node: (among: string): Option<NodeId> =>
+    given<NodeId>().to((node, name, earlier: Earlier) => {
+      const nodes = nodesOf(earlier, among);
+      return nodes.includes(node) ? node : refuse(name, node, `one of ${nodes.join(", ")}`);
+    }),
+  /** Some of the nodes of the option `among`. */
+  someNodes: (among: string): Option<readonly NodeId[]> => given<readonly NodeId[]>().naming(among, (nodes) => nodes),
+  /** Something for each of some nodes. */
+  byNode: <Value>(): Option<{ readonly [node: NodeId]: Value }> => given(),
+};
+
+export type Table = {
+  readonly [name: string]: { readonly read: (given: never, name: string, earlier: Earlier) => unknown };
+};
+type GivenOf<One> = One extends { read(given: infer Given, ...rest: never): unknown } ? Given : never;
+type Needed = { readonly isNeeded: true };
+
+/** What a caller writes. */
+export type OptionsOf<Options> = {
+  readonly [Name in keyof Options as Options[Name] extends Needed ? Name : never]: GivenOf<Options[Name]>;
+} & { readonly [Name in keyof Options as Options[Name] extends Needed ? never : Name]?: GivenOf<Options[Name]> };
+
+/** The options, checked and with their defaults filled in. */
+export type ConfigOf<Options extends Table> = { readonly [Name in keyof Options]: ReturnType<Options[Name]["read"]> };
+
+/** @throws RangeError where an option is unknown, missing or not allowed */
+export function readOptions<Options extends Table>(table: Options, options: object): ConfigOf<Options> {
+  const names = Object.keys(table);
+  refuseUnknown("", options, names);
+  const config: { [name: string]: unknown } = {};
+  for (const name of names) config[name] = table[name]!.read((options as Earlier)[name] as never, name, config);
+  return config as ConfigOf<Options>;
+}

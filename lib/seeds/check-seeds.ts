@@ -3,19 +3,15 @@ import { refuseUnknown } from "../options/errors";
 import { simulate } from "../sim";
 import type { Run, SimulateOptions } from "../sim";
 import { fewestFaults } from "./fewest-faults";
-import { participantsOf, namesForSeeds, seedsOf, simulationOf } from "./options";
+import { namesForSeeds, seedsOf, simulationOf } from "./options";
 import type { CheckSeedsOptions } from "./options";
 import { ProgressLine } from "./progress-line";
 import { SeedsReport } from "./report";
-import type { FailingSeed, SeedsFound, Shrinking } from "./report";
+import type { FailingSeed, SeedsFound } from "./report";
 import { replayCell, simulationCell } from "./replay-cell";
-import { attempt, Shrinker } from "./shrink";
+import { shrinkSmallest } from "./shrink";
 import { ScheduledRun, scheduleOf } from "./shrunk-run";
-import { eventCount } from "./size";
-import { transcribe } from "./transcript";
 
-/** How many moves the shrinking of one run may play. */
-const shrinkMovesMax = 1_000_000;
 /** Of so many failing runs the smallest is shown: what cannot be left out of one may not have happened in another. */
 const shrinkSeedsMax = 5;
 
@@ -85,14 +81,13 @@ function smallestOf(options: CheckSeedsOptions, failing: readonly FailingSeed[],
   if (options.shrink === false) return asItWas;
   if (first.property === wholeRun) return withFewestFaults(options, first);
   const alike = failing.filter(({ property }) => property === first.property).slice(0, shrinkSeedsMax);
-  const budget = { movesLeft: movesMax };
-  const shrunk = alike.flatMap(
-    ({ seed }) => (budget.movesLeft > 0 ? shrinkSeed(options, seed, budget) : undefined) ?? [],
-  );
-  const [smallest] = shrunk.toSorted((one, other) => one.run.size - other.run.size);
+  const simulations = alike.map(({ seed }) => simulationOf(options, seed));
+  const smallest = shrinkSmallest(simulations, options.time, movesMax);
   if (!smallest) return asItWas;
-  const { run, shrinking } = smallest;
-  return { smallest: run, shrinking, replay: replayCell(run, shrinking.seed) };
+  const { seed } = alike[smallest.place]!;
+  const { participants, failing: best, effort } = smallest;
+  const run = new ScheduledRun(participants, scheduleOf(participants, best), `seed ${seed}, shrunk`);
+  return { smallest: run, shrinking: { seed, ...effort, to: run.size }, replay: replayCell(run, seed) };
 }
 
 function withFewestFaults(options: CheckSeedsOptions, { seed, sentence }: FailingSeed): Smallest {
@@ -111,24 +106,4 @@ function complaintOf(sentence: string): string {
     .slice(0, 4)
     .map((word) => word.replace(/s$/, ""))
     .join(" ");
-}
-
-/** Undefined where the run does not repeat itself as an exact schedule. */
-function shrinkSeed(
-  options: CheckSeedsOptions,
-  seed: number,
-  budget: { movesLeft: number },
-): { readonly run: ScheduledRun; readonly shrinking: Shrinking } | undefined {
-  const simulation: SimulateOptions = { ...simulationOf(options, seed), trace: true };
-  const { trace, options: planned } = simulate(simulation);
-  const participants = participantsOf(planned, options.time);
-  const { start, lines } = transcribe(trace, participants);
-  const failing = attempt(participants, start, lines);
-  if (!failing) return undefined;
-  const shrinker = new Shrinker(participants, failing, Math.min(shrinkMovesMax, budget.movesLeft));
-  const best = shrinker.shrink();
-  budget.movesLeft -= shrinker.played;
-  const run = new ScheduledRun(participants, scheduleOf(participants, best), `seed ${seed}, shrunk`);
-  const { tries, isMinimal } = shrinker;
-  return { run, shrinking: { seed, from: eventCount(trace), to: run.size, tries, isMinimal } };
 }

@@ -5,6 +5,7 @@
 import { drop, duplicate, OptionError, simulate } from "../sim";
 import type { Fault, PlannedOptions, Run, SimulateOptions } from "../sim";
 import type { TraceEvent } from "../trace/trace";
+import { fewest } from "../verify/fewest";
 
 /** More faults than these are left as they are: every try is a simulation. */
 const faultsMax = 400;
@@ -12,20 +13,19 @@ const faultsMax = 400;
 /** A failing run from which no fault can be left out. `isWrong` judges a run with its trace. */
 export function fewestFaults(options: SimulateOptions, isWrong: (run: Run) => boolean): Run {
   let best = simulate(options);
-  const tryRun = (given: PlannedOptions): void => {
+  const fails = (given: PlannedOptions): boolean => {
     const run = trySimulate(given);
-    if (run && isWrong(run)) best = run;
+    if (!run || !isWrong(run)) return false;
+    best = run;
+    return true;
   };
-  tryRun(withoutChance(best));
-  if ((best.options.faults ?? []).length > faultsMax) return best;
+  fails(withoutChance(best));
+  if (faultsOf(best).length > faultsMax) return best;
   for (let count = Infinity; faultsOf(best).length < count;) {
     count = faultsOf(best).length;
-    for (let size = Math.max(1, count >> 1); size >= 1; size >>= 1) {
-      for (let end = faultsOf(best).length; end > 0; end -= size) {
-        const faults = faultsOf(best).filter((_, index) => index < end - size || index >= end);
-        tryRun({ ...best.options, faults });
-      }
-    }
+    // The latest first: what comes before them then goes as it went.
+    const latestFirst = [...faultsOf(best).entries()].toReversed();
+    fewest(latestFirst, (rest) => fails({ ...best.options, faults: rest.map(([, fault]) => fault).toReversed() }));
   }
   return best;
 }

@@ -1,5 +1,4 @@
 /** The messages of an exactly scheduled run: which are on their way, and how one is named. */
-import { canonical } from "../model/data";
 import type { Data, Envelope, NodeId } from "../protocol";
 import { kindOf } from "../step";
 import type { Which } from "./schedule";
@@ -16,7 +15,7 @@ export interface SentMessage extends Which, Envelope {
 
 export class MessagesInFlight {
   private readonly byId: SentMessage[] = [];
-  private readonly byLink = new Map<string, SentMessage[]>();
+  private readonly byLink = new Map<NodeId, Map<NodeId, SentMessage[]>>();
 
   constructor(private readonly isOrdered: (from: NodeId, to: NodeId) => boolean) {}
 
@@ -29,10 +28,16 @@ export class MessagesInFlight {
   }
 
   private link(from: NodeId, to: NodeId): SentMessage[] {
-    const key = JSON.stringify([from, to]);
-    let link = this.byLink.get(key);
-    if (!link) this.byLink.set(key, (link = []));
+    let links = this.byLink.get(from);
+    if (!links) this.byLink.set(from, (links = new Map()));
+    let link = links.get(to);
+    if (!link) links.set(to, (link = []));
     return link;
+  }
+
+  /** Every message that was sent on a link so far, the oldest first. */
+  on(from: NodeId, to: NodeId): readonly SentMessage[] {
+    return this.link(from, to);
   }
 
   /** The kinds of the messages that were sent on a link so far, in their order; copies do not count. */
@@ -48,20 +53,6 @@ export class MessagesInFlight {
   find({ from, to, nth }: Which): SentMessage | undefined {
     const sent = this.link(from, to)[nth - 1];
     return sent && sent.copies > 0 ? sent : undefined;
-  }
-
-  /**
-   * The message of that name if it says the same, or else the oldest on its way on this link that does, or else the
-   * oldest of the same kind.
-   */
-  findAlike(which: Which, message: Data): SentMessage | undefined {
-    const text = canonical(message);
-    const saysTheSame = (sent: SentMessage): boolean => sent.message === message || canonical(sent.message) === text;
-    const named = this.find(which);
-    if (named && saysTheSame(named)) return named;
-    const waiting = this.link(which.from, which.to).filter((sent) => sent.copies > 0);
-    const kind = kindOf(message);
-    return waiting.find(saysTheSame) ?? waiting.find((sent) => kindOf(sent.message) === kind);
   }
 
   /** Whether the link lets it through now: an ordered link does so only if nothing that was sent before is on its way. */

@@ -1,5 +1,6 @@
 /** A run up to one of its events, as a schedule that can go on in any way. */
 import type { Traced } from "../trace/replay";
+import { untimed } from "./participants";
 import type { Participants } from "./participants";
 import type { Move, Schedule } from "./schedule";
 import { ScheduledRun, scheduleOf } from "./shrunk-run";
@@ -33,12 +34,6 @@ export function prefixOf(run: Traced, event: number): Prefix {
   const events = trace.events.filter((each) => each.at <= at && each.kind !== "violation" && each.kind !== "fail");
   const { start, lines } = transcribe({ ...trace, events }, participants);
   return { participants, schedule: scheduleOf(participants, { start, lines }) };
-}
-
-/** By hand, anything on its way may come next, whatever the times of the run that it began in. */
-function untimed(participants: Participants): Participants {
-  const { timing: _, ...others } = participants;
-  return others;
 }
 
 function withoutTime(move: Move): Move {

@@ -14,7 +14,7 @@ import type { TraceEvent } from "../trace/trace";
 import { MessagesInFlight } from "./in-flight";
 import type { SentMessage } from "./in-flight";
 import { ReplayedNode } from "./participants";
-import type { Hint, Participants, Wrong } from "./participants";
+import type { Hint, Participants, SetTimer, Wrong } from "./participants";
 import { nodeOf } from "./schedule";
 import type { Beginning, Move, Within } from "./schedule";
 import { leastTimes } from "./timing";
@@ -30,6 +30,8 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   /** The number of the move that is being played; 0 while the nodes boot. */
   now = 0;
   wrong: Wrong | undefined;
+  /** Whether a handler has read its clock so far. */
+  readsClock = false;
   readonly inFlight: MessagesInFlight;
   /** What properties see. */
   readonly world: World;
@@ -94,8 +96,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
 
   private attempt(move: Move): boolean {
     if ("nth" in move) {
-      const { message } = this.hint;
-      const sent = message === undefined ? this.inFlight.find(move) : this.inFlight.findAlike(move, message);
+      const sent = this.inFlight.find(move);
       return sent !== undefined && this.touch(move, sent);
     }
     const node = this.cluster.find(move.node);
@@ -198,6 +199,17 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     return [...(this.cluster.find(node)?.timers.keys() ?? [])];
   }
 
+  /** The same, each with when and how it was set. */
+  setTimersOf(node: NodeId): ReadonlyMap<string, SetTimer> {
+    return this.cluster.node(node).timers;
+  }
+
+  /** The operation that a client waits for, as an index into the history; -1 if there is none. */
+  openOperationOf(node: NodeId): number {
+    const { up, script, openOperation } = this.cluster.node(node);
+    return up ? (script?.waitsFor?.operation ?? openOperation) : -1;
+  }
+
   /** Since which move a script has been waiting, and how long it will. */
   timeoutOf(node: NodeId): ReplayedNode["timeout"] {
     return this.cluster.find(node)?.timeout;
@@ -258,6 +270,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   }
 
   clockOf(): Millis {
+    this.readsClock = true;
     return this.within.clockMs ?? this.now;
   }
 

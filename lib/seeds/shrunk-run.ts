@@ -7,9 +7,9 @@ import type { Move, Schedule } from "./schedule";
 import { eventCount } from "./size";
 import { ScheduleReplayer } from "./replayer";
 import type { Participants, Wrong } from "./participants";
-import type { Line, Transcript } from "./transcript";
-import { tellMove } from "./tell";
-import type { Told } from "./tell";
+import type { Transcript } from "./transcript";
+import { numberedLines, Teller } from "./teller";
+import type { ToldStep } from "./teller";
 
 /** A run by an exact schedule. */
 export class ScheduledRun implements Traced {
@@ -29,23 +29,25 @@ export class ScheduledRun implements Traced {
   readonly headlines: readonly string[];
 
   readonly #participants: Participants;
+  readonly #steps: readonly ToldStep[];
 
   constructor(participants: Participants, schedule: Schedule, origin: string) {
     this.#participants = participants;
-    const replay = new ScheduleReplayer(participants, schedule);
-    const told: Told[] = [];
-    for (const [index, move] of schedule.moves.entries()) {
-      const from = replay.events.length;
-      if (!replay.play(move)) throw impossible(whyNot(replay, move), move, index);
-      told.push(tellMove(replay.events.slice(from)));
-    }
+    const teller = new Teller(participants, schedule);
+    const { replay } = teller;
+    const told = schedule.moves.map((move, index) => {
+      const step = teller.play(move);
+      if (!step) throw impossible(whyNot(replay, move), move, index);
+      return step;
+    });
+    this.#steps = told;
     this.trace = traceOf(replay, schedule.moves, origin);
     this.protocols = participants.protocols;
     this.schedule = schedule;
     if (replay.wrong) this.property = replay.wrong.name;
     this.sentence = sentenceOf(replay.wrong, told.at(-1));
     this.size = eventCount(this.trace);
-    this.lines = told.map(({ event, effects }) => [event, ...effects].join(", "));
+    this.lines = told.map(({ line }) => line);
     this.headlines = told.map(({ event }) => event);
   }
 
@@ -54,9 +56,14 @@ export class ScheduledRun implements Traced {
     return this.#participants;
   }
 
+  /** Each move in words, in its parts. */
+  get steps(): readonly ToldStep[] {
+    return this.#steps;
+  }
+
   toString(): string {
     const width = String(this.lines.length).length;
-    const numbered = this.lines.map((line, place) => `  ${String(place + 1).padStart(width)}. ${line}`);
+    const numbered = this.#steps.flatMap((step, place) => numberedLines(step, place + 1, width));
     return [...numbered, `  ${"".padStart(width)}  ${this.sentence}`].join("\n");
   }
 
@@ -67,7 +74,7 @@ export class ScheduledRun implements Traced {
 }
 
 /** Names the event that it went wrong with, and says what is wrong. */
-function sentenceOf(wrong: Wrong | undefined, last: Told | undefined): string {
+function sentenceOf(wrong: Wrong | undefined, last: ToldStep | undefined): string {
   if (!wrong) return "Nothing went wrong.";
   if (wrong.kind === "fail") return wrong.sentence;
   return `"${wrong.name}" is violated ${last ? `when ${last.event}` : "from the beginning"}: ${wrong.sentence}`;
@@ -86,24 +93,16 @@ function impossible(why: string, move: Move, index: number): RangeError {
   return new RangeError(`schedule.moves[${index}] is ${JSON.stringify(move)}; ${why}`);
 }
 
-/** The schedule of a run, with every message named by its number on its link. */
+/** The schedule of a run; its moves have times where these are kept, and can be. */
 export function scheduleOf(participants: Participants, { start, lines }: Transcript): Schedule {
+  const moves = lines.map(({ move }) => move);
+  if (!participants.timing) return { ...start, moves };
   const replay = new ScheduleReplayer(participants, start, { trace: false });
-  const moves = lines.map((line) => {
-    const named = renamed(replay, line);
-    replay.play(named, line);
-    return named;
-  });
+  for (const line of lines) replay.play(line.move, line);
   const times = replay.times();
   if (!times) return { ...start, moves };
   return {
     ...start,
     moves: moves.map((move, index) => ({ ...move, atMs: Math.round(times[index + 1]! * 100) / 100 })),
   };
-}
-
-function renamed(replay: ScheduleReplayer, { move, message }: Line): Move {
-  if (!("nth" in move) || message === undefined) return move;
-  const sent = replay.inFlight.findAlike(move, message);
-  return sent ? { ...move, nth: sent.nth } : move;
 }

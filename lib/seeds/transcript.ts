@@ -3,7 +3,7 @@
  * nothing left to chance and no clock but those that handlers read.
  */
 import { sameData } from "../model/data";
-import type { Data, NodeId } from "../protocol";
+import type { Data, Millis, NodeId } from "../protocol";
 import type { Survives } from "../sim";
 import type { Trace, TraceEvent } from "../trace/trace";
 import type { Beginning, Move, Within } from "./schedule";
@@ -13,11 +13,24 @@ import type { Participants, Hint } from "./participants";
 /** A move, and what is known of it. */
 export interface Line extends Hint {
   readonly move: Move;
+  /** When it was made in the simulation. */
+  readonly atMs?: Millis;
+  /** What its message said: finds it where its number has changed. */
+  readonly message?: Data;
+  /** The line of the first run that it comes from, through all changes. Default: itself. */
+  readonly origin?: Line;
+  /** The origin of the line in which its message was sent; null for a first boot. Unknown before it has been played. */
+  readonly sentBy?: Line | null;
 }
 
 export interface Transcript {
   readonly start: Beginning;
   readonly lines: readonly Line[];
+}
+
+interface TranscriptOptions {
+  /** Whether a message that finds its receiver down is dropped. By default it stays on its way, and never arrives. */
+  readonly withLossesAtDownNodes?: boolean;
 }
 
 /** A client's script may go on this often without anything to be seen of it. */
@@ -26,7 +39,7 @@ const silentWakesMax = 100;
 type Handled = Extract<TraceEvent, { kind: "start" | "deliver" | "timer" }>;
 
 /** Where the trace cannot be followed to its end, the schedule ends, and does not show what went wrong. */
-export function transcribe(trace: Trace, participants: Participants): Transcript {
+export function transcribe(trace: Trace, participants: Participants, options: TranscriptOptions = {}): Transcript {
   const boots = firstBoots(trace);
   const down = trace.nodes.filter((node) => Object.hasOwn(participants.protocols, node) && !boots.has(node));
   const special = [...boots].filter(([, within]) => Object.keys(within).length > 0);
@@ -35,7 +48,9 @@ export function transcribe(trace: Trace, participants: Participants): Transcript
     ...(special.length > 0 ? { boots: Object.fromEntries(special) } : {}),
   };
   const writer = new Writer(trace, new ScheduleReplayer(participants, start, { trace: false }), new Set(boots.keys()));
-  for (let index = 0; index < trace.events.length; index++) writer.follow(index);
+  for (const [index, event] of trace.events.entries()) {
+    if (event.kind !== "lose" || event.why !== "down" || options.withLossesAtDownNodes) writer.follow(index);
+  }
   return { start, lines: writer.lines };
 }
 
@@ -109,8 +124,7 @@ class Writer {
       case "deliver":
         return this.deliver(event, index);
       case "lose":
-        if (event.why !== "down") this.withMessage("drop", event.id, event.at);
-        return;
+        return this.withMessage("drop", event.id, event.at);
       case "duplicate":
         return this.withMessage("duplicate", event.id, event.at);
       case "crash":
@@ -126,13 +140,13 @@ class Writer {
     return withinOf(event, this.trace.events, index);
   }
 
-  private add(move: Move, at: number, message?: Data): void {
+  private add(move: Move, at: number): void {
     const { replay } = this;
     if (!replay.play(move)) return;
     this.atMs[replay.now] = at;
     const bound = replay.bounds.at(-1);
     const took = bound?.to === replay.now ? { tookMs: at - this.atMs[bound.from]! } : {};
-    this.lines.push(message === undefined ? { move, ...took } : { move, message, ...took });
+    this.lines.push({ move, atMs: at, ...took });
   }
 
   private deliver(event: Extract<TraceEvent, { kind: "deliver" }>, index: number): void {
@@ -140,15 +154,15 @@ class Writer {
     if (!sent) return;
     const { from, to, nth, message } = sent;
     const corrupted = sameData(message, event.message) ? {} : { corrupted: event.message };
-    this.add({ kind: "deliver", from, to, nth, ...corrupted, ...this.within(event, index) }, event.at, message);
+    this.add({ kind: "deliver", from, to, nth, ...corrupted, ...this.within(event, index) }, event.at);
   }
 
   private withMessage(kind: "drop" | "duplicate", id: number, at: number): void {
     const sent = this.replay.inFlight.withId(id);
     if (!sent) return;
-    const { from, to, nth, message } = sent;
+    const { from, to, nth } = sent;
     if (kind === "duplicate" && sent.copies === 0) return this.takeBack(id);
-    this.add({ kind, from, to, nth }, at, message);
+    this.add({ kind, from, to, nth }, at);
     if (kind === "drop") this.gone.set(id, this.lines.at(-1)!);
   }
 

@@ -29,16 +29,9 @@ function follow(options: SimulateOptions, moves: readonly Move[]) {
   return { replay, lines };
 }
 
-/** A save of a whole log hides what is sent in the same move, and so does a message that is written once for each receiver. */
+/** A save of a whole log hides what is sent in the same move. */
 function shorter(effects: readonly string[]): readonly string[] {
-  const kept: string[] = [];
-  let last: string | undefined;
-  for (const effect of effects.filter((one) => !one.startsWith("saves ") || one.length <= saveMost)) {
-    const [, message, to] = /^(sends .*) to (\S+)$/.exec(effect) ?? [];
-    kept.push(message !== undefined && message === last ? `${kept.pop()} and ${to}` : effect);
-    last = message;
-  }
-  return kept;
+  return effects.filter((one) => !one.startsWith("saves ") || one.length <= saveMost);
 }
 
 function listed(items: readonly string[]): string {

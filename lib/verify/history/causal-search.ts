@@ -6,7 +6,7 @@ import { causalFault } from "./causal-order";
 import type { CausalFault, CausalVariant } from "./causal-order";
 import { explaining } from "./effort";
 import type { Effort } from "./effort";
-import { fewest } from "./fewest";
+import { fewest } from "../fewest";
 
 export interface SourceSearch {
   readonly variant: CausalVariant;

@@ -6,7 +6,7 @@
  * and three.
  */
 import { canonical } from "../../model/data";
-import { fewest } from "./fewest";
+import { fewest } from "../fewest";
 import { searchForward } from "./forward";
 import type { Limits, Problem } from "./forward";
 

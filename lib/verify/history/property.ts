@@ -23,7 +23,12 @@ const rememberedMax = 20_000;
 export function linearizable(model?: HistoryModel, options: HistoryOptions = {}): Property {
   const right = new Set<string>();
   const limits: HistoryOptions = { time: "order", ...options };
-  return always(`linearizable${model?.name === undefined ? "" : ` as a ${model.name}`}`, ({ history }) => {
+  /** The history that was asked about last, if it was right: most events leave it as it is. */
+  let last: { readonly operation: Operation; readonly returned: number | undefined }[] = [];
+  const isAsLast = (history: readonly Operation[]): boolean =>
+    history.length === last.length &&
+    last.every(({ operation, returned }, index) => history[index] === operation && operation.returned === returned);
+  const judge = (history: readonly Operation[]): true | string => {
     const key = keyOf(history);
     if (right.has(key)) return true;
     const { verdict, why } = checkLinearizable(history, model, limits);
@@ -33,7 +38,19 @@ export function linearizable(model?: HistoryModel, options: HistoryOptions = {})
     if (right.size >= rememberedMax) right.clear();
     right.add(key);
     return true;
+  };
+  return always(nameFor(model), ({ history }) => {
+    if (isAsLast(history)) return true;
+    const verdict = judge(history);
+    if (verdict === true) last = history.map((operation) => ({ operation, returned: operation.returned }));
+    return verdict;
   });
+}
+
+/** A model's name is that of one part; the parts of a store are its keys. */
+function nameFor(model: HistoryModel | undefined): string {
+  if (model?.name === undefined) return "linearizable";
+  return `linearizable as a ${model.name === "key" && model.partition ? "key-value store" : model.name}`;
 }
 
 /** The same for histories that differ only in their times. */

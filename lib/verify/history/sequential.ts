@@ -3,7 +3,7 @@ import type { Operation } from "../../protocol";
 import { accessesOf, isAccess } from "./accesses";
 import { smallestConflict, someSourcesFit } from "./causal-search";
 import { explaining, untilTime } from "./effort";
-import { fewest } from "./fewest";
+import { fewest } from "../fewest";
 import { searchInterleaving, sessionsOf } from "./interleave";
 import type { InterleaveLimits, Sessions } from "./interleave";
 import { searchParts } from "./linearizable";

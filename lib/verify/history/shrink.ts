@@ -7,7 +7,7 @@
  */
 import { share } from "./effort";
 import type { Effort } from "./effort";
-import { fewest } from "./fewest";
+import { fewest } from "../fewest";
 import { searchForward } from "./forward";
 import type { Limits, Problem } from "./forward";
 import { withoutOtherValues } from "./project";

@@ -1,5 +1,8 @@
-/** Leaving out as much as can be left out. */
-import type { Effort } from "./effort";
+/**
+ * Delta debugging: leaves out as much as can be left out, of a history, a schedule or a list of faults.
+ *
+ * Source: Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", IEEE TSE 28(2), 2002: ddmin.
+ */
 
 /**
  * A part of `items` that still fails and from which nothing more can be left out, as far as `fails` knows. Many items
@@ -10,7 +13,7 @@ import type { Effort } from "./effort";
 export function fewest<Item>(
   items: readonly Item[],
   fails: (remaining: readonly Item[]) => boolean,
-  effort: Effort,
+  effort: { readonly isSpent: boolean } = { isSpent: false },
 ): readonly Item[] {
   let remaining = items;
   for (let size = items.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {

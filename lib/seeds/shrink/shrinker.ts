@@ -1,87 +1,47 @@
 /**
- * Shrinking: leaves moves out of a schedule as long as what is left still goes wrong in the same way. First whole
- * nodes and kinds of timers, then ever smaller parts (delta debugging), then single moves, rows and pairs of them, until
- * none can be spared: a local minimum.
- *
- * Source: Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", IEEE TSE 28(2), 2002: ddmin.
+ * Leaves moves out of a schedule as long as what is left still goes wrong in the same way. First all that cannot have
+ * led to the failure, then whole nodes and kinds of timers, then ever smaller parts (delta debugging), then rows and
+ * pairs of moves, until none can be spared: a local minimum.
  */
-import { nodeOf } from "./schedule";
-import type { Beginning } from "./schedule";
-import { ScheduleReplayer } from "./replayer";
-import type { Participants, Wrong } from "./participants";
-import type { Line } from "./transcript";
-
-/** A schedule that goes wrong. */
-export interface Failing {
-  readonly start: Beginning;
-  readonly lines: readonly Line[];
-  readonly wrong: Wrong;
-}
-
-/** Plays lines, leaving out those that are not possible; undefined unless it goes wrong as it should. */
-export function attempt(
-  participants: Participants,
-  start: Beginning,
-  lines: readonly Line[],
-  like?: Wrong,
-): Failing | undefined {
-  const replay = new ScheduleReplayer(participants, start, { trace: false });
-  const played: Line[] = [];
-  for (const line of lines) {
-    if (replay.wrong) break;
-    if (replay.play(line.move, line)) played.push(line);
-  }
-  const { wrong } = replay;
-  if (!wrong || (like && (wrong.kind !== like.kind || wrong.name !== like.name))) return undefined;
-  // An order of events that takes longer or less long than things take is not a run of this simulation.
-  return replay.isInTime ? { start, lines: played, wrong } : undefined;
-}
-
-/** How much a schedule has in it: a move counts once for itself, and once for each fault within it. */
-function weightOf(lines: readonly Line[]): number {
-  let weight = 0;
-  for (const { move } of lines) {
-    weight += 1;
-    if ("effectsKept" in move) weight += 1;
-    if ("saves" in move) weight += 1;
-    if ("corrupted" in move) weight += 1;
-    if ("saved" in move) weight += 1;
-  }
-  return weight;
-}
+import { fewest } from "../../verify/fewest";
+import type { Participants } from "../participants";
+import { nodeOf } from "../schedule";
+import type { Line } from "../transcript";
+import { Referee, Work } from "./referee";
+import type { Demands } from "./referee";
+import { weightOf } from "./trial";
+import type { Failing, Orphans } from "./trial";
 
 export class Shrinker {
-  /** How many moves have been played: beyond `movesMax` the result is no minimum. */
-  played = 0;
-  /** How many schedules have been tried. */
-  tries = 0;
   private weight: number;
-  /** What has been tried: it goes as it went, and by then there is nothing in it that is smaller than the best. */
+  private readonly referee: Referee;
+  private readonly work: Work;
+  /** What has been tried since the last success, by the places of its lines. */
   private readonly tried = new Set<string>();
-  private readonly numbers = new Map<Line, number>();
+  private numbers = new Map<Line, number>();
 
+  /** @param work or how many moves may be played */
   constructor(
-    private readonly participants: Participants,
+    participants: Participants,
     private best: Failing,
-    private readonly movesMax: number,
+    work: Work | number,
+    demands: Demands = {},
   ) {
+    this.work = typeof work === "number" ? new Work(work) : work;
+    this.referee = new Referee(participants, best, this.work, demands);
     this.weight = weightOf(best.lines);
   }
 
-  /** Whether no single move can be spared. */
-  get isMinimal(): boolean {
-    return this.played < this.movesMax;
-  }
-
-  shrink(): Failing {
+  /** @param pairsMax up to so many moves, every pair and every row of them is tried, and a crash at every place */
+  shrink(pairsMax = 60): Failing {
     let weight = Infinity;
-    while (this.weight < weight && this.played < this.movesMax) {
+    while (this.weight < weight && !this.work.isSpent) {
       weight = this.weight;
+      this.try(causalPast(this.best.lines));
       this.leaveOutGroups();
       this.leaveOutParts();
-      this.leaveOutOne();
       this.simplify();
-      if (this.best.lines.length > pairsMax) continue;
+      if (this.weight < weight || this.best.lines.length > pairsMax) continue;
       this.leaveOutRuns();
       this.leaveOutTwo();
       this.crashEarlier();
@@ -89,18 +49,17 @@ export class Shrinker {
     return this.best;
   }
 
-  private try(lines: readonly Line[]): boolean {
-    if (this.played >= this.movesMax) return false;
-    this.played += lines.length + this.participants.nodes.length;
-    this.tries += 1;
-    const key = this.keyOf(lines);
+  private try(lines: readonly Line[], orphans: Orphans = "alike"): boolean {
+    if (this.work.isSpent || weightOf(lines) >= this.weight) return false;
+    const key = this.keyOf(lines) + orphans;
     if (this.tried.has(key)) return false;
     this.tried.add(key);
-    const found = attempt(this.participants, this.best.start, lines, this.best.wrong);
-    const weight = found ? weightOf(found.lines) : Infinity;
-    if (!found || weight >= this.weight) return false;
+    const found = this.referee.try(lines, this.weight - 1, orphans);
+    if (!found) return false;
     this.best = found;
-    this.weight = weight;
+    this.weight = weightOf(found.lines);
+    this.tried.clear();
+    this.numbers = new Map();
     return true;
   }
 
@@ -116,26 +75,20 @@ export class Shrinker {
 
   private leaveOutGroups(): void {
     for (const group of new Set(this.best.lines.flatMap(groupsOf))) {
-      const rest = this.best.lines.filter((line) => !groupsOf(line).includes(group));
-      if (rest.length < this.best.lines.length) this.try(rest);
+      if (!this.work.isSpent) this.try(this.best.lines.filter((line) => !groupsOf(line).includes(group)));
     }
   }
 
-  /** ddmin: leaves out one of so many parts, then of twice as many, as long as a part is more than one move. */
+  /** The latest first: what comes before them goes as it went. */
   private leaveOutParts(): void {
-    for (let size = this.best.lines.length >> 1; size > 1; size >>= 1) {
-      for (let end = this.best.lines.length; end > 0; end -= size) {
-        const { lines } = this.best;
-        this.try([...lines.slice(0, Math.max(0, end - size)), ...lines.slice(end)]);
-      }
-    }
-  }
-
-  private leaveOutOne(): void {
-    for (let index = this.best.lines.length - 1; index >= 0; index--) {
-      const { lines } = this.best;
-      if (index < lines.length) this.try(lines.toSpliced(index, 1));
-    }
+    const latestFirst = this.best.lines.map(({ origin }) => origin).toReversed();
+    const fails = (remaining: readonly (Line | undefined)[]): boolean => {
+      const kept = new Set(remaining);
+      const lines = this.best.lines.filter(({ origin }) => kept.has(origin));
+      if (lines.length === this.best.lines.length) return true;
+      return this.try(lines) || (hasOrphans(lines, kept) && this.try(lines, "skip"));
+    };
+    fewest(latestFirst, fails, this.work);
   }
 
   /** Any number of moves in a row, the longest first: rounds that only made numbers grow. */
@@ -186,17 +139,34 @@ export class Shrinker {
   }
 }
 
-/** Up to so many moves, every pair and every row of them is tried, and a crash at every place. */
-const pairsMax = 60;
+function hasOrphans(lines: readonly Line[], kept: ReadonlySet<Line | undefined>): boolean {
+  return lines.some(({ sentBy }) => sentBy && !kept.has(sentBy));
+}
+
+/** The lines that happened before the last one: earlier steps of its node, the steps that sent them something, and so on. */
+function causalPast(lines: readonly Line[]): readonly Line[] {
+  const nodes = new Set(lines.slice(-1).map(({ move }) => nodeOf(move)));
+  const senders = new Set<Line | null | undefined>();
+  const past = lines.toReversed().filter(({ move, origin, sentBy }) => {
+    if (!nodes.has(nodeOf(move)) && !senders.has(origin)) return false;
+    nodes.add(nodeOf(move));
+    senders.add(sentBy);
+    return true;
+  });
+  return past.toReversed();
+}
+
 /** A crash is tried after up to so many effects of a step. */
 const effectsKeptMax = 4;
 
 /** The same step, in which the node crashes; undefined where no handler runs. */
-function crashing(line: Line, effectsKept: number): Line | undefined {
+export function crashing(line: Line, effectsKept: number): Line | undefined {
   const { move } = line;
   const isStep = move.kind === "deliver" || move.kind === "timer" || move.kind === "restart";
   return isStep ? { ...line, move: { ...move, effectsKept } } : undefined;
 }
+
+const timeOf = ({ atMs }: Line): Pick<Line, "atMs"> => (atMs === undefined ? {} : { atMs });
 
 function simplerThan(line: Line): readonly Line[] {
   const { move } = line;
@@ -204,7 +174,10 @@ function simplerThan(line: Line): readonly Line[] {
   if ("effectsKept" in move) {
     const { effectsKept: _kept, saved, ...whole } = move;
     const node = move.kind === "deliver" ? move.to : move.node;
-    found.push({ move: { kind: "crash", node, ...(saved ? { saved } : {}) } }, { ...line, move: whole });
+    found.push(
+      { ...timeOf(line), move: { kind: "crash", node, ...(saved ? { saved } : {}) } },
+      { ...line, move: whole },
+    );
   }
   if ("saves" in move) {
     const { saves: _saves, ...whole } = move;

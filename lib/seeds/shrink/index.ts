@@ -1,0 +1,4 @@
+/** Shrinking: from a failing schedule to a small one that fails in the same way. `strategy.ts` has the order of the steps. */
+export { Shrinker } from "./shrinker";
+export { attempt } from "./trial";
+export { shrinkSmallest } from "./strategy";

@@ -1,0 +1,188 @@
+/** Plays a schedule and tells each move by what it changes: in the node's view, and on its disk. */
+import { ownField, sameData } from "../model/data";
+import type { Data, NodeId, NodeView } from "../protocol";
+import { briefData, briefMessage, differences } from "../trace/brief";
+import { viewOf } from "../trace/replay";
+import { dataText } from "../trace/text";
+import type { TraceEvent } from "../trace/trace";
+import type { Participants } from "./participants";
+import { ScheduleReplayer } from "./replayer";
+import { nodeOf } from "./schedule";
+import type { Move, Schedule } from "./schedule";
+import { tellMove } from "./tell";
+import type { Told, Wording } from "./tell";
+
+/** A move in words. */
+export interface ToldStep extends Told {
+  /** The event; of a message that is easily taken for another, with the step in which it was sent. */
+  readonly heading: string;
+  /** What differs in the node's view afterwards. */
+  readonly changes: readonly string[];
+  /** All of it, in one line. */
+  readonly line: string;
+  /** Where the move begins in the trace. */
+  readonly firstEvent: number;
+}
+
+const receivedWidth = 180;
+const sentWidth = 100;
+/** A save up to this width is written whole. */
+const saveWidth = 60;
+/** So many characters of a step's changes are told. */
+const changesWidth = 320;
+/** What a crash cuts off is found by playing up to it once more, in runs of at most so many moves. */
+const replayedMax = 200;
+
+export class Teller {
+  readonly replay: ScheduleReplayer;
+  /** What each node showed last; it stays while the node is down. */
+  readonly views = new Map<NodeId, NodeView>();
+  private readonly cutOff: ReadonlyMap<number, readonly TraceEvent[]>;
+  private readonly arrived = new Set<number>();
+
+  constructor(
+    private readonly participants: Participants,
+    schedule: Schedule,
+  ) {
+    this.cutOff = uncutSteps(participants, schedule);
+    this.replay = new ScheduleReplayer(participants, schedule);
+    for (const node of this.replay.world.nodes) this.look(node);
+  }
+
+  /** Undefined where the move is not possible. */
+  play(move: Move): ToldStep | undefined {
+    const { replay } = this;
+    const node = nodeOf(move);
+    if (!this.participants.nodes.includes(node)) return undefined;
+    const from = replay.events.length;
+    const remark = this.remarkOn(move);
+    const disk = replay.world.saved(node);
+    if (!replay.play(move)) return undefined;
+    const events = replay.events.slice(from);
+    const saved = new Set<string>();
+    const wording = wordingFrom(disk, saved);
+    const { event, effects: told } = tellMove(events, wording);
+    const effects = withLost(told, events, this.cutOff.get(replay.now - 1), wording);
+    const all = this.look(node).filter((change) => !saved.has(change));
+    const isClient = replay.history.some(({ client }) => client === node);
+    const changes = isClient && !ownField(this.participants.protocols, node)?.view ? [] : some(all);
+    const found = move.kind === "restart" && disk !== null ? ` with ${briefData(disk, receivedWidth)}` : "";
+    const heading = `${event}${remark}${found}`;
+    return { event, heading, changes, effects, line: [heading, ...changes, ...effects].join(", "), firstEvent: from };
+  }
+
+  /** Of a message that has arrived before, or that a later one on its link may be taken for. */
+  private remarkOn(move: Move): string {
+    const { inFlight } = this.replay;
+    const sent = move.kind === "deliver" ? inFlight.find(move) : undefined;
+    if (!sent) return "";
+    const isCopy = this.arrived.has(sent.id);
+    this.arrived.add(sent.id);
+    if (!isCopy && inFlight.on(sent.from, sent.to).at(-1)!.sentAt === sent.sentAt) return "";
+    return ` (${isCopy ? "again, " : ""}sent ${sent.sentAt === 0 ? "at the start" : `in step ${sent.sentAt}`})`;
+  }
+
+  /** Notes the node's view, and returns what is new in it. */
+  private look(node: NodeId): readonly string[] {
+    const view = this.viewNow(node);
+    if (!view) return [];
+    const before = this.views.get(node);
+    this.views.set(node, view);
+    if (!before) return [];
+    const { role, fields = {}, decided } = view;
+    const isDecision = decided !== undefined && !sameData(decided, before.decided ?? null);
+    return [
+      ...(role !== undefined && role !== before.role ? [`becomes ${role}`] : []),
+      ...differences(before.fields ?? {}, fields),
+      ...(isDecision ? [`decides ${briefData(decided, sentWidth)}`] : []),
+    ];
+  }
+
+  private viewNow(node: NodeId): NodeView | undefined {
+    const { replay } = this;
+    const protocol = ownField(this.participants.protocols, node);
+    if (!protocol || !replay.isUp(node) || replay.wrong?.kind === "fail") return undefined;
+    try {
+      // A view may share its parts with the state, which the next step changes.
+      return JSON.parse(JSON.stringify(viewOf(protocol, replay.world.state(node)))) as NodeView;
+    } catch {
+      // A view is no part of a protocol's behaviour: a run is told without one that fails.
+      return undefined;
+    }
+  }
+}
+
+/** @param told gets the differences that saves show */
+function wordingFrom(disk: Data, told: Set<string>): Wording {
+  let before = disk;
+  return {
+    received: (message) => briefMessage(message, receivedWidth),
+    sent: (message) => briefMessage(message, sentWidth),
+    saved(saved) {
+      const changes = differences(before, saved);
+      const isFirst = before === null;
+      before = saved;
+      if (isFirst || dataText(saved).length <= saveWidth) return briefData(saved, receivedWidth);
+      for (const change of changes) told.add(change);
+      return changes.length === 0 ? "(no change)" : `(${some(changes).join(", ")})`;
+    },
+  };
+}
+
+function some(changes: readonly string[]): readonly string[] {
+  let width = 0;
+  const shown = changes.filter((change, place) => (width += change.length) <= changesWidth || place === 0);
+  return shown.length < changes.length ? [...shown, `${changes.length - shown.length} more changes`] : shown;
+}
+
+/** By the move's index, the events that each step with a crash in it would have had without. */
+function uncutSteps(participants: Participants, schedule: Schedule): ReadonlyMap<number, readonly TraceEvent[]> {
+  const found = new Map<number, readonly TraceEvent[]>();
+  for (const [index, move] of schedule.moves.slice(0, replayedMax).entries()) {
+    if (!("effectsKept" in move)) continue;
+    const replay = new ScheduleReplayer({ ...participants, properties: [] }, schedule);
+    for (const earlier of schedule.moves.slice(0, index)) replay.play(earlier);
+    const from = replay.events.length;
+    const { effectsKept: _kept, ...whole } = move;
+    if (replay.play(whole) && !replay.wrong) found.set(index, replay.events.slice(from));
+  }
+  return found;
+}
+
+/** Names what a crash within the step has cut off. */
+function withLost(
+  effects: readonly string[],
+  events: readonly TraceEvent[],
+  uncut: readonly TraceEvent[] | undefined,
+  wording: Wording,
+): readonly string[] {
+  const crashAt = events.findIndex(({ kind }) => kind === "crash");
+  if (!uncut || crashAt < 1) return effects;
+  const lost = tellMove([uncut[0]!, ...uncut.slice(crashAt)], wording).effects;
+  const crash = lost.length === 0 ? "and crashes" : `and crashes before it ${lost.join(" and ")}`;
+  return effects.map((effect) => (effect.startsWith("and crashes") ? crash : effect));
+}
+
+/** The widest line of a report. */
+const lineWidth = 120;
+
+/** A step with its number: one line where it fits, otherwise one for the event, the changes and each effect. */
+export function numberedLines(step: ToldStep, number: number, digits: number): readonly string[] {
+  const first = `  ${String(number).padStart(digits)}. `;
+  if (first.length + step.line.length <= lineWidth) return [first + step.line];
+  const indent = " ".repeat(first.length + 2);
+  const parts = [...(step.changes.length > 0 ? [step.changes.join(", ")] : []), ...step.effects];
+  return [...wrapped(step.heading, first, `${indent}  `), ...parts.flatMap((part) => wrapped(part, indent))];
+}
+
+/** A text in lines that fit, broken at spaces. */
+export function wrapped(text: string, first = "", indent = `${" ".repeat(first.length)}  `): readonly string[] {
+  const lines: string[] = [];
+  for (const word of text.split(" ")) {
+    const last = lines.at(-1);
+    if (last === undefined) lines.push(first + word);
+    else if (last.length + 1 + word.length <= lineWidth) lines[lines.length - 1] = `${last} ${word}`;
+    else lines.push(indent + word);
+  }
+  return lines;
+}

@@ -29,12 +29,16 @@ export function tellMove(events: readonly TraceEvent[], wording: Wording = inFul
       parts.push(`${parts.pop()} and ${one.to}`);
       continue;
     }
+    // Of saves in a row, only the last one counts.
+    if (isPlainSave(one) && isPlainSave(events[place + 1])) continue;
     const said = sayEvent(one, place === 0, wording);
     if (said !== undefined) parts.push(said);
   }
   const [event = "nothing visible happens", ...effects] = parts;
   return { event, effects };
 }
+
+const isPlainSave = (event: TraceEvent | undefined): boolean => event?.kind === "save" && event.fate === undefined;
 
 function sayEvent(event: TraceEvent, isFirst: boolean, wording: Wording): string | undefined {
   switch (event.kind) {

@@ -1,6 +1,7 @@
 /** Plays a schedule and tells each move by what it changes: in the node's view, and on its disk. */
 import { ownField, sameData } from "../model/data";
 import type { Data, NodeId, NodeView } from "../protocol";
+import { kindOf } from "../step";
 import { briefData, briefMessage, differences } from "../trace/brief";
 import { viewOf } from "../trace/replay";
 import { dataText } from "../trace/text";
@@ -29,7 +30,7 @@ const sentWidth = 100;
 /** A save up to this width is written whole. */
 const saveWidth = 60;
 /** So many characters of a step's changes are told. */
-const changesWidth = 320;
+const changesWidth = 400;
 /** What a crash cuts off is found by playing up to it once more, in runs of at most so many moves. */
 const replayedMax = 200;
 
@@ -71,14 +72,15 @@ export class Teller {
     return { event, heading, changes, effects, line: [heading, ...changes, ...effects].join(", "), firstEvent: from };
   }
 
-  /** Of a message that has arrived before, or that a later one on its link may be taken for. */
+  /** Of a message that has arrived before, or that a later one of its kind may be taken for. */
   private remarkOn(move: Move): string {
     const { inFlight } = this.replay;
     const sent = move.kind === "deliver" ? inFlight.find(move) : undefined;
     if (!sent) return "";
     const isCopy = this.arrived.has(sent.id);
     this.arrived.add(sent.id);
-    if (!isCopy && inFlight.on(sent.from, sent.to).at(-1)!.sentAt === sent.sentAt) return "";
+    const newest = inFlight.on(sent.from, sent.to).findLast(({ message }) => kindOf(message) === kindOf(sent.message));
+    if (!isCopy && newest!.sentAt === sent.sentAt) return "";
     return ` (${isCopy ? "again, " : ""}sent ${sent.sentAt === 0 ? "at the start" : `in step ${sent.sentAt}`})`;
   }
 

@@ -51,7 +51,7 @@ function briefFields(fields: readonly (readonly [string, Data])[], sign: string,
 }
 
 /** How wide a value in a change may be. */
-const valueWidth = 90;
+const valueWidth = 140;
 
 /**
  * What differs, part by part: `term 1 → 2`, `log gains [x]`.

@@ -7,33 +7,30 @@ import { fewest } from "../../verify/fewest";
 import type { Participants } from "../participants";
 import { nodeOf } from "../schedule";
 import type { Line } from "../transcript";
-import { Referee, Work } from "./referee";
-import type { Demands } from "./referee";
+import { Referee } from "./referee";
+import type { Demands, Work } from "./referee";
 import { weightOf } from "./trial";
 import type { Failing, Orphans } from "./trial";
 
 export class Shrinker {
   private weight: number;
   private readonly referee: Referee;
-  private readonly work: Work;
-  /** What has been tried since the last success, by the places of its lines. */
+  /** What has been tried since the last success. */
   private readonly tried = new Set<string>();
   private numbers = new Map<Line, number>();
 
-  /** @param work or how many moves may be played */
   constructor(
     participants: Participants,
     private best: Failing,
-    work: Work | number,
-    demands: Demands = {},
+    private readonly work: Work,
+    demands: Demands,
   ) {
-    this.work = typeof work === "number" ? new Work(work) : work;
-    this.referee = new Referee(participants, best, this.work, demands);
+    this.referee = new Referee(participants, best, work, demands);
     this.weight = weightOf(best.lines);
   }
 
   /** @param pairsMax up to so many moves, every pair and every row of them is tried, and a crash at every place */
-  shrink(pairsMax = 60): Failing {
+  shrink(pairsMax: number): Failing {
     let weight = Infinity;
     while (this.weight < weight && !this.work.isSpent) {
       weight = this.weight;

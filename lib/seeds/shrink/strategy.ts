@@ -9,6 +9,7 @@ import { eventCount } from "../size";
 import { transcribe } from "../transcript";
 import type { Line } from "../transcript";
 import { failsInTime } from "./in-time";
+import { inReadingOrder } from "./reading-order";
 import { Referee, Work } from "./referee";
 import type { Demands } from "./referee";
 import { Search } from "./search";
@@ -62,12 +63,14 @@ export class Reduction {
     this.shrink();
   }
 
-  /** Looks for a smaller run that is no part of this one. */
+  /** Looks for a smaller run that is no part of this one, and orders its moves for reading. */
   search(): void {
     const { work, best, participants, demands } = this;
     const search = new Search(new Referee(participants, best, work, demands), this.first, this.isPinned);
-    this.best = work.share(0.95, () => search.from(best));
+    this.best = work.share(0.9, () => search.from(best));
     if (this.best !== best) this.shrink(0);
+    if (this.isPinned || work.tries === 0 || this.best.lines.length <= shortMax) return;
+    this.best = inReadingOrder(new Referee(participants, best, work, demands), this.best);
   }
 
   private shrink(pairsMax = 20): void {

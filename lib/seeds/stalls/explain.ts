@@ -16,7 +16,9 @@ interface CalmStep {
   readonly told: ToldStep;
   /** What set it off: `Ask from ann`, or `its timer beat`. */
   readonly cause: string;
-  /** Steps of one shape have the same node and cause, and send the same kinds of messages to the same nodes. */
+  /** The kinds of messages that it sends. */
+  readonly sends: readonly string[];
+  /** Steps of one shape have the same node and cause, and send the same kinds of messages. */
   readonly shape: string;
   /** The timers that were running, and that it set again. */
   readonly resets: readonly string[];
@@ -72,12 +74,13 @@ function stepOf(teller: Teller, move: Move, number: number): CalmStep {
     : move.kind === "timer"
       ? `its timer ${move.timer}`
       : move.kind;
-  const sends = replay.events.slice(from).flatMap((one) => (one.kind === "send" ? [kindOf(one.message)] : []));
+  const kinds = replay.events.slice(from).flatMap((one) => (one.kind === "send" ? [kindOf(one.message)] : []));
+  const sends = [...new Set(kinds)];
   const resets = [...replay.setTimersOf(node)]
     .filter(([timer, set]) => before.has(timer) && before.get(timer) !== set)
     .map(([timer]) => timer);
-  const shape = JSON.stringify([node, cause, [...new Set(sends)]]);
-  return { number, move, told, cause, shape, resets, isFromLeader };
+  const shape = JSON.stringify([node, cause, sends]);
+  return { number, move, told, cause, sends, shape, resets, isFromLeader };
 }
 
 function groupsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly (readonly Item[])[] {
@@ -112,9 +115,9 @@ function repetition(repeated: readonly (readonly CalmStep[])[]): string | undefi
   const arrivals = repeated.filter((group) => group[0]!.move.kind === "deliver");
   const [most] = (arrivals.length > 0 ? arrivals : repeated).toSorted((one, other) => other.length - one.length);
   if (!most) return undefined;
-  const { move, cause } = most[0]!;
+  const { move, cause, sends } = most[0]!;
   const step = move.kind === "deliver" ? `receives ${cause}` : `handles ${cause}`;
-  return `the same steps repeat (${nodeOf(move)} ${step} ${most.length} times)`;
+  return `the same steps repeat (${nodeOf(move)} ${step}${sends.length > 0 ? ` and sends ${sends.join(" and ")},` : ""} ${most.length} times)`;
 }
 
 function silence({ replay }: Teller, last: number): string {
@@ -129,15 +132,17 @@ function calmText({ calm, lines }: Stall): string {
   return `${lines.length > 0 ? "From here on there" : "There"} are no faults: every message arrives, and every timer fires on time.${lasting}`;
 }
 
-/** Steps that change a view come first where not all can be told. */
+/** Where not all can be told, those that change something: the first of them, and the last. */
 function singleLines(steps: readonly CalmStep[], digits: number): readonly string[] {
   const byNumber = (one: CalmStep, other: CalmStep): number => one.number - other.number;
-  const isNews = ({ told }: CalmStep): number => Number(told.changes.length > 0);
-  const shown = steps.toSorted((one, other) => isNews(other) - isNews(one) || byNumber(one, other)).slice(0, singleMax);
+  const isNews = ({ told, move }: CalmStep): boolean =>
+    told.changes.length > 0 || move.kind === "restart" || told.effects.some((effect) => effect.startsWith("saves"));
+  const news = steps.filter((step) => steps.length <= singleMax || isNews(step)).toSorted(byNumber);
+  const shown = news.toSpliced(singleMax / 2, news.length - singleMax);
   const rest = steps.length - shown.length;
   return [
-    ...shown.toSorted(byNumber).flatMap(({ told, number }) => numberedLines(told, number, digits)),
-    ...(rest > 0 ? [`  (${rest} other steps are not shown.)`] : []),
+    ...shown.flatMap(({ told, number }) => numberedLines(told, number, digits)),
+    ...(rest > 0 ? [`  (${rest} other steps that do not repeat are not shown.)`] : []),
   ];
 }
 

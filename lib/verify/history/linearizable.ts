@@ -17,7 +17,7 @@ import { smallestWrong } from "./shrink";
 import { guessOrders } from "./small";
 import { verdictOf } from "./verdict";
 import type { HistoryVerdict } from "./verdict";
-import { whyWrong } from "./why";
+import { whyTwice, whyWrong } from "./why";
 
 const keyValue = models.keyValue();
 
@@ -142,6 +142,8 @@ function violation(stuck: Stuck): Found {
   const effort = explaining(isExplanationRead() ? timeLimitMs : 0, shrinkSteps);
   const limits = { width: Math.max(width, shrinkWidth), effort };
   const wrong = smallestWrong(part.problem, stuckAt, limits);
+  const twice = whyTwice({ ...stuck, wrong });
+  if (twice) return { verdict: "violation", why: twice.why, wrong: twice.operations, origins: [] };
   const why = whyWrong({ ...stuck, wrong }, limits.width);
   const inHistory = (operations: readonly number[]): readonly number[] =>
     operations.map((each) => part.indices[each]!).toSorted((a, b) => a - b);

@@ -1,6 +1,7 @@
 /** Why operations do not fit together, in a sentence. */
 import { canonical, sameData } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
+import { appliedTwice } from "./applied-twice";
 import { instead, insteadNamed } from "./possible-results";
 import type { AnyModel } from "./model";
 import { atTime, described, fromTo, shown } from "./sentences";
@@ -18,6 +19,21 @@ export function whyWrong(each: Case, width: number): string {
     if (stale !== undefined) return `${said}, ${stale}`;
   }
   return `${said}, ${whyGeneral(each, conflict.slice(0, -1))}${instead(each, width)}`;
+}
+
+/** Where the last operation of the conflict shows an append twice: the sentence, and both by their places in the history. */
+export function whyTwice(each: Case): { readonly why: string; readonly operations: readonly number[] } | undefined {
+  const { history, model, part, wrong, unit } = each;
+  const last = part.indices[wrong.conflict.at(-1)!]!;
+  const read = history[last]!;
+  const operations = part.indices.map((index) => history[index]!);
+  const repeated = appliedTwice(model, operations, read);
+  if (!repeated) return undefined;
+  const append = operations[repeated.append]!;
+  const said = `${read.client} ${described(model, read)}${atTime(read.returned!, unit)}`;
+  const once = `${append.client} ${described(model, append)} only once${fromTo(append, unit)}`;
+  const why = `${said}, but ${once}: it was applied ${repeated.times === 2 ? "twice" : `${repeated.times} times`}`;
+  return { why, operations: [part.indices[repeated.append]!, last].toSorted((a, b) => a - b) };
 }
 
 /** The value that an operation saw, where it is exactly one. */

@@ -176,7 +176,10 @@ async function writeExercises() {
   const entries = (await exerciseModules(loader)).map(async ({ id, text }) => {
     const { checks: path, stub } = loader.exerciseFiles(root, id);
     const { hints: _hints, checks, ...about } = loader.exerciseOf({ id, path, text });
-    const outline = { ...about, checks: checks.map(({ name, kind, points }) => ({ name, kind, points })) };
+    const outline = {
+      ...about,
+      checks: checks.map(({ name, kind, points, stage }) => ({ name, kind, points, stage })),
+    };
     const { imports = [] } = outline;
     const values = imports.length === 0 ? null : await libraryValues(root, imports);
     return [id, { checks: text, stub: textOf(stub), outline, values }];

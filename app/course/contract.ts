@@ -17,12 +17,15 @@
 //   POST  /course/exercises/:chapter/:name/reset   → ExerciseReset
 //   GET   /course/exercises/:chapter/:name/kept    KeptText[]: versions that were replaced, newest first
 //   POST  /course/exercises/:chapter/:name/kept    { content } → KeptText[]: keeps one more
-//   POST  /course/exercises/:chapter/:name/check   → ExerciseResult (of the library); 504 when it does not end
+//   POST  /course/exercises/:chapter/:name/check   { thorough?: true } → ExerciseResult (of the library); 504 when it
+//                                                  does not end. An exercise with stages is otherwise checked quickly
+//   GET   /course/exercises/:chapter/:name/check   → { progress: CheckProgress | null } of the check that is under way
+//   POST  /course/exercises/:chapter/:name/stop    ends that check, which then answers with what it has found
 //   GET   /course/exercises/:chapter/:name/state   → ExerciseState: points, and the hints that were opened
 //   POST  /course/exercises/:chapter/:name/hint    → ExerciseState with one hint more
 //   POST  /course/exercises/:chapter/:name/solution  { show?: true } → ShownSolution; 403 before a pass without `show`
 //   POST  /course/exercises/:chapter/:name/types   { content } → TypeFault[] of a text that need not be saved
-//         (these five: 501 ErrorBody where the server was started without a grader)
+//         (these seven: 501 ErrorBody where the server was started without a grader)
 //   GET   /course/kernels/:id/executions           Execution[]: what a page that was reloaded may have missed
 //   GET   /course/frame                            an empty document in a sandbox of its own (see FrameMessage)
 //   GET   /course/worker-frame                     one that starts a worker and passes its messages on
@@ -38,9 +41,16 @@
 //
 // A cell's request should carry `metadata.cellId`, as JupyterLab's does: `Execution` then says whose output it is.
 
-import type { ExerciseResult } from "../../lib/grade/result";
+import type { Watching } from "../../lib/grade/processes/messages";
+import type { CheckProgress, ExerciseResult } from "../../lib/grade/result";
 
-export type { ExerciseResult };
+export type { CheckProgress, ExerciseResult };
+
+/** How the page asks for a check. */
+export interface CheckRequest extends Watching {
+  /** Of an exercise with stages. Default: the quick check. */
+  readonly isThorough?: boolean;
+}
 
 /** Every error, on every route: Jupyter's shape. `message` is for people, `reason` is a fixed word for programs. */
 export interface ErrorBody {
@@ -194,6 +204,8 @@ export interface ExerciseState {
   readonly choices?: readonly string[];
   /** What the last check found, in the page or in the terminal; null when there was none. */
   readonly last?: LastCheck | null;
+  /** Of an exercise with stages: the one that the last check has reached. The hints and the solution are this stage's. */
+  readonly stage?: { readonly number: number; readonly count: number; readonly title: string };
 }
 
 export interface LastCheck {
@@ -211,6 +223,8 @@ export interface ShownSolution {
   readonly content: string;
   /** What it does that other right answers need not do. */
   readonly difference: string;
+  /** Where it is the solution of a stage that others follow: its number, and the text to go on from. */
+  readonly stage?: { readonly number: number; readonly continued: string };
 }
 
 /** Where TypeScript objects to an answer. Offsets count UTF-16 units from 0, as in JavaScript's strings. */
@@ -227,7 +241,7 @@ export interface Grader {
   has(id: string): boolean;
   best(): Promise<{ readonly [id: string]: { readonly best: number } }>;
   state(id: string): Promise<ExerciseState>;
-  check(id: string): Promise<ExerciseResult>;
+  check(id: string, request?: CheckRequest): Promise<ExerciseResult>;
   hint(id: string): Promise<ExerciseState>;
   /** Null when the exercise has not been passed and it was not `asked` for in so many words. */
   solution(id: string, asked: boolean): Promise<ShownSolution | null>;

@@ -8,7 +8,7 @@ import { performance } from "node:perf_hooks";
 import { exerciseFiles, exerciseIds } from "../../lib/grade/loader";
 import { textOf } from "../../lib/grade/modules";
 import type { ExerciseResult, SandboxLevel, SubmissionResult } from "../../lib/grade/result";
-import { exerciseResult } from "../../lib/grade/score";
+import { exerciseResult, upToStage } from "../../lib/grade/score";
 import { digest, writeAtomically } from "../work/disk/files";
 import { makeJudges } from "./entry";
 import type { Judge } from "./entry";
@@ -45,8 +45,10 @@ export interface BatchOptions extends Pick<Course, "isLearner" | "exerciseOf"> {
   /** Gives every learner seeds of their own, made of this text and their name. Default: the same for all. */
   readonly seedFrom?: string;
   readonly limits?: Limits;
-  /** Milliseconds after which a check is given up, and the answer judged once more by itself. Default 10,000. */
+  /** Milliseconds after which a check is given up, and the answer judged once more by itself. Default 40,000. */
   readonly checkMs?: number;
+  /** Of exercises with stages, the last one that counts. Default: all. */
+  readonly stage?: number | undefined;
   /** Where the checks of an exercise are. Default: the course's own. */
   readonly checksOf?: (id: string) => string;
   /** Where the known wrong answers are: a path without its ending `.md`, or a folder. Default: the course's own. */
@@ -181,7 +183,9 @@ async function judgesFor(
 ): Promise<ReadonlyMap<string, Judge>> {
   const checks = ids.map((id) => checksPath(options, id));
   const judges = checks.length === 0 ? [] : await makeJudges(options.root, checks, scratch);
-  return new Map(ids.map((id, index) => [id, judges[index]!]));
+  return new Map(
+    ids.map((id, index) => [id, { ...judges[index]!, exercise: upToStage(judges[index]!.exercise, options.stage) }]),
+  );
 }
 
 /** A fixed number of workers take the next submission each; the order of the results is that of the submissions. */
@@ -256,7 +260,8 @@ async function earlier<Stored extends { readonly version: string }>(
 
 function versionOf({ learner, answers, problems }: Submission, { judges, sandbox, options }: Work): string {
   const parts = [learner, sandbox.level, options.seedFrom ?? "", JSON.stringify(options.limits ?? {}), ...problems];
-  for (const [id, { version }] of judges) {
+  for (const [id, { version, exercise }] of judges) {
+    if (exercise.stages !== undefined) parts.push(`${exercise.stages.length} stages`);
     const answer = answers.find((given) => given.id === id);
     parts.push(id, version, answer === undefined ? "" : digest(answer.source));
   }
@@ -331,9 +336,11 @@ async function verdictOr({ judge }: Given, verdict: Promise<Verdict>): Promise<V
 }
 
 function settings({ options, sandbox, scratch, turns }: Work, learner: string): JudgeSettings {
-  const { root, limits = defaultLimits, checkMs = 10_000, seedFrom } = options;
+  const { root, limits = defaultLimits, checkMs = 40_000, seedFrom, stage } = options;
   const seedOffset = seedFrom === undefined ? 0 : seedOffsetOf(seedFrom, learner);
-  return { root, scratch, sandbox, limits, seedOffset, checkMs, drawings: "smallest", turns };
+  // A right answer with stages takes a minute or two. Twice this still fits into the 40 minutes that Gradescope allows.
+  const withStages = { limits: options.limits ?? { ...limits, wallMs: 900_000 }, checkMs: options.checkMs ?? 600_000 };
+  return { root, scratch, sandbox, limits, seedOffset, checkMs, withStages, stage, drawings: "smallest", turns };
 }
 
 /** A whole number below 2^30 for each pair of text and learner. */
@@ -384,7 +391,8 @@ async function resemblances(results: readonly SubmissionResult[], work: Work): P
     const isWanted = results.some(({ exercises }) =>
       exercises.some((exercise) => exercise.id === id && exercise.score > 0 && !exercise.passed),
     );
-    if (isWanted) byExercise.set(id, await mistakes(id, judge, work));
+    // To judge the known mistakes of a whole system would take longer than a small class does.
+    if (isWanted && judge.exercise.stages === undefined) byExercise.set(id, await mistakes(id, judge, work));
   }
   return byExercise;
 }

@@ -6,6 +6,7 @@ import { bundleAnswer } from "../../lib/grade/compiler/bundle";
 import type { Exercise } from "../../lib/grade/exercise";
 import type { CheckResult, ExerciseResult } from "../../lib/grade/result";
 import { exerciseResult } from "../../lib/grade/score";
+import { startedFrom } from "../../lib/grade/stages";
 import { saysOutOfMemory, tookLonger, tookMemory } from "../../lib/grade/processes/messages";
 import type { Judge } from "./entry";
 import type { Answered, ReportLine, Task } from "./inside";
@@ -37,6 +38,10 @@ export interface JudgeSettings {
   readonly seedOffset: number;
   /** After so many milliseconds a check is given up. */
   readonly checkMs: number;
+  /** The same two for an exercise with stages. Default: as for others. */
+  readonly withStages?: Pick<JudgeSettings, "limits" | "checkMs">;
+  /** Of exercises with stages, the last one that counts. Default: all. */
+  readonly stage?: number | undefined;
   readonly drawings: "none" | "smallest";
   /** Who else is judged meanwhile. Default: nobody. */
   readonly turns?: Turns;
@@ -75,13 +80,16 @@ export async function judgeAnswers(given: readonly Given[], settings: JudgeSetti
     ),
   );
   const bundlingMs = (performance.now() - begin) / given.length;
+  // An answer with stages has a process and limits of its own.
   const answers = bundles.flatMap((bundle, index) =>
-    bundle.kind === "refused" ? [] : [{ id: given[index]!.judge.exercise.id, script: bundle.script }],
+    bundle.kind === "refused" || given[index]!.judge.exercise.stages !== undefined
+      ? []
+      : [{ id: given[index]!.judge.exercise.id, script: bundle.script }],
   );
   const entry = given[0]!.judge.entry;
   const together = answers.length > 1 ? await turns.beside(() => judgedTogether(entry, answers, settings)) : null;
   const verdicts: Verdict[] = [];
-  for (const [index, { judge }] of given.entries()) {
+  for (const [index, { answer, judge }] of given.entries()) {
     const { exercise } = judge;
     const bundle = bundles[index]!;
     if (bundle.kind === "refused") {
@@ -89,24 +97,30 @@ export async function judgeAnswers(given: readonly Given[], settings: JudgeSetti
       verdicts.push({ result, remarks: [] });
       continue;
     }
-    const alone = (): Promise<Report> => judgedAlone(entry, { id: exercise.id, script: bundle.script }, settings);
+    const own = exercise.stages === undefined ? settings : { ...settings, ...settings.withStages };
+    const alone = (): Promise<Report> => judgedAlone(entry, { id: exercise.id, script: bundle.script }, own);
     const first = together?.get(exercise.id) ?? (await turns.beside(alone));
     const last = first.unfinished.length === 0 ? first : await turns.alone(alone);
-    verdicts.push(verdictOf(exercise, last, bundlingMs));
+    verdicts.push(verdictOf(exercise, answer, last, bundlingMs));
   }
   return verdicts;
 }
 
-function verdictOf(exercise: Exercise, report: Report, bundlingMs: number): Verdict {
+function verdictOf(exercise: Exercise, { source }: AnswerFile, report: Report, bundlingMs: number): Verdict {
   const { results, printed, problems, unfinished, milliseconds } = report;
   const remarks: string[] = [];
   if (unfinished.length > 0) {
     const why = `${unfinished.join("; ")}, twice, the second time with nothing else running`;
-    problems.push(`ended by this machine's limits: ${why}. The checks that finished count`);
+    problems.push(
+      `ended by this machine's limits: ${why}. This is no verdict on the answer. The checks that finished count`,
+    );
     remarks.push(`Some checks of ${exercise.id} did not finish (${why}); look at this answer yourself`);
   }
   const took = { milliseconds: Math.round(bundlingMs + milliseconds) };
-  return { result: exerciseResult(exercise, results, { problems, printed, ...took }), remarks };
+  const result = exerciseResult(exercise, results, { problems, printed, ...took, ...startedFrom(source) });
+  if (result.startedFrom !== undefined)
+    remarks.push(`The answer to ${exercise.id} goes on from the course's solution of stage ${result.startedFrom}`);
+  return { result, remarks };
 }
 
 /** The reports on several answers, by exercise; null if the process did not come to its end. */
@@ -130,10 +144,10 @@ async function judgedAlone(entry: string, answer: Answered, settings: JudgeSetti
 async function judgedBy(
   entry: string,
   answers: readonly Answered[],
-  { seedOffset, checkMs: checkMsMax, drawings, sandbox, limits, scratch }: JudgeSettings,
+  { seedOffset, checkMs: checkMsMax, drawings, sandbox, limits, scratch, stage }: JudgeSettings,
 ): Promise<{ readonly judged: Judged; readonly nonce: string }> {
   const nonce = randomBytes(16).toString("hex");
-  const task: Task = { nonce, answers, seedOffset, drawings, checkMsMax };
+  const task: Task = { nonce, answers, seedOffset, drawings, checkMsMax, stage };
   return { judged: await runJudge({ sandbox, limits, entry, task: JSON.stringify(task), folder: scratch }), nonce };
 }
 

@@ -95,5 +95,6 @@ c = get_config()  # noqa: F821
 c.ClearSolutions.enabled = False
 c.ClearSolutions.code_stub = {"typescript": "// your code here", "python": "# your code here"}
 c.ExecutePreprocessor.kernel_name = "tslab"
-c.ExecutePreprocessor.timeout = 120
+# A check ends itself: after two minutes, or with stages after thirty.
+c.ExecutePreprocessor.timeout = 1860
 `;

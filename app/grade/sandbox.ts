@@ -31,7 +31,7 @@ export interface Limits {
   readonly reportMb: number;
 }
 
-export const defaultLimits: Limits = { wallMs: 60_000, memoryMb: 512, fileMb: 8, reportMb: 16 };
+export const defaultLimits: Limits = { wallMs: 120_000, memoryMb: 512, fileMb: 8, reportMb: 16 };
 
 /** A command line, with the descriptors from 4 on that it expects to be open. */
 export interface Command {

@@ -25,6 +25,9 @@ const onlyChecks = /^(?:import \{ check \} from ["']distlab["'];?\s*)?await chec
 export function checkLine(cell: Cell): string | null {
   if (!onlyChecks.test(cell.source.trim()) || cell.outputs.some((output) => output.kind === "error")) return null;
   const said = cell.outputs.flatMap((output) => ("data" in output ? [output.data[checkMimeType]] : [])).find(isObject);
-  const points = said === undefined ? "" : ` · ${String(said["score"])} of ${String(said["maxScore"])} points`;
+  const points =
+    said === undefined || said["isQuick"] === true
+      ? ""
+      : ` · ${String(said["score"])} of ${String(said["maxScore"])} points`;
   return `Checks the answer below${points}`;
 }

@@ -3,7 +3,7 @@
 // never ends is given up.
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Answers } from "../work/answers";
-import type { Grader } from "../course/contract";
+import type { CheckProgress, ExerciseResult, Grader } from "../course/contract";
 import { badRequest, conflict, forbidden, fromFileSystem, HttpError, notFound } from "./errors";
 import { body, parameter } from "./requests";
 import { exclusively } from "../work/disk/files";
@@ -32,6 +32,44 @@ async function within<Result>(work: Promise<Result>, milliseconds: number, id: s
     return await Promise.race([work, late]);
   } finally {
     clearTimeout(timer);
+  }
+}
+
+/** The checks that are under way. A page asks how far one is, and may stop it. */
+class Checks {
+  private readonly running = new Map<
+    string,
+    { readonly stopper: AbortController; readonly isThorough: boolean; progress: CheckProgress | null }
+  >();
+
+  constructor(private readonly checkMsMax: number) {}
+
+  run(grader: Grader, id: string, isThorough: boolean): Promise<ExerciseResult> {
+    // Its page may be gone, and nobody should wait minutes for a turn.
+    if (this.running.get(id)?.isThorough === true) this.stop(id);
+    // Two checks at once would judge the same file twice at half the speed.
+    return exclusively(`check ${id}`, async () => {
+      const now = { stopper: new AbortController(), isThorough, progress: null as CheckProgress | null };
+      const onProgress = (progress: CheckProgress): void => void (now.progress = progress);
+      this.running.set(id, now);
+      try {
+        return await within(
+          grader.check(id, { isThorough, onProgress, signal: now.stopper.signal }),
+          this.checkMsMax,
+          id,
+        );
+      } finally {
+        this.running.delete(id);
+      }
+    });
+  }
+
+  progress(id: string): CheckProgress | null {
+    return this.running.get(id)?.progress ?? null;
+  }
+
+  stop(id: string): void {
+    this.running.get(id)?.stopper.abort();
   }
 }
 
@@ -84,6 +122,7 @@ function fileRoutes(app: FastifyInstance, route: string, answers: Answers): void
 
 export function exerciseRoutes(app: FastifyInstance, { answers, grader, checkMsMax }: ExerciseServices): void {
   const route = "/course/exercises/:chapter/:name";
+  const checks = new Checks(checkMsMax);
   fileRoutes(app, route, answers);
 
   /** The exercise's id and its grader. @throws HttpError 404 for what is no exercise, 501 without a grader */
@@ -97,8 +136,12 @@ export function exerciseRoutes(app: FastifyInstance, { answers, grader, checkMsM
 
   app.post(`${route}/check`, async (request) => {
     const { id, grader: judge } = await graded(request);
-    // Two checks at once would judge the same file twice at half the speed.
-    return exclusively(`check ${id}`, () => within(judge.check(id), checkMsMax, id));
+    return checks.run(judge, id, (request.body as { readonly thorough?: unknown } | null)?.thorough === true);
+  });
+  app.get(`${route}/check`, async (request) => ({ progress: checks.progress((await graded(request)).id) }));
+  app.post(`${route}/stop`, async (request) => {
+    checks.stop((await graded(request)).id);
+    return {};
   });
   app.get(`${route}/state`, async (request) => {
     const { id, grader: judge } = await graded(request);

@@ -37,7 +37,7 @@ export interface StartServerOptions {
   readonly handleSignals?: boolean;
   /** Judges answers and knows hints and solutions. Default: the page is told that there is no grader. */
   readonly grader?: Grader;
-  /** Milliseconds after which a check that does not end is given up, at least 1. Default 60,000. */
+  /** Milliseconds after which a check that does not end is given up, at least 1. Default: an hour; a grader has limits of its own. */
   readonly checkMsMax?: number;
 }
 
@@ -85,7 +85,7 @@ function checkToken(token: string | undefined): string {
 }
 
 function checkMs(milliseconds: number | undefined): number {
-  if (milliseconds === undefined) return 60_000;
+  if (milliseconds === undefined) return 3_600_000;
   if (milliseconds >= 1 && milliseconds <= 2 ** 31 - 1) return milliseconds;
   throw new StartError(`checkMsMax is ${milliseconds}; it must be a number of milliseconds from 1 to 2147483647.`);
 }

@@ -1,4 +1,5 @@
 /** What a site of static files consists of: `distlab site` writes it, and the page reads it. */
+import type { Stage } from "../../lib/grade/exercise";
 import type { ChapterQuestion } from "../course/questions";
 import type { PreparedCell } from "../kernel/prepared";
 import type { CourseMap, ExerciseState, Findable } from "../course/contract";
@@ -29,6 +30,9 @@ export interface SiteExercise {
   readonly choices?: readonly string[] | undefined;
   /** Null where the site was made without solutions. */
   readonly solution: string | null;
+  readonly stages?: readonly Stage[] | undefined;
+  /** One for each stage; null where it has none of its own. */
+  readonly stageSolutions?: readonly (string | null)[] | undefined;
 }
 
 /** What every page needs: "course.json". */

@@ -14,7 +14,7 @@ import type { SiteCourse, SiteExercise, SiteExercises, SiteFindables } from "./c
 const textOf = (path: string): string => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 
 function exerciseFrom(root: string, id: string, withSolutions: boolean): SiteExercise {
-  const { checks, kind, hints, difference, choices } = grading.loadExercise(root, id);
+  const { checks, kind, hints, difference, choices, stages } = grading.loadExercise(root, id);
   const { stub, solution } = grading.exerciseFiles(root, id);
   const text = existsSync(stub) ? textOf(stub) : null;
   return {
@@ -26,6 +26,10 @@ function exerciseFrom(root: string, id: string, withSolutions: boolean): SiteExe
     difference,
     choices,
     solution: withSolutions ? textOf(solution) : null,
+    stages,
+    stageSolutions: stages
+      ?.map((_stage, at) => grading.stageSolution(root, id, at + 1))
+      .map((path) => (withSolutions && existsSync(path) ? textOf(path) : null)),
   };
 }
 

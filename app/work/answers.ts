@@ -82,12 +82,17 @@ export class Answers {
 
   /** Puts the stub back; what was there is kept. */
   reset(id: string): Promise<ExerciseReset> {
+    return this.replace(id);
+  }
+
+  /** Puts another text in the answer's place; what was there is kept. @param text default: the stub */
+  replace(id: string, text?: string): Promise<ExerciseReset> {
     return this.store.inTurn(async () => {
       const { path, pristine } = await this.file(id);
-      const stub = await this.stubOf(id);
-      if (stub === null) throw new Missing(`There is no stub of "${id}" to go back to.`);
+      const next = text ?? (await this.stubOf(id));
+      if (next === null) throw new Missing(`There is no stub of "${id}" to go back to.`);
       const kept = pristine ? null : await keepFile(this.store, path);
-      await this.store.write(path, stub);
+      await this.store.write(path, next);
       return { ...(await this.file(id)), kept };
     });
   }

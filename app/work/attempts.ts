@@ -1,4 +1,8 @@
 /** What was earned and opened in each exercise: points, the last result, hints, and whether the solution was shown. */
+import type { Stage } from "../../lib/grade/exercise";
+import type { StagedHow } from "../../lib/grade/processes/messages";
+import type { MeasuredAttempt } from "../../lib/grade/result";
+import { continuedFrom, stageReached } from "../../lib/grade/stages";
 import type { ExerciseResult, ExerciseState, LastCheck, ShownSolution } from "../course/contract";
 import type { Answers } from "./answers";
 import { fieldsIn, WorkRecord, type Unsaved } from "./record";
@@ -16,7 +20,16 @@ export interface AttemptRecord {
   readonly hintsShown: number;
   readonly solutionShown: boolean;
   readonly last?: LastCheck;
+  /** Of an exercise with stages: the one that the last check has reached, and by stage how many hints are open. */
+  readonly stage?: number;
+  readonly stageHints?: { readonly [stage: string]: number };
+  /** By the names of checks, their last failing runs. */
+  readonly kept?: StagedHow["kept"];
+  /** The figures of each version of the answer that had any, oldest first. */
+  readonly attempts?: readonly (MeasuredAttempt & { readonly version: string })[];
 }
+
+const attemptsMost = 50;
 
 const noAttempt: AttemptRecord = { score: 0, best: 0, maxScore: 0, hintsShown: 0, solutionShown: false };
 
@@ -29,6 +42,7 @@ export interface CheckedExercise {
   readonly difference: string;
   /** Of a prediction. */
   readonly choices?: readonly string[] | undefined;
+  readonly stages?: readonly Stage[] | undefined;
 }
 
 /** The course's side. @typeParam How a check can be asked for */
@@ -36,7 +50,9 @@ export interface Checks<How = void> {
   about(id: string): Promise<CheckedExercise>;
   /** Null in a copy of the course without solutions. */
   solution(id: string): Promise<string | null>;
-  check(id: string, answer: string, how: How): Promise<ExerciseResult>;
+  /** Null also where this stage has no solution of its own. */
+  stageSolution?(id: string, stage: number): Promise<string | null>;
+  check(id: string, answer: string, how: How, kept: StagedHow["kept"]): Promise<ExerciseResult>;
 }
 
 /** By the exercises' ids. */
@@ -63,41 +79,62 @@ export class Attempts<How = void> {
   }
 
   async state(id: string): Promise<ExerciseState> {
-    const { kind, maxScore, hints, choices } = await this.checks.about(id);
-    const { best, hintsShown, solutionShown, last = null } = { ...noAttempt, ...(await this.all())[id] };
+    const about = await this.checks.about(id);
+    const { kind, maxScore, choices } = about;
+    const record = { ...noAttempt, ...(await this.all())[id] };
+    const { best, solutionShown, last = null } = record;
+    const { hints, hintsShown, stage } = helpFor(about, record);
     const shown = { hints: hints.slice(0, hintsShown), hintCount: hints.length, solutionShown, last };
-    const isThere = (await this.checks.solution(id)) !== null;
+    const isThere = ((await this.stageSolution(id, stage)) ?? (await this.checks.solution(id))) !== null;
     const more = { ...(isThere ? {} : { hasSolution: false }), ...(choices === undefined ? {} : { choices }) };
-    return { id, kind, best, maxScore, passed: best >= maxScore, ...shown, ...more };
+    return { id, kind, best, maxScore, passed: best >= maxScore, ...shown, ...more, ...(stage && { stage }) };
   }
 
   /** Checks the answer and notes the result. */
   async check(id: string, how: How): Promise<ExerciseResult> {
     const { content, version } = await this.answers.file(id);
-    const result = await this.checks.check(id, content, how);
-    const { score, maxScore, checks } = result;
+    const result = await this.checks.check(id, content, how, (await this.all())[id]?.kept);
+    const { score, maxScore, checks, stages, isQuick } = result;
     // Another check shows the failing runs again.
-    const told = checks.map(({ run: _run, replay: _replay, stepped: _stepped, ...rest }) => rest);
-    const last = { at: new Date().toISOString(), version, result: { ...result, checks: told } };
-    await this.change(id, (old) => ({ score, maxScore, best: Math.max(old.best, score), last }));
-    return result;
+    const told = checks.map(({ run: _run, replay: _replay, stepped: _stepped, keep: _keep, ...rest }) => rest);
+    const at = new Date().toISOString();
+    let measured: Pick<ExerciseResult, "attempts"> = {};
+    await this.change(id, (old) => {
+      const staged = stages === undefined ? {} : stagesAfter(old, result, { at, version });
+      if (staged.attempts?.length) measured = { attempts: staged.attempts.map(({ version: _version, ...one }) => one) };
+      const last = { at, version, result: { ...result, ...measured, checks: told } };
+      return { ...staged, maxScore, last, ...(isQuick === true ? {} : { score, best: Math.max(old.best, score) }) };
+    });
+    return { ...result, ...measured };
   }
 
   /** Opens the next hint, or all. */
   async hint(id: string, all = false): Promise<ExerciseState> {
-    const { length } = (await this.checks.about(id)).hints;
-    await this.change(id, (old) => ({ hintsShown: all ? length : Math.min(old.hintsShown + 1, length) }));
+    const about = await this.checks.about(id);
+    await this.change(id, (old) => {
+      const { hints, hintsShown: before, stage } = helpFor(about, old);
+      const hintsShown = all ? hints.length : Math.min(before + 1, hints.length);
+      return stage === undefined ? { hintsShown } : { stageHints: { ...old.stageHints, [stage.number]: hintsShown } };
+    });
     return this.state(id);
   }
 
   /** Null when the exercise has not been passed and it was not `asked` for in so many words. */
   async solution(id: string, asked: boolean): Promise<ShownSolution | null> {
-    const { passed } = await this.state(id);
+    const { passed, stage } = await this.state(id);
     if (!passed && !asked) return null;
-    const content = await this.checks.solution(id);
+    const ofStage = passed ? null : await this.stageSolution(id, stage);
+    const content = ofStage ?? (await this.checks.solution(id));
     if (content === null) throw new Missing("This copy of the course has no solutions.");
     if (!passed) await this.change(id, () => ({ solutionShown: true }));
-    return { id, content, difference: (await this.checks.about(id)).difference };
+    if (ofStage === null) return { id, content, difference: (await this.checks.about(id)).difference };
+    const { number } = stage!;
+    return { id, content, difference: "", stage: { number, continued: continuedFrom(number, content) } };
+  }
+
+  private async stageSolution(id: string, stage: ExerciseState["stage"]): Promise<string | null> {
+    if (stage === undefined || stage.number === stage.count) return null;
+    return (await this.checks.stageSolution?.(id, stage.number)) ?? null;
   }
 
   private change(id: string, change: (old: AttemptRecord) => Partial<AttemptRecord>): Promise<void> {
@@ -106,4 +143,34 @@ export class Attempts<How = void> {
       return { next: { ...all, [id]: { ...old, ...change(old) } }, result: undefined };
     });
   }
+}
+
+/** The hints that fit, and how many of them are open. */
+function helpFor(
+  { hints, stages }: CheckedExercise,
+  { hintsShown, stage = 1, stageHints = {} }: AttemptRecord,
+): Pick<CheckedExercise, "hints"> & Pick<AttemptRecord, "hintsShown"> & Pick<ExerciseState, "stage"> {
+  if (stages === undefined) return { hints, hintsShown };
+  const number = stages[stage - 1] === undefined ? 1 : stage;
+  const { title, hints: own } = stages[number - 1]!;
+  return { hints: own, hintsShown: stageHints[number] ?? 0, stage: { number, count: stages.length, title } };
+}
+
+/** What a check of an exercise with stages adds to its record. */
+function stagesAfter(
+  old: AttemptRecord,
+  result: ExerciseResult,
+  now: Pick<LastCheck, "at" | "version">,
+): Pick<AttemptRecord, "stage" | "kept" | "attempts"> {
+  const failing = result.checks.flatMap(({ name, keep }) => (keep === undefined ? [] : [[name, keep] as const]));
+  const measures = result.checks.flatMap((check) => check.measures ?? []);
+  const { attempts: earlier = [] } = old;
+  // The same text, checked again, is the same attempt.
+  const before = earlier.at(-1)?.version === now.version ? earlier.slice(0, -1) : earlier;
+  return {
+    // An answer that does not load, or a check that was stopped, says nothing of the stage.
+    ...(result.problems.length > 0 ? {} : { stage: stageReached(result) }),
+    kept: { ...old.kept, ...Object.fromEntries(failing) },
+    attempts: measures.length === 0 ? earlier : [...before, { ...now, measures }].slice(-attemptsMost),
+  };
 }

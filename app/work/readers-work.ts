@@ -4,6 +4,7 @@
  */
 import type {
   ChapterProgress,
+  CheckRequest,
   CourseMap,
   ExerciseFile,
   ExerciseReset,
@@ -54,7 +55,7 @@ export interface ReadersWork {
 
   /** These five are null where the server has no grader. */
   exerciseState(id: string): Promise<ExerciseState | null>;
-  checkExercise(id: string): Promise<ExerciseResult | null>;
+  checkExercise(id: string, request?: CheckRequest): Promise<ExerciseResult | null>;
   /** One hint more than were open. */
   openHint(id: string): Promise<ExerciseState | null>;
   /** The reference; the reader has passed or asked for it all the same. */

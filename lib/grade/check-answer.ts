@@ -6,6 +6,7 @@ import type { Bundled } from "./compiler/compile";
 import type { CheckResult, ExerciseResult } from "./result";
 import { exerciseResult, notJudged, upToStage } from "./score";
 import type { Outline } from "./score";
+import { startedFrom } from "./stages";
 import { steppedCase } from "./feedback/stepped-case";
 import { nothingYet } from "./processes/messages";
 import type { ChecksModule, Found, JudgeLimits, StagedHow, Task, Watching } from "./processes/messages";
@@ -147,6 +148,6 @@ export async function checkAnswer(
   }
   const typeErrors = (await faults).map(({ line, message }) => `line ${line}: ${message}`);
   const milliseconds = Math.round(performance.now() - begin);
-  const circumstances = { problems, printed: found.printed, typeErrors, milliseconds };
+  const circumstances = { problems, printed: found.printed, typeErrors, milliseconds, ...startedFrom(source) };
   return exerciseResult(exercise, results, isQuick === true ? { ...circumstances, isQuick } : circumstances);
 }

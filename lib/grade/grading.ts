@@ -39,5 +39,5 @@ export type { CheckFileOptions } from "./check-file";
 export type { TypeFault } from "./check-answer";
 export { explainCheck, explainResult } from "./feedback/explain";
 export type { Emphasis, ExplainOptions } from "./feedback/explain";
-export { courseRoot, exerciseFiles, exerciseIds, loadExercise } from "./loader";
+export { courseRoot, exerciseFiles, exerciseIds, loadExercise, stageSolution } from "./loader";
 export type { ExerciseFiles } from "./loader";

@@ -29,6 +29,10 @@ export function exerciseFiles(root: string, id: string): ExerciseFiles {
   };
 }
 
+/** The solution that passes the stages up to this one. The last stage has the exercise's own. */
+export const stageSolution = (root: string, id: string, stage: number): string =>
+  join(root, "solutions", `${id}.stage-${stage}.ts`);
+
 /**
  * The answer that a cell or a program means: in the learner's folder, which is the current one wherever chapters run,
  * the one that DISTLAB_HOME names elsewhere, or the course's; where nobody has begun, it is the stub.

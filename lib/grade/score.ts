@@ -12,7 +12,7 @@ export interface Outline extends Omit<Exercise, "checks" | "hints"> {
 
 /** What is known besides the checks' results. */
 export type Circumstances = Partial<
-  Pick<ExerciseResult, "typeErrors" | "problems" | "printed" | "milliseconds" | "isQuick">
+  Pick<ExerciseResult, "typeErrors" | "problems" | "printed" | "milliseconds" | "isQuick" | "startedFrom">
 >;
 
 /** The result of an exercise, from whatever results there are of its checks. */
@@ -21,13 +21,14 @@ export function exerciseResult(
   reported: readonly CheckResult[],
   circumstances: Circumstances = {},
 ): ExerciseResult {
-  const { typeErrors = [], problems = [], printed = [], milliseconds = 0 } = circumstances;
+  const { typeErrors = [], problems = [], printed = [], milliseconds = 0, startedFrom } = circumstances;
   const byName = new Map(reported.map((result) => [result.name, result]));
   const checks = exercise.checks.map((check): CheckResult => {
     const { name, kind, points: maxPoints } = check;
     const result = byName.get(name);
     const own = { name, kind, ...(check.stage === undefined ? {} : { stage: check.stage }) };
-    if (!result) return { ...own, points: 0, maxPoints, passed: false, message: problems[0] ?? notReached };
+    if (!result)
+      return { ...own, points: 0, maxPoints, passed: false, message: problems[0] ?? notReached(check, reported) };
     const passed = result.passed === true;
     // Points are those of the exercise, never more than it gives.
     const points = passed ? maxPoints : clamped(result.points, maxPoints - 1);
@@ -55,12 +56,16 @@ export function exerciseResult(
     milliseconds,
     ...(stages === undefined ? {} : { stages }),
     ...(isQuick ? { isQuick } : {}),
+    ...(stages === undefined || startedFrom === undefined ? {} : { startedFrom }),
     ...(passed && !isQuick ? { difference: exercise.difference } : {}),
     ...(passed && chosen !== undefined && right !== undefined ? { prediction: { chosen, right } } : {}),
   };
 }
 
-const notReached = "was not reached";
+function notReached({ stage = 0 }: Pick<Check, "stage">, reported: readonly CheckResult[]): string {
+  const failed = reported.find((other) => other.passed !== true && (other.stage ?? stage) < stage);
+  return failed === undefined ? "was not reached" : `was not checked, because stage ${failed.stage} has not passed`;
+}
 
 /** The exercise without the stages after `last`. One that has no stages stays as it is. */
 export function upToStage<Whole extends Outline>(exercise: Whole, last: number | undefined): Whole {
@@ -84,5 +89,5 @@ export function notJudged(what: readonly string[], during?: string): string {
   const advice = told.includes("memory")
     ? "Look for a list, a text or a loop that keeps growing"
     : "Look for work that never ends; if there is none, try again with nothing else running on this machine";
-  return `not judged in full: ${told}${when}. ${advice}`;
+  return `not judged in full: ${told}${when}. This limit of the machine is no verdict on the answer. ${advice}`;
 }

@@ -16,12 +16,13 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 const check = (source: string, how: Partial<types.CheckFileOptions> = {}) =>
   grading.checkFile({ root, id, source, types: false, ...how });
 const marks = ({ checks }: types.ExerciseResult) => checks.map(({ passed, message }) => passed || message);
+const notChecked = (stage: number) => `was not checked, because stage ${stage} has not passed`;
 const rare = "the sum survives a rare crash";
 
 test("stages are checked in order, as far as they pass", async () => {
-  expect(marks(await check(stub))).toEqual(["ann is told 0 after adding 3", "was not reached", "was not reached"]);
+  expect(marks(await check(stub))).toEqual(["ann is told 0 after adding 3", notChecked(1), notChecked(1)]);
   const found = await check(forgetful);
-  expect(marks(found)).toEqual([true, "ann is told 2 after adding 3", "was not reached"]);
+  expect(marks(found)).toEqual([true, "ann is told 2 after adding 3", notChecked(2)]);
   expect(found).toMatchObject({
     score: 2,
     stages: [{ title: "Count", passed: true }, { passed: false }, { passed: false }],

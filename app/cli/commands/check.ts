@@ -4,14 +4,14 @@ import { basename, dirname } from "node:path";
 import { InvalidArgumentError } from "commander";
 import type { Command } from "commander";
 import { grading } from "distlab";
-import { answerPath, prepareAnswers } from "../../work/disk/answers";
+import { answerOrStub, answerPath, prepareAnswers } from "../../work/disk/answers";
 import { makeFolder } from "../../work/disk/files";
-import { learnersWork } from "../../work/disk/grader";
+import { learnersWork, type How } from "../../work/disk/grader";
 import { placesOf, shownPath, tellUnsaved } from "../context";
 import type { Context } from "../context";
-import { UsageError } from "../errors";
-import { counted, duration } from "../terminal";
-import { emphasis, idsFrom, seedOffset } from "./exercise-ids";
+import { exitCodes, UsageError } from "../errors";
+import { counted, duration, StatusLine } from "../terminal";
+import { emphasis, idsFrom, seedOffset, stageOption } from "./exercise-ids";
 
 interface Flags {
   readonly watch?: true;
@@ -20,13 +20,22 @@ interface Flags {
   readonly full?: true;
   readonly seedFrom?: string;
   readonly types: boolean;
-  readonly timeout: number;
+  readonly timeout?: number;
+  readonly thorough?: true;
+  readonly stage?: number;
+  readonly replay?: readonly [check: number, seed: number];
 }
 
 function readSeconds(typed: string): number {
   const seconds = Number(typed);
   if (seconds >= 1 && seconds <= 3600) return seconds;
   throw new InvalidArgumentError("Allowed is a number of seconds from 1 to 3600.");
+}
+
+function readReplay(typed: string): Flags["replay"] {
+  const [, check, seed] = /^([1-9]\d*):(\d{1,15})$/.exec(typed) ?? [];
+  if (check !== undefined) return [Number(check), Number(seed)];
+  throw new InvalidArgumentError("Allowed is the number of a check and a seed, such as 4:17.");
 }
 
 export function define(command: Command, context: Context, finish: (exitCode: number) => void): void {
@@ -37,7 +46,10 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .option("--seed-from <text>", "derive the seeds from this text, for example your name")
     .option("--no-types", "skip the type check")
     .option("--full", "print long failing runs in full")
-    .option("--timeout <seconds>", "time limit for the checks of one exercise", readSeconds, 30)
+    .option("--thorough", "check an exercise with stages thoroughly, which awards its points")
+    .addOption(stageOption())
+    .option("--replay <check:seed>", "show the run of one seed, in a check of an exercise with stages", readReplay)
+    .option("--timeout <seconds>", "give up an exercise after this time (default: 120, with stages 1800)", readSeconds)
     .option("--json", "print the results as JSON (docs/schemas/check.schema.json)")
     .addHelpText("after", "\nExit code: 0 if everything passed, 1 otherwise.")
     .action(async (typed: readonly string[], flags: Flags) => {
@@ -45,18 +57,32 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
       if (flags.solutions !== true) {
         for (const remark of await prepareAnswers(placesOf(context), ids)) context.error.line(remark);
       }
+      if (flags.replay !== undefined) refuseReplay(ids, flags.replay[0], context);
       if (flags.watch === true) return watching(ids, flags, context);
       finish(await checkAll(ids, flags, context));
     });
 }
 
+function refuseReplay(ids: readonly string[], number: number, { root }: Context): void {
+  const exercise = ids.length === 1 ? grading.loadExercise(root, ids[0]!) : undefined;
+  if (exercise?.stages === undefined) throw new UsageError("--replay needs one exercise, which has stages");
+  const { length } = exercise.checks;
+  if (number > length)
+    throw new UsageError(`--replay names check ${number}; ${exercise.id} has ${counted(length, "check")}`);
+}
+
 async function checkAll(ids: readonly string[], flags: Flags, context: Context): Promise<number> {
   const exercises: grading.ExerciseResult[] = [];
+  const stopper = new AbortController();
+  // The stages that a thorough check has finished keep their points.
+  const release = flags.thorough === true ? context.onInterrupt(() => stopper.abort()) : undefined;
   for (const id of ids) {
-    const result = await checkOne(id, flags, context);
+    if (stopper.signal.aborted) break;
+    const result = await checkOne(id, flags, context, stopper.signal);
     exercises.push(result);
     if (flags.json !== true) context.out.line(`${explained(result, flags, context)}\n`);
   }
+  release?.();
   const score = exercises.reduce((sum, one) => sum + one.score, 0);
   const maxScore = exercises.reduce((sum, one) => sum + one.maxScore, 0);
   if (flags.json === true) {
@@ -65,26 +91,73 @@ async function checkAll(ids: readonly string[], flags: Flags, context: Context):
   } else if (ids.length === 0)
     context.out.line("You have not started an exercise yet: distlab next shows the next one.");
   else if (ids.length > 1) context.out.line(`${score} of ${counted(maxScore, "point")}`);
-  return exercises.every(({ passed }) => passed) ? 0 : 1;
+  if (stopper.signal.aborted) return exitCodes.interrupted;
+  const isRight = ({ passed, checks }: grading.ExerciseResult): boolean =>
+    flags.replay === undefined ? passed : checks[flags.replay[0] - 1]?.passed === true;
+  return exercises.every(isRight) ? 0 : 1;
 }
 
 function explained(result: grading.ExerciseResult, flags: Flags, { out }: Context): string {
-  const told = grading.explainResult(result, { emphasis: emphasis(out), full: flags.full === true });
-  if (result.passed || flags.solutions === true) return told;
-  return `${told}\n\n  ${out.style("dim", "More help:")} distlab hint ${result.id}`;
+  const { id, checks, passed, isQuick } = result;
+  const manner = { emphasis: emphasis(out), full: flags.full === true };
+  const replayed = flags.replay && checks[flags.replay[0] - 1];
+  if (replayed) return grading.explainCheck(replayed, manner);
+  const told = grading.explainResult(result, manner);
+  if (flags.solutions === true) return told;
+  const failing = checks.findIndex((check) => !check.passed);
+  const seed = checks[failing]?.seed;
+  const more = [
+    ...(seed === undefined ? [] : [["This seed again:", `check ${id} --replay ${failing + 1}:${seed}`]]),
+    ...(isQuick === true && result.score > 0 ? [["For the points:", `check ${id} --thorough`]] : []),
+    ...(passed ? [] : [["More help:", `hint ${id}`]]),
+  ].map(([lead = "", command]) => `  ${out.style("dim", lead)} distlab ${command}`);
+  return more.length === 0 ? told : `${told}\n\n${more.join("\n")}`;
 }
 
 function withoutPictures({ run, ...check }: grading.CheckResult): object {
   if (run === undefined) return check;
-  return { ...check, run: { sentence: run.sentence, lines: run.lines, size: run.size, diagram: run.diagram } };
+  const { bundle: _bundle, ...words } = run;
+  return { ...check, run: words };
 }
 
-async function checkOne(id: string, flags: Flags, context: Context): Promise<grading.ExerciseResult> {
-  const { root, learner } = context;
-  const how = { seedOffset: seedOffset(flags.seedFrom), types: flags.types, timeMsMax: flags.timeout * 1000 };
-  if (flags.solutions === true) {
-    return grading.checkFile({ root, id, path: grading.exerciseFiles(root, id).solution, ...how });
+const barWidth = 20;
+
+async function checkOne(
+  id: string,
+  flags: Flags,
+  context: Context,
+  signal: AbortSignal,
+): Promise<grading.ExerciseResult> {
+  const status = new StatusLine(context.error);
+  const onProgress = ({ share, check }: grading.CheckProgress): void =>
+    status.show(`[${"#".repeat(Math.floor(share * barWidth)).padEnd(barWidth)}] ${check}`);
+  const { types, timeout, stage, thorough } = flags;
+  const how = { seedOffset: seedOffset(flags.seedFrom), types, timeMsMax: timeout && timeout * 1000, stage };
+  try {
+    return await judged(id, { ...how, isQuick: thorough !== true, onProgress, signal }, flags, context);
+  } finally {
+    status.clear();
   }
+}
+
+function judged(id: string, how: How, flags: Flags, context: Context): Promise<grading.ExerciseResult> {
+  const { root, learner } = context;
+  const path =
+    flags.solutions === true ? grading.exerciseFiles(root, id).solution : answerOrStub(placesOf(context), id);
+  if (flags.replay !== undefined) {
+    const only = grading.loadExercise(root, id).checks[flags.replay[0] - 1]!.name;
+    return grading.checkFile({
+      root,
+      id,
+      path,
+      ...how,
+      stage: undefined,
+      only,
+      seed: flags.replay[1],
+      drawings: "all",
+    });
+  }
+  if (flags.solutions === true) return grading.checkFile({ root, id, path, ...how });
   if (root === learner && !existsSync(answerPath(placesOf(context), id))) {
     context.error.line(
       `exercises/${id}.ts is missing, so the original file is checked: distlab reset ${id} restores it`,
@@ -102,9 +175,13 @@ async function watching(ids: readonly string[], flags: Flags, context: Context):
   const answers = new Map(ids.map((id) => [answerPath(placesOf(context), id), id]));
   const waiting = new Map<string, ReturnType<typeof setTimeout>>();
   let work: Promise<void> = Promise.resolve();
+  const stoppers = new Map<string, AbortController>();
   const queue = (id: string): void => {
+    // A thorough check of a text that has changed since is not worth waiting for.
+    if (flags.thorough === true) stoppers.get(id)?.abort();
+    const { signal } = stoppers.set(id, new AbortController()).get(id)!;
     work = work
-      .then(() => checkAgain(id, ids, flags, context))
+      .then(() => checkAgain(id, ids, flags, context, signal))
       .catch((error: unknown) => context.error.line(String(error)));
   };
   /** Some editors write a file in several steps. */
@@ -125,11 +202,19 @@ async function watching(ids: readonly string[], flags: Flags, context: Context):
   await new Promise<void>((resolve) => context.onInterrupt(resolve));
   for (const watcher of watchers) watcher.close();
   for (const timer of waiting.values()) clearTimeout(timer);
+  if (flags.thorough === true) for (const stopper of stoppers.values()) stopper.abort();
   await work;
 }
 
-async function checkAgain(id: string, ids: readonly string[], flags: Flags, context: Context): Promise<void> {
-  const result = await checkOne(id, flags, context);
+async function checkAgain(
+  id: string,
+  ids: readonly string[],
+  flags: Flags,
+  context: Context,
+  signal: AbortSignal,
+): Promise<void> {
+  const result = await checkOne(id, flags, context, signal);
+  if (signal.aborted) return;
   const what = ids.length === 1 ? shownPath(context, `exercises/${id}.ts`) : `one of ${ids.length} files`;
   if (context.out.isTerminal && ids.length === 1) context.out.write("\u001B[2J\u001B[H");
   context.out.line(explained(result, flags, context));

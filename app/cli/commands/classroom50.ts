@@ -6,10 +6,11 @@ import { writeAtomically } from "../../work/disk/files";
 import type { Context } from "../context";
 import { CommandError, exitCodes } from "../errors";
 import { counted } from "../terminal";
-import { idsFrom } from "./exercise-ids";
+import { idsFrom, stageOption } from "./exercise-ids";
 
 interface Flags {
   readonly out: string;
+  readonly stage?: number;
 }
 
 const notes = `
@@ -22,16 +23,17 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
   command
     .argument("[id...]", "exercises that count (05-two-generals/idempotent-receiver) or chapters (05); default: all")
     .requiredOption("--out <folder>", "where autograder.py, grader.zip and workflow.yml are written")
+    .addOption(stageOption())
     .addHelpText("after", notes)
     .action(async (wanted: readonly string[], flags: Flags) => finish(await write(wanted, flags, context)));
 }
 
-async function write(wanted: readonly string[], { out }: Flags, context: Context): Promise<number> {
+async function write(wanted: readonly string[], { out, stage }: Flags, context: Context): Promise<number> {
   const { classroom50Files } = await import("../../grade/portable/classroom50");
   const ids = await idsFrom(context, wanted, true);
   const folder = resolve(context.cwd, out);
   try {
-    const files = classroom50Files(context.root, ids);
+    const files = classroom50Files(context.root, ids, stage);
     await mkdir(folder, { recursive: true });
     for (const { name, bytes } of files) await writeAtomically(join(folder, name), bytes);
   } catch (error) {

@@ -1,5 +1,6 @@
 /** What the commands of the learner's loop share. */
 import { createHash } from "node:crypto";
+import { InvalidArgumentError, Option } from "commander";
 import { grading } from "distlab";
 import { answerOrStub } from "../../work/disk/answers";
 import { readIfPresent, unixLines } from "../../work/disk/files";
@@ -70,4 +71,14 @@ export function emphasis(out: Writer): grading.Emphasis {
     quiet: (text) => out.style("dim", text),
     strong: (text) => out.style("bold", text),
   };
+}
+
+/** The option `--stage`, of all commands that check or grade. */
+export function stageOption(): Option {
+  return new Option("--stage <number>", "of an exercise with stages, count only those up to this one").argParser(
+    (typed) => {
+      if (/^[1-9]\d?$/.test(typed)) return Number(typed);
+      throw new InvalidArgumentError("Allowed is the number of a stage, from 1.");
+    },
+  );
 }

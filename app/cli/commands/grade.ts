@@ -11,12 +11,13 @@ import type { Context } from "../context";
 import type { Known } from "../../grade/roster/class";
 import { CommandError, exitCodes, UsageError } from "../errors";
 import { counted, duration } from "../terminal";
-import { idsFrom } from "./exercise-ids";
+import { idsFrom, stageOption } from "./exercise-ids";
 import { knownFrom } from "./teachers-files";
 import type { TeachersFlags } from "./teachers-files";
 
 interface Flags extends TeachersFlags {
   readonly exercise?: readonly string[];
+  readonly stage?: number;
   readonly jobs?: string;
   readonly resume?: true;
   readonly allowWeakSandbox?: true;
@@ -56,6 +57,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .argument("<submission...>", "files, folders, archives or notebooks")
     .requiredOption("--out <folder>", "folder for the reports")
     .option("--exercise <id...>", "which exercises or chapters count (default: what the class answered)")
+    .addOption(stageOption())
     .option("--jobs <number>", "how many submissions are judged at a time (default: one per core)")
     .option("--resume", "resume an interrupted batch; finished results are kept")
     .option("--allow-weak-sandbox", "grade even if bubblewrap does not work here")
@@ -113,14 +115,14 @@ async function run(
   const out = resolve(context.cwd, flags.out);
   const exercises = flags.exercise && (await idsFrom(context, flags.exercise, false));
   const { roster, corrections } = known;
+  const where = { root: context.root, paths, out };
   const ownersOf = roster && ownersAmong(roster.people);
   try {
     const graded = await gradeBatch({
-      root: context.root,
-      paths,
-      out,
+      ...where,
       jobs,
       signal,
+      stage: flags.stage,
       resume: flags.resume === true,
       allowWeakSandbox: flags.allowWeakSandbox === true,
       oneLearner: flags.oneLearner === true,

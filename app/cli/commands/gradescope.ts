@@ -6,17 +6,18 @@ import { writeAtomically } from "../../work/disk/files";
 import type { Context } from "../context";
 import { CommandError, exitCodes } from "../errors";
 import { counted } from "../terminal";
-import { idsFrom } from "./exercise-ids";
+import { idsFrom, stageOption } from "./exercise-ids";
 
 interface Flags {
   readonly out: string;
+  readonly stage?: number;
 }
 
 const notes = `
 Upload the file in Gradescope: a programming assignment, Configure Autograder. Choose
 Ubuntu 22.04 or later; the archive includes Node. Set the assignment's points to the
 sum that this command prints. In the assignment's settings, under Autograder, choose
-at least 1.5 GB of memory and a timeout of 20 minutes.
+at least 1.5 GB of memory and a timeout of 20 minutes, or 40 for exercises with stages.
 
 Scores are those of distlab grade. Gradescope's machines forbid strong sandboxes:
 answers run there as a user who can neither read the checks nor write results.`;
@@ -25,19 +26,23 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
   command
     .argument("[id...]", "exercises that count (05-two-generals/idempotent-receiver) or chapters (05); default: all")
     .requiredOption("--out <file>", "the archive to write, such as autograder.zip")
+    .addOption(stageOption())
     .addHelpText("after", notes)
     .action(async (wanted: readonly string[], flags: Flags) => finish(await write(wanted, flags, context)));
 }
 
-async function write(wanted: readonly string[], { out }: Flags, context: Context): Promise<number> {
+async function write(wanted: readonly string[], { out, stage }: Flags, context: Context): Promise<number> {
   const { gradescopeFiles } = await import("../../grade/portable/gradescope");
   const { zipOf } = await import("../../grade/zip");
   const ids = await idsFrom(context, wanted, true);
   try {
-    const archive = zipOf(gradescopeFiles(context.root, ids));
+    const archive = zipOf(gradescopeFiles(context.root, ids, undefined, stage));
     await writeAtomically(resolve(context.cwd, out), archive);
     const size = `${Math.round(archive.length / 1024 / 1024)} MB`;
-    const points = ids.reduce((sum, id) => sum + grading.pointsOf(grading.loadExercise(context.root, id)), 0);
+    const points = ids.reduce(
+      (sum, id) => sum + grading.pointsOf(grading.upToStage(grading.loadExercise(context.root, id), stage)),
+      0,
+    );
     context.out.line(`${counted(ids.length, "exercise")}, ${counted(points, "point")}: ${out} (${size})`);
   } catch (error) {
     throw new CommandError(error instanceof Error ? error.message : String(error));

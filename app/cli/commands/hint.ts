@@ -16,7 +16,11 @@ export function define(command: Command, context: Context): void {
 async function hint(typed: string, all: boolean, context: Context): Promise<void> {
   const { out } = context;
   const id = await oneId(context, typed);
-  const { hints, hintCount } = await learnersWork(placesOf(context), tellUnsaved(context)).attempts.hint(id, all);
+  const { hints, hintCount, stage } = await learnersWork(placesOf(context), tellUnsaved(context)).attempts.hint(
+    id,
+    all,
+  );
+  if (stage !== undefined) out.line(`Stage ${stage.number}: ${stage.title}`);
   for (const [index, text] of hints.entries()) {
     out.line(`${out.style("dim", `Hint ${index + 1} of ${hintCount}:`)} ${text}`);
   }

@@ -2,23 +2,29 @@
 import type { Command } from "commander";
 import { learnersWork } from "../../work/disk/grader";
 import { Missing } from "../../work/store";
-import { placesOf, tellUnsaved } from "../context";
+import { placesOf, shownPath, tellUnsaved } from "../context";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
 import { oneId } from "./exercise-ids";
+
+interface Flags {
+  readonly show?: true;
+  readonly continue?: true;
+}
 
 export function define(command: Command, context: Context): void {
   command
     .argument("<id>", "NN-slug/name")
     .option("--show", "show it even if you have not passed the exercise")
-    .action((typed: string, flags: { readonly show?: true }) => solution(typed, flags.show === true, context));
+    .option("--continue", "in an exercise with stages, go on from the solution of your stage; your file is kept")
+    .action((typed: string, flags: Flags) => solution(typed, flags, context));
 }
 
-async function solution(typed: string, show: boolean, context: Context): Promise<void> {
+async function solution(typed: string, flags: Flags, context: Context): Promise<void> {
   const { out } = context;
   const id = await oneId(context, typed);
-  const { attempts } = learnersWork(placesOf(context), tellUnsaved(context));
-  const shown = await attempts.solution(id, show).catch((error: unknown) => {
+  const { answers, attempts } = learnersWork(placesOf(context), tellUnsaved(context));
+  const shown = await attempts.solution(id, flags.show === true || flags.continue === true).catch((error: unknown) => {
     if (!(error instanceof Missing)) throw error;
     throw new CommandError("this copy of the course has no solutions", "Ask the person who gave it to you.");
   });
@@ -26,6 +32,20 @@ async function solution(typed: string, show: boolean, context: Context): Promise
     const remedy = `distlab hint ${id} helps without giving it away; distlab solution ${id} --show shows it anyway.`;
     throw new CommandError(`${id} has not been passed yet`, remedy);
   }
+  const { stage } = shown;
+  if (flags.continue === true) {
+    if (stage === undefined) {
+      throw new CommandError(
+        `${id} has no solution to go on from here`,
+        `distlab solution ${id} --show shows the whole one.`,
+      );
+    }
+    const { path, kept } = await answers.replace(id, stage.continued);
+    const yours = kept === null ? "" : `; your text is in ${shownPath(context, kept)}`;
+    return out.line(`${shownPath(context, path)} is now the course's solution of stage ${stage.number}${yours}`);
+  }
   out.write(shown.content);
+  if (stage !== undefined)
+    return out.line(`\nThis solves stage ${stage.number}. To go on from it: distlab solution ${id} --continue`);
   out.line(`\n${out.style("dim", "What it does that the others do not need to do:")} ${shown.difference}`);
 }

@@ -11,6 +11,7 @@ import type { Mutant } from "./read";
 
 export const mutantsLeast = 6;
 export const variantsLeast = 2;
+const timeMsMax = 1_800_000;
 
 /** What became of one answer. */
 export interface Judged {
@@ -36,15 +37,15 @@ export interface Examined {
 /** @param isExplained whether wrong answers go through all checks and are explained, which takes much longer */
 export async function examine(root: string, id: string, isExplained = false): Promise<Examined> {
   const files = grading.exerciseFiles(root, id);
-  const { kind } = grading.loadExercise(root, id);
+  const { kind, stages } = grading.loadExercise(root, id);
   const judge = (
     source: string,
-    how: Pick<grading.CheckFileOptions, "seedOffset" | "verdictOf"> = {},
+    how: Pick<grading.CheckFileOptions, "seedOffset" | "verdictOf" | "stage"> = {},
   ): Promise<grading.ExerciseResult> =>
-    grading.checkFile({ root, id, source, ...how, types: false, drawings: "none", timeMsMax: 600_000 });
-  const scored = async (path: string, isRight: boolean): Promise<Judged> => {
+    grading.checkFile({ root, id, source, ...how, types: false, drawings: "none", timeMsMax });
+  const scored = async (path: string, isRight: boolean, stage?: number): Promise<Judged> => {
     // Of a stub only the points matter, and no check has an empty name: all are run.
-    const result = await judge(readFileSync(path, "utf8"), isRight ? {} : { verdictOf: "" });
+    const result = await judge(readFileSync(path, "utf8"), isRight || stages ? { stage } : { verdictOf: "" });
     return { where: relative(root, path), result, ...faultOf(isRight ? rightFault(result) : stubFault(result)) };
   };
 
@@ -61,6 +62,10 @@ export async function examine(root: string, id: string, isExplained = false): Pr
   const right: Judged[] = [];
   const variants = variantsOf(root, id);
   for (const path of [files.solution, ...variants]) right.push(await scored(path, true));
+  for (let stage = 1; stage < (stages?.length ?? 0); stage++) {
+    const path = grading.stageSolution(root, id, stage);
+    if (existsSync(path)) right.push(await scored(path, true, stage));
+  }
   const otherSeeds = rightFault(await judge(readFileSync(files.solution, "utf8"), { seedOffset: 123_456 }));
   if (otherSeeds !== undefined) right[0] = { ...right[0]!, fault: `with other seeds ${otherSeeds}` };
   const plausible = wrong.filter(({ result }) => result.checks.some(({ passed }) => passed)).length;
@@ -75,7 +80,7 @@ export async function examine(root: string, id: string, isExplained = false): Pr
 export async function solutionFault(root: string, id: string): Promise<string | undefined> {
   const { solution } = grading.exerciseFiles(root, id);
   const source = readFileSync(solution, "utf8");
-  const result = await grading.checkFile({ root, id, source, types: false, drawings: "none", timeMsMax: 600_000 });
+  const result = await grading.checkFile({ root, id, source, types: false, drawings: "none", timeMsMax });
   const fault = rightFault(result);
   return fault && `${relative(root, solution)} ${fault}`;
 }

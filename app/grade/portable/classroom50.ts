@@ -9,14 +9,14 @@ import { graderFiles } from "./course";
 
 const bytesMost = 10_000_000;
 
-/** @param ids the exercises that count */
-export function classroom50Files(root: string, ids: readonly string[]): readonly Packed[] {
+/** @param ids the exercises that count @param stage the last one that counts, where they have stages */
+export function classroom50Files(root: string, ids: readonly string[], stage?: number): readonly Packed[] {
   const grader = zipOf(graderFiles(root));
   if (grader.length > bytesMost) {
     throw new Error(`the grader has ${grader.length} bytes; Classroom 50 allows ${bytesMost}`);
   }
   return [
-    { name: "autograder.py", bytes: autograder(ids) },
+    { name: "autograder.py", bytes: autograder(ids, stage) },
     { name: "grader.zip", bytes: grader },
     { name: "workflow.yml", bytes: workflow },
   ];
@@ -24,6 +24,7 @@ export function classroom50Files(root: string, ids: readonly string[]): readonly
 
 const autograder = (
   ids: readonly string[],
+  stage?: number,
 ): string => `"""Grades the repository in the current folder with distlab, and writes result.json and release-body.md."""
 import os
 import pathlib
@@ -45,7 +46,7 @@ with zipfile.ZipFile(pathlib.Path(__file__).with_name("grader.zip")) as archive:
     archive.extractall(work)
 course = work / "course"
 (course / "node_modules/@esbuild/linux-x64/bin/esbuild").chmod(0o755)
-grade = [node, str(course / "app/bin/distlab.mjs"), "grade", os.getcwd(), "--one-learner", "--jobs", "1"]
+grade = [node, str(course / "app/bin/distlab.mjs"), "grade", os.getcwd(), "--one-learner", "--jobs", "1"${stage === undefined ? "" : `, "--stage", "${stage}"`}]
 subprocess.run(
     [*root, *grade, "--out", str(work / "reports"), "--allow-weak-sandbox", "--exercise", *EXERCISES], check=True
 )
@@ -66,7 +67,7 @@ permissions:
 jobs:
   grade:
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 40
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

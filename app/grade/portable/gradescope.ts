@@ -6,15 +6,16 @@
 import type { Packed } from "../zip";
 import { graderFiles, nodeProgram } from "./course";
 
-/** @param ids the exercises that count */
+/** @param ids the exercises that count @param stage the last one that counts, where they have stages */
 export function gradescopeFiles(
   root: string,
   ids: readonly string[],
   node: Packed = nodeProgram(root),
+  stage?: number,
 ): readonly Packed[] {
   return [
     { name: "setup.sh", bytes: setup, isProgram: true },
-    { name: "run_autograder", bytes: runAutograder(ids), isProgram: true },
+    { name: "run_autograder", bytes: runAutograder(ids, stage), isProgram: true },
     node,
     ...graderFiles(root),
   ];
@@ -44,7 +45,7 @@ const unfinished = JSON.stringify({
  * Containers forbid the namespaces of a strong sandbox. An answer then runs as a user who owns nothing and with Node's
  * permissions; the score is calculated outside, by root, whose results nobody else may open.
  */
-const runAutograder = (ids: readonly string[]): string => `#!/usr/bin/env bash
+const runAutograder = (ids: readonly string[], stage?: number): string => `#!/usr/bin/env bash
 set -eu
 cd "$(dirname "$0")"
 chmod 700 results submission
@@ -53,7 +54,7 @@ ${unfinished}
 END
 reports=$(mktemp -d)
 source/node/bin/node source/course/app/bin/distlab.mjs grade submission --one-learner --out "$reports" \\
-  --exercise ${ids.join(" ")} --jobs 1 --allow-weak-sandbox
+  --exercise ${ids.join(" ")} --jobs 1 --allow-weak-sandbox${stage === undefined ? "" : ` --stage ${stage}`}
 cp "$reports"/learners/*/gradescope.json results/results.json
 rm -rf "$reports"
 `;

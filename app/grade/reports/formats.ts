@@ -1,5 +1,13 @@
 /** The result of a submission in the formats that other programs read. Each is a pure function from our own model. */
-import { caseLines, expectation, plainHint, runTitle, shortened } from "../../../lib/grade/feedback/explain";
+import {
+  caseLines,
+  cutInTheMiddle,
+  expectation,
+  plainHint,
+  printedLines,
+  runTitle,
+  shortened,
+} from "../../../lib/grade/feedback/explain";
 import type { CheckResult, ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import { xml } from "../../course/xml";
 
@@ -13,6 +21,7 @@ export function checkText(check: CheckResult): string {
     lines.push("", runTitle(run, check.kind));
     lines.push(...shortened(run.lines));
     if (run.sentence !== message) lines.push(`       ${run.sentence}`);
+    if (run.printed !== undefined) lines.push("", ...cutInTheMiddle(printedLines(run)));
   }
   if (hint !== undefined) lines.push("", `hint: ${plainHint(hint)}`);
   return lines.join("\n");

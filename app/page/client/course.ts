@@ -8,6 +8,7 @@ export { titleFromId } from "./title";
 export type {
   Chapter,
   ChapterProgress,
+  CheckProgress,
   CourseMap,
   Execution,
   ExerciseFile,

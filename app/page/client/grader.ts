@@ -1,7 +1,15 @@
 /** Checks answers in this tab, by the same steps and the same checks as everywhere. */
-import { checkAnswer, type CheckParts } from "../../../lib/grade/check-answer";
+import { checkAnswer, type CheckParts, type HowToCheck } from "../../../lib/grade/check-answer";
 import type { Bundled } from "../../../lib/grade/compiler/compile";
-import { note, nothingYet, tookLonger, type Found, type Task } from "../../../lib/grade/processes/messages";
+import {
+  note,
+  nothingYet,
+  tookLonger,
+  wasStopped,
+  type Found,
+  type Task,
+  type Watching,
+} from "../../../lib/grade/processes/messages";
 import type { FromCells, PublishedExercises, ToCells } from "../../browser-kernel/messages";
 import { courseRoot as root } from "../../browser-kernel/scope";
 import type { ExerciseResult } from "../../course/contract";
@@ -17,13 +25,14 @@ export async function checkInTab(
   compiler: TabCompiler,
   id: string,
   source: string,
+  how: HowToCheck = {},
 ): Promise<ExerciseResult> {
   const published = (await exercisesIn(files))[id];
   if (published === undefined) throw new Error(`there is no exercise "${id}" here`);
   const checks = { id, path: `${root}/test/exercises/${id}.checks.ts`, text: published.checks };
   const path = `${root}/exercises/${id}.ts`;
   const answer = { root, path, source, exercise: published.outline, checks };
-  return checkAnswer(checkParts(files, compiler), answer, { lines: true });
+  return checkAnswer(checkParts(files, compiler), answer, { lines: true, ...how });
 }
 
 /** A cell that calls `check` asks the page for these, too. */
@@ -36,9 +45,9 @@ export const checkParts = (files: KernelFiles, compiler: TabCompiler): CheckPart
     return (await compiler.ask({ kind: "answer", answer, library: same?.values ?? null })) as Bundled;
   },
   typeFaults: (file) => compiler.typeFaults(file).catch(() => []),
-  async judge(task, { timeMsMax }) {
+  async judge(task, { timeMsMax }, _root, watching = {}) {
     const program = await Promise.all(["library.js", "cells.js"].map((name) => files.text(name)));
-    return judged(program.join(""), task, timeMsMax, files.startJudge ?? files.start);
+    return judged(program.join(""), task, timeMsMax, watching, files.startJudge ?? files.start);
   },
 });
 
@@ -46,14 +55,26 @@ export const checkParts = (files: KernelFiles, compiler: TabCompiler): CheckPart
  * Judges an answer in a worker of its own, which can be ended whatever the answer does.
  * @param program of the worker that cells run in, which has the library
  */
-function judged(program: string, task: Task, timeMsMax: number, start: StartWorker = startWorker): Promise<Found> {
+function judged(
+  program: string,
+  task: Task,
+  timeMsMax: number,
+  watching: Watching,
+  start: StartWorker = startWorker,
+): Promise<Found> {
   const found = nothingYet();
   return new Promise((resolve) => {
     const settle = (): void => {
       clearTimeout(timer);
+      watching.signal?.removeEventListener("abort", stop);
       worker.end();
       resolve(found);
     };
+    const stop = (): void => {
+      found.problems.push(wasStopped);
+      settle();
+    };
+    watching.signal?.addEventListener("abort", stop);
     const timer = setTimeout(() => {
       found.unfinished.push(`the answer ${tookLonger(timeMsMax)}`);
       settle();
@@ -64,7 +85,7 @@ function judged(program: string, task: Task, timeMsMax: number, start: StartWork
         const message = data as FromCells;
         if (message.kind !== "told") return;
         if (message.told.kind === "done") settle();
-        else note(found, message.told);
+        else note(found, message.told, watching);
       },
       (why) => {
         if (why === outOfMemory) found.unfinished.push(`the answer was stopped, because ${why}`);
@@ -73,6 +94,7 @@ function judged(program: string, task: Task, timeMsMax: number, start: StartWork
       },
     );
     const message: ToCells = { kind: "judge", task };
-    worker.send(message);
+    if (watching.signal?.aborted === true) stop();
+    else worker.send(message);
   });
 }

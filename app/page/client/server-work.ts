@@ -2,7 +2,14 @@
  * The reader's work where a server keeps it (the contract is the server's). A Jupyter server knows notebooks only: then the
  * map is made from those in its folder, and progress stays in this browser.
  */
-import type { Chapter, CourseMap, ExerciseFile } from "../../course/contract";
+import type {
+  Chapter,
+  CheckProgress,
+  CheckRequest,
+  CourseMap,
+  ExerciseFile,
+  ExerciseResult,
+} from "../../course/contract";
 import { hasPage } from "../../course/numbered";
 import { inReadingOrder } from "../../course/reading-order";
 import type { NotebookModel, ReadersWork } from "../../work/readers-work";
@@ -29,6 +36,28 @@ async function unless<Answer>(status: number, answer: Promise<Answer>): Promise<
 /** What the course's grader knows; null where the server has none. */
 const graded = <Answer>(id: string, action: string, method = "POST", body?: unknown): Promise<Answer | null> =>
   unless(501, ask<Answer>(`${exercise(id)}/${action}`, method, body === undefined ? {} : { body }));
+
+const askAgainMs = 400;
+
+/** While a thorough check is under way, the server is asked how far it is. */
+async function checkExercise(
+  id: string,
+  { isThorough, onProgress, signal }: CheckRequest = {},
+): Promise<ExerciseResult | null> {
+  if (isThorough !== true) return graded(id, "check");
+  const look = async (): Promise<void> => {
+    // A stop that came before the check had begun is said again.
+    if (signal?.aborted === true) return void (await graded(id, "stop"));
+    const said = await graded<{ readonly progress: CheckProgress | null }>(id, "check", "GET");
+    if (said?.progress) onProgress?.(said.progress);
+  };
+  const timer = setInterval(() => void look().catch(() => undefined), askAgainMs);
+  try {
+    return await graded(id, "check", "POST", { thorough: true });
+  } finally {
+    clearInterval(timer);
+  }
+}
 
 async function mapFromContents(): Promise<CourseMap> {
   const model = await ask("api/contents/notebooks?type=directory&content=1");
@@ -72,7 +101,7 @@ export const serverWork: ReadersWork = {
   keepText: (id, content) => ask(`${exercise(id)}/kept`, "POST", { body: { content } }),
 
   exerciseState: (id) => graded(id, "state", "GET"),
-  checkExercise: (id) => graded(id, "check"),
+  checkExercise,
   openHint: (id) => graded(id, "hint"),
   showSolution: (id) => graded(id, "solution", "POST", { show: true }),
   typeFaults: (id, content) => graded(id, "types", "POST", { content }),

@@ -21,6 +21,7 @@ import {
 import { javascriptLanguage, typescriptLanguage } from "@codemirror/lang-javascript";
 import { bracketMatching, indentOnInput, indentUnit } from "@codemirror/language";
 import { setDiagnostics, type Diagnostic } from "@codemirror/lint";
+import { highlightSelectionMatches, search, searchKeymap } from "@codemirror/search";
 import { Annotation, EditorState, Prec, type Extension } from "@codemirror/state";
 import {
   drawSelection,
@@ -98,6 +99,14 @@ function languageOf(options: EditorOptions): Extension {
   ];
 }
 
+/** A file can have hundreds of lines: one can search and replace in it, go to a line, and see where else a name stands. */
+const forFiles: Extension = [
+  lineNumbers(),
+  search({ top: true }),
+  highlightSelectionMatches({ wholeWords: true }),
+  Prec.highest(keymap.of(searchKeymap)),
+];
+
 function extensionsOf(options: EditorOptions): Extension {
   return [
     highlightSpecialChars(),
@@ -111,7 +120,7 @@ function extensionsOf(options: EditorOptions): Extension {
     closeBrackets(),
     languageOf(options),
     look,
-    options.lineNumbers === true ? lineNumbers() : [],
+    options.lineNumbers === true ? forFiles : [],
     typeof options.task === "string" ? canFoldTask : [],
     options.help === undefined ? [] : kernelHelp(options.help),
     options.hint === undefined ? [] : placeholder(options.hint),

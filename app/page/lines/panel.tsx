@@ -118,6 +118,26 @@ function Changes({ changes }: StepLines): JSX.Element {
   );
 }
 
+/** What a learner's node printed in the step, and its local variables. */
+function Values({ printed = [], locals = [] }: StepLines): JSX.Element | null {
+  if (printed.length + locals.length === 0) return null;
+  return (
+    <ul class="code-changes code-values" aria-label="Printed lines and local variables" tabIndex={0}>
+      {printed.map((line, at) => (
+        <li key={at}>
+          <b>printed</b> {line}
+        </li>
+      ))}
+      {locals.map((line) => (
+        <li key={line}>
+          <span class="soft">{line.slice(0, line.indexOf(": ") + 1)}</span>
+          {line.slice(line.indexOf(": ") + 1)}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 interface MomentsProperties extends Pick<LinesProperties, "lines" | "onGo"> {
   readonly chosen: ChosenLine;
   readonly moments: readonly StepLines[];
@@ -285,6 +305,7 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
         })}
       </div>
       {step && (step.node !== "" || step.changes.length > 0) ? <Changes {...step} /> : null}
+      {step ? <Values {...step} /> : null}
       {chosen ? <Moments {...{ lines, chosen, moments, event, onGo }} onClose={() => setChosen(null)} /> : null}
     </div>
   );

@@ -1,6 +1,7 @@
 /** What the course's grader says about an exercise that is open in a chapter: points, result, hints, solution, types. */
 import { signal, type Signal } from "@preact/signals";
 import { predictionVerdict } from "../../../lib/grade/feedback/explain";
+import { standing } from "../../../lib/grade/stages";
 import { announce } from "../announcer";
 import * as course from "../client/course";
 import { reasonOf, type Mark } from "../model/errors";
@@ -8,18 +9,18 @@ import { noteBest } from "./course";
 
 export type Phase =
   | { readonly kind: "idle" }
-  | { readonly kind: "checking" }
+  | { readonly kind: "checking"; readonly stopper?: AbortController }
   /** `asked`: the reader did, and looks for the result. */
   | { readonly kind: "checked"; readonly result: course.ExerciseResult; readonly asked: boolean }
   | { readonly kind: "failed"; readonly reason: string };
 
 /** What a screen reader says when a check has ended. */
 export function verdict(result: course.ExerciseResult): string {
-  const { score, maxScore, passed, checks, problems } = result;
-  if (passed) return `Passed: ${score} of ${maxScore} points. ${predictionVerdict(result) ?? ""}`.trim();
+  const { passed, checks, problems } = result;
+  if (passed) return `Passed: ${standing(result)}. ${predictionVerdict(result) ?? ""}`.trim();
   const wrong = checks.find((check) => !check.passed);
   const why = problems[0] ?? (wrong === undefined ? "" : `${wrong.name}: ${wrong.message}`);
-  return `${score} of ${maxScore} points. ${why}`;
+  return `${standing(result)}. ${why}`;
 }
 
 /** Lines and columns from 1, as the editor's marks want them. */
@@ -36,6 +37,8 @@ export const knownStates = new Map<string, course.ExerciseState>();
 
 export class ExerciseGrading {
   readonly phase = signal<Phase>({ kind: "idle" });
+  /** Of the thorough check that is under way. */
+  readonly progress = signal<course.CheckProgress | null>(null);
   /** Null where the server has no grader. */
   readonly state: Signal<course.ExerciseState | null>;
   readonly solution = signal<course.ShownSolution | null>(null);
@@ -53,12 +56,18 @@ export class ExerciseGrading {
   }
 
   /** @returns null when there is no result, or when a check is under way already */
-  async check(asked = true): Promise<course.ExerciseResult | "no grader" | null> {
+  async check(asked = true, isThorough = false): Promise<course.ExerciseResult | "no grader" | null> {
     if (this.phase.peek().kind === "checking") return null;
-    this.phase.value = { kind: "checking" };
+    const stopper = new AbortController();
+    this.progress.value = null;
+    this.phase.value = { kind: "checking", ...(isThorough && { stopper }) };
     announce("Checking.");
     try {
-      const result = await course.checkExercise(this.id);
+      const result = await course.checkExercise(this.id, {
+        isThorough,
+        signal: stopper.signal,
+        onProgress: (progress) => void (this.progress.value = progress),
+      });
       if (result === null) {
         this.phase.value = { kind: "idle" };
         return "no grader";

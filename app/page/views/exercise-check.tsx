@@ -42,7 +42,7 @@ function Points({ grading }: { grading: ExerciseGrading }): JSX.Element | null {
   if (state === null) return null;
   const { best, maxScore, passed, last } = state;
   // Below stands what the last check found.
-  const isEarlier = (last?.result.score ?? best) < best;
+  const isEarlier = last?.result.isQuick !== true && (last?.result.score ?? best) < best;
   return (
     <span class={passed ? "points is-full" : "points"} title="Your best score">
       {passed ? "✓ " : ""}
@@ -52,16 +52,44 @@ function Points({ grading }: { grading: ExerciseGrading }): JSX.Element | null {
   );
 }
 
+/** The thorough check of an exercise with stages: its button, and while it runs how far it is. */
+function Thorough({ grading, onCheck }: { grading: ExerciseGrading; onCheck: () => void }): JSX.Element | null {
+  const phase = grading.phase.value;
+  const stopper = phase.kind === "checking" ? phase.stopper : undefined;
+  if (grading.state.value?.stage === undefined) return null;
+  const { share = 0, check = "" } = grading.progress.value ?? {};
+  return (
+    <>
+      <button
+        type="button"
+        aria-disabled={phase.kind === "checking" && stopper === undefined}
+        title={stopper === undefined ? "Tries many more runs, and awards the points" : undefined}
+        onClick={stopper === undefined ? onCheck : () => stopper.abort()}
+      >
+        {stopper === undefined ? "Check thoroughly" : "Stop"}
+      </button>
+      {stopper === undefined ? null : (
+        <span class="check-progress">
+          <progress value={share} aria-label="Checking thoroughly" />
+          <span class="soft">{check}</span>
+        </span>
+      )}
+    </>
+  );
+}
+
 export function CheckBar({
   grading,
   chapter,
   cellId,
   onCheck,
+  onThorough,
 }: {
   grading: ExerciseGrading;
   chapter: OpenChapter;
   cellId: string;
   onCheck: () => void;
+  onThorough: () => void;
 }): JSX.Element {
   const checking = grading.phase.value.kind === "checking";
   const { shape } = chapter.document;
@@ -71,6 +99,7 @@ export function CheckBar({
       <button type="button" class="primary" aria-disabled={checking} onClick={onCheck} title="Check (Ctrl-Enter)">
         {checking ? "Checking …" : "Check"}
       </button>
+      <Thorough grading={grading} onCheck={onThorough} />
       <Points grading={grading} />
       <span class="grow" />
       {next === null ? null : (

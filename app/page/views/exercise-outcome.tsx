@@ -8,6 +8,7 @@ import {
   shortened,
   tellingFailures,
 } from "../../../lib/grade/feedback/explain";
+import { stageResults, standing, startedFromText } from "../../../lib/grade/stages";
 import { openingComment } from "../../course/task";
 import type { ExerciseResult, LastCheck } from "../client/course";
 import { when } from "../model/dates";
@@ -24,6 +25,7 @@ import { Prose } from "./prose";
 
 const CaseWithCode = later(async () => (await import("./stepped-case")).CaseWithCode);
 const RunWithCode = later(async () => (await import("./stepped-case")).RunWithCode);
+const Measures = later(async () => (await import("./exercise-measures")).Measures);
 
 type Check = ExerciseResult["checks"][number];
 
@@ -140,8 +142,13 @@ function Why(place: Place & { readonly check: Check }): JSX.Element {
   );
 }
 
-function CheckRow({ check, open, ...place }: Place & { readonly check: Check; readonly open: boolean }): JSX.Element {
-  const { name, passed, points, maxPoints, coverage } = check;
+function CheckRow({
+  check,
+  result,
+  ...place
+}: Place & { readonly check: Check; readonly result: ExerciseResult }): JSX.Element {
+  const { name, passed, points, maxPoints, coverage, note } = check;
+  const open = tellingFailures(result.checks).includes(check) && !result.problems.includes(check.message);
   return (
     <li class={passed ? "check is-right" : "check is-wrong"}>
       <div class="check-line">
@@ -151,13 +158,52 @@ function CheckRow({ check, open, ...place }: Place & { readonly check: Check; re
         <span class="check-name">{name}</span>
         <span class="check-facts">
           {coverage === undefined ? null : <span>{coverage}</span>}
-          <span>
-            {points}/{maxPoints}
-          </span>
+          {result.isQuick === true ? null : (
+            <span>
+              {points}/{maxPoints}
+            </span>
+          )}
         </span>
       </div>
+      {passed && note !== undefined ? <p class="failure">{note}</p> : null}
       {passed ? null : open ? <Failure check={check} {...place} /> : <Why check={check} {...place} />}
     </li>
+  );
+}
+
+/** A result's checks; with stages, those that have passed are folded, and those ahead are only named. */
+function Checks({ result, ...place }: Place & { readonly result: ExerciseResult }): JSX.Element {
+  const list = (checks: readonly Check[]): JSX.Element => (
+    <ul class="checks">
+      {checks.map((check) => (
+        <CheckRow key={check.name} check={check} result={result} {...place} />
+      ))}
+    </ul>
+  );
+  if (result.stages === undefined) return list(result.checks);
+  return (
+    <ol class="stages" aria-label="Stages">
+      {stageResults(result).map(({ number, title, state, checks, points, maxPoints }) => {
+        const name = `Stage ${number}: ${title}`;
+        const facts = result.isQuick === true ? state : `${state} · ${points}/${maxPoints}`;
+        return (
+          <li key={number} class={`is-${state}`}>
+            {state === "ahead" ? (
+              <p>
+                {name} <span>not checked yet</span>
+              </p>
+            ) : (
+              <details open={state === "failed" || checks.some(({ note }) => note?.includes("still fails"))}>
+                <summary>
+                  {name} <span>{facts}</span>
+                </summary>
+                {list(checks)}
+              </details>
+            )}
+          </li>
+        );
+      })}
+    </ol>
   );
 }
 
@@ -187,35 +233,30 @@ function Predicted({ result }: { result: ExerciseResult }): JSX.Element {
 }
 
 function Result({ result, ...place }: Place & { readonly result: ExerciseResult }): JSX.Element {
-  const { score, maxScore, passed, checks, problems, typeErrors, printed, difference } = result;
-  const opened = new Set(tellingFailures(checks));
+  const { passed, checks, problems, typeErrors, printed, difference, stages, isQuick } = result;
+  const counted = `${checks.filter((check) => check.passed).length} of ${checks.length} checks passed`;
+  const ofStages =
+    isQuick === true ? "“Check thoroughly” awards the points" : passed ? "no run that was tried fails" : counted;
   if (result.prediction !== undefined) return <Predicted result={result} />;
   return (
     <div class="result">
       <p class={passed ? "verdict is-right" : "verdict"}>
-        <strong>
-          {score} of {maxScore} points
-        </strong>
+        <strong>{standing(result)}</strong>
         {" · "}
-        {passed
-          ? "everything holds"
-          : `${checks.filter((check) => check.passed).length} of ${checks.length} checks passed`}
+        {stages !== undefined ? ofStages : passed ? "everything holds" : counted}
       </p>
+      {startedFromText(result).map((line) => (
+        <p key={line} class="soft">
+          {line}
+        </p>
+      ))}
       {problems.map((problem) => (
         <p key={problem} class="bad">
           {problem}
         </p>
       ))}
-      <ul class="checks">
-        {checks.map((check) => (
-          <CheckRow
-            key={check.name}
-            check={check}
-            open={opened.has(check) && !problems.includes(check.message)}
-            {...place}
-          />
-        ))}
-      </ul>
+      <Checks result={result} {...place} />
+      {checks.some(({ measures }) => measures !== undefined) ? <Measures result={result} /> : null}
       <Remarks title="TypeScript says" lines={typeErrors} />
       <Remarks title="Your code printed" lines={printed} />
       {difference === undefined ? null : (
@@ -237,9 +278,15 @@ function Solution({
   const solution = grading.solution.value;
   if (solution === null) return null;
   const { paragraphs, code } = openingComment(solution.content);
+  const { stage } = solution;
+  const goOn = async (text: string): Promise<void> => {
+    if (await exercise.goBackTo(text)) grading.solution.value = null;
+  };
   return (
     <div class="remarks solution" role="group" aria-label="The solution">
-      <p class="kicker">The solution, compared with your answer</p>
+      <p class="kicker">
+        The solution{stage === undefined ? "" : ` of stage ${stage.number}`}, compared with your answer
+      </p>
       <Prose source={paragraphs.join("\n\n")} cellId={`${cellId}-solution`} folder={chapter.folder} />
       <Difference
         before={{ name: "your answer", text: openingComment(exercise.text.value).code }}
@@ -248,6 +295,16 @@ function Solution({
       <p class="difference">
         <Words text={solution.difference} />
       </p>
+      {stage === undefined ? null : (
+        <p class="outcome-actions">
+          <button type="button" class="small" onClick={() => void goOn(stage.continued)}>
+            Go on from this solution
+          </button>
+          <span class="soft">
+            Your file is kept under “Earlier versions”, and your results say where you went on from.
+          </span>
+        </p>
+      )}
       <button type="button" class="small" onClick={() => (grading.solution.value = null)}>
         Hide the solution
       </button>
@@ -280,6 +337,7 @@ function Help({ grading, onReport }: { grading: ExerciseGrading; onReport: () =>
   const state = grading.state.value;
   if (state === null) return null;
   const { hintCount, passed } = state;
+  const ofStage = state.stage === undefined || passed ? "" : ` for stage ${state.stage.number}`;
   const hints = state.hints.slice(0, presenting.value ? onTheWall : undefined);
   const openHint = (): void => {
     setOnTheWall(hints.length + 1);
@@ -306,11 +364,12 @@ function Help({ grading, onReport }: { grading: ExerciseGrading; onReport: () =>
         {hints.length < hintCount ? (
           <button type="button" class="small" onClick={openHint}>
             Hint {hints.length + 1} of {hintCount}
+            {ofStage}
           </button>
         ) : null}
         {grading.solution.value !== null || asking || state.hasSolution === false ? null : (
           <button type="button" class="link" onClick={passed ? show : () => setAsking(true)}>
-            {passed ? "Compare with the solution" : "Show the solution"}
+            {passed ? "Compare with the solution" : `Show the solution${ofStage}`}
           </button>
         )}
         <button type="button" class="link report-link" onClick={onReport}>
@@ -368,7 +427,9 @@ export function ExerciseOutcome({
   const last = phase.kind === "idle" && !presenting.value ? state?.last : null;
   return (
     <div class="outcome" aria-busy={phase.kind === "checking"} ref={element}>
-      {phase.kind === "checking" ? <div class="checking" role="progressbar" aria-label="Checking" /> : null}
+      {phase.kind === "checking" && phase.stopper === undefined ? (
+        <div class="checking" role="progressbar" aria-label="Checking" />
+      ) : null}
       {phase.kind === "failed" ? <p class="bad">The check failed: {phase.reason}</p> : null}
       {phase.kind === "checked" ? (
         <section aria-label={verdict(phase.result)}>

@@ -188,11 +188,11 @@ export function ExerciseEditor({
   const grading = useMemo(() => new ExerciseGrading(id), [id]);
   const played = useMemo(() => new PlayedExercise(exercise, chapter), [exercise, chapter]);
   useOpenExercise(exercise, grading);
-  const check = async (asked = true): Promise<void> => {
+  const check = async (asked = true, isThorough = false): Promise<void> => {
     if (asked) played.handIn();
     await exercise.save();
     if (exercise.state.peek().kind !== "saved") return;
-    const result = await grading.check(asked);
+    const result = await grading.check(asked, isThorough);
     // A server without a grader leaves it to the chapter's own cell.
     if (result === "no grader") return chapter.run(cellId);
     if (result === null) return;
@@ -224,7 +224,7 @@ export function ExerciseEditor({
         <>
           <Answer {...parts} cellId={cellId} />
           {isSchedule(file.content) ? <PlayExercise played={played} /> : null}
-          <CheckBar {...parts} cellId={cellId} />
+          <CheckBar {...parts} cellId={cellId} onThorough={() => void check(true, true)} />
           <ExerciseOutcome exercise={exercise} grading={grading} chapter={chapter} cellId={cellId} />
         </>
       )}

@@ -14,16 +14,22 @@ import { readIfPresent } from "./files";
 import type { Places } from "../../course/places";
 
 /** How a check in the terminal can be asked for. */
-export type How = Pick<grading.CheckFileOptions, "seedOffset" | "types" | "timeMsMax" | "lines">;
+export type How = Pick<
+  grading.CheckFileOptions,
+  "seedOffset" | "types" | "timeMsMax" | "lines" | "isQuick" | "stage" | "onProgress" | "signal"
+>;
+
+const textAt = async (path: string): Promise<string | null> => (await readIfPresent(path))?.toString("utf8") ?? null;
 
 const checksOf = (places: Places): Checks<How> => ({
   async about(id) {
-    const { checks, kind, hints, difference, choices } = grading.loadExercise(places.course, id);
-    return { kind, maxScore: grading.pointsOf({ checks }), hints, difference, choices };
+    const { checks, kind, hints, difference, choices, stages } = grading.loadExercise(places.course, id);
+    return { kind, maxScore: grading.pointsOf({ checks }), hints, difference, choices, stages };
   },
-  solution: async (id) =>
-    (await readIfPresent(grading.exerciseFiles(places.course, id).solution))?.toString("utf8") ?? null,
-  check: (id, _answer, how) => grading.checkFile({ root: places.course, id, path: answerOrStub(places, id), ...how }),
+  solution: (id) => textAt(grading.exerciseFiles(places.course, id).solution),
+  stageSolution: (id, stage) => textAt(grading.stageSolution(places.course, id, stage)),
+  check: (id, _answer, how, kept) =>
+    grading.checkFile({ root: places.course, id, path: answerOrStub(places, id), kept, ...how }),
 });
 
 /** All that a learner does in the course. */
@@ -48,7 +54,8 @@ export function courseGrader(where: Places | string): Grader {
     has: (id) => grading.exerciseIds(places.course).includes(id),
     best: () => attempts.all(),
     state: (id) => attempts.state(id),
-    check: (id) => attempts.check(id, { lines: true }),
+    check: (id, { isThorough = false, ...watching } = {}) =>
+      attempts.check(id, { lines: true, isQuick: !isThorough, ...watching }),
     hint: (id) => attempts.hint(id),
     solution: (id, asked) => attempts.solution(id, asked),
     typeErrors: (id, content) => grading.diagnose(places.course, answerPath(places, id), content),

@@ -254,6 +254,7 @@ function resultOf(check: Check, outcome: Outcome, replay: string, drawnOf?: Answ
     ...(note === undefined ? {} : { note }),
     ...(run === undefined || passed ? {} : { replay }),
     ...(hint === undefined || passed ? {} : { hint }),
+    ...(check.stage === undefined ? {} : { stage: check.stage }),
     ...(seed === undefined ? {} : { seed }),
     ...(keep === undefined || passed || JSON.stringify(keep).length > keptLettersMost ? {} : { keep }),
     ...(measures === undefined ? {} : { measures }),

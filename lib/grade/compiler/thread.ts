@@ -24,7 +24,7 @@ export interface CompilerReply {
 }
 
 /** TypeScript needs a second for most answers, and for some it would never finish. */
-const patienceMs = 30_000;
+const patienceMs = 120_000;
 
 let thread: Worker | undefined;
 let questions = 0;
@@ -102,7 +102,7 @@ function askCompiler<Answer>(
 
 /** As `bundleAnswer`, beside what else is done here. */
 export function bundledInThread(options: BundleOptions): Promise<Bundled> {
-  const problem = `${options.name} could not be compiled: TypeScript did not finish, or needed too much memory`;
+  const problem = `${options.name} could not be compiled: TypeScript did not finish, or needed too much memory. This is no verdict on the answer`;
   return askCompiler(
     options.root,
     { kind: "bundle", options },

@@ -1,6 +1,8 @@
 /** A result in words, for a terminal and for whoever has no pictures. */
 import type { CheckResult, ExerciseResult, ShownRun } from "../result";
 import { counted } from "../../text/plural";
+import { stageResults, standing, startedFromText } from "../stages";
+import { measureHistories, measureText } from "./measures";
 
 /** How words are set off; plain by default. */
 export interface Emphasis {
@@ -29,12 +31,15 @@ type Manner = Required<ExplainOptions>;
 
 /** All of an exercise's result: a line for each check, and the first that failed in full. */
 export function explainResult(result: ExerciseResult, options: ExplainOptions = {}): string {
-  const { id, title, score, maxScore, checks, problems, typeErrors, printed, difference } = result;
+  const { id, title, checks, problems, typeErrors, printed, difference } = result;
   const manner = mannerOf(options, `distlab check ${id} --full`);
   const { emphasis } = manner;
-  const head = `${emphasis.strong(title)}  ${score} of ${maxScore} points  ${emphasis.quiet(id)}`;
+  const head = `${emphasis.strong(title)}  ${standing(result)}  ${emphasis.quiet(id)}`;
   const lines = [head, ...problems.map((problem) => `  ${emphasis.bad("!")} ${problem}`)];
-  for (const check of checks) lines.push(checkLine(check, emphasis));
+  lines.push(...startedFromText(result).map((line) => `  ${line}`));
+  lines.push(...(result.stages ? stageLines(result, emphasis) : checks.map((check) => checkLine(check, emphasis))));
+  const measured = measureHistories(result).map((history) => `  ${measureText(history)}`);
+  if (measured.length > 0) lines.push("", ...measured);
   // A check that a problem kept from running has nothing of its own to say; what came before it was found, and is told.
   for (const check of tellingFailures(checks))
     if (!problems.includes(check.message)) lines.push("", ...failureLines(check, manner));
@@ -43,6 +48,19 @@ export function explainResult(result: ExerciseResult, options: ExplainOptions = 
   const lead = predictionVerdict(result) ?? emphasis.quiet("And then:");
   if (difference !== undefined) lines.push("", `${lead} ${difference}`);
   return lines.join("\n");
+}
+
+/** The stages that were checked, each with its checks, and the titles of those ahead. */
+function stageLines(result: ExerciseResult, emphasis: Emphasis): readonly string[] {
+  return stageResults(result).flatMap(({ number, title, state, checks }) => {
+    const head = `  Stage ${number}: ${title}`;
+    if (state === "ahead") return [emphasis.quiet(`${head} · not checked yet`)];
+    const told = checks.flatMap((check) => [
+      `  ${checkLine(check, emphasis, result.isQuick !== true)}`,
+      ...(check.passed && check.note !== undefined ? [`      ${check.note}`] : []),
+    ]);
+    return [emphasis.strong(head), ...told];
+  });
 }
 
 /** Whether a prediction was right, in words that its explanation can follow. Null for other results. */
@@ -78,17 +96,28 @@ function beginning(printed: readonly string[]): readonly string[] {
 /** One check's result by itself. */
 export function explainCheck(check: CheckResult, options: ExplainOptions = {}): string {
   const manner = mannerOf(options, "");
-  return check.passed ? checkLine(check, manner.emphasis) : failureLines(check, manner).join("\n");
+  if (!check.passed) return failureLines(check, manner).join("\n");
+  const { run } = check;
+  const shown =
+    run === undefined || check.seed === undefined
+      ? []
+      : ["", ...runLines(run, `The run of seed ${check.seed}:`, manner)];
+  return [checkLine(check, manner.emphasis), ...shown].join("\n");
 }
 
 function mannerOf(options: ExplainOptions, seeAll: string): Manner {
   return { emphasis: plain, full: false, diagram: true, seeAll, ...options };
 }
 
-function checkLine({ passed, name, points, maxPoints, coverage, message }: CheckResult, emphasis: Emphasis): string {
+function checkLine(
+  { passed, name, points, maxPoints, coverage, message }: CheckResult,
+  emphasis: Emphasis,
+  hasPoints = true,
+): string {
   const mark = passed ? emphasis.good("✓") : emphasis.bad("✗");
   const more = coverage ?? (passed && message !== "as expected" ? message : undefined);
-  return `  ${mark} ${name}  ${emphasis.quiet(`${points}/${maxPoints}${more === undefined ? "" : ` · ${more}`}`)}`;
+  const facts = [...(hasPoints ? [`${points}/${maxPoints}`] : []), ...(more === undefined ? [] : [more])];
+  return `  ${mark} ${name}  ${emphasis.quiet(facts.join(" · "))}`.trimEnd();
 }
 
 function failureLines(check: CheckResult, manner: Manner): readonly string[] {
@@ -133,9 +162,17 @@ export function expectation({ message, expected, happened }: CheckResult): reado
 
 function runLines(run: ShownRun, title: string, { full, diagram, seeAll }: Manner): readonly string[] {
   const lines = [`  ${title}`, ...(full ? numbered(run.lines) : shortened(run.lines, seeAll))];
+  const printed = printedLines(run).map((line) => `  ${line}`);
+  if (printed.length > 0) lines.push("", ...(full ? printed : cutInTheMiddle(printed, seeAll)));
   if (!diagram || run.diagram === "") return lines;
   const rows = run.diagram.split("\n").map((line) => `  ${line}`);
   return [...lines, "", ...(full ? rows : cutInTheMiddle(rows, seeAll))];
+}
+
+/** What the nodes printed in a run, below the steps in which they did. */
+export function printedLines({ printed = [] }: Pick<ShownRun, "printed">): readonly string[] {
+  const steps = printed.flatMap(({ step, lines }) => [`  ${step}`, ...lines.map((line) => `    > ${line}`)]);
+  return steps.length === 0 ? [] : ["Your code printed in this run:", ...steps];
 }
 
 /** What stands above a failing run. A schedule was the learner's choice: it is played as it is, right or wrong. */

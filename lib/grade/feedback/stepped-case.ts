@@ -11,9 +11,6 @@ export interface CaseStep extends StepLines {
   readonly effects: readonly string[];
   /** Only where it goes wrong: what was expected, or else an empty text. */
   readonly wrong?: string;
-  /** Of a whole system: the local variables as the step left them, `onMessage: index = 3`, and what it printed. */
-  readonly locals?: readonly string[];
-  readonly printed?: readonly string[];
 }
 
 const kinds = ["run", "calls", "retold", "sample"] as const;

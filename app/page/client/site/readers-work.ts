@@ -1,9 +1,9 @@
 /** The reader's work on a site: kept in this browser, and compared with the site's files. */
 import { questionsIn, settledPredictions, withAnswersOf } from "../../../course/questions";
-import type { CourseMap, ExerciseResult, KnownChapter, TypeFault } from "../../../course/contract";
+import type { CheckRequest, CourseMap, KnownChapter, TypeFault } from "../../../course/contract";
 import type { SiteCourse, SiteExercise } from "../../../site/contents";
 import { Answers, exercisePath } from "../../../work/answers";
-import { Attempts } from "../../../work/attempts";
+import { Attempts, type Checks } from "../../../work/attempts";
 import { readersMap } from "../../../work/course-map";
 import type { NotebookModel, ReadersWork } from "../../../work/readers-work";
 import { keepText } from "../../../work/kept";
@@ -21,10 +21,12 @@ async function exercise(id: string): Promise<SiteExercise> {
   return found;
 }
 
-const checks = {
+const checks: Checks<CheckRequest> = {
   about: exercise,
-  solution: async (id: string): Promise<string | null> => (await exercise(id)).solution,
-  check: (id: string, answer: string): Promise<ExerciseResult> => checkInTab(siteFiles, chapterCompiler, id, answer),
+  solution: async (id) => (await exercise(id)).solution,
+  stageSolution: async (id, stage) => (await exercise(id)).stageSolutions?.[stage - 1] ?? null,
+  check: (id, answer, { isThorough = false, ...watching }, kept) =>
+    checkInTab(siteFiles, chapterCompiler, id, answer, { isQuick: !isThorough, kept, ...watching }),
 };
 
 const theWork = once(async () => {
@@ -161,7 +163,7 @@ export const siteWork = once(async (): Promise<ReadersWork> => {
     keepText: (id, content) => answers.keep(id, content),
 
     exerciseState: (id) => attempts.state(id),
-    checkExercise: (id) => attempts.check(id),
+    checkExercise: (id, request = {}) => attempts.check(id, request),
     openHint: (id) => attempts.hint(id),
     showSolution: (id) => attempts.solution(id, true),
     typeFaults,

@@ -1,0 +1,47 @@
+/** The figures of an answer beside their par and the learner's earlier attempts: in words, and as what a chart draws. */
+import type { ChartOptions } from "../../draw/chart/options";
+import type { ExerciseResult, Measure } from "../result";
+
+/** One figure of a result, with what it was in each attempt that had it. The last is the present one. */
+export interface MeasureHistory extends Measure {
+  readonly values: readonly number[];
+}
+
+export function measureHistories({
+  checks,
+  attempts,
+}: Pick<ExerciseResult, "checks" | "attempts">): readonly MeasureHistory[] {
+  const all = attempts?.flatMap(({ measures }) => measures);
+  return checks
+    .flatMap(({ measures = [] }) => measures)
+    .map((measure) => {
+      const values = all?.filter(({ name }) => name === measure.name).map(({ value }) => value) ?? [];
+      return { ...measure, values: values.length === 0 ? [measure.value] : values };
+    });
+}
+
+const figure = (value: number): string => String(value >= 100 ? Math.round(value) : Number(value.toPrecision(3)));
+const earlierMost = 5;
+
+/** `messages per operation: 24.1 (par 20); before: 80, 31` */
+export function measureText({ name, value, unit, par, values }: MeasureHistory): string {
+  const earlier = values.slice(-1 - earlierMost, -1).map((one) => figure(one));
+  const counted = unit === "" || name.includes(unit) ? "" : ` ${unit}`;
+  const now = `${name}: ${figure(value)}${counted} (par ${figure(par)}${value <= par ? ", reached" : ""})`;
+  return earlier.length === 0 ? now : `${now}; before: ${earlier.join(", ")}`;
+}
+
+/** What `chart.bar` is given: a bar for each attempt, and one for the par. */
+export function measureChart({
+  name,
+  unit,
+  par,
+  values,
+}: MeasureHistory): readonly [
+  rows: readonly { readonly attempt: string; readonly value: number }[],
+  options: ChartOptions,
+] {
+  const attempts = values.map((value, at) => ({ attempt: at === values.length - 1 ? "now" : `no. ${at + 1}`, value }));
+  const y = { field: "value", title: name, ...(unit === "" || name.includes(unit) ? {} : { unit }) };
+  return [[...attempts.slice(-10), { attempt: "par", value: par }], { x: "attempt", y, height: 160 }];
+}

@@ -1,0 +1,52 @@
+/** What follows from the stages of an exercise, for all who show, keep or grade a result. It needs nothing of Node. */
+import type { CheckResult, ExerciseResult } from "./result";
+
+/** One stage of a result. */
+export interface StageResult {
+  /** From 1. */
+  readonly number: number;
+  readonly title: string;
+  /** `ahead`: it was not checked, because an earlier one has not passed. */
+  readonly state: "passed" | "failed" | "ahead";
+  readonly checks: readonly CheckResult[];
+  readonly points: number;
+  readonly maxPoints: number;
+}
+
+/** The stage that the answer is at: the first that has not passed, or else the last. */
+export function stageReached({ stages = [] }: Pick<ExerciseResult, "stages">): number {
+  return stages.findIndex(({ passed }) => !passed) + 1 || stages.length;
+}
+
+/** Empty for an exercise without stages. */
+export function stageResults(result: Pick<ExerciseResult, "stages" | "checks">): readonly StageResult[] {
+  const reached = stageReached(result);
+  return (result.stages ?? []).map(({ title, passed }, at) => {
+    const checks = result.checks.filter(({ stage }) => stage === at + 1);
+    const sum = (field: "points" | "maxPoints"): number => checks.reduce((all, check) => all + check[field], 0);
+    const state = passed ? "passed" : at < reached ? "failed" : "ahead";
+    return { number: at + 1, title, state, checks, points: sum("points"), maxPoints: sum("maxPoints") };
+  });
+}
+
+/** How a result is summed up. A quick check names no points, since it awards none. */
+export function standing(result: Pick<ExerciseResult, "stages" | "isQuick" | "score" | "maxScore">): string {
+  const { stages = [], isQuick, score, maxScore } = result;
+  if (isQuick !== true) return `${score} of ${maxScore} points`;
+  return `Quick check: ${stages.filter(({ passed }) => passed).length} of ${stages.length} stages passed`;
+}
+
+/** The solution of a stage as an answer to go on from. Its first line travels with the file, to a grader too. */
+export const continuedFrom = (stage: number, solution: string): string =>
+  `// Continued from the course's solution of stage ${stage}.\n${solution}`;
+
+/** The stage from whose solution an answer says that it has gone on. */
+export function startedFrom(source: string | Uint8Array): Pick<ExerciseResult, "startedFrom"> {
+  const text = typeof source === "string" ? source : new TextDecoder().decode(source);
+  const stage = /^\/\/ Continued from the course's solution of stage ([1-9]\d?)\./m.exec(text)?.[1];
+  return stage === undefined ? {} : { startedFrom: Number(stage) };
+}
+
+/** What a report says of it. */
+export const startedFromText = ({ startedFrom: stage }: Pick<ExerciseResult, "startedFrom">): readonly string[] =>
+  stage === undefined ? [] : [`This answer goes on from the course's solution of stage ${stage}.`];

@@ -1,5 +1,5 @@
 /** What a site of static files consists of: `distlab site` writes it, and the page reads it. */
-import type { Stage } from "../../lib/grade/exercise";
+import type { Stage } from "../../lib/grade/stages";
 import type { ChapterQuestion } from "../course/questions";
 import type { PreparedCell } from "../kernel/prepared";
 import type { CourseMap, ExerciseState, Findable } from "../course/contract";

@@ -1,8 +1,7 @@
 /** What was earned and opened in each exercise: points, the last result, hints, and whether the solution was shown. */
-import type { Stage } from "../../lib/grade/exercise";
 import type { StagedHow } from "../../lib/grade/processes/messages";
 import type { MeasuredAttempt } from "../../lib/grade/result";
-import { continuedFrom, stageReached } from "../../lib/grade/stages";
+import { continuedFrom, stageReached, type Stage } from "../../lib/grade/stages";
 import type { ExerciseResult, ExerciseState, LastCheck, ShownSolution } from "../course/contract";
 import type { Answers } from "./answers";
 import { fieldsIn, WorkRecord, type Unsaved } from "./record";

@@ -7,6 +7,7 @@ import type { SimulateOptions } from "../sim/options";
 import type { Traced } from "../trace/replay";
 import type { Answer } from "./realm/answer";
 import type { CheckKind, Measure } from "./result";
+import type { Stage } from "./stages";
 
 /** `write` it, `break` it, `predict` it, `measure` it. */
 export type ExerciseKind = "write" | "break" | "predict" | "measure";
@@ -38,12 +39,6 @@ export interface Exercise {
   readonly checks: readonly Check[];
   /** Of an answer that grows. Stages are checked in order, as far as they pass, either quickly or thoroughly. */
   readonly stages?: readonly Stage[];
-}
-
-/** One part of an exercise with stages. Its checks have its number. */
-export interface Stage {
-  readonly title: string;
-  readonly hints: readonly string[];
 }
 
 /** What a check may know besides the answer. */

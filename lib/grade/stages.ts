@@ -1,6 +1,12 @@
 /** What follows from the stages of an exercise, for all who show, keep or grade a result. It needs nothing of Node. */
 import type { CheckResult, ExerciseResult } from "./result";
 
+/** One part of an exercise with stages. Its checks have its number. */
+export interface Stage {
+  readonly title: string;
+  readonly hints: readonly string[];
+}
+
 /** One stage of a result. */
 export interface StageResult {
   /** From 1. */

@@ -35,6 +35,7 @@ export function server(): Protocol<{ sum: number }, Message, never, number> {
 /** Passes the first stage only. */
 export const forgetful = answer("() => ({ sum: 0 })", "");
 export const solution = answer("(_self, saved) => ({ sum: saved ?? 0 })", "\n      out.save(state.sum);");
+export const wasteful = solution.replace("out.save(", 'out.send(from, { kind: "Add", amount: 0 });\n      out.save(');
 
 export const checks = `import { always, crash, grading, simulate } from "distlab";
 

@@ -148,12 +148,13 @@ function libraryByPath(file: TextFile, to: string, page: boolean): string | unde
     return undefined;
   if (/^app\/(?:grade|browser-kernel)\//.test(file.path) && to.startsWith("lib/grade/")) return undefined;
   // The page's types come with the contract's, and must not bring Node's along, as all of the library would.
-  if (file.path === "app/course/contract.ts" && to.startsWith("lib/grade/result")) return undefined;
+  const isShared = /^app\/(?:course\/contract|work\/attempts|site\/contents)\.ts$/.test(file.path);
+  if ((page || isShared) && /^lib\/grade\/(?:result|stages|processes\/messages)$/.test(to)) return undefined;
   // The run on the first page needs no kernel.
   if (file.path === "app/page/model/first-run.ts" && /^lib\/(?:sim|protocols)\//.test(to)) return undefined;
   if (
     page &&
-    /^lib\/(?:draw|trace|model\/data|protocol|grade\/(?:check-answer|compiler\/compile|feedback\/(?:explain|shown-result)|processes\/messages)$|what-if\/(?:choices|messages|intervention)$)(?:\/|$)/.test(
+    /^lib\/(?:draw|trace|model\/data|protocol|grade\/(?:check-answer|compiler\/compile|feedback\/(?:explain|measures|shown-result))$|what-if\/(?:choices|messages|intervention)$)(?:\/|$)/.test(
       to,
     )
   )

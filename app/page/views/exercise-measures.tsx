@@ -4,7 +4,7 @@ import { useMemo } from "preact/hooks";
 import { figureOf } from "../../../lib/draw/chart/build";
 import { specOf } from "../../../lib/draw/chart/spec";
 import { measureChart, measureHistories, measureText } from "../../../lib/grade/feedback/measures";
-import type { JsonObject } from "../../notebook/notebook";
+import type { JsonObject } from "../../notebook/json";
 import type { ExerciseResult } from "../client/course";
 import { Chart } from "../output/chart";
 

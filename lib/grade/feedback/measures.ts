@@ -1,5 +1,5 @@
 /** The figures of an answer beside their par and the learner's earlier attempts: in words, and as what a chart draws. */
-import type { ChartOptions } from "../../draw/chart/options";
+import type { ChartOptions, ChartRow } from "../../draw/chart/options";
 import type { ExerciseResult, Measure } from "../result";
 
 /** One figure of a result, with what it was in each attempt that had it. The last is the present one. */
@@ -31,17 +31,20 @@ export function measureText({ name, value, unit, par, values }: MeasureHistory):
   return earlier.length === 0 ? now : `${now}; before: ${earlier.join(", ")}`;
 }
 
-/** What `chart.bar` is given: a bar for each attempt, and one for the par. */
+const drawnMost = 12;
+
+/** What `chart.bar` is given: a bar for each of the last attempts, and the par as a mark on each. */
 export function measureChart({
   name,
   unit,
   par,
   values,
-}: MeasureHistory): readonly [
-  rows: readonly { readonly attempt: string; readonly value: number }[],
-  options: ChartOptions,
-] {
-  const attempts = values.map((value, at) => ({ attempt: at === values.length - 1 ? "now" : `no. ${at + 1}`, value }));
-  const y = { field: "value", title: name, ...(unit === "" || name.includes(unit) ? {} : { unit }) };
-  return [[...attempts.slice(-10), { attempt: "par", value: par }], { x: "attempt", y, height: 160 }];
+}: MeasureHistory): readonly [rows: readonly ChartRow[], options: ChartOptions] {
+  const all = values.map((value, at) => ({ attempt: at === values.length - 1 ? "now" : `no. ${at + 1}`, value }));
+  const rows = all.slice(-drawnMost);
+  const published = rows.map(({ attempt }) => ({ attempt, value: par, label: "par" }));
+  // With room for the figures above the bars.
+  const domain = [0, 1.2 * Math.max(par, ...rows.map(({ value }) => value)) || 1] as const;
+  const y = { field: "value", title: name, domain, ...(unit === "" || name.includes(unit) ? {} : { unit }) };
+  return [rows, { x: "attempt", y, published, height: 160 }];
 }

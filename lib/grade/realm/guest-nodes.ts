@@ -84,6 +84,9 @@ interface Life {
   view: unknown;
   steps: number;
   spent: number;
+  /** The step at which the state is inspected next, and how large it was the last time. */
+  inspectAt: number;
+  size: number;
 }
 
 /** Where the nodes are set up, in the realm of whoever calls this. */
@@ -113,26 +116,29 @@ function makeValues({ Fault, plain }: DataTools) {
   const { stringify } = JSON;
   const Copies = Map;
   const isObject = (value: unknown): value is Fields => typeof value === "object" && value !== null;
-  /** How many characters are left. Below 0 also for what is not plain data. */
+  const notPlain = -Infinity;
+  /** How many characters are left. It stops below 0. */
   const fit = (value: unknown, most: number, depth: number): number => {
     if (typeof value === "string") return most - value.length - 2;
-    if (!isObject(value)) return value === null || typeof value === "boolean" || isFinite(value) ? most - 1 : -1;
-    let left = depth > 200 ? -1 : most - 2;
+    if (!isObject(value)) return value === null || typeof value === "boolean" || isFinite(value) ? most - 1 : notPlain;
+    let left = depth > 200 ? notPlain : most - 2;
     if (isArray(value)) {
       for (let at = 0; at < value.length && left >= 0; at++) left = fit(value[at], left, depth + 1);
       return left;
     }
     const above = getPrototypeOf(value) as object | null;
-    if (above !== prototype && above !== null && getPrototypeOf(above) !== null) return -1;
+    if (above !== prototype && above !== null && getPrototypeOf(above) !== null) return notPlain;
     for (const field in value) if (left >= 0) left = fit(value[field], left - field.length, depth + 1);
     return left;
   };
   const tooLong = (what: string, most: number): unknown =>
     new Fault("", `failed: ${what} has more than ${most} characters as JSON; look for something that keeps growing`);
-  const check = (value: unknown, what: string, most: number): void => {
-    if (fit(value, most, 0) >= 0) return;
+  /** @returns about how many characters it has */
+  const check = (value: unknown, what: string, most: number): number => {
+    const left = fit(value, most, 0);
+    if (left >= 0) return most - left;
     if (value === undefined) throw new Fault("not plain data", `${what} is nothing; it must be plain data`);
-    plain(value, what);
+    if (left === notPlain) plain(value, what);
     throw tooLong(what, most);
   };
   const textOf = (value: unknown, what: string, most: number): string => {
@@ -264,7 +270,7 @@ function makeLives(
     const protocol = called(exported, name, "the answer")(...args);
     if (!isObject(protocol)) throw new Fault("missing", `${name} must return a protocol, with start and onMessage`);
     const viewOf = view === null ? undefined : called(exported, view, "the answer");
-    return { protocol, viewOf, limits, state: null, view: undefined, steps: 0, spent: 0 };
+    return { protocol, viewOf, limits, state: null, view: undefined, steps: 0, spent: 0, inspectAt: 0, size: 0 };
   };
   const handle = (life: Life, line: Line): void => {
     const { protocol, state } = life;
@@ -280,9 +286,12 @@ function makeLives(
       throw new Fault("", "returned a new state, which is not used: change the state that the handler is given");
     }
   };
-  /** To look through a state takes longer than a step, so it is done at first, and then now and then. */
-  const inspect = ({ state, steps, limits }: Life): void => {
-    if (steps < 8 || steps === 16 || steps % 32 === 0) check(state, "state", limits.data);
+  /** To look through a state takes longer than a step, so it is done at first, now and then, and while it grows fast. */
+  const inspect = (life: Life): void => {
+    if (life.steps < life.inspectAt) return;
+    const size = check(life.state, "state", life.limits.data);
+    life.inspectAt = life.steps + (size > 2 * life.size ? 1 : life.steps < 44 ? 1 + (life.steps >> 2) : 12);
+    life.size = size;
   };
   const viewChange = (life: Life): Patch | undefined => {
     if (life.viewOf === undefined) return undefined;

@@ -36,7 +36,7 @@ test("only the thorough check awards points, and its failing run comes back in t
   expect(best()).toBe(0);
   const { out } = await check("--thorough");
   expect(out).toContain("Stage 3: Cost · not checked yet");
-  expect(out).toMatch(/Your code printed in this run:\n.*A .*Add.*\n +> the sum becomes 1/);
+  expect(out).toMatch(/Your code printed in this run:\n.*Add · ann → A\n +> the sum becomes 1/);
   expect(out).toContain(`distlab check ${id} --replay 2:50`);
   expect(best()).toBe(2);
   const again = JSON.parse((await check("--json")).out);

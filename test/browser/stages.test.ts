@@ -1,0 +1,98 @@
+/** An exercise with stages in the page: both checks, a failing run beside the code, going on from a solution, and a chart. */
+import { readFileSync, writeFileSync } from "node:fs";
+import type { Browser, Locator, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { addTally, forgetful, id, solution, stub, wasteful } from "../grade/tally";
+import { copyOfTheCourse, type CourseFolder } from "./course";
+import { launch, newContext, open, poll, serve } from "./harness";
+import { hasServer, type CourseServer } from "./place";
+
+const chapter = "05-two-generals";
+const pictures = process.env["PICTURES"];
+let browser: Browser;
+let course: CourseFolder;
+let server: CourseServer;
+
+beforeAll(async () => {
+  browser = await launch();
+  course = copyOfTheCourse("committed");
+  addTally(course.path);
+  writeFileSync(course.exercise(id), stub);
+  const notebook = JSON.parse(readFileSync(course.notebook(chapter), "utf8"));
+  const cell = { cell_type: "code", id: "tally", metadata: {}, execution_count: null, outputs: [] };
+  notebook.cells = [notebook.cells[0], { ...cell, source: `await check("${id}");` }];
+  writeFileSync(course.notebook(chapter), JSON.stringify(notebook));
+  server = await serve(course, true);
+});
+afterAll(async () => {
+  await browser.close();
+  await server.close();
+  course.remove();
+});
+
+const exerciseOf = (page: Page): Locator => page.locator(`[data-exercise="${id}"]`);
+const press = (page: Page, name: string) => exerciseOf(page).getByRole("button", { name, exact: true }).click();
+const says = (page: Page, text: string | RegExp) =>
+  exerciseOf(page).getByText(text).first().waitFor({ timeout: 30_000 });
+
+async function write(page: Page, text: string): Promise<void> {
+  await exerciseOf(page).locator(".cm-content").first().click();
+  await page.keyboard.press("ControlOrMeta+a");
+  await page.keyboard.press("Delete");
+  await page.keyboard.insertText(text);
+}
+
+async function picture(page: Page, name: string): Promise<void> {
+  if (pictures !== undefined) await exerciseOf(page).screenshot({ path: `${pictures}/${name}.png` });
+}
+
+// A site has only the exercises that its kernel was built with.
+test.runIf(hasServer)(
+  "is taken from the first stage to a figure at par",
+  async () => {
+    const context = await newContext(browser, server, { viewport: { width: 1280, height: 2000 } });
+    const { page, faults } = await open(context, server, chapter);
+    await press(page, "Show the solution for stage 1");
+    await press(page, "Show it");
+    await write(page, "// mine");
+    await press(page, "Go on from this solution");
+    await poll(() => readFileSync(course.exercise(id), "utf8")).toContain(forgetful);
+    await press(page, "Check");
+    await says(page, "Quick check: 2 of 3 stages passed");
+    await says(page, "goes on from the course's solution of stage 1");
+    expect(await server.ask(`course/exercises/${id}/kept`)).toMatchObject([{ content: "// mine" }]);
+    expect(await exerciseOf(page).locator(".points").textContent()).toBe("0 of 10 points");
+
+    await press(page, "Check thoroughly");
+    await says(page, "Hint 1 of 2 for stage 2");
+    await poll(() => exerciseOf(page).locator(".points").textContent()).toBe("2 of 10 points");
+    await poll(() => exerciseOf(page).locator(".code-values").textContent()).toMatch(
+      /printed the sum becomes 1.*next = 1/,
+    );
+    await picture(page, "stages-failing");
+
+    // This one does not come to an end after a crash, and takes no steps meanwhile.
+    await write(page, solution.replace("saved) => (", "saved) => (saved && /(a+)+b/.test('a'.repeat(60)), "));
+    await press(page, "Check thoroughly");
+    await poll(() => exerciseOf(page).locator(".check-progress").textContent()).toBe("the sum survives a rare crash");
+    await picture(page, "stages-progress");
+    await press(page, "Stop");
+    await says(page, "the check was stopped before its end");
+
+    await write(page, wasteful);
+    await press(page, "Check");
+    await says(page, "messages per addition: 3 (par 2)");
+    await write(page, solution);
+    await page.keyboard.press("ControlOrMeta+f");
+    await exerciseOf(page).getByRole("textbox", { name: "Find" }).pressSequentially("state.sum");
+    await poll(() => exerciseOf(page).locator(".cm-searchMatch").count()).toBe(4);
+    await press(page, "Check thoroughly");
+    await says(page, "(par 2, reached); before: 3");
+    await exerciseOf(page).locator(".measures .chart-place svg").waitFor();
+    await poll(() => exerciseOf(page).locator(".points").textContent()).toBe("✓ 10 of 10 points");
+    await picture(page, "stages-passed");
+    expect(faults).toEqual([]);
+    await context.close();
+  },
+  180_000,
+);

@@ -1,4 +1,6 @@
 /** The library that notebooks import as `distlab`. */
+import "./step/early-watch";
+
 export type * from "./structures/newer-arrays";
 export * from "./model/data";
 export * from "./protocol";

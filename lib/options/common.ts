@@ -13,6 +13,12 @@ export function checkClients(clients: unknown, nodes: readonly NodeId[]): void {
   }
 }
 
+/** What is said of a property that returns something else than a verdict. */
+export function noVerdictText(name: string, result: unknown): string {
+  const what = result instanceof Promise ? "a promise" : String(result);
+  return `the property "${name}" returned ${what}; it must return true, false or a sentence`;
+}
+
 /** @throws OptionError that names the first that is not a property */
 export function checkProperties(properties: unknown): void {
   if (!Array.isArray(properties)) throw new OptionError("properties", properties, "a list: [always(…), sometimes(…)]");

@@ -6,6 +6,7 @@ import { fewestFaults } from "./fewest-faults";
 import { namesForSeeds, seedsOf, simulationOf } from "./options";
 import type { CheckSeedsOptions } from "./options";
 import { ProgressLine } from "./progress-line";
+import { SeedsRemarks } from "./remarks";
 import { SeedsReport } from "./report";
 import type { FailingSeed, SeedsFound } from "./report";
 import { replayCell, simulationCell } from "./replay-cell";
@@ -17,6 +18,8 @@ const shrinkSeedsMax = 5;
 
 /** The name of a claim about a whole run, in reports. */
 const wholeRun = "check";
+/** What a run fails in which events without end happen at one moment. It is not shrunk, and no further seed is tried. */
+const timePasses = "time passes";
 
 /**
  * Simulates with every seed and looks for a run that goes wrong: a property fails, a handler throws, or `check` says
@@ -40,11 +43,12 @@ export function checkSeedsWithin(given: CheckSeedsOptions, movesMax: number): Se
 function trySeeds(
   options: CheckSeedsOptions,
   seeds: readonly number[],
-): Pick<SeedsFound, "total" | "failing" | "neverHeld" | "notJudged" | "events"> {
+): Pick<SeedsFound, "total" | "failing" | "neverHeld" | "notJudged" | "remarks" | "events"> {
   const failing: FailingSeed[] = [];
   const neverHeld = new Map<string, number>();
   const notJudged = new Set<string>();
   const line = new ProgressLine(options.onProgress);
+  const remarks = new SeedsRemarks();
   let events = 0;
   let done = 0;
   for (const seed of seeds) {
@@ -53,22 +57,32 @@ function trySeeds(
     events += run.events;
     for (const name of run.neverHeld) neverHeld.set(name, (neverHeld.get(name) ?? 0) + 1);
     for (const name of run.notJudged) notJudged.add(name);
-    const wrong = whatIsWrong(run, options);
+    let check: "none" | "silent" | "answered" = options.check ? "answered" : "none";
+    const wrong = whatIsWrong(run, options, () => (check = "silent"));
+    remarks.add(seed, run, check);
     if (wrong) failing.push({ seed, ...wrong });
     line.show({ done, total: seeds.length, failed: failing.length }, events);
-    if (failing.length >= (options.failuresMax ?? Infinity)) break;
+    if (failing.length >= (options.failuresMax ?? Infinity) || wrong?.property === timePasses) break;
   }
   line.clear();
   const never = [...neverHeld].filter(([, times]) => times === done).map(([name]) => name);
-  return { total: done, failing, neverHeld: never, notJudged: [...notJudged], events };
+  return { total: done, failing, neverHeld: never, notJudged: [...notJudged], remarks: remarks.all, events };
 }
 
-function whatIsWrong(run: Run, { check }: CheckSeedsOptions): Omit<FailingSeed, "seed"> | undefined {
+function whatIsWrong(
+  run: Run,
+  { check }: CheckSeedsOptions,
+  onSilence?: () => void,
+): Omit<FailingSeed, "seed"> | undefined {
   const { violation, failure } = run;
   if (violation) return { property: violation.property, sentence: violation.what };
   if (failure) return { property: `${failure.protocol} does not fail`, sentence: failure.reason };
-  const verdict = check?.(run) ?? true;
-  return verdict === true ? undefined : { property: wholeRun, sentence: verdict };
+  if (run.timeStopped !== undefined) return { property: timePasses, sentence: run.timeStopped };
+  const verdict: unknown = check ? check(run) : true;
+  if (verdict === undefined) onSilence?.();
+  if ((verdict ?? true) === true) return undefined;
+  if (verdict instanceof Promise) throw new Error("check is async; it must return true or a sentence at once");
+  return { property: wholeRun, sentence: verdict === false ? "check returned false" : String(verdict) };
 }
 
 type Smallest = Pick<SeedsFound, "smallest" | "shrinking" | "fewestFaults" | "replay">;
@@ -78,7 +92,7 @@ function smallestOf(options: CheckSeedsOptions, failing: readonly FailingSeed[],
   const [first] = failing;
   if (!first) return { replay: "// There is nothing to replay: all seeds passed." };
   const asItWas = { replay: `simulate({ ...run(${first.seed}), seed: ${first.seed}, properties });` };
-  if (options.shrink === false) return asItWas;
+  if (options.shrink === false || first.property === timePasses) return asItWas;
   if (first.property === wholeRun) return withFewestFaults(options, first);
   const alike = failing.filter(({ property }) => property === first.property).slice(0, shrinkSeedsMax);
   const simulations = alike.map(({ seed }) => simulationOf(options, seed));

@@ -16,3 +16,4 @@ export { eventCount } from "./size";
 export { swarm } from "./swarm";
 export type { SwarmOptions } from "./swarm";
 export { toSimulation } from "./to-simulation";
+export { remarksOfBoth } from "./remarks";

@@ -1,4 +1,5 @@
 /** What many seeds have shown. */
+import { remarkLine } from "../options/remarks";
 import { faultText } from "../sim";
 import type { Fault, Run } from "../sim";
 import { notJudgedText } from "../sim/run-text";
@@ -21,6 +22,8 @@ export interface SeedsFound {
   readonly neverHeld: readonly string[];
   /** The `canAlwaysReach` properties: runs cannot show what stays reachable, `explore` can. */
   readonly notJudged: readonly string[];
+  /** Why the seeds that passed may show less than they seem to, and what to write: no property, nothing happens. */
+  readonly remarks?: readonly string[];
   /** Events of all simulations. */
   readonly events: number;
   readonly smallest?: ScheduledRun;
@@ -49,6 +52,7 @@ export class SeedsReport implements SeedsFound {
   readonly failing: readonly FailingSeed[];
   readonly neverHeld: readonly string[];
   readonly notJudged: readonly string[];
+  readonly remarks: readonly string[];
   readonly events: number;
   /** The smallest failing run of a property or a handler: no event can be left out of it. */
   readonly smallest?: ScheduledRun;
@@ -64,6 +68,7 @@ export class SeedsReport implements SeedsFound {
     this.passed = found.total - found.failing.length;
     this.neverHeld = found.neverHeld;
     this.notJudged = found.notJudged;
+    this.remarks = found.remarks ?? [];
     this.events = found.events;
     if (found.smallest) this.smallest = found.smallest;
     if (found.fewestFaults) this.fewestFaults = found.fewestFaults;
@@ -80,6 +85,7 @@ export class SeedsReport implements SeedsFound {
     const lines = [this.summary()];
     for (const name of this.neverHeld) lines.push(`? ${name}: not reached in any of these runs`);
     if (this.notJudged.length > 0) lines.push(`? ${notJudgedText(this.notJudged)}`);
+    lines.push(...this.remarks.map(remarkLine));
     const { smallest, shrinking } = this;
     if (smallest && shrinking) {
       lines.push(`✗ ${smallest.property}`);

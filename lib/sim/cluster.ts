@@ -6,6 +6,7 @@
 import type { Data, NodeId, Millis } from "../protocol";
 import { HandlerError, Recorder, Refusal } from "../step";
 import type { Effect, Input, EffectSink } from "../step";
+import { SharedParts } from "../step/shared-parts";
 import type { Survives } from "./faults";
 import type { SimulatedNode, Arrival } from "./node";
 import type { Recording } from "./recording";
@@ -17,9 +18,12 @@ type Firing = Extract<Input, { kind: "timer" }>;
 export class Cluster<Node extends SimulatedNode> {
   /** Those with a protocol: a scripted client has no state to look at. */
   readonly withProtocol: readonly NodeId[];
+  /** What handlers have done in vain. */
+  readonly remarks = new Set<string>();
+  readonly sharedParts = new SharedParts();
   private readonly byName: ReadonlyMap<NodeId, Node>;
   private readonly effects: Effects<Node>;
-  private readonly recorder: Recorder;
+  readonly recorder: Recorder;
   private readonly scripts: Scripts<Node>;
 
   constructor(
@@ -37,6 +41,7 @@ export class Cluster<Node extends SimulatedNode> {
       {
         localTime: () => scheduler.clockOf(effects.node),
         choose: (options) => scheduler.choose(effects.node, options),
+        remark: (remark) => void this.remarks.add(remark),
       },
       effects,
     );
@@ -78,6 +83,7 @@ export class Cluster<Node extends SimulatedNode> {
     if (node.plays) return this.scripts.start(node, node.plays);
     node.openOperation = -1;
     this.handle(node, { kind: "start", saved: node.disk.holds }, true);
+    this.sharedParts.add(node.protocol!.name, node.state);
   }
 
   /** @param watch compares the message before and after its handler: see `Recorder.perform` */

@@ -33,6 +33,8 @@ export interface Violation extends Broken {
 
 /** So many events without time passing are taken for a run that never ends. */
 const eventsAtOnceMax = 1_000_000;
+/** After so many events, the engine looks whether time has passed. */
+const eventsPerLook = 100_000;
 
 export class Engine implements Scheduler<TimedNode> {
   events = 0;
@@ -55,6 +57,8 @@ export class Engine implements Scheduler<TimedNode> {
   private messageIds = 0;
   private sinceMs: Millis = 0;
   private eventsSince = 0;
+  /** How many events have happened at this very moment, as far as the looks show. */
+  private eventsAtOnce = 0;
 
   constructor(readonly options: CheckedOptions) {
     const { protocols, clients, seed, until } = options;
@@ -97,7 +101,7 @@ export class Engine implements Scheduler<TimedNode> {
       }
       const event = queue.take();
       if (event === undefined) continue;
-      if (++this.events - this.eventsSince > eventsAtOnceMax) this.checkProgress();
+      if (++this.events - this.eventsSince >= eventsPerLook) this.checkProgress();
       this.happen(event);
       if (this.judges && this.why === undefined) this.judge();
       if (this.events >= maxEvents && this.why === undefined) this.why = "events";
@@ -116,12 +120,23 @@ export class Engine implements Scheduler<TimedNode> {
 
   /** A protocol whose messages take no time can send them for ever without time passing. */
   private checkProgress(): void {
-    if (this.now === this.sinceMs) {
+    this.eventsAtOnce = this.now === this.sinceMs ? this.eventsAtOnce + eventsPerLook : 0;
+    if (this.eventsAtOnce >= eventsAtOnceMax) {
       this.why = "events";
       this.recording.notes.push(`${eventsAtOnceMax} events happened at ${this.now} ms without any time passing`);
     }
     this.sinceMs = this.now;
     this.eventsSince = this.events;
+  }
+
+  /** What to say where the run has used up its events at one moment, and was not asked to end after so many. */
+  get timeStopped(): string | undefined {
+    const isCutOff = this.eventsAtOnce >= eventsAtOnceMax || (this.eventsAtOnce > 0 && this.events === eventsAtOnceMax);
+    if (this.why !== "events" || !isCutOff || this.cluster.recorder.input === undefined) return undefined;
+    return (
+      `Time never advances beyond ${this.now} ms, so nothing later was simulated. The last event was ${this.cluster.recorder.handler}. ` +
+      "Give a timer that sets itself again a delay above 0, and let messages that take no time come to an end."
+    );
   }
 
   private judge(): void {

@@ -1,4 +1,5 @@
 /** Judges the properties of a run: after each event, whoever decided that it happened. */
+import { noVerdictText } from "../options/common";
 import type { Property, World, Data, Envelope, NodeId, Operation } from "../protocol";
 import type { Cluster } from "./cluster";
 import type { SimulatedNode } from "./node";
@@ -44,7 +45,11 @@ export class Properties {
     }
     for (const property of this.always) {
       const verdict = this.ask(property);
-      if (verdict !== true) return { property: property.name, what: verdict === false ? "it does not hold" : verdict };
+      if (verdict === true) continue;
+      if (verdict !== false && typeof verdict !== "string") {
+        throw new Error(`${noVerdictText(property.name, verdict)} (${this.place()})`);
+      }
+      return { property: property.name, what: verdict === false ? "it does not hold" : verdict };
     }
     return undefined;
   }

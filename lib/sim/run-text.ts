@@ -1,4 +1,5 @@
 /** A run in a few lines, for whoever has only a terminal. */
+import { remarkLine } from "../options/remarks";
 import type { Ending } from "./engine";
 import type { Run } from "./run";
 import { replayLine, roundMs } from "./run";
@@ -27,7 +28,7 @@ export function describeRun(run: Run): string {
   if (run.failure) lines.push(run.failure.message);
   if (run.neverHeld.length > 0) lines.push(`never reached: ${run.neverHeld.join("; ")}`);
   if (run.notJudged.length > 0) lines.push(notJudgedText(run.notJudged));
-  return [...lines, ...run.notes].join("\n");
+  return [...lines, ...run.notes, ...run.remarks.map(remarkLine)].join("\n");
 }
 
 /** Why some properties have no verdict. */

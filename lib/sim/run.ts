@@ -42,6 +42,10 @@ export interface Run<
   readonly notJudged: readonly string[];
   /** What else is worth knowing, for example a fault that found nobody. */
   readonly notes: readonly string[];
+  /** Why the run may show less than it seems to, and what to write: nothing happened, a handler writes outside its state. */
+  readonly remarks: readonly string[];
+  /** Where events without end happened at one moment: a sentence about it, which is among the remarks too. */
+  readonly timeStopped?: string;
   /** A few lines: what happened, and why it ended. */
   toString(): string;
 }

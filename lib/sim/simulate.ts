@@ -1,5 +1,6 @@
 /** `simulate`: runs a protocol on simulated nodes, in virtual time, under a schedule of faults. */
 import type { Nodes, StatesOf } from "../model/node-states";
+import { watchGuards } from "../options/remarks";
 import type { AnyProtocol, Data, Millis, NodeId, Operation } from "../protocol";
 import { watchingMachine } from "../step/machine";
 import type { Scalings } from "../trace/replay";
@@ -10,6 +11,7 @@ import { SimulationFailure } from "./run";
 import type { ScaleFault } from "./faults";
 import type { PlannedOptions, SimulateOptions } from "./options";
 import type { Counts } from "./recording";
+import { remarksOnRun } from "./remarks";
 import { describeRun } from "./run-text";
 import { checkOptions } from "./validate";
 import type { Run } from "./run";
@@ -34,10 +36,11 @@ export function simulate<
   const given = options as unknown as SimulateOptions;
   const checked = checkOptions(given);
   const engine = new Engine(checked);
+  const unmetGuards = watchGuards(Object.values(checked.protocols));
   const why = watchingMachine(() => engine.run());
   const isPlanned = given.faults === undefined || given.faults === checked.faults;
   const planned = (isPlanned ? given : { ...given, faults: engine.faults.all }) as PlannedOptions;
-  const run = new FinishedRun(planned, engine, why);
+  const run = new FinishedRun(planned, engine, why, unmetGuards());
   if (run.failure && checked.onFailure === "throw") throw run.failure;
   return run as unknown as Run<Data, Saved, StatesOf<Given, State>>;
 }
@@ -57,6 +60,9 @@ class FinishedRun implements Run {
   readonly neverHeld: readonly string[];
   readonly notJudged: readonly string[];
   readonly notes: readonly string[];
+  /** The remarks that only the running engine could make. */
+  readonly #noticed: readonly string[];
+  declare readonly timeStopped?: string;
   readonly protocols: { readonly [node: NodeId]: AnyProtocol };
   readonly trace: Trace;
 
@@ -64,6 +70,7 @@ class FinishedRun implements Run {
     readonly options: PlannedOptions,
     engine: Engine,
     why: Ending,
+    unmetGuards: readonly string[],
   ) {
     const nodes = engine.cluster.nodes.filter((node) => node.protocol);
     this.why = why;
@@ -82,6 +89,14 @@ class FinishedRun implements Run {
     this.trace = engine.trace;
     if (engine.violation) this.violation = engine.violation;
     if (engine.failure) this.failure = new SimulationFailure(engine.failure, this);
+    const { cluster, timeStopped } = engine;
+    if (timeStopped !== undefined) this.timeStopped = timeStopped;
+    const isCutShort = this.violation !== undefined || this.failure !== undefined;
+    this.#noticed = [...cluster.remarks, ...cluster.sharedParts.remarks, ...(isCutShort ? [] : unmetGuards)];
+  }
+
+  get remarks(): readonly string[] {
+    return [...this.#noticed, ...remarksOnRun(this, (this.options.properties ?? []).length > 0)];
   }
 
   get scalings(): Scalings {

@@ -3,6 +3,7 @@ import { ownField } from "../model/data";
 import type { AnyProtocol, NodeId } from "../protocol";
 import { members } from "../protocol";
 import { checkClients, checkProperties } from "../options/common";
+import { checkHandlers, isOneProtocol } from "../options/protocols";
 import {
   checkBoolean,
   checkCount,
@@ -106,7 +107,7 @@ function protocolsOf({ protocol, nodes }: SimulateOptions): { readonly [node: No
     throw new OptionError("protocol", protocol, "a protocol, or one for each node");
   }
   if (nodes !== undefined && typeof nodes !== "number") checkList("nodes", nodes);
-  if (isProtocol(protocol)) {
+  if (isOneProtocol(protocol)) {
     checkProtocol("protocol", protocol);
     const names = nodes ?? protocol.members;
     if (names === undefined) {
@@ -128,8 +129,8 @@ function protocolsOf({ protocol, nodes }: SimulateOptions): { readonly [node: No
 }
 
 function checkProtocol(path: string, value: unknown): void {
-  const { name, start, onMessage } = (value ?? {}) as Partial<AnyProtocol>;
-  if (typeof name === "string" && typeof start === "function" && typeof onMessage === "function") return;
+  if (typeof (value as Partial<AnyProtocol> | null)?.name === "string")
+    return checkHandlers(path, value as AnyProtocol);
   throw new OptionError(path, value, "a protocol: { name, start, onMessage, … }");
 }
 

@@ -3,8 +3,12 @@ import type { Data } from "../model/data";
 import { checkPlain, frozenCopy, PlainDataError, thawedCopy } from "../model/data";
 import type { AnyProtocol, Millis, NodeId, Out } from "../protocol";
 import { machine } from "./machine";
-import { HandlerError, Misstep, Refusal } from "./types";
+import { isAstray, lostState, unfinished } from "./returned";
+import { HandlerError, handlerName, Misstep, Refusal } from "./types";
 import type { Effect, EffectSink, Environment, Input } from "./types";
+
+/** A handler that sends more than this in one step is taken to be in a loop without end. */
+const sentMax = 1_000_000;
 
 /** The sink that only lists. */
 class EffectList implements EffectSink {
@@ -52,6 +56,9 @@ export class Recorder implements Out<Data, string, Data> {
   private protocol: AnyProtocol | undefined;
   private self: NodeId = "";
   private running = false;
+  private sent = 0;
+  /** How many times a handler has returned an object. */
+  private objects = 0;
 
   constructor(
     private readonly environment: Environment,
@@ -72,19 +79,25 @@ export class Recorder implements Out<Data, string, Data> {
     this.protocol = protocol;
     this.self = self;
     this.running = true;
-    machine.isHandling = true;
+    this.sent = 0;
+    machine.handling = 1;
+    if (machine.recorder !== this) machine.recorder = this;
     machine.asked = undefined;
     try {
       const state = this.dispatch(protocol, self, draft, watch ? thawed(input) : input, input);
       if (machine.asked !== undefined) throw this.failure(machine.asked);
       return state;
     } catch (error) {
-      if (error instanceof HandlerError) throw error;
-      throw this.failure(reasonOf(error), error);
+      throw this.caught(error);
     } finally {
       this.running = false;
-      machine.isHandling = false;
+      machine.handling = 0;
     }
+  }
+
+  /** The handler that runs now, or ran last: `raft: onTimer(election) on node A`. */
+  get handler(): string {
+    return `${this.protocol!.name}: ${handlerName(this.input!)} on node ${this.self}`;
   }
 
   /**
@@ -105,29 +118,43 @@ export class Recorder implements Out<Data, string, Data> {
     if (given.kind === "message") returned = protocol.onMessage(draft, given.message, given.from, this);
     else if (given.kind === "timer") returned = this.fire(protocol, draft, given.timer);
     else state = protocol.start(self, given.saved, this);
-    if (returned !== undefined) this.refuseReturn(returned);
+    if (returned !== undefined) this.checkReturned(returned, draft, given);
     if (given !== original) this.compare(given, original);
     if (original.kind === "start") this.checkStart(state);
     return state;
   }
 
   private fire(protocol: AnyProtocol, draft: Data, timer: string): unknown {
-    if (!protocol.onTimer) throw this.failure(`was called, but the protocol has no onTimer handler`);
+    if (!protocol.onTimer) {
+      throw this.failure("was called, but the protocol has no onTimer handler; write onTimer(state, timer, out) { … }");
+    }
     return protocol.onTimer(draft, timer, this);
   }
 
-  /** Handlers that return something are fine (an arrow function often does), unless it is a promise. */
-  private refuseReturn(returned: unknown): void {
-    if (typeof (returned as { then?: unknown } | null)?.then === "function") {
-      // What becomes of the promise is of no interest: it must not end the process by being rejected later.
-      void Promise.resolve(returned).catch(() => undefined);
-      throw this.failure("is async, but a handler must finish at once: set a timer or send a message instead");
-    }
+  /** An arrow function often returns something, which is fine unless it was meant to have an effect. */
+  private checkReturned(returned: unknown, state: Data, given: Input): void {
+    if (!isObject(returned) && typeof state === "object") return;
+    // A node without a state may note its message somewhere: `(_, message) => (last = message)`.
+    if (given.kind === "message" && returned === given.message && isObject(state) && Object.keys(state).length === 0)
+      return;
+    const name = given.kind === "timer" ? "onTimer" : "onMessage";
+    const handler = this.protocol![name];
+    const reason = unfinished(returned) ?? lostState(returned, state, handler);
+    if (reason !== undefined) throw this.failure(reason);
+    if (!isObject(returned) || returned === state) return;
+    // Looking through the state takes time: the first few are looked at, and then ever fewer.
+    const count = ++this.objects;
+    if ((count > 64 && (count & (count - 1)) !== 0) || !isAstray(returned, state, handler)) return;
+    this.environment.remark?.(
+      `${this.protocol!.name}: ${name} returns an object, which is ignored. ` +
+        "Change the state in place, and send a reply with out.send(from, …).",
+    );
   }
 
   private checkStart(state: unknown): void {
     if (state === undefined) throw this.failure("returned nothing; start must return the node's whole state");
-    this.refuseReturn(state);
+    const reason = unfinished(state);
+    if (reason !== undefined) throw this.failure(reason);
     this.checkState(state as Data);
   }
 
@@ -140,6 +167,11 @@ export class Recorder implements Out<Data, string, Data> {
     const where = firstDifference(before, after, given.kind === "message" ? "message" : "saved");
     if (where) throw this.failure(`changed ${where}, which it shares with other nodes: copy it first`);
     deepFreeze(after);
+  }
+
+  private caught(error: unknown): HandlerError {
+    if (machine.asked !== undefined) for (const cancel of machine.cancels.splice(0)) cancel();
+    return error instanceof HandlerError ? error : this.failure(reasonOf(error), error);
   }
 
   private failure(reason: string, cause?: unknown): HandlerError {
@@ -157,7 +189,8 @@ export class Recorder implements Out<Data, string, Data> {
 
   /** A handler that kept `out` and calls it later would change a run from outside it. */
   private mustRun(call: string): void {
-    if (!this.running) throw new Error(`out.${call} was called after its handler had returned`);
+    if (this.running) return;
+    throw new Error(`out.${call} was called after its handler had returned; use the out that each handler is given`);
   }
 
   get localTime(): Millis {
@@ -169,6 +202,7 @@ export class Recorder implements Out<Data, string, Data> {
   send(to: NodeId, message: Data): void {
     this.mustRun("send");
     if (typeof to !== "string") throw this.failure(`called send: to is ${String(to)}; it must be a node's name`);
+    if (++this.sent > sentMax) throw this.failure("sent more than 1,000,000 messages in one step: end its loop");
     this.sink.send(to, this.frozen(message, "send", "message"));
   }
 

@@ -25,6 +25,8 @@ export interface Environment {
   choose(options: number): number;
   /** Guards that are out of force, by name; the name `save` makes every save a no-op. */
   readonly knockedOut?: Pick<ReadonlySet<string>, "has">;
+  /** Is told of what a handler does in vain, where that need not be a mistake. */
+  remark?(remark: string): void;
 }
 
 /**

@@ -1,4 +1,5 @@
 /** What an exploration found: verdicts, counts, and the shortest wrong run. */
+import { remarkLine } from "../../options/remarks";
 import type { Property } from "../../protocol";
 import type { HandlerError } from "../../step";
 import type { Traced } from "../../trace/replay";
@@ -95,6 +96,8 @@ export interface Exploration {
   readonly subject: string;
   /** What to set to see more, where a limit ended it that was not asked for; and which guards it never came to. */
   readonly advice?: string;
+  /** Why a verdict may mean less than it seems to, and what to write: no property, nothing happens, and the like. */
+  readonly remarks: readonly string[];
   /** The counterexample's steps in words, or what happens instead of a `sometimes`, or why there is no run to show. */
   readonly replay: string;
   toString(): string;
@@ -134,6 +137,7 @@ class PrintedExploration extends Printed {
       lines.push(`Why "${run.property}" fails:`);
     if (run) lines.push(run.toString());
     if (this.advice !== undefined) lines.push(this.advice);
+    lines.push(...this.remarks.map(remarkLine));
     const counts = [
       `${counted(this.distinct, "distinct state")} of ${grouped(this.generated)} generated`,
       `depth ${this.depth}`,

@@ -6,6 +6,7 @@
  * Breadth first, the first wrong run that it finds is a shortest one.
  */
 import type { ProtocolOrProtocols } from "../../model/node-states";
+import { noProperty } from "../../options/remarks";
 import { HandlerError } from "../../step";
 import { explorationOf, stopText } from "./exploration";
 import type { Conclusion, Exploration, ExplorationFailure, Verdict, CheckedProperty } from "./exploration";
@@ -79,7 +80,7 @@ function searchOf(given: unknown): Search {
 function resultOf(search: Search): Exploration {
   unfinished = undefined;
   const { failure, stop, subject } = search;
-  if (!failure) return report(search, { remark: subject.remark(stop === undefined) });
+  if (!failure) return report(search, { onOptions: subject.advice(stop === undefined) });
   if (!(failure.error instanceof HandlerError)) throw failure.error;
   if (subject.setting.onFailure === "report") return report(search, {});
   const { error, run } = failedRun(search, failure.error);
@@ -121,10 +122,10 @@ function failureHere(subject: Subject): HandlerError | undefined {
 /** `isInterrupted`: the search was stopped in the middle of whatever it was doing. */
 function report(
   search: Search,
-  { remark, isInterrupted = false }: { remark?: string | undefined; isInterrupted?: boolean },
+  { onOptions, isInterrupted = false }: { onOptions?: string | undefined; isInterrupted?: boolean },
 ): Exploration {
   const { subject, stop, failure } = search;
-  const advice = [adviceOn(stop, subject.setting.limits), remark].filter(Boolean).join("\n");
+  const advice = [adviceOn(stop, subject.setting.limits), onOptions].filter(Boolean).join("\n");
   const counts = {
     distinct: search.distinct,
     generated: search.generated,
@@ -147,8 +148,27 @@ function report(
     verdicts,
     ...(failure?.error instanceof HandlerError ? { failure: failedRun(search, failure.error) } : {}),
     ...counts,
+    remarks: remarksOn(search),
     ...(advice === "" ? {} : { advice }),
   });
+}
+
+function remarksOn(search: Search): readonly string[] {
+  const { subject, stop, failure, generated, distinct, deadEnds, isAllLeftOut, isBoundVague } = search;
+  const remarks = [...subject.remarks(stop === undefined && !failure && !isAllLeftOut)];
+  if (subject.properties.length === 0) remarks.push(noProperty);
+  if (isAllLeftOut) {
+    remarks.push(
+      "`within` is false from the beginning, so no step was taken. Return true for the states to go on from.",
+    );
+  }
+  if (isBoundVague) {
+    remarks.push("`within` returned undefined for some states, and no step was taken from them. Return true or false.");
+  }
+  if (subject instanceof ModelSubject && deadEnds === distinct && generated === distinct) {
+    remarks.push("The model takes no step. Return the steps from `next`: [{ action, state }].");
+  }
+  return remarks;
 }
 
 type Judged = Omit<Verdict, "property" | "kind">;
@@ -195,6 +215,7 @@ function withoutFinding(search: Search, goal: CheckedProperty): Judged {
     const text = `${soFar[kind]}: checked ${counted(distinct, "state")} up to depth ${search.reached}, then ${why}`;
     return { outcome: "unknown", text };
   }
+  if (search.isAllLeftOut) return { outcome: "unknown", text: "unknown: `within` leaves out every step" };
   const isBounded = search.leftOut + search.heldBack > 0;
   const all = distinct === 1 ? "the only state" : `all ${counted(distinct, "state")}`;
   if (kind === "always") return { outcome: "held", text: `holds in ${all}${isBounded ? " within the bounds" : ""}` };

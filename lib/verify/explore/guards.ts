@@ -1,6 +1,9 @@
 /** Guards that are out of force, and their names. */
 import { formerGuardNames } from "../../aliases/guards";
+import { OptionError } from "../../options/errors";
 import { nearest } from "../../options/nearest";
+import { checkHandlers } from "../../options/protocols";
+import { weakenings } from "../../options/remarks";
 import type { AnyProtocol, Data, Out } from "../../protocol";
 import { Refusal } from "../../step";
 
@@ -13,27 +16,40 @@ type AnyOut = Out<Data, string, Data>;
  * simulate({ protocol: careless, untilMs: 100 }).nodes; // → ["A", "B", "C"]
  */
 export function withoutGuards<Given extends AnyProtocol>(protocol: Given, guards: Iterable<string>): Given {
-  const names = new Set(guards);
+  const names = guardNames("guards", guards);
   if (names.size === 0) return protocol;
-  const known = new Set<string>();
+  checkHandlers("protocol", protocol);
+  const reached = new Set<string>();
   const isKnockedOut = (guard: string): boolean => {
-    const typo = known.has(guard) ? undefined : typoFor(guard, names);
-    if (typo !== undefined) throw new Refusal(`guard, but withoutGuards names ${typo}`);
-    known.add(guard);
+    if (!reached.has(guard)) {
+      const typo = typoFor(guard, names);
+      if (typo !== undefined) throw new Refusal(`guard, but withoutGuards names ${typo}`);
+      reached.add(guard).add(formerGuardNames.get(guard) ?? guard);
+    }
     return namesGuard(names, guard);
   };
   const weakened = (out: AnyOut): AnyOut =>
     Object.create(out, {
-      guard: { value: (name: string, condition: boolean) => isKnockedOut(name) || condition },
-      save: { value: (saved: Data) => void (names.has("save") || out.save(saved)) },
+      guard: { value: (name: string, condition: boolean) => out.guard(name, isKnockedOut(name) || condition) },
+      save: { value: (saved: Data) => void (isKnockedOut("save") || out.save(saved)) },
+      send: { value: (to: string, message: Data) => out.send(to, message) },
+      localTime: { get: () => out.localTime },
     }) as AnyOut;
   const { onTimer } = protocol;
-  return {
+  const without: Given = {
     ...protocol,
     start: (self, saved, out) => protocol.start(self, saved, weakened(out)),
     onMessage: (state, message, from, out) => protocol.onMessage(state, message, from, weakened(out)),
     ...(onTimer ? { onTimer: (state, timer, out) => onTimer.call(protocol, state, timer, weakened(out)) } : {}),
   };
+  weakenings.set(without.onMessage, { inner: protocol, names, reached });
+  return without;
+}
+
+/** @throws OptionError for one name instead of a list, which would be taken letter by letter */
+export function guardNames(option: string, given: Iterable<string>): ReadonlySet<string> {
+  if (typeof given !== "string" || given === "") return new Set(given);
+  throw new OptionError(option, given, `a list of names: ["${given}"]`);
 }
 
 /** The guards that never had another name. */

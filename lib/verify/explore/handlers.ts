@@ -60,6 +60,11 @@ export class Handlers {
   runs = 0;
   /** The guards that handlers have met, by name, and `save` if anything was saved. */
   readonly guards = new Set<string>();
+  /** What handlers have done in vain. */
+  readonly remarks = new Set<string>();
+  /** Whether a message has arrived or a timer has fired; and whether that changed a state, a disk or the history. */
+  hasReacted = false;
+  hasChanged = false;
   private readonly known: PairMap[];
   private readonly outcomes: (readonly Outcome[])[] = [];
   private readonly samples: { readonly call: HandlerCall; readonly outcomes: number }[] = [];
@@ -86,6 +91,7 @@ export class Handlers {
     if (remembered >= 0) return this.outcomes[remembered]!;
     const outcomes = this.runOnce(call, false);
     this.runs++;
+    if (!this.hasChanged && call.input.kind !== "start") this.noteReaction(call, outcomes);
     if (this.runs <= checkedAtFirst || this.runs % sampled === 0) {
       this.runAgain(call, outcomes);
       this.onLearned?.(call, outcomes);
@@ -94,6 +100,14 @@ export class Handlers {
     this.known[call.node]!.set(call.state, inputNumber, number);
     this.sample(call, number);
     return outcomes;
+  }
+
+  private noteReaction(call: HandlerCall, outcomes: readonly Outcome[]): void {
+    this.hasReacted = true;
+    this.hasChanged = outcomes.some(
+      ({ state, effects }) =>
+        state !== call.state || effects.some(({ kind }) => kind === "save" || kind === "invoke" || kind === "complete"),
+    );
   }
 
   /** Runs the handler for every sequence of choices, in lexicographic order. */
@@ -120,7 +134,8 @@ export class Handlers {
       throw this.error(call, "read its clock (out.localTime), but the checker has no clocks: use timers");
     };
     const knockedOut = { has: (guard: string): boolean => namesGuard(this.setting.knockedOut, guard) };
-    return new GuardRecorder({ localTime, choose, knockedOut }, this.guards);
+    const remark = (text: string): void => void this.remarks.add(text);
+    return new GuardRecorder({ localTime, choose, knockedOut, remark }, this.guards);
   }
 
   private perform(recorder: Recorder, call: HandlerCall, reversed: boolean): number {
@@ -152,8 +167,12 @@ export class Handlers {
 
   /** Runs a call a second time, with every object's fields in reverse order, and compares. */
   private runAgain(call: HandlerCall, expected: readonly Outcome[]): void {
-    if (this.same(expected, this.runOnce(call, true))) return;
-    this.refuseChance(call, expected);
+    const reversed = this.runOnce(call, true);
+    if (this.same(expected, reversed)) return;
+    // The order is to blame only if each order keeps to its own outcome. A counter outside the state does not.
+    for (const isReversed of [false, false, true, true]) {
+      this.refuseChance(call, isReversed ? reversed : expected, isReversed);
+    }
     throw this.error(
       call,
       "depends on the order of an object's fields: two equal states behave differently. " +
@@ -161,8 +180,8 @@ export class Handlers {
     );
   }
 
-  private refuseChance(call: HandlerCall, expected: readonly Outcome[]): void {
-    const again = this.runOnce(call, false);
+  private refuseChance(call: HandlerCall, expected: readonly Outcome[], reversed = false): void {
+    const again = this.runOnce(call, reversed);
     if (this.same(expected, again, true)) return;
     const which = expected.findIndex((outcome, index) => !this.same([outcome], again.slice(index, index + 1), true));
     throw this.error(

@@ -9,6 +9,7 @@ import type { TraceEvent } from "../../trace/trace";
 import { PrintedRun, withConclusion } from "./exploration";
 import type { Conclusion, Counterexample, CheckedProperty } from "./exploration";
 import type { WayOn } from "./graph";
+import { remarksOnProperties } from "../../options/remarks";
 import { modelSettingOf } from "./options";
 import type { ExploreModelOptions, Fields, Model, ModelStep, SearchSetting } from "./options";
 import { States } from "./states";
@@ -36,6 +37,7 @@ const sampled = 512;
 
 export class ModelSubject extends Subject {
   readonly setting: SearchSetting;
+  readonly remarks: () => readonly string[];
   readonly states: States;
   readonly properties: readonly CheckedProperty[];
   readonly within: (() => boolean) | undefined;
@@ -70,6 +72,7 @@ export class ModelSubject extends Subject {
     // A tree of states has two columns at least; the second one of a single field stays empty.
     this.states = new States(Math.max(2, this.fields.length));
     this.properties = properties.map((property) => checkedProperty(property, () => property.holds(this.state())));
+    this.remarks = () => remarksOnProperties(properties);
     this.within = within && (() => within(this.state()));
     this.text = [this.name, ...symmetry.map((group) => `${group.join(", ")} interchangeable`)].join("; ");
     if (symmetry.length === 0) return;

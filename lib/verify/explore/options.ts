@@ -8,9 +8,11 @@ import { ownField } from "../../model/data";
 import { checkBound, checkFaultBounds } from "../../options/fault-bounds";
 import type { FaultBounds } from "../../options/fault-bounds";
 import type { ProtocolOrProtocols, WorldOf } from "../../model/node-states";
-import { optionNames, refuseUnknown } from "../../options/errors";
+import { OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import { checkHandlers, isOneProtocol } from "../../options/protocols";
 import { members as namesOf } from "../../protocol";
 import type { AnyProtocol, Data, NodeId, Property, World } from "../../protocol";
+import { guardNames } from "./guards";
 import { scripted } from "./scripted";
 
 /**
@@ -149,12 +151,15 @@ interface Earlier {
 
 const forProtocol = {
   protocol: (given: ProtocolOrProtocols): ProtocolOrProtocols => {
-    if (typeof given === "object" && given !== null) return given;
-    throw new RangeError(`protocol is ${String(given)}; it must be a protocol, or a record with one for each node`);
+    if (typeof given !== "object" || given === null) {
+      throw new RangeError(`protocol is ${String(given)}; it must be a protocol, or a record with one for each node`);
+    }
+    if (isOneProtocol(given)) checkHandlers("protocol", given);
+    return given;
   },
   /** How many nodes, or their names. Default: the protocol's members, or the names that `protocol` has. */
   nodes: (given: number | readonly NodeId[] | undefined, { protocol }: Earlier): readonly NodeId[] => {
-    const own = isProtocol(protocol) ? protocol.members : Object.keys(protocol);
+    const own = isOneProtocol(protocol) ? protocol.members : Object.keys(protocol);
     const names = given === undefined ? own : namesOf(given);
     if (names === undefined) {
       throw new RangeError(
@@ -206,20 +211,20 @@ const forProtocol = {
     return given;
   },
   /** Guards (`out.guard`) that are out of force, by name; `save` stands for every save. Default: none. */
-  knockedOut: (given: readonly string[] = []): ReadonlySet<string> => new Set(given),
+  knockedOut: (given: readonly string[] = []): ReadonlySet<string> => guardNames("knockedOut", given),
   /** Default: the safety and the liveness of the protocol's contract card. */
   properties: (given: readonly Property[] | undefined, earlier: Earlier): readonly Property[] => {
     const cards = protocolsOf(earlier).flatMap((protocol) => protocol.contract ?? []);
     if (given !== undefined) return checkKinds(given);
     return checkKinds([...new Set(cards.flatMap((card) => [...card.safety, ...card.liveness]))]);
   },
-  within: (given?: (world: World) => boolean): typeof given => given,
+  within: (given?: (world: World) => boolean): typeof given => checkWithin(given || undefined),
 };
 
 const forModel = {
   model: (given: Model): Model => given,
   properties: (given: readonly ModelProperty<Fields>[] = []): typeof given => checkKinds(given),
-  within: (given?: (state: Fields) => boolean): typeof given => given,
+  within: (given?: (state: Fields) => boolean): typeof given => checkWithin(given || undefined),
 };
 
 /** How the search goes, for protocols and plain models alike. */
@@ -296,15 +301,20 @@ export function modelSettingOf(options: ExploreModelOptions<Fields>): SearchSett
   return read({ ...forModel, ...forSearch }, options);
 }
 
-function isProtocol(protocol: ProtocolOrProtocols): protocol is AnyProtocol {
-  return typeof (protocol as Partial<AnyProtocol>).onMessage === "function";
+function checkWithin<Bound>(given?: Bound): Bound | undefined {
+  if (given === undefined || typeof given === "function") return given;
+  throw new OptionError("within", given, "a function that returns true for the states to go on from");
 }
 
 function protocolsOf({ protocol, nodes }: Earlier): readonly AnyProtocol[] {
   return nodes.map((node) => {
-    const found = isProtocol(protocol) ? protocol : ownField(protocol, node);
-    if (found !== undefined && isProtocol(found)) return found;
-    throw new RangeError(`protocol.${node} is ${String(found)}; it must be a protocol, because nodes names ${node}`);
+    if (isOneProtocol(protocol)) return protocol;
+    const found = ownField(protocol, node);
+    if (typeof found !== "object" || found === null || !isOneProtocol(found)) {
+      throw new RangeError(`protocol.${node} is ${String(found)}; it must be a protocol, because nodes names ${node}`);
+    }
+    checkHandlers(`protocol.${node}`, found);
+    return found;
   });
 }
 

@@ -2,6 +2,7 @@
  * A protocol as the subject of an exploration. Its nodes and network are rows of integers: a column for each node's
  * cell, and one for what is left of the bounds on faults and for the history.
  */
+import { nothingHappens, remarksOnProperties, remarksOnProtocols, watchGuards } from "../../options/remarks";
 import type { Data, Envelope, NodeId, Operation, World } from "../../protocol";
 import { HandlerError } from "../../step";
 import type { Input } from "../../step";
@@ -22,6 +23,9 @@ import { checkedProperty, Subject } from "./subject";
 import type { Visitor } from "./subject";
 import { Pairs } from "./tables";
 import type { Doing } from "./protocol-rows";
+
+const nothingChanges =
+  "No handler ever changed its node's state. Assign to the state's fields (state.count += 1), not to a copy of them.";
 
 /** So many nodes have a bit in what `asleep` answers. */
 const sleepersMax = 30;
@@ -51,10 +55,12 @@ export class ProtocolSubject extends Subject {
   private history = 0;
   /** The nodes whose moves are only counted in the row that is loaded. */
   private sleeping = 0;
+  private readonly unmetGuards: () => readonly string[];
 
   constructor(options: ExploreOptions) {
     super();
     const setting = (this.setting = settingOf(options));
+    this.unmetGuards = watchGuards(setting.protocols);
     this.catalogue = new Catalogue(setting);
     this.nodes = setting.nodes.map((_, node) => new NodeMoves(this.catalogue, node));
     this.states = new States(setting.nodes.length + 1);
@@ -75,9 +81,24 @@ export class ProtocolSubject extends Subject {
     return [...this.catalogue.handlers.guards].toSorted();
   }
 
-  override remark(isComplete: boolean): string | undefined {
+  override advice(isComplete: boolean): string | undefined {
     return remarkOnUnmet(this.setting.knockedOut, this.guards, isComplete);
   }
+
+  readonly remarks = (isComplete: boolean): readonly string[] => {
+    const { protocols, members, properties } = this.setting;
+    const { remarks, hasReacted, hasChanged } = this.catalogue.handlers;
+    const isChecked = properties.length > 0;
+    const found = [
+      ...remarksOnProtocols(protocols.slice(0, members.length), isChecked),
+      ...remarks,
+      ...remarksOnProperties(properties),
+    ];
+    if (!isComplete) return found;
+    if (!hasReacted) found.push(nothingHappens);
+    else if (!hasChanged && found.length === 0) found.push(nothingChanges);
+    return [...found, ...this.unmetGuards()];
+  };
 
   protected override isSlow(): boolean {
     return this.doings()[0]!.action.kind === "timer";

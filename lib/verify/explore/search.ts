@@ -33,6 +33,8 @@ export class Search implements Visitor {
   leftOut = 0;
   /** States where only the bound on timer firings kept something from happening. */
   heldBack = 0;
+  /** Whether `within` has returned undefined. */
+  isBoundVague = false;
   finished = false;
   readonly gauge: Gauge;
   /** For each property, the state where an `always` fails, a `sometimes` holds, or from which a goal is out of reach. */
@@ -149,7 +151,7 @@ export class Search implements Visitor {
     const { subject } = this;
     this.current = state;
     subject.states.load(state);
-    if (subject.within && !subject.within()) {
+    if (subject.within && !this.isWithin(state)) {
       this.leftOut++;
       return;
     }
@@ -159,6 +161,25 @@ export class Search implements Visitor {
     if (heldBack) this.heldBack++;
     else if (this.generated === generated) this.deadEnds++;
     this.graph?.end(state, !heldBack);
+  }
+
+  /** A bound without a `return` leaves out the beginning. Later, `world.state(node)?.isReady` may well be undefined. */
+  private isWithin(state: number): boolean {
+    const answer: unknown = this.subject.within!();
+    if (typeof answer === "boolean") return answer;
+    if (answer instanceof Promise || (answer === undefined && this.parents.at(state) < 0)) {
+      const what = answer === undefined ? "undefined" : "a promise";
+      throw new RangeError(
+        `within returned ${what}; it must return true or false: (world) => … without braces, or with return`,
+      );
+    }
+    if (answer === undefined) this.isBoundVague = true;
+    return Boolean(answer);
+  }
+
+  /** Whether `within` has left out every state at the beginning, so that no step was taken. */
+  get isAllLeftOut(): boolean {
+    return this.leftOut === this.distinct && this.leftOut > 0;
   }
 
   /** Looks at the clock and at memory; returns how long the exploration has run. */

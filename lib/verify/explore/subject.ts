@@ -2,6 +2,7 @@
  * What is explored: something that has beginnings and next states, as rows of integers, and that can tell a run in
  * words. Protocols and plain models are the two kinds.
  */
+import { noVerdictText } from "../../options/common";
 import type { Property } from "../../protocol";
 import type { Conclusion, Counterexample, CheckedProperty } from "./exploration";
 import type { WayOn } from "./graph";
@@ -61,9 +62,12 @@ export abstract class Subject {
   checkSamples(): void {}
 
   /** What the reader should know about the options, after a search without a failure. */
-  remark(_isComplete: boolean): string | undefined {
+  advice(_isComplete: boolean): string | undefined {
     return undefined;
   }
+
+  /** Why a verdict may mean less than it seems to. @param isComplete whether everything was explored */
+  abstract readonly remarks: (isComplete: boolean) => readonly string[];
 
   /**
    * The run that visits the states of `path`, or, with symmetry, those that they stand for.
@@ -162,9 +166,7 @@ export function checkedProperty(
       if (result === true) return true;
       if (result === false) return "";
       if (typeof result === "string") return result;
-      throw new PropertyError(
-        `the property "${name}" returned ${String(result)}; it must return true, false or a sentence`,
-      );
+      throw new PropertyError(noVerdictText(name, result));
     },
   };
 }

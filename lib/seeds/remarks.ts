@@ -1,0 +1,41 @@
+/** Why many seeds that passed may show less than they seem to. */
+import { isOfAbsence, noProperty, remarksOfBoth } from "../options/remarks";
+import type { Run } from "../sim";
+import { remarksOnRun } from "../sim/remarks";
+
+export { remarksOfBoth } from "../options/remarks";
+
+const silentCheck = "No call of check returned anything. Return true, or a sentence that says what is wrong.";
+const sameSeed =
+  "Several seeds gave the same run, because run sets a fixed seed. Leave it out, or pass on its argument.";
+
+const runsLookedAt = 20;
+
+export class SeedsRemarks {
+  private found: readonly string[] | undefined;
+  private runs = 0;
+  private last: { readonly asked: number; readonly run: Run } | undefined;
+
+  /** @param check whether there is a claim about the whole run, and if so, whether it returned anything */
+  add(asked: number, run: Run, check: "none" | "silent" | "answered"): void {
+    // What a protocol does in vain shows in its first runs; what never happens takes all of them.
+    if (++this.runs > runsLookedAt && !this.found!.some(isOfAbsence)) return;
+    const hasProperties = (run.options.properties ?? []).length > 0;
+    const remarks = run.remarks.filter((remark) => remark !== run.timeStopped);
+    if (!hasProperties) remarks.push(...(check === "none" ? [noProperty] : remarksOnRun(run, true)));
+    if (check === "silent") remarks.push(silentCheck);
+    if (this.last && this.last.asked !== asked && isRepeated(this.last.run, run)) remarks.push(sameSeed);
+    this.last = { asked, run };
+    this.found = remarksOfBoth(this.found ?? remarks, remarks);
+  }
+
+  get all(): readonly string[] {
+    return this.found ?? [];
+  }
+}
+
+/** A fixed seed is fine where the argument decides something else, such as the faults. */
+const isRepeated = (one: Run, other: Run): boolean =>
+  one.seed === other.seed &&
+  JSON.stringify([one.options.faults, one.options.network, one.counts, one.states]) ===
+    JSON.stringify([other.options.faults, other.options.network, other.counts, other.states]);

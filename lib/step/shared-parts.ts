@@ -1,0 +1,47 @@
+/**
+ * Finds out when `start` gives the same object to several nodes (`start: () => initial`) and handlers then change it.
+ * A host that works on its states in place would let one node write into another's.
+ */
+import type { Data } from "../model/data";
+
+export class SharedParts {
+  private readonly seen = new Set<object>();
+  /** What was given out twice: where it stands, and what it held then. */
+  private readonly shared = new Map<object, { readonly what: string; readonly text: string }>();
+
+  /** Looks at a state that `start` has returned, and at its fields. */
+  add(protocol: string, state: Data): void {
+    if (typeof state !== "object" || state === null || !this.isNew(state, protocol, "")) return;
+    if (Array.isArray(state)) return;
+    for (const field in state) {
+      const part = (state as { readonly [field: string]: Data })[field];
+      if (typeof part === "object" && part !== null) this.isNew(part, protocol, field);
+    }
+  }
+
+  private isNew(part: object, protocol: string, field: string): boolean {
+    if (!this.seen.has(part)) return this.seen.add(part).size > 0;
+    if (!this.shared.has(part) && !Object.isFrozen(part)) {
+      const what = `${protocol}: start returns the same ${field === "" ? "state" : `state.${field}`} each time`;
+      this.shared.set(part, { what, text: JSON.stringify(part) });
+    }
+    return false;
+  }
+
+  get remarks(): readonly string[] {
+    return [...this.shared]
+      .filter(([part, { text }]) => hasChanged(part, text))
+      .map(
+        ([, { what }]) =>
+          `${what}, so one node's changes reach the others and outlive crashes. Build it anew inside start.`,
+      );
+  }
+}
+
+function hasChanged(part: object, text: string): boolean {
+  try {
+    return JSON.stringify(part) !== text;
+  } catch {
+    return true;
+  }
+}

@@ -1,0 +1,336 @@
+/** No tick without a check: what a handler does in vain, and what leaves a check empty, is told by every host. */
+import { randomBytes, randomInt } from "node:crypto";
+import { always, checkSeeds, explore, raftElection, simulate, snapshots, withoutGuards } from "distlab";
+import type { AnyProtocol, Property } from "distlab";
+import { describe, expect, test } from "vitest";
+
+/** A sends B two messages, and B's timer fires once. Handlers are written as in plain JavaScript. */
+const counter = (handlers: object, first: unknown = { count: 0, box: {}, log: [{ count: 7 }] }) =>
+  ({
+    name: "counter",
+    members: ["A", "B"],
+    start(self, _saved, out) {
+      if (self === "A") for (const by of [1, 2]) out.send("B", { kind: "Add", by });
+      else out.setTimer("tick", [50, 50]);
+      return structuredClone(first);
+    },
+    onMessage: (state) => void ((state as State).count += 1),
+    onTimer() {},
+    ...handlers,
+  }) as AnyProtocol;
+
+type State = { count: number; box: object; log: { count: number }[] };
+type Out = Parameters<AnyProtocol["start"]>[2];
+const isUp = always("B is up", (world) => world.state("B") !== null);
+
+type Host = (protocol: AnyProtocol, properties?: readonly Property[]) => unknown;
+const hosts: readonly (readonly [string, Host])[] = [
+  ["explore", (protocol, properties = [isUp]) => explore({ protocol, properties })],
+  ["simulate", (protocol, properties = [isUp]) => simulate({ protocol, properties })],
+  [
+    "checkSeeds",
+    (protocol, properties = [isUp]) => checkSeeds({ seeds: 3, run: () => ({ protocol }), properties, shrink: false }),
+  ],
+];
+
+describe.each(hosts)("%s", (_name, host) => {
+  /** What the user reads: the result, or the error. */
+  function told(...given: Parameters<Host>): string {
+    try {
+      return String(host(...given));
+    } catch (error) {
+      return `error: ${(error as Error).message}`;
+    }
+  }
+  const refused = /^error: |^0 of 3 seeds passed/;
+
+  const { random } = Math;
+  const { now } = Date;
+  test.each<[string, AnyProtocol, string]>([
+    [
+      "returns a copy",
+      counter({ onMessage: (state: State) => ({ ...state, count: 1 }) }),
+      "in place instead (state.count = …)",
+    ],
+    ["returns some fields", counter({ onTimer: () => ({ count: 9 }) }), "returned a new state"],
+    ["returns a longer list", counter({ onMessage: (state: number[]) => [...state, 1] }, []), "state.push(…)"],
+    [
+      "returns a record's first entry",
+      counter({ onMessage: (state: object) => ({ ...state, A: true }) }, {}),
+      "returned a new state",
+    ],
+    ["returns a number as its state", counter({ onMessage: (state: number) => state + 1 }, 0), "{ value: 0 }"],
+    [
+      "assigns a copy to its parameter",
+      counter({ onMessage: (state: State) => void (state = { ...state, count: 1 }) }),
+      "assigns to its parameter `state`",
+    ],
+    [
+      "counts in its parameter",
+      counter({ onMessage() {}, onTimer: (n: number) => void ++n }, 0),
+      "onTimer assigns to its parameter `n`",
+    ],
+    [
+      "is a generator",
+      counter({
+        *onMessage() {
+          yield 1;
+        },
+      }),
+      "is a generator",
+    ],
+    [
+      "is an async generator",
+      counter({
+        async *onTimer() {
+          yield 1;
+        },
+      }),
+      "is a generator",
+    ],
+    [
+      "starts as a generator",
+      counter({
+        *start() {
+          yield 1;
+        },
+      }),
+      "is a generator",
+    ],
+    [
+      "sets a real interval",
+      counter({ onTimer: () => void setInterval(() => expect.unreachable(), 1) }),
+      "used setInterval(); use out.setTimer",
+    ],
+    [
+      "queues a microtask",
+      counter({ onTimer: () => queueMicrotask(() => expect.unreachable()) }),
+      "used queueMicrotask()",
+    ],
+    [
+      "has kept Math.random",
+      counter({ onTimer: (state: State) => void (random() < 1e-9 && state.count++) }),
+      "used Math.random(); use out.choose",
+    ],
+    ["has kept Date.now", counter({ onTimer: () => void now() }), "used Date.now()"],
+    ["imports randomInt", counter({ onTimer: () => void randomInt(9) }), "used crypto.randomInt()"],
+    ["imports randomBytes", counter({ onTimer: () => void randomBytes(1) }), "used crypto.randomBytes()"],
+    ["is misspelt", counter({ onMessage: undefined, onmessage() {} }), "onMessage is missing"],
+    [
+      "has no start",
+      counter({ start: undefined, init: () => null }),
+      "start is missing; write start(self, saved, out)",
+    ],
+  ])("refuses a handler that %s", (_what, protocol, advice) => {
+    const text = told(protocol);
+    expect(text).toMatch(refused);
+    expect(text).toContain(advice);
+  });
+
+  const seen = new Set<number>();
+  const kept: { state?: State; out?: Out } = {};
+  const initial = { count: 0 };
+  const log: number[] = [];
+  const sendOne = (self: string, out: Out) => self === "A" && out.send("B", null);
+  const next = (state: State): State => ({ ...state, count: 1 });
+  test.each<[string, AnyProtocol, string]>([
+    ["returns a reply", counter({ onMessage: () => ({ kind: "Added" }) }), "send a reply with out.send(from, …)"],
+    [
+      "returns a state with effects",
+      counter({ onMessage: (state: State) => [next(state), []] }),
+      "onMessage returns an object, which is ignored",
+    ],
+    [
+      "assigns a result to its parameter",
+      counter({ onMessage: (state: State) => void (state = next(state)) }),
+      "assigns to its parameter `state`",
+    ],
+    [
+      "counts in a field that it took",
+      counter({ onMessage: ({ count }: State) => void count++ }),
+      "assigns to its parameter `count`",
+    ],
+    [
+      "adds to a Set around it",
+      counter({
+        onTimer(state: State) {
+          seen.add(state.count);
+        },
+      }),
+      "onTimer writes to `seen`, outside",
+    ],
+    ["keeps its state", counter({ onTimer: (state: State) => void (kept.state = state) }), "writes to `kept`"],
+    [
+      "keeps its out",
+      counter({ onTimer: (_state: State, _timer: string, out: Out) => void (kept.out = out) }),
+      "the out that each handler is given",
+    ],
+    [
+      "writes to its protocol",
+      counter({
+        calls: 0,
+        onTimer(this: { calls: number }) {
+          this.calls++;
+        },
+      }),
+      "writes to `this`",
+    ],
+    ["waits for a promise", counter({ onTimer: () => void Promise.resolve().then(() => 1) }), "leaves work for later"],
+    ["is never called", counter({ onRestart() {} }), "onRestart is never called"],
+    ["never runs", counter({ start: () => ({ count: 0 }) }), "Nothing happened after the nodes started"],
+    ["has no such guard", withoutGuards(counter({}), ["counts once"]), 'No handler reached a guard "counts once"'],
+  ])("remarks on a handler that %s", (_what, protocol, advice) => {
+    const text = told(protocol);
+    expect(text).not.toMatch(refused);
+    expect(
+      text
+        .split("\n")
+        .filter((line) => line.startsWith("! "))
+        .join("\n"),
+    ).toContain(advice);
+  });
+
+  test("keeps the nodes apart, or says that they share what start returns", () => {
+    const shared = counter({ start: (self: string, _saved: null, out: Out) => (sendOne(self, out), initial) });
+    const alone = always<State>("A stays at 0", (world) => world.state("A")!.count === 0);
+    expect(told(shared, [alone])).toMatch(/✓ A stays at 0|! counter: start returns the same state each time/);
+    initial.count = 0;
+  });
+
+  test("remarks on a property that reads a list which a helper fills", () => {
+    const note = (count: number) => log.push(count);
+    const text = told(counter({ onTimer: (state: State) => note(state.count) }), [
+      always("short", () => log.length < 1e6),
+    ]);
+    expect(text).toContain('! The property "short" does not look at its argument');
+  });
+
+  test.each([
+    ["nothing", () => undefined, "returned undefined; it must return true, false or a sentence"],
+    ["a promise", async () => true, "returned a promise"],
+  ])("refuses a property that returns %s", (_what, holds, advice) => {
+    expect(told(counter({}), [always("vague", holds as never)])).toContain(advice);
+  });
+
+  const sets = { add: (list: object[], item: object) => list.push(item) };
+  test.each<[string, (state: State, message: { by: number }, from: string, out: Out) => unknown]>([
+    ["a sum", (state) => (state.count += 1)],
+    ["an object that it stores", (state) => (state.box = { count: 5 })],
+    ["an object that it stores deep down", (state) => (state.log[0] = { count: 5 })],
+    ["an entry that it takes out", (state) => state.log.pop()],
+    ["entries that it takes out", (state) => state.log.splice(0)],
+    ["the state itself", (state) => Object.assign(state, { count: 3 })],
+    ["a copy of the state as it now is", (state) => (state.count++, { ...state })],
+    ["a list of nothing", (state) => [1, 2].map(() => void state.count++)],
+    ["a call of a helper named add", (state) => sets.add(state.log, { count: 1 })],
+    [
+      "locals and inner parameters",
+      (state, { by }) => {
+        const text = "state = {} // total += 1";
+        let sum = 0,
+          [one] = [1];
+        // state = { count: 1 }
+        for (let left = by; left > 0; left--) sum += one++;
+        [[0]].forEach((list) => list.push(text.length));
+        return (state.count += sum);
+      },
+    ],
+  ])("says nothing of a handler that ends in %s", (_what, onMessage) => {
+    expect(told(counter({ onMessage }))).not.toMatch(/^error|^!|failure/m);
+  });
+
+  test("refuses one name where a list of guards belongs", () => {
+    expect(() => host(withoutGuards(counter({}), "save"))).toThrow('it must be a list of names: ["save"]');
+  });
+});
+
+describe("an exploration", () => {
+  const protocol = counter({});
+  const properties = [isUp];
+
+  test("says that it has no property", () => {
+    expect(String(explore({ protocol }))).toContain("! No property was checked");
+    const misplaced = explore({ protocol: counter({ properties }) });
+    expect(misplaced.remarks[0]).toContain("Put properties beside the protocol");
+  });
+
+  test("refuses a bound that returns nothing, or a promise", () => {
+    const model = { initial: [{ n: 0 }], next: () => [] };
+    expect(() => explore({ model, within: (() => {}) as never })).toThrow("within returned undefined");
+    expect(() => explore({ protocol, within: (async () => false) as never })).toThrow("within returned a promise");
+  });
+
+  test("goes by a bound that is undefined later on, and says so", () => {
+    const within = (world: { state(node: string): unknown }) =>
+      ((world.state("B") as State).count < 1 || undefined) as boolean;
+    const found = explore({ protocol, properties, within });
+    expect([found.holds, found.remarks]).toEqual([true, [expect.stringContaining("`within` returned undefined")]]);
+  });
+
+  test("gives no tick where the bound leaves out everything", () => {
+    const found = explore({ protocol, properties, within: (world) => world.nodes.length > 2 });
+    expect([found.holds, found.remarks]).toEqual([false, [expect.stringContaining("no step was taken")]]);
+  });
+
+  test("says that no state ever changed, and that a model takes no step", () => {
+    const onCopy = counter({ onMessage: (state: State) => void structuredClone(state).count++ });
+    expect(explore({ protocol: onCopy, properties }).remarks).toEqual([
+      expect.stringContaining("No handler ever changed"),
+    ]);
+    expect(String(explore({ model: { initial: [{ n: 0 }], next: () => [] } }))).toContain("! The model takes no step");
+  });
+
+  test("ends a loop that keeps sending", () => {
+    const onTimer = (_state: State, _timer: string, out: Out) => {
+      for (let sent = 0; sent <= 1_000_000; sent++) out.send("A", null);
+      throw new Error("the loop came to its end");
+    };
+    expect(() => explore({ protocol: counter({ onTimer }) })).toThrow("more than 1,000,000 messages in one step");
+  });
+
+  test("does not blame the order of fields for a switch outside the state", () => {
+    let calls = 0;
+    const onMessage = (state: State) => void (state.count = calls++ % 2);
+    expect(() => explore({ protocol: counter({ onMessage }), properties })).toThrow("must be in its state");
+  });
+});
+
+describe("many seeds", () => {
+  const run = () => ({ protocol: counter({}) });
+
+  test("say that they have no property, a check that returns nothing, or one seed", () => {
+    expect(checkSeeds({ seeds: 2, run }).remarks).toEqual([expect.stringContaining("No property was checked")]);
+    const silent = checkSeeds({ seeds: 2, run, check: (() => {}) as never });
+    expect(silent.remarks).toEqual([expect.stringContaining("No call of check returned anything")]);
+    const fixed = checkSeeds({ seeds: 2, run: () => ({ ...run(), seed: 7 }), properties: [isUp] });
+    expect(fixed.remarks).toEqual([expect.stringContaining("fixed seed")]);
+  });
+
+  test("take false from check for a failure", () => {
+    expect(checkSeeds({ seeds: 2, run, check: (() => false) as never }).failing[0]!.sentence).toBe(
+      "check returned false",
+    );
+  });
+
+  test("say nothing of what only some runs lack", () => {
+    const protocol = withoutGuards(raftElection({ members: 3 }), ["votes only in the current term"]);
+    const report = checkSeeds({ seeds: 2, run: (seed) => ({ protocol, untilMs: seed === 1 ? 1 : 1000 }) });
+    expect([report.holds, report.remarks]).toEqual([true, []]);
+  });
+
+  test("fail at once where time never advances", () => {
+    const echo = counter({ onTimer: (_state: State, _timer: string, out: Out) => out.setTimer("tick", [0, 0]) });
+    const report = checkSeeds({ seeds: 3, run: () => ({ protocol: echo }), properties: [isUp] });
+    expect([report.total, report.passed]).toEqual([1, 0]);
+    expect(String(report)).toMatch(/Time never advances beyond 50 ms.*onTimer\(tick\) on node B/);
+  });
+});
+
+test("guards that are taken out twice are both out, and the run can still be replayed", () => {
+  const onTimer = (state: State, _timer: string, out: Out) => {
+    if (out.guard("one", false) && out.guard("two", false)) state.count = out.localTime;
+  };
+  const run = simulate({ protocol: withoutGuards(withoutGuards(counter({ onTimer }), ["one"]), ["two"]) });
+  expect([run.states["B"], snapshots(run).at(-1)!.state]).toMatchObject([{ count: 50 }, { count: 50 }]);
+  expect(run.remarks).toEqual([]);
+});

@@ -3,7 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { accessSync, constants, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), "../..");
@@ -133,9 +133,12 @@ function requireBuild() {
 /** A package ships built, unless it came from a git URL and npm was not allowed to build it. */
 function requireBuiltPackage() {
   if (existsSync(at("app/dist/cli/main.js"))) return;
+  // npm goes by the name under which it was installed, and where it has no project, by the address.
+  const name = basename(root);
   console.error(
     `distlab: the course in ${root} has not been built, because npm runs no scripts of packages unless you allow it.\n` +
-      "Allow them with `npm install-scripts approve`, and install the course again.",
+      `Allow them with \`npm install-scripts approve ${name}\`, and install the course again.\n` +
+      "With `npm install --global` or `npx`, add the option `--allow-scripts=<the same git URL>` instead.",
   );
   process.exit(1);
 }

@@ -3,13 +3,14 @@ import { parentPort, workerData } from "node:worker_threads";
 import { checkSeeds, SeedsReport, spaceTime } from "distlab";
 import { load, toSimulate, withLine } from "./own/file";
 import type { OwnFile } from "./own/file";
+import { answerLooks } from "./own/watchdog";
 
 /** What a thread is asked: to try seeds, or to tell what was found and shrink the first failing runs. */
 export type Asked =
   | { readonly kind: "try"; readonly seeds: readonly number[] }
   | { readonly kind: "tell"; readonly found: Tried; readonly alike: readonly number[] };
 
-export type Tried = Pick<SeedsReport, "total" | "failing" | "neverHeld" | "notJudged" | "events">;
+export type Tried = Pick<SeedsReport, "total" | "failing" | "neverHeld" | "notJudged" | "remarks" | "events">;
 
 export interface Told {
   readonly text: string;
@@ -24,12 +25,12 @@ export type Answer =
 function answer(asked: Asked, file: OwnFile): Answer {
   const options = { ...toSimulate(file), onProgress: () => undefined };
   if (asked.kind === "try") {
-    const { total, failing, neverHeld, notJudged, events } = checkSeeds({
+    const { total, failing, neverHeld, notJudged, remarks, events } = checkSeeds({
       ...options,
       seeds: asked.seeds,
       shrink: false,
     });
-    return { kind: "tried", total, failing, neverHeld, notJudged, events };
+    return { kind: "tried", total, failing, neverHeld, notJudged, remarks: [...remarks, ...file.remarks], events };
   }
   const small = asked.alike.length === 0 ? { replay: "" } : checkSeeds({ ...options, seeds: asked.alike });
   const report = new SeedsReport({ ...small, ...asked.found });
@@ -40,6 +41,8 @@ function answer(asked: Asked, file: OwnFile): Answer {
     : report.replay.replace(/\.\.\.run\(\d+\)(.*), properties/, "...toSimulation(setup)$1");
   return { kind: "told", text: [report, ...drawn].join("\n\n"), replay };
 }
+
+answerLooks((message) => parentPort!.postMessage({ kind: "failed", message } satisfies Answer, []));
 
 let loading: Promise<OwnFile> | undefined;
 

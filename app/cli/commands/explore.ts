@@ -1,4 +1,4 @@
-/** `distlab explore`: every possible run of the protocol in a file. */
+/** `distlab explore`: every run of the protocol in a file, within its bounds. */
 import type { Command } from "commander";
 import type { Context } from "../context";
 import type { ExploreFlags } from "../own/run";
@@ -9,11 +9,14 @@ The file exports what explore takes, as its default (distlab new makes one):
   import { twoGenerals } from "distlab";
   export default { protocol: twoGenerals({ acknowledgements: 2 }), faults: { drops: 1 } };
 
+Every order of messages, timers and faults is tried, within the bounds that the
+file states: its nodes, faults, firings and within. A line that begins with !
+says why a tick may mean less than it seems to.
 If a property is violated, a shortest run that violates it is listed and drawn.
 See docs/tutorial.md.
 
 --json prints {holds, complete, distinct, verdicts: [{property, kind, outcome,
-text}], counterexample, failure}.
+text}], counterexample, failure}, and remarks where there are any.
 
 Exit codes: 0 every property holds · 1 one is violated or unknown · 2 wrong usage`;
 

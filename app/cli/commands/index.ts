@@ -92,7 +92,7 @@ export const commands: readonly CommandEntry[] = [
   {
     name: "explore",
     usage: "[options] <file>",
-    summary: "check every possible run of a protocol",
+    summary: "check every run of a protocol, within bounds",
     load: () => import("./explore"),
   },
   {

@@ -1,8 +1,10 @@
 /** `distlab new`: a small project with a protocol, its properties, a test and a notebook. */
 import { readdirSync, statSync } from "node:fs";
-import { copyFile, mkdir, realpath, writeFile } from "node:fs/promises";
-import { basename, join, relative, resolve } from "node:path";
+import { copyFile, mkdir, realpath, symlink, writeFile } from "node:fs/promises";
+import { createRequire } from "node:module";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Command } from "commander";
+import { linkLibrary } from "../../course/library-link";
 import { installedCourse } from "../../course/places";
 import { isSamePlace } from "../../course/same-place";
 import { nodeTypesFolder } from "../../course/paths";
@@ -15,6 +17,9 @@ The folder gets protocol.ts, an election that you can change or replace, a test
 and a notebook. Its package.json links to this copy of the course, so nothing is
 downloaded. See docs/tutorial.md.`;
 
+/** What git and file managers put into a folder that looks empty. */
+const unseen = [".git", ".DS_Store", ".localized", ".directory", "Thumbs.db", "desktop.ini"];
+
 export function define(command: Command, context: Context): void {
   command
     .argument("<folder>", "a folder that is new or empty")
@@ -25,8 +30,13 @@ export function define(command: Command, context: Context): void {
 async function begin(typed: string, context: Context): Promise<void> {
   const wanted = resolve(context.cwd, typed);
   const found = statSync(wanted, { throwIfNoEntry: false });
-  if (found !== undefined && (!found.isDirectory() || readdirSync(wanted).some((name) => name !== ".git"))) {
-    throw new UsageError(`${typed} already exists and is not an empty folder`, "Name a folder that is new or empty.");
+  const inTheWay = found?.isDirectory() === true ? readdirSync(wanted).filter((name) => !unseen.includes(name)) : [];
+  if (found?.isDirectory() === false || inTheWay.length > 0) {
+    const such = inTheWay.length === 0 ? "" : `: it holds ${inTheWay[0]}${inTheWay.length > 1 ? " and more" : ""}`;
+    throw new UsageError(
+      `${typed} already exists and is not an empty folder${such}`,
+      "Name a folder that is new or empty.",
+    );
   }
   await mkdir(wanted, { recursive: true });
   const folder = await realpath(wanted);
@@ -38,14 +48,49 @@ async function begin(typed: string, context: Context): Promise<void> {
   for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text);
   const { writeNotebook } = await import("../own/notebook");
   await writeNotebook(join(folder, "protocol.ts"), { explores: true, simulates: true, runIn: undefined });
-  tell(typed, isPnpm, context);
+  // A disk without links, such as a USB stick, leaves it to the package manager.
+  const isLinked = await linkPackages(folder, context).then(
+    () => true,
+    () => false,
+  );
+  tell(typed, isPnpm, isLinked, context);
 }
 
-function settings(folder: string, isPnpm: boolean, { root, learner }: Context): Readonly<Record<string, string>> {
-  const from = (path: string): string => relative(folder, path).replaceAll("\\", "/");
+/** What a project uses of the course: each package's folder, and its command with the script for it. */
+function packagesOf({ root, learner }: Context) {
   // By way of the installed course where there is one: a package manager may keep each version in another folder.
   const installed = installedCourse(learner);
   const course = installed !== undefined && isSamePlace(installed, root) ? installed : root;
+  const compiler = dirname(createRequire(join(root, "package.json")).resolve("typescript/package.json"));
+  return [
+    { name: "distlab", path: course, command: "distlab", script: "app/bin/distlab.mjs" },
+    { name: "typescript", path: compiler, command: "tsc", script: "bin/tsc" },
+  ] as const;
+}
+
+/**
+ * Links the library and the commands: without them, `npx` would fetch whatever is published under those names. The
+ * course itself is left for `npm install` to link, which would otherwise take all the course's packages for the project's.
+ */
+async function linkPackages(folder: string, context: Context): Promise<void> {
+  linkLibrary({ course: context.root, learner: folder });
+  const commands = join(folder, "node_modules/.bin");
+  await mkdir(commands, { recursive: true });
+  for (const { path, command, script } of packagesOf(context)) {
+    const [bin, target] = [join(commands, command), join(path, script)];
+    if (process.platform === "win32") {
+      await writeFile(`${bin}.cmd`, `@node "${target}" %*\r\n`);
+      await writeFile(bin, `#!/bin/sh\nexec node "${target.replaceAll("\\", "/")}" "$@"\n`);
+    } else await symlink(relative(commands, target), bin);
+  }
+}
+
+function settings(folder: string, isPnpm: boolean, context: Context): Readonly<Record<string, string>> {
+  const from = (path: string): string => relative(folder, path).replaceAll("\\", "/");
+  // Both are links: with "file:" pnpm would make a copy, and npm does not know "link:".
+  const links = packagesOf(context).map(
+    ({ name, path }) => [name, `${isPnpm ? "link" : "file"}:${from(path)}`] as const,
+  );
   const manifest = {
     name: basename(folder)
       .toLowerCase()
@@ -53,12 +98,14 @@ function settings(folder: string, isPnpm: boolean, { root, learner }: Context): 
     private: true,
     type: "module",
     scripts: { test: "distlab run protocol.test.ts" },
-    // Both are links: with "file:" pnpm would make a copy, and npm does not know "link:".
-    devDependencies: { distlab: `${isPnpm ? "link" : "file"}:${from(course)}` },
+    devDependencies: Object.fromEntries(links),
+    // The course is built already, and npm would warn about its script.
+    ...(isPnpm ? {} : { allowScripts: { [links[0]![1]]: false } }),
   };
   const compilerOptions = {
     strict: true,
-    target: "es2023",
+    target: "es2022",
+    lib: ["es2023"],
     module: "esnext",
     moduleResolution: "bundler",
     noEmit: true,
@@ -71,12 +118,12 @@ function settings(folder: string, isPnpm: boolean, { root, learner }: Context): 
 
 const json = (value: object): string => `${JSON.stringify(value, null, 2)}\n`;
 
-function tell(typed: string, isPnpm: boolean, { out, root }: Context): void {
+function tell(typed: string, isPnpm: boolean, isLinked: boolean, { out, root }: Context): void {
   const [manager, distlab] = isPnpm ? ["pnpm", "pnpm exec distlab"] : ["npm", "npx distlab"];
   const steps = columns([
-    [`${manager} install`, "# links the library and the command"],
+    ...(isLinked ? [] : [[`${manager} install`, "# links the library and the command"]]),
     [`${distlab} run protocol.ts`, "# draws one run; --open shows it in the page"],
-    [`${distlab} explore protocol.ts`, "# checks every possible run"],
+    [`${distlab} explore protocol.ts`, "# checks every run within its bounds"],
     [`${distlab} seeds protocol.ts`, "# checks 1,000 simulated runs"],
     [`${manager} test`, "# runs protocol.test.ts"],
   ]);

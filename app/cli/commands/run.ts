@@ -21,7 +21,8 @@ reader sees are compared. See docs/running-notebooks.md.
 
 A TypeScript or JavaScript file that exports a protocol, as that of distlab new
 does, is simulated once and drawn. Any other file runs as a program, and can
-import "distlab". See docs/tutorial.md.
+import "distlab". It gets the arguments after its name; put -- before those that
+begin with a dash. See docs/tutorial.md.
 
 Exit codes: 0 all cells ran (and showed the same) · 1 a cell failed or differs
             2 wrong usage · 130 interrupted`;
@@ -48,7 +49,7 @@ const forFiles = ["seed", "open"];
 /** @throws UsageError for an option that is for the other kind of file, and would be without effect */
 function checkKind(command: Command, names: readonly string[]): void {
   const file = names.find(isFile);
-  if (file !== undefined && names.length > 1) throw new UsageError(`${file} runs alone: name only one file`);
+  if (file !== undefined && file !== names[0]) throw new UsageError(`${file} runs alone: name only one file`);
   for (const option of command.options) {
     const name = option.attributeName();
     if (command.getOptionValueSource(name) !== "cli" || forFiles.includes(name) === (file !== undefined)) continue;
@@ -59,7 +60,7 @@ function checkKind(command: Command, names: readonly string[]): void {
 
 export function define(command: Command, context: Context, finish: (exitCode: number) => void): void {
   command
-    .usage("[options] <notebook...> | --all | <file>")
+    .usage("[options] <notebook...> | --all | <file> [arguments]")
     .argument("[notebook...]", "paths, chapters' names or numbers; or one file of your own")
     .option("--all", "all notebooks of the course")
     .addOption(
@@ -86,7 +87,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
       if (notebooks.length > 0 && flags.all === true) throw new UsageError("use either --all or names, not both");
       checkKind(command, notebooks);
       if (notebooks.some(isFile)) {
-        finish(await (await import("../own/run")).runFile(notebooks[0]!, flags, context));
+        finish(await (await import("../own/run")).runFile([notebooks[0]!, ...notebooks.slice(1)], flags, context));
         return;
       }
       if (flags.check === true && flags.write === true) {

@@ -18,7 +18,8 @@ one). Or it exports what checkSeeds takes, as its default:
 The first runs that fail are shrunk; the smallest is shown, with a cell for a
 notebook that plays it again.
 
---json prints {total, passed, failing: [{seed, property, sentence}], events, replay}.
+--json prints {total, passed, failing: [{seed, property, sentence}], events, replay},
+and remarks where there are any.
 
 Exit codes: 0 every seed passed · 1 one failed · 2 wrong usage · 130 interrupted`;
 

@@ -1,17 +1,66 @@
 /** Makes a module that Node can load of a person's file, with all that it imports. */
-import { statSync } from "node:fs";
-import { mkdtemp, realpath, rm } from "node:fs/promises";
+import { rmSync, statSync } from "node:fs";
+import { mkdtemp, readFile, realpath } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { dirname, extname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { build } from "esbuild";
-import type { BuildFailure } from "esbuild";
+import { build, transform } from "esbuild";
+import type { BuildFailure, BuildOptions, Plugin } from "esbuild";
 import type { Context } from "../context";
 import { CommandError, UsageError } from "../errors";
 
 /** Packages that are CommonJS call `require`, which a module does not have by itself. */
 const requireFor = (path: string): string =>
   `import { createRequire as requireFrom } from "node:module"; var require = requireFrom(${JSON.stringify(path)});`;
+
+/** `distlab` is the library at this address, for `import` and for `require`. */
+const libraryAt = (url: string): Plugin => ({
+  name: "library",
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^distlab$/ }, ({ kind }) =>
+      kind === "require-call" ? { path: "distlab", namespace: "required" } : { path: url, external: true },
+    );
+    onLoad({ filter: /^/, namespace: "required" }, () => ({
+      contents: 'import library from "distlab"; module.exports = library;',
+    }));
+  },
+});
+
+/** Each file still knows where it lies, and so finds what is beside it. */
+const ownPlaces: Plugin = {
+  name: "own-places",
+  setup({ onLoad }) {
+    onLoad({ filter: /\.[cm]?[jt]s$/, namespace: "file" }, async ({ path }) => {
+      const text = await readFile(path, "utf8");
+      if (!/import\.meta\.(?:url|dirname|filename)|__dirname|__filename/.test(text)) return undefined;
+      const [file, folder] = [JSON.stringify(path), JSON.stringify(dirname(path))];
+      const { code } = await transform(text, {
+        loader: extname(path).endsWith("ts") ? "ts" : "js",
+        target: "node20.19",
+        sourcefile: path,
+        sourcemap: "inline",
+        define: {
+          "import.meta.url": JSON.stringify(pathToFileURL(path).href),
+          "import.meta.filename": file,
+          "import.meta.dirname": folder,
+          __filename: file,
+          __dirname: folder,
+        },
+      });
+      return { contents: code, loader: "js" };
+    });
+  },
+};
+
+/**
+ * A `tsconfig.json` is read only where an import needs its `paths`: its other settings would change what a file means
+ * from one folder to the next.
+ */
+const buildWithAliases = (options: BuildOptions): Promise<unknown> =>
+  build({ ...options, tsconfigRaw: {} }).catch((error: Partial<BuildFailure>) => {
+    if (error.errors?.[0]?.text.startsWith("Could not resolve") !== true) throw error;
+    return build(options);
+  });
 
 /**
  * Gives the module's address to `use`, and removes it afterwards. By `distlab` the file means this course's library,
@@ -30,23 +79,19 @@ export async function withModule<Result>(
   const library = pathToFileURL(join(root, "lib/dist/index.js")).href;
   const folder = await realpath(await mkdtemp(join(tmpdir(), "distlab-file-")));
   const outfile = join(folder, "file.mjs");
+  // A program may end the process while it is loaded.
+  const remove = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  process.once("exit", remove);
   try {
-    await build({
+    await buildWithAliases({
       entryPoints: [path],
       absWorkingDir: cwd,
       bundle: true,
       platform: "node",
       format: "esm",
       target: "node20.19",
-      plugins: [
-        {
-          name: "library",
-          setup: ({ onResolve }) => onResolve({ filter: /^distlab$/ }, () => ({ path: library, external: true })),
-        },
-      ],
+      plugins: [libraryAt(library), ownPlaces],
       banner: { js: requireFor(path) },
-      // The paths of the course's own configuration would lead to the sources of the library.
-      tsconfigRaw: {},
       sourcemap: "inline",
       outfile,
       logLevel: "silent",
@@ -58,6 +103,7 @@ export async function withModule<Result>(
     });
     return await use(pathToFileURL(outfile).href);
   } finally {
-    await rm(folder, { recursive: true, force: true, maxRetries: 5 });
+    process.off("exit", remove);
+    remove();
   }
 }

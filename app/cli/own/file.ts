@@ -1,7 +1,7 @@
 /** What a person's file exports, as `distlab run`, `explore` and `seeds` read it, and how its errors are told. */
 import { basename } from "node:path";
 import { toSimulation } from "distlab";
-import type { CheckSeedsOptions, ExploreOptions } from "distlab";
+import type { AnyProtocol, CheckSeedsOptions, ExploreOptions, Property } from "distlab";
 import { CommandError } from "../errors";
 
 export interface OwnFile {
@@ -13,14 +13,25 @@ export interface OwnFile {
   readonly runIn: "default export" | "named export" | undefined;
   /** Whether it seems to be meant for these commands. If not, it is a program. */
   readonly isMeant: boolean;
+  /** What it exports in vain. */
+  readonly remarks: readonly string[];
 }
 
 type Exports = Partial<ExploreOptions & CheckSeedsOptions> & { readonly model?: unknown; readonly start?: unknown };
 
+type Module = Exports & { readonly default?: Exports };
+
+const isProperty = (value: unknown): boolean => typeof (value as Partial<Property> | null)?.holds === "function";
+
 /** Runs the file. @param url of its module */
 export async function load(url: string): Promise<OwnFile> {
   process.setSourceMapsEnabled(true);
-  const named = (await import(url)) as Exports & { readonly default?: Exports };
+  const named = (await import(url)) as Module;
+  const file = read(named);
+  return { ...file, remarks: remarksOn(named, file) };
+}
+
+function read(named: Module): Omit<OwnFile, "remarks"> {
   const given = named.default ?? {};
   if (typeof given.run === "function") {
     return { setup: undefined, seeds: given as CheckSeedsOptions, runIn: "default export", isMeant: true };
@@ -30,8 +41,35 @@ export async function load(url: string): Promise<OwnFile> {
     const seeds = setup === undefined ? { ...named, default: undefined, run: named.run } : { run: named.run };
     return { setup, seeds, runIn: "named export", isMeant: true };
   }
-  const isMeant = setup !== undefined || named.protocol !== undefined || given.start !== undefined;
+  const isMeant =
+    setup !== undefined ||
+    named.protocol !== undefined ||
+    given.start !== undefined ||
+    [given.properties].flat().some(isProperty);
   return { setup, seeds: given.protocol && seedsOf(given as ExploreOptions), runIn: undefined, isMeant };
+}
+
+const optionNames = ["faults", "within", "firings", "network", "time", "clients", "knockedOut", "check"];
+
+/** Options and properties that stand beside the default export, where no command reads them. */
+function remarksOn(named: Module, { setup, runIn }: Omit<OwnFile, "remarks">): readonly string[] {
+  // A function `run` may hand them on.
+  if (setup === undefined || runIn !== undefined) return [];
+  const used: { readonly [option: string]: unknown } = { ...setup };
+  const protocols = [setup.protocol, ...Object.values(setup.protocol ?? {})] as readonly (
+    | Partial<AnyProtocol>
+    | undefined
+  )[];
+  const onCards = protocols.flatMap((each) => [each?.contract?.safety, each?.contract?.liveness].flat());
+  const checked: readonly unknown[] = Array.isArray(setup.properties) ? setup.properties : onCards;
+  const isUnchecked = (value: unknown): boolean => isProperty(value) && !checked.includes(value);
+  return Object.entries(named).flatMap(([name, value]) => {
+    if (name !== "default" && [value].flat().some(isUnchecked)) {
+      return `The export \`${name}\` is not checked. List it in the default export: { protocol, properties: […] }.`;
+    }
+    if (!optionNames.includes(name) || used[name] !== undefined) return [];
+    return `The export \`${name}\` is not read. Move it into the default export: { protocol, ${name} }.`;
+  });
 }
 
 function seedsOf(setup: ExploreOptions): CheckSeedsOptions {
@@ -64,6 +102,9 @@ export function withLine(error: unknown): string {
   const own = /^ +at (?:.*? \()?(.+\.[cm]?ts):(\d+):\d+\)?$/m.exec(stack);
   return own ? error.message.replace(/$/m, () => ` (line ${own[2]} of ${basename(own[1]!)})`) : error.message;
 }
+
+/** Remarks as lines of what a command prints. */
+export const remarkLines = (remarks: readonly string[]): readonly string[] => remarks.map((remark) => `! ${remark}`);
 
 /** Does something with the file, and tells what goes wrong as a fault of that file. */
 export async function blaming<Result>(file: string, work: () => Promise<Result>): Promise<Result> {

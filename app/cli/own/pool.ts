@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { CommandError } from "../errors";
 import type { Answer, Asked, Told, Tried } from "../seeds-thread";
+import { watchWorkers } from "./watchdog";
 
 /** One thread. It does one thing at a time. */
 class Thread {
@@ -36,6 +37,7 @@ class Thread {
 export class Pool {
   private readonly threads: readonly Thread[];
   private ended = false;
+  private readonly endWatch = watchWorkers();
 
   /** @param url of the module that was made of `file` */
   constructor(root: string, url: string, count: number, file: string) {
@@ -49,7 +51,10 @@ export class Pool {
     const work = async (thread: Thread): Promise<void> => {
       while (next < chunks.length && !this.ended) {
         const answer = await thread.ask({ kind: "try", seeds: chunks[next++]! });
-        if (answer?.kind === "tried") onTried(answer);
+        if (answer?.kind !== "tried") continue;
+        onTried(answer);
+        // Each further seed would take another million events to say the same.
+        if (answer.failing.at(-1)?.property === "time passes") next = chunks.length;
       }
     };
     await Promise.all(this.threads.map(work));
@@ -62,6 +67,7 @@ export class Pool {
 
   async end(): Promise<void> {
     this.ended = true;
+    this.endWatch();
     await Promise.all(this.threads.map((thread) => thread.end()));
   }
 }

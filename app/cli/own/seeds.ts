@@ -1,4 +1,5 @@
 /** Runs `distlab seeds`. */
+import { remarksOfBoth } from "distlab";
 import type { Context } from "../context";
 import { exitCodes } from "../errors";
 import type { Told, Tried } from "../seeds-thread";
@@ -61,7 +62,7 @@ async function tryAll(
   context: Context,
 ): Promise<Tried> {
   const line = new StatusLine(context.error);
-  let found: Tried = { total: 0, failing: [], neverHeld: [], notJudged: [], events: 0 };
+  let found: Tried = { total: 0, failing: [], neverHeld: [], notJudged: [], remarks: [], events: 0 };
   try {
     await pool.tryAll(chunks, (tried) => {
       found = together(found, tried);
@@ -81,6 +82,7 @@ function together(one: Tried, other: Tried): Tried {
     failing: [...one.failing, ...other.failing].toSorted((left, right) => left.seed - right.seed),
     neverHeld: one.total === 0 ? other.neverHeld : one.neverHeld.filter((name) => other.neverHeld.includes(name)),
     notJudged: [...new Set([...one.notJudged, ...other.notJudged])],
+    remarks: one.total === 0 ? other.remarks : remarksOfBoth(one.remarks, other.remarks),
     events: one.events + other.events,
   };
 }
@@ -92,10 +94,16 @@ function alikeOf({ failing }: Tried): readonly number[] {
 }
 
 function print(found: Tried, told: Told, { json }: SeedsFlags, { out }: Context): void {
-  const { total, failing, events } = found;
+  const { total, failing, events, remarks } = found;
   if (json) {
     const passed = total - failing.length;
-    out.line(JSON.stringify({ total, passed, failing, events, replay: told.replay }, null, 2));
+    out.line(
+      JSON.stringify(
+        { total, passed, failing, events, replay: told.replay, ...(remarks.length === 0 ? {} : { remarks }) },
+        null,
+        2,
+      ),
+    );
     return;
   }
   out.line(told.text);

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { checkSeeds, explore, toSimulation } from "distlab";
 import setup from "./protocol";
 
-test("the properties hold in every possible run", () => {
+test("the properties hold in every run within the bounds", () => {
   const exploration = explore(setup);
   assert.ok(exploration.holds, String(exploration));
 });

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 
 const setup = JSON.stringify(join(import.meta.dirname, "../../../app/bin/setup.mjs"));
@@ -28,7 +28,8 @@ test("a package that npm was not allowed to build says so", () => {
   const program = join(root, "app/bin/distlab.mjs");
   const { status, stderr } = spawnSync(process.execPath, [program, "list"], { encoding: "utf8" });
   expect(stderr).toContain("npm runs no scripts of packages unless you allow it");
-  expect(stderr).toContain("npm install-scripts approve");
+  expect(stderr).toContain(`\`npm install-scripts approve ${basename(root)}\``);
+  expect(stderr).toContain("--allow-scripts=");
   expect(status).toBe(1);
 });
 

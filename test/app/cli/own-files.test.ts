@@ -1,0 +1,107 @@
+/** Files as people write them, with the built command line: where they lie, what they export, and what never ends. */
+import { execFile } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { progressInLines } from "../../../app/cli/own/run";
+import { Writer } from "../../../app/cli/terminal";
+import { TextSink } from "./fakes";
+
+const main = join(import.meta.dirname, "../../../app/dist/cli/main.js");
+const folder = realpathSync(mkdtempSync(join(tmpdir(), "distlab-files-")));
+afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
+
+function write(files: Record<string, string>): void {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
+}
+
+const node = (cwd: string, ...args: string[]) =>
+  new Promise<{ status: unknown; text: string }>((resolve) => {
+    execFile(process.execPath, args, { cwd }, (error, out, err) =>
+      resolve({ status: error?.code ?? 0, text: out + err }),
+    );
+  });
+const type = (line: string) => node(folder, main, ...line.split(" "));
+
+const clock = (onTimer: string, more = "") => `import { always } from "distlab";
+const protocol = { name: "clock", members: ["A"], onMessage() {},
+  start(self, saved, out) { out.setTimer("tick", [5, 5]); return { ticks: 0 }; },
+  onTimer(state, timer, out) { ${onTimer} } };
+const few = always("few ticks", (world) => world.state("A").ticks < 1e9);
+${more || "export default { protocol, properties: [few] };"}`;
+
+test("what stands beside the default export is remarked on, and so is the lack of a property", async () => {
+  write({
+    "beside.ts": clock(
+      "state.ticks++",
+      "export const safety = few; export const faults = {}; export default { protocol };",
+    ),
+  });
+  for (const command of ["run", "explore --json", "seeds --seeds 2"]) {
+    const { status, text } = await type(`${command} beside.ts`);
+    expect(status).toBe(0);
+    expect(text).toMatch(/No property was checked.*`faults` is not read.*`safety` is not checked/s);
+  }
+});
+
+test("a run in which time never advances fails, and is not drawn", async () => {
+  write({ "still.ts": clock('out.setTimer("tick", [0, 0])') });
+  for (const command of ["run", "seeds --jobs 1"]) {
+    const { status, text } = await type(`${command} still.ts`);
+    expect([status, text.length < 1000]).toEqual([1, true]);
+    expect(text).toContain("Time never advances beyond 5 ms");
+  }
+});
+
+describe("a handler that never returns is named, with its line", () => {
+  test.concurrent.each(["run", "seeds --jobs 1"])("by %s", async (command) => {
+    // It waits without taking the processor.
+    const wait = "for (const cell = new Int32Array(new SharedArrayBuffer(4)); ; ) Atomics.wait(cell, 0, 0, 50);";
+    const file = `endless-${command[0]}.ts`;
+    write({ [file]: clock(wait) });
+    const { status, text } = await type(`${command} ${file}`);
+    expect(status).toBe(1);
+    expect(text).toContain(`clock: onTimer(tick) on node A has not returned after 10 s (line 4 of ${file})`);
+    expect(text).not.toContain("debugger");
+  });
+});
+
+test("a long search writes a line now and then where there is no terminal, and the advice once", () => {
+  const sink = new TextSink(false, 80);
+  const tell = progressInLines({ error: new Writer(sink, {}) });
+  for (const milliseconds of [4000, 5000, 6000, 21_000])
+    tell({ distinct: milliseconds, generated: 0, waiting: 1, depth: 2, milliseconds });
+  expect(sink.text).toMatch(/^exploring: 5,000 states.*\n.*firings.*\nexploring: 21,000 states.*\n$/);
+});
+
+test("a program gets its arguments, its aliases, the library by require, and each file its own place", async () => {
+  write({
+    "app/tsconfig.json": '{ "extends": "./base.json" }',
+    "app/base.json": '{ "compilerOptions": { "paths": { "~/*": ["./parts/*"] } } }',
+    "app/parts/where.ts": "export const where: string = import.meta.dirname;",
+    "app/parts/names.cjs": 'exports.names = require("distlab").nodeNames(2); exports.folder = __dirname;',
+    "app/main.ts": `import { where } from "~/where"; import { names, folder } from "~/names.cjs";
+      console.log(JSON.stringify([process.argv.slice(1), where, folder, names]));`,
+  });
+  const { text } = await type("run app/main.ts 3 -- --fast");
+  const parts = join(folder, "app/parts");
+  expect(JSON.parse(text)).toEqual([[join(folder, "app/main.ts"), "3", "--fast"], parts, parts, ["A", "B"]]);
+});
+
+test("new takes a folder that looks empty, names what is in another, and leaves nothing for npx to fetch", async () => {
+  write({ "mine/Thumbs.db": "", "taken/.env": "" });
+  expect((await type("new taken")).text).toContain("it holds .env");
+  expect((await type("new mine")).status).toBe(0);
+  const project = join(folder, "mine");
+  const { devDependencies, allowScripts } = JSON.parse(readFileSync(join(project, "package.json"), "utf8"));
+  expect(allowScripts).toEqual({ [devDependencies.distlab]: false });
+  expect(readFileSync(join(project, "node_modules/.bin/distlab"), "utf8")).toContain("distlab");
+  expect(await node(project, join(devDependencies.typescript.replace("file:", ""), "bin/tsc"))).toEqual({
+    status: 0,
+    text: "",
+  });
+});

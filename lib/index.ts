@@ -1,4 +1,5 @@
 /** The library that notebooks import as `distlab`. */
+// oxlint-disable-next-line import/no-unassigned-import -- it must run before the code that imports the library
 import "./step/early-watch";
 
 export type * from "./structures/newer-arrays";

@@ -192,7 +192,7 @@ describe.each(hosts)("%s", (_name, host) => {
 
   test("keeps the nodes apart, or says that they share what start returns", () => {
     const shared = counter({ start: (self: string, _saved: null, out: Out) => (sendOne(self, out), initial) });
-    const alone = always<State>("A stays at 0", (world) => world.state("A")!.count === 0);
+    const alone = always<State>("A stays at 0", (world) => (world.state("A") as State).count === 0);
     expect(told(shared, [alone])).toMatch(/✓ A stays at 0|! counter: start returns the same state each time/);
     initial.count = 0;
   });

@@ -13,11 +13,11 @@ import { CommandError, UsageError } from "../errors";
 const requireFor = (path: string): string =>
   `import { createRequire as requireFrom } from "node:module"; var require = requireFrom(${JSON.stringify(path)});`;
 
-/** `distlab` is the library at this address, for `import` and for `require`. */
+/** `distlab` and its two parts are the library at this address, for `import` and for `require`. */
 const libraryAt = (url: string): Plugin => ({
   name: "library",
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^distlab$/ }, ({ kind }) =>
+    onResolve({ filter: /^distlab(?:\/core|\/protocols)?$/ }, ({ kind }) =>
       kind === "require-call" ? { path: "distlab", namespace: "required" } : { path: url, external: true },
     );
     onLoad({ filter: /^/, namespace: "required" }, () => ({

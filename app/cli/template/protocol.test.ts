@@ -1,7 +1,7 @@
 /** Fails with the shortest wrong run. `npm test` runs it. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkSeeds, explore, toSimulation } from "distlab";
+import { checkSeeds, explore, toSimulation } from "distlab/core";
 import setup from "./protocol";
 
 test("the properties hold in every run within the bounds", () => {

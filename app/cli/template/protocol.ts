@@ -1,6 +1,6 @@
 /** An election in one round: a node that has the votes of a majority becomes the leader. */
-import { always, sometimes } from "distlab";
-import type { ExploreOptions, NodeId, Protocol, World } from "distlab";
+import { always, sometimes } from "distlab/core";
+import type { ExploreOptions, NodeId, Protocol, World } from "distlab/core";
 
 type State = { self: NodeId; votedFor: NodeId | null; votes: NodeId[] };
 type Message = { kind: "Ask" } | { kind: "Vote" };

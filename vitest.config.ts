@@ -1,7 +1,7 @@
 /**
  * The sets of tests; `.ci/sets` says when each runs. `library`, `unit` and `isolated` are `npm test`; `processes` starts
  * kernels, servers, sandboxes and commands; `browser` needs Chromium, `jupyter` Debian's nbclient and notebook,
- * `packages` the npm registry, `windows` Wine; `seeds` runs each protocol under 1,000 fault schedules; `full` is what
+ * `packages` the npm registry, `windows` Wine; `seeds` runs each protocol under 10,000 fault schedules; `full` is what
  * takes too long for every change; `pictures` writes those of the README.
  */
 import { fileURLToPath } from "node:url";
@@ -96,7 +96,12 @@ const onSources: TestSet[] = [
   { name: "processes", include: starting, exclude: longStarting, ...quick },
   { name: "browser", include: folders("browser"), exclude: longInBrowser, globalSetup, ...slow },
   { name: "jupyter", include: folders("jupyter"), ...slow },
-  { name: "seeds", include: folders("protocols"), env: { DISTLAB_SEEDS: "1000" }, testTimeout: 300_000 },
+  {
+    name: "seeds",
+    include: files("protocols/under-attack", "protocols/raft-hour"),
+    env: { DISTLAB_SEEDS: "10000" },
+    testTimeout: 900_000,
+  },
 ];
 
 /** These use the built library, as a site does. */

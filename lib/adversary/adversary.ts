@@ -29,6 +29,8 @@ export function adversary(options: AdversaryOptions = {}): Adversary {
     const { servers, clients, victims } = limits;
     degradeLinks(attacks);
     driftClocks(attacks);
+    // A restart wipes out what a bad network has done to a node's memory, so some seeds have only the network.
+    if (random.chance(0.15)) return;
     const reacts = random.chance(0.4);
     if (reacts) attackAfterSteps(attacks);
     if (random.chance(0.35)) attackWithinSteps(attacks);

@@ -64,7 +64,7 @@ export function chainOutages(attacks: Attacks): void {
   const next = (): void => {
     if (attacks.isCalm) return;
     const server = (random.chance(0.75) ? attacks.leader() : undefined) ?? random.pick(limits.servers);
-    const lastsMs = random.pick(kinds)(attacks, server, attacks.duration(1 / 40, 1 / 4));
+    const lastsMs = random.pick(kinds)(attacks, server, attacks.duration(1 / 25, 1 / 4));
     // Some outages overlap.
     run.at(run.nowMs + (random.chance(0.85) ? lastsMs : 0) + attacks.duration(gap / 8, gap), next);
   };

@@ -1,17 +1,10 @@
 /** The ABD register: linearizable in every interleaving, and its broken twins are not. */
 import { describe, expect, test } from "vitest";
-import { abdHandlers, abdRegister, abdRegisterWith, checkLinearizable, explore, linearizable } from "distlab";
+import { abdHandlers, abdRegister, abdRegisterWith, explore, linearizable } from "distlab";
 import { models, partition, simulate } from "distlab";
-import type { AbdHandlers, AbdOperation, AbdOptions, Exploration, Run } from "distlab";
-import {
-  abdTagsAreUnique,
-  askNext,
-  compareAbdTags,
-  completeAbd,
-  storeAtMajority,
-} from "../../lib/protocols/replication/abd-register";
+import type { AbdHandlers, AbdOperation, AbdOptions, Exploration } from "distlab";
+import { askNext, compareAbdTags, completeAbd, storeAtMajority } from "../../lib/protocols/replication/abd-register";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const read = { kind: "read" } as const;
 const write = (value: string): AbdOperation => ({ kind: "write", value });
@@ -68,21 +61,6 @@ describe("the ABD register (Attiya, Bar-Noy and Dolev 1995)", () => {
       expect([found.holds, found.complete, found.distinct]).toEqual([true, true, distinct]);
     },
   );
-
-  test("many seeds with loss, duplication, crashes, partitions, pauses and skew: linearizable, and a tag has one value", () => {
-    const several = (name: string): AbdOperation[] => [write(`${name}1`), read, write(`${name}2`), read, read];
-    const protocol = abdRegister({ clients: { U: several("u"), V: several("v"), W: several("w") } });
-    const histories: Run["history"][] = [];
-    const storm = (seed: number): Run => {
-      const weather = { crashes: true, partitions: true, pauses: true, skew: true, untilMs: 1000 };
-      const run = inStorm(seed, { protocol }, [abdTagsAreUnique], weather);
-      histories.push(run.history);
-      return run;
-    };
-    expect(failingSeeds(manySeeds, storm)).toEqual([]);
-    const verdicts = histories.map((history) => checkLinearizable(history, models.register()).verdict);
-    expect(verdicts).toEqual(Array.from({ length: manySeeds }, () => "linearizable"));
-  });
 
   test("options that make no sense are refused", () => {
     expect(() => abdRegister({ clients: { A: [] } })).toThrow(

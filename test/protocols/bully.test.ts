@@ -4,7 +4,6 @@ import { bully, crash, explore, nodeNames, simulate } from "distlab";
 import type { BullyState, Run } from "distlab";
 import { canAgree, oneCoordinator } from "../../lib/protocols/election/bully";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 function coordinators(run: Run): readonly (string | null)[] {
   return Object.values(run.states).flatMap((state) => (state === null ? [] : [(state as BullyState).coordinator]));
@@ -92,17 +91,6 @@ describe("the bully election (Garcia-Molina 1982)", () => {
       expect([three.distinct, four.distinct]).toEqual(network === "ordered" ? [14_419, 155_361] : [15_638, 152_713]);
     },
   );
-
-  test("many seeds of copies, reordering, crashes and restarts with Halt: never divided at rest, and in the end all follow the highest", () => {
-    // At most 49 ms each way: an answer comes before its time limit, 100 ms, has passed.
-    const network = { latencyMs: [1, 40], duplication: 0.2, reordering: 0.2, reorderingMs: 9 } as const;
-    const storm = (seed: number): Run => {
-      const run = inStorm(seed, { protocol: bully({ halt: true }), network }, [oneCoordinator], { crashes: true });
-      expect(new Set(coordinators(run)), `seed ${seed}`).toEqual(new Set(["E"]));
-      return run;
-    };
-    expect(failingSeeds(manySeeds, storm)).toEqual([]);
-  });
 
   test("in asynchronous time a late announcement leaves them divided", () => {
     const { counterexample } = explore({ protocol: bully({ members: 3 }), time: "asynchronous", firings: 4 });

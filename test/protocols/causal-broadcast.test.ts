@@ -4,7 +4,6 @@ import { causalBroadcast, causalBroadcastWith, explore, simulate } from "distlab
 import type { CausalBroadcastState, Run, Speech } from "distlab";
 import { causalOrderIsKept, deliverLine } from "../../lib/protocols/messaging/causal-broadcast";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const slowQuestion = { latencyMs: 10, links: { "A->C": { latencyMs: 100 } } };
 
@@ -41,16 +40,6 @@ describe("causal broadcast (Birman, Schiper and Stephenson 1991)", () => {
     const result = explore({ protocol: causalBroadcast({ script: talk }) });
     expect([result.holds, result.complete]).toEqual([true, true]);
     expect(result.distinct).toBe(261);
-  });
-
-  test("many seeds with reordering, pauses and skew: causes before effects, and everything is seen", () => {
-    const protocol = causalBroadcast({ script: talk });
-    const network = { latencyMs: [1, 200] as const, reordering: 0.5 };
-    const storm = (seed: number): Run =>
-      inStorm(seed, { protocol, network }, [causalOrderIsKept], { pauses: true, skew: true, lossy: false });
-    expect(failingSeeds(manySeeds, storm)).toEqual([]);
-    const runs = Array.from({ length: 500 }, (_, seed) => storm(seed + 1));
-    expect(runs.every((run) => ["A", "B", "C"].every((node) => seenBy(run, node).length === 4))).toBe(true);
   });
 
   test("a broken twin that delivers at once shows the answer before the question", () => {

@@ -1,9 +1,8 @@
 /** Replicas in a row: what is written once, in order and on disk, is read by everybody. */
 import { describe, expect, test } from "vitest";
-import { chainInOrder, chainReplication, checkLinearizable, explore, linearizable, models, simulate } from "distlab";
-import type { ChainOperation, Property, Run } from "distlab";
+import { chainInOrder, chainReplication, explore, linearizable, models, simulate } from "distlab";
+import type { ChainOperation, Property } from "distlab";
 import { chainAnswers } from "../../lib/protocols/replication/chain-replication";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const write = (value: number): ChainOperation => ({ kind: "write", value });
 const read: ChainOperation = { kind: "read" };
@@ -22,20 +21,6 @@ describe("chain replication (van Renesse and Schneider 2004)", () => {
     const links = { "A->B": { latencyMs: 100 } };
     const run = simulate({ protocol, network: { latencyMs: 10, links } });
     expect(run.history.find(({ client }) => client === "Ben")?.result).toBe(null);
-  });
-
-  test("many seeds of loss, duplication, partitions and crashes of replicas: linearizable, and in order", () => {
-    const storm = (seed: number): Run =>
-      inStorm(seed, { protocol: chainReplication({ clients }) }, [chainInOrder], {
-        crashes: true,
-        partitions: true,
-        victims: ["A", "B", "C"],
-      });
-    expect(failingSeeds(manySeeds, storm)).toEqual([]);
-    const histories = Array.from({ length: 50 }, (_, seed) => storm(seed + 1).history);
-    expect(histories.every((history) => checkLinearizable(history, models.register()).verdict === "linearizable")).toBe(
-      true,
-    );
   });
 
   const search = (properties: readonly Property[], knockedOut: readonly string[] = [], crashes = 0) =>

@@ -3,7 +3,6 @@ import { describe, expect, test } from "vitest";
 import { chandyLamport, chandyLamportHandlers, chandyLamportWith, explore, simulate, snapshotTotal } from "distlab";
 import type { ChandyLamportOptions, ChandyLamportState, Run, World } from "distlab";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const parts = (run: Run) => Object.values(run.states).map((state) => (state as ChandyLamportState).recorded);
 const total = (run: Run): number | null => snapshotTotal(parts(run));
@@ -67,21 +66,6 @@ describe("snapshots (Chandy and Lamport 1985)", () => {
     const verdict = explore({ protocol: chandyLamport(options), network: "ordered" });
     expect([verdict.holds, verdict.complete]).toEqual([true, true]);
     expect(verdict.distinct).toBe(states);
-  });
-
-  test("many seeds of pauses, skew and slow ordered links: every snapshot is complete and holds all the money", () => {
-    const storm = (seed: number): Run => {
-      const protocol = chandyLamport({ members: 4, payments: 15, initiators: seed % 2 ? ["A"] : ["B", "D"] });
-      const run = inStorm(
-        seed,
-        { protocol, network: { latencyMs: [1, 100], ordered: true }, untilMs: 3000 },
-        protocol.contract!.safety,
-        { pauses: true, skew: true, lossy: false, untilMs: 300 },
-      );
-      expect(total(run), `seed ${seed}`).toBe(400);
-      return run;
-    };
-    expect(failingSeeds(manySeeds, storm)).toEqual([]);
   });
 
   test.each([

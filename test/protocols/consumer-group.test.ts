@@ -3,7 +3,6 @@ import { describe, expect, test } from "vitest";
 import { consumerGroup, explore, pause, resultsInOrder, simulate } from "distlab";
 import type { Exploration, ExploreOptions, GroupLogState } from "distlab";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const resultsIn = (states: { readonly [node: string]: unknown }): readonly (readonly string[])[] =>
   (states["log"] as GroupLogState).partitions.map(({ results }) => results);
@@ -26,16 +25,6 @@ describe("a consumer group (Kreps, Narkhede and Rao 2011, section 3.2)", () => {
     expectTrace(run.trace, "consumer-group");
     const unfenced = simulate({ protocol: consumerGroup({ fencing: false }), faults });
     expect(resultsIn(unfenced.states)[0]).toEqual(["order-1", "order-3", "order-1"]);
-  });
-
-  test("many seeds with loss, reordering, crashes, partitions, pauses and skew", () => {
-    const protocol = consumerGroup({ members: 3, partitions: 4, orders: 4 });
-    const properties = protocol.contract!.safety.filter(({ kind }) => kind === "always");
-    const storm = { crashes: true, partitions: true, pauses: true, skew: true };
-    const network = { latencyMs: [1, 60] as const, loss: 0.2, reordering: 0.1 };
-    expect(
-      failingSeeds(manySeeds, (seed) => inStorm(seed, { protocol, network, untilMs: 6000 }, properties, storm)),
-    ).toEqual([]);
   });
 });
 

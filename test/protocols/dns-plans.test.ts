@@ -1,10 +1,8 @@
 /** DynamoDB's endpoint without addresses, October 2025: the race is found, and the comparison at the write prevents it. */
 import { describe, expect, test } from "vitest";
 import { dnsPlans, explore, pause, simulate } from "distlab";
-import type { Run } from "distlab";
 import { endpointHasAddresses, newestPlanIsInForce } from "../../lib/protocols/services/dns-plans";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const properties = [endpointHasAddresses, newestPlanIsInForce];
 const network = { latencyMs: 5 };
@@ -42,18 +40,6 @@ describe("a planner and two enactors (AWS 2025)", () => {
       expect(broken.counterexample?.sentence).toMatch(/plan 2 is in force and has been deleted/);
       expect(broken.counterexample?.steps).toMatchInlineSnapshot(`14`);
     }
-  });
-
-  test("many seeds of loss, duplication, partitions, pauses and crashes: the endpoint keeps its addresses", () => {
-    const storm = (seed: number): Run =>
-      inStorm(seed, { protocol: dnsPlans({ plans: 5 }) }, [endpointHasAddresses], {
-        crashes: true,
-        partitions: true,
-        pauses: true,
-        skew: true,
-        untilMs: 600,
-      });
-    expect(failingSeeds(manySeeds, storm)).toEqual([]);
   });
 
   test("a number of plans that makes no sense is refused", () => {

@@ -1,11 +1,10 @@
 /** Leases, a holder that pauses, and the token that makes the pause harmless. */
 import { describe, expect, test } from "vitest";
 import { explore, fencedLease, pause, simulate } from "distlab";
-import type { AnyProtocol, LeaseMessage, Protocol, Run } from "distlab";
+import type { AnyProtocol, LeaseMessage, Protocol } from "distlab";
 import { bothHoldersWrite, noWriteByAnOldHolder } from "../../lib/protocols/election/fenced-lease";
 import type { LeaseSaved, StorageState } from "../../lib/protocols/election/fenced-lease";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const properties = [noWriteByAnOldHolder, bothHoldersWrite];
 const asleep = [pause("A", { atMs: 30, untilMs: 250 })];
@@ -70,19 +69,5 @@ describe("a lease with fencing tokens (Kleppmann 2016)", () => {
     });
     expect(counterexample?.sentence).toMatch(/wrote with token 33 after/);
     expectTrace(counterexample!.trace, "lease-whose-storage-forgets-the-token");
-  });
-
-  test("many seeds of loss, duplication, partitions, pauses, skew and crashes of all but the lock: no write after a newer holder's", () => {
-    const storm = (seed: number): Run =>
-      inStorm(seed, { protocol: fencedLease({ holders: ["A", "B", "C"] }) }, [noWriteByAnOldHolder], {
-        crashes: true,
-        partitions: true,
-        pauses: true,
-        skew: true,
-        untilMs: 600,
-        // That the lock service does not fail is what the file leaves out.
-        victims: ["A", "B", "C", "storage"],
-      });
-    expect(failingSeeds(manySeeds, storm)).toEqual([]);
   });
 });

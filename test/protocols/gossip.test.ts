@@ -4,7 +4,6 @@ import { crash, explore, gossip, simulate, storedValues } from "distlab";
 import type { GossipMessage, GossipOptions, GossipState, Run } from "distlab";
 import { allCanKnow, nobodyForgets, somethingSpreads } from "../../lib/protocols/replication/gossip";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const lamp = (version: number, value: string) => ({ lamp: { version, value } });
 const names = (count: number): string[] => Array.from({ length: count }, (_, index) => `N${index + 1}`);
@@ -136,22 +135,6 @@ describe("gossip (Demers and others 1987)", () => {
         properties: [allCanKnow, nobodyForgets, somethingSpreads],
       });
       expect([found.complete, found.counterexample, found.distinct]).toEqual([true, undefined, distinct]);
-    },
-  );
-
-  test.each(exchanges)(
-    "many seeds of loss, copies, reordering, crashes, partitions and skew, %s: in the end all hold the newest",
-    (exchange) => {
-      const news = { A: lamp(1, "for sale"), B: { chair: { version: 3, value: "here" } }, D: lamp(2, "sold") };
-      const protocol = gossip({ members: 4, news, exchange, compareMs: 200 });
-      const storm = (seed: number): Run =>
-        inStorm(seed, { protocol }, [nobodyForgets, somethingSpreads], {
-          crashes: true,
-          partitions: true,
-          skew: true,
-          untilMs: 1500,
-        });
-      expect(failingSeeds(manySeeds, storm)).toEqual([]);
     },
   );
 });

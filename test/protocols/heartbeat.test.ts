@@ -9,7 +9,6 @@ import {
   someoneIsSuspected,
 } from "../../lib/protocols/failure-detection/heartbeat";
 import { expectTrace } from "../traces";
-import { manySeeds, stormFaults } from "./storm";
 
 const states = (run: Run): readonly HeartbeatState[] =>
   Object.values(run.states).flatMap((state) => (state === null ? [] : [state as HeartbeatState]));
@@ -122,23 +121,6 @@ describe("a failure detector of heartbeats (Chandra and Toueg 1996)", () => {
       expect(verdict.verdicts.map(({ outcome }) => outcome)).toEqual(["held", "held", "held"]);
       if (growthMs > 0) expect(verdict.distinct).toMatchInlineSnapshot(`295`);
     }
-  });
-
-  test("many seeds of loss, copies, reordering, partitions, pauses and skew, and a crash: once the weather is good, whoever lives is trusted and whoever died is not", () => {
-    const wrong: number[] = [];
-    for (let seed = 1; seed <= manySeeds; seed++) {
-      const storm = stormFaults(seed, ["A", "B", "C"], { partitions: true, pauses: true, skew: true });
-      const run = simulate({
-        protocol: heartbeatDetector({ members: 4, growthMs: 100 }),
-        network: { latencyMs: [1, 80], loss: 0.02, duplication: 0.1, reordering: 0.1 },
-        faults: [...storm, crash("D", { atMs: 1000 })],
-        seed,
-        trace: false,
-        untilMs: 10_000,
-      });
-      if (suspects(run).some((list) => list.join() !== "D") || falseAlarms(run) > 60) wrong.push(seed);
-    }
-    expect(wrong).toEqual([]);
   });
 
   test.each([{ periodMs: 0 }, { timeoutMs: -1 }, { growthMs: NaN }])("%o is refused", (options) => {

@@ -8,11 +8,9 @@ import type {
   QuorumReplicaState,
   QuorumState,
   QuorumStoreOptions,
-  Run,
 } from "distlab";
 import type { QuorumReplica, QuorumSaved } from "../../lib/protocols/replication/quorum-store";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const write = (value: string): QuorumOperation => ({ kind: "write", value });
 const owners = ["A", "B", "C"];
@@ -63,18 +61,5 @@ describe("hinted handoff (Dynamo 2007, section 4.6)", () => {
     const { counterexample } = explore({ protocol: forgetful(sloppy()), ...bounds });
     expect(counterexample?.property).toBe(heldOrHinted.name);
     expectTrace(counterexample!.trace, "quorum-store-that-forgets-its-hints");
-  });
-
-  test("many seeds of loss, copies, reordering, crashes, partitions, pauses and skew: held for W owners, and in the end no hint is left", () => {
-    const clients = { Ann: [write("a1"), write("a2")], Ben: [write("b1"), { kind: "read" }, write("b2")] } as const;
-    const weather = { crashes: true, partitions: true, pauses: true, skew: true, untilMs: 1000 };
-    const storm = (seed: number): Run => {
-      const protocol = sloppy({ clients, pauseMs: [10, 200] });
-      const run = inStorm(seed, { protocol, untilMs: 6000 }, [heldOrHinted], weather);
-      expect(run.failure?.message, `seed ${seed}`).toBeUndefined();
-      if (!run.violation) expect((run.states["D"] as QuorumReplicaState).hints, `seed ${seed}`).toEqual({});
-      return run;
-    };
-    expect(failingSeeds(manySeeds, storm)).toEqual([]);
   });
 });

@@ -4,7 +4,6 @@ import { always, explore, multiLeader, multiLeaderRules, multiLeaderWith, partit
 import type { LeaderState, LeaderVersion, MultiLeaderOptions, MultiLeaderState, Run } from "distlab";
 import { quietMeansEqual, replicasCanAgree, somethingIsStored } from "../../lib/protocols/replication/multi-leader";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const read = (at: string) => ({ kind: "read", at }) as const;
 const write = (value: string, at: string) => ({ kind: "write", value, at }) as const;
@@ -92,18 +91,6 @@ describe("multi-leader replication (Saito and Shapiro 2005)", () => {
       faults,
     });
     expect([found.counterexample, found.complete, found.distinct]).toEqual([undefined, true, distinct]);
-  });
-
-  test("many seeds of loss, copies, reordering, crashes and partitions: when it is quiet, all hold the same", () => {
-    const clients = { ann: [write("a1", "A"), write("a2", "B")], ben: [write("b1", "C"), write("b2", "A")] };
-    const protocol = multiLeader({ conflicts: "keep all", clients, pauseMs: [10, 200] });
-    const storm = (seed: number): Run =>
-      inStorm(seed, { protocol }, [quietMeansEqual, somethingIsStored], {
-        crashes: true,
-        partitions: true,
-        skew: true,
-      });
-    expect(failingSeeds(manySeeds, storm)).toEqual([]);
   });
 });
 

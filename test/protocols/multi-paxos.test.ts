@@ -1,11 +1,10 @@
-/** Multi-Paxos as a key-value store: from the happy path to storms, with histories judged by the checker. */
+/** Multi-Paxos as a key-value store: its happy paths, and what each guard is for. */
 import { describe, expect, test } from "vitest";
 import { checkLinearizable, crash, createRandom, explore, partition, raftClient, simulate } from "distlab";
 import type { AnyProtocol, ExploreOptions, KeyValueOperation, RaftClientOptions, Run } from "distlab";
 import { multiPaxos, sameMachine, slotAgreement } from "../../lib/protocols/paxos/multi-paxos";
 import type { MultiPaxos, MultiPaxosState } from "../../lib/protocols/paxos/multi-paxos";
 import { expectTrace } from "../traces";
-import { inStorm, manySeeds } from "./storm";
 
 type Clients = { readonly [client: string]: Omit<RaftClientOptions, "servers"> & Partial<RaftClientOptions> };
 
@@ -129,46 +128,5 @@ describe("exhaustively: A leads, C takes over", () => {
     const { counterexample } = takeover(multiPaxos({ firstLeader: "A" }), { knockedOut: [guard] });
     expect([counterexample?.property, counterexample?.steps]).toEqual([property.name, steps]);
     expectTrace(counterexample!.trace, `multi-paxos-without-${guard.replaceAll(/[^a-z]+/g, "-")}`);
-  });
-});
-
-describe("storms of loss, duplication, crashes, partitions, pauses and skew", () => {
-  const everything = { crashes: true, partitions: true, pauses: true, skew: true, untilMs: 1000 };
-
-  function storm(seed: number, server: MultiPaxos): Run {
-    const client = (name: string): Omit<RaftClientOptions, "servers"> => ({
-      operations: mixed(6, name, seed),
-      timeoutMs: 150,
-      attempts: 6,
-      pauseMs: [0, 100],
-    });
-    const clients = { Ann: client("Ann"), Bob: client("Bob"), Cid: client("Cid") };
-    return inStorm(seed, { protocol: store(server, clients) }, [slotAgreement], everything);
-  }
-
-  function wrongSeeds(count: number, server: MultiPaxos): string[] {
-    for (let seed = 1; seed <= count; seed++) {
-      const { violation, failure, history } = storm(seed, server);
-      const { verdict } = checkLinearizable(history);
-      const what = violation?.what ?? failure?.message ?? (verdict === "linearizable" ? undefined : verdict);
-      if (what !== undefined) return [`seed ${seed}: ${what}`];
-    }
-    return [];
-  }
-
-  test("many seeds: one entry a slot, and what clients see is linearizable", () => {
-    expect(wrongSeeds(manySeeds, multiPaxos())).toEqual([]);
-  }, 60_000);
-
-  test("most operations are answered all the same", () => {
-    const histories = [1, 2, 3, 4, 5].flatMap((seed) => storm(seed, multiPaxos()).history);
-    const answered = histories.filter(({ returned }) => returned !== undefined).length;
-    expect(answered).toBeLessThan(histories.length);
-    expect(answered).toBeGreaterThan(histories.length / 2);
-  });
-
-  test("a broken twin that forgets what it promised and accepted is caught", () => {
-    const good = multiPaxos();
-    expect(wrongSeeds(200, { ...good, start: (self, _saved, out) => good.start(self, null, out) })).toHaveLength(1);
   });
 });

@@ -7,7 +7,6 @@ import type { World } from "../../lib/protocol";
 import { everybodyDecides, loyalAgree, loyalObey } from "../../lib/protocols/byzantine/oral-messages";
 import type { GeneralState } from "../../lib/protocols/byzantine/oral-messages";
 import { expectTrace } from "../traces";
-import { manySeeds } from "./storm";
 
 const safety = [loyalAgree, loyalObey];
 
@@ -78,20 +77,6 @@ describe("OM(m) (Lamport, Shostak and Pease 1982, section 3)", () => {
 
   test("four generals do not withstand two", () => {
     expect(withstands(4, ["C", "D"], "attack")).toBe(false);
-  });
-
-  test("seven generals withstand two traitors over many seeds of lies, reordered (all 2³¹ strategies are too many)", () => {
-    for (let seed = 1; seed <= manySeeds; seed++) {
-      const protocol = oralMessages({
-        members: 7,
-        traitorsTolerated: 2,
-        traitors: seed % 2 === 0 ? ["A", "D"] : ["C", "F"],
-      });
-      // Three messages one after the other take less than the 1000 ms after which everybody decides.
-      const network = { latencyMs: [1, 200], reordering: 0.3 } as const;
-      const run = simulate({ protocol, seed, network, properties: safety, trace: false });
-      expect(run.violation, `seed ${seed}`).toBeUndefined();
-    }
   });
 
   test("a broken twin, seven generals who prepare for one traitor only, falls to two", () => {

@@ -6,7 +6,6 @@ import { simulate } from "../../lib/sim";
 import { explore } from "../../lib/verify/explore";
 import type { Exploration } from "../../lib/verify/explore";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 /** Everything that can happen while messages are lost and copied at will, and anybody crashes once and comes back. */
 function everything(protocol: Outbox, knockedOut: readonly string[] = []): Exploration {
@@ -34,15 +33,6 @@ describe("the outbox (Richardson 2018, section 3.3.2)", () => {
         77,
       ]
     `);
-  });
-
-  test("many seeds with loss, duplication, reordering, crashes, partitions, pauses and skew", () => {
-    const protocol = outbox({ orders: 4 });
-    const properties = protocol.contract!.safety.filter(({ kind }) => kind === "always");
-    const storm = { crashes: true, partitions: true, pauses: true, skew: true };
-    expect(failingSeeds(manySeeds, (seed) => inStorm(seed, { protocol, untilMs: 6000 }, properties, storm))).toEqual(
-      [],
-    );
   });
 });
 

@@ -5,7 +5,6 @@ import type { Exploration, ExploreOptions, Run, World } from "distlab";
 import { managersAgree, paxosCommit } from "../../lib/protocols/commit/paxos-commit";
 import type { PaxosCommitOptions, PaxosCommitState } from "../../lib/protocols/commit/paxos-commit";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 function phases(run: Run): unknown[] {
   const states = Object.values(run.states) as (PaxosCommitState | null)[];
@@ -39,12 +38,6 @@ describe("one transaction (Gray and Lamport 2006, section 4)", () => {
       expect(new Set(phases(run)), acceptor).toHaveLength(1);
       expect(["commit", "abort"]).toContain(phases(run)[0]);
     }
-  });
-
-  test("many seeds of loss, duplication, crashes, partitions, pauses and skew: nobody disagrees", () => {
-    const protocol = paxosCommit({ managers: 3, patienceMs: 50 });
-    const storm = { crashes: true, partitions: true, pauses: true, skew: true, untilMs: 1000 };
-    expect(failingSeeds(manySeeds, (seed) => inStorm(seed, { protocol }, [managersAgree], storm))).toEqual([]);
   });
 });
 

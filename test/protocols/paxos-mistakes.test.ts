@@ -2,7 +2,7 @@
  * Paxos, exhaustively at a small size, and its classic mistakes: for each the shortest run to two chosen values.
  *
  * Three acceptors, of which A and C propose, one ballot each; links keep their order. Who learns is kept small: every
- * learner multiplies the states. What this leaves out, storms try.
+ * learner multiplies the states. What this leaves out, the adversary tries.
  */
 import { describe, expect, test } from "vitest";
 import { compareBallots, explore, paxos, paxosPromisesOnly, paxosWith, simulate } from "distlab";

@@ -5,7 +5,6 @@ import type { Data, Exploration, ExploreOptions, NodeId, Protocol, Run, World } 
 import { pbft, sameOrder, somethingIsExecuted } from "../../lib/protocols/byzantine/pbft";
 import type { PbftMessage, PbftOptions, PbftState, PreparedCertificate } from "../../lib/protocols/byzantine/pbft";
 import { expectTrace } from "../traces";
-import { failingSeeds, manySeeds, stormFaults } from "./storm";
 
 function executed(run: Run): Data[] {
   return Object.values(run.states).flatMap((state) => (state === null ? [] : [(state as PbftState).executed]));
@@ -36,21 +35,6 @@ const lies = ["x", "y"].flatMap((request) =>
   ["PrePrepare", "Prepare", "Commit"].map((kind) => ({ kind, view: 0, sequence: 1, request })),
 );
 
-/** To each replica, in each phase: x, y or silence, as chance will have it. */
-const equivocator: Protocol<{ role: string }, PbftMessage> = {
-  name: "equivocator",
-  start(_self, _saved, out) {
-    for (const to of ["B", "C", "D"]) {
-      for (const kind of ["PrePrepare", "Prepare", "Commit"] as const) {
-        const request = out.choose(["x", "y", "y", null]);
-        if (request !== null) out.send(to, { kind, view: 0, sequence: 1, request });
-      }
-    }
-    return { role: "traitor" };
-  },
-  onMessage() {},
-};
-
 /** A is a traitor and the first primary. */
 function betrayed(
   options: PbftOptions,
@@ -69,22 +53,6 @@ function betrayed(
 }
 
 describe("a primary that says different things to different replicas", () => {
-  test("many seeds of copies, reordering, pauses and skew: no two honest replicas execute different requests", () => {
-    const honest = pbft({ patienceMs: 100 });
-    const storm = (seed: number): Run =>
-      simulate({
-        protocol: { A: equivocator, B: honest, C: honest, D: honest } as never,
-        seed,
-        network: { latencyMs: [1, 60], duplication: 0.1, reordering: 0.2 },
-        faults: stormFaults(seed, ["B", "C", "D"], { pauses: true, skew: true, untilMs: 600 }),
-        properties: [sameOrder],
-        untilMs: 2000,
-        trace: false,
-        onFailure: "report",
-      });
-    expect(failingSeeds(manySeeds, storm)).toEqual([]);
-  });
-
   test.each([
     ["a quorum of f + 1", { quorum: 2 }],
     ["three replicas", { members: 3 }],

@@ -16,7 +16,6 @@ import {
 import type { Fault, PhiDetectorOptions, PhiDetectorState, Run, SimulateOptions } from "distlab";
 import { without } from "../../lib/protocols/broken/broken-protocol";
 import { expectTrace } from "../traces";
-import { manySeeds, stormFaults } from "./storm";
 
 const states = (run: Run): readonly PhiDetectorState[] =>
   Object.values(run.states).flatMap((state) => (state === null ? [] : [state as PhiDetectorState]));
@@ -134,23 +133,6 @@ describe("a phi accrual failure detector (Hayashibara et al. 2004)", () => {
 
   test("it reads the clock, so that the checker refuses it", () => {
     expect(() => explore({ protocol: phiDetector() })).toThrow(/localTime/);
-  });
-
-  test("many seeds of loss, copies, reordering, crashes, pauses, skew and partitions: once the weather is good, the living are trusted and the dead are not", () => {
-    const wrong: string[] = [];
-    for (let seed = 1; seed <= manySeeds; seed++) {
-      const weather = { partitions: true, pauses: true, crashes: true, skew: true };
-      const run = simulate({
-        protocol: phiDetector({ members: 4, window: 50, judgeMs: 50 }),
-        network: { latencyMs: [1, 60], loss: 0.02, duplication: 0.2, reordering: 0.1 },
-        faults: [...stormFaults(seed, ["A", "B", "C"], weather), crash("D", { atMs: 1000 })],
-        seed,
-        trace: false,
-        untilMs: 10_000,
-      });
-      if (suspects(run).join(" ") !== "D D D") wrong.push(`seed ${seed}: ${suspects(run).join(" ")}`);
-    }
-    expect(wrong).toEqual([]);
   });
 
   test.each<[PhiDetectorOptions, string]>([

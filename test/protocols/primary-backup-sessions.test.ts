@@ -11,7 +11,6 @@ import type {
   SessionGuarantee,
 } from "distlab";
 import { expectTrace } from "../traces";
-import { inStorm, manySeeds } from "./storm";
 
 const write = (value: string, at = "A"): PrimaryBackupOperation => ({ kind: "write", value, at });
 const read = (at: string): PrimaryBackupOperation => ({ kind: "read", at });
@@ -129,27 +128,6 @@ describe("every interleaving, and the twin that does not wait", () => {
     const impatient = exploreAll(clients, "impatient").counterexample!;
     expect(impatient.property).toBe(guarantee);
     expectTrace(impatient.trace, `primary-backup-that-does-not-wait-for-${guarantee.replaceAll(" ", "-")}`);
-  });
-
-  test("many seeds with loss, copies, reordering, crashes, partitions, pauses and skew: none is broken where positions are carried, two are where not", () => {
-    const wandering = (name: string): PrimaryBackupOperation[] =>
-      [1, 2, 3].flatMap((each) => [write(`${name}${each}`), read("B"), read("A"), read("C")]);
-    const run = (seed: number, carryPosition: boolean): Run => {
-      const clients = { U: wandering("u"), V: wandering("v"), R: wandering("r").filter(({ kind }) => kind === "read") };
-      const protocol = primaryBackup({ lagMs: 80, clients, pauseMs: [5, 60], carryPosition });
-      const network = { latencyMs: [1, 60], loss: 0.2, duplication: 0.1, reordering: 0.1 } as const;
-      const weather = { crashes: true, partitions: true, pauses: true, skew: true, untilMs: 1000 };
-      return inStorm(seed, { protocol, network }, [], weather);
-    };
-    const seeds = Array.from({ length: manySeeds }, (_, index) => index + 1);
-    const brokenBy = (count: number, carryPosition: boolean): ReadonlySet<SessionGuarantee> => {
-      const histories = seeds.slice(0, count).map((seed) => run(seed, carryPosition).history);
-      const isBroken = (each: SessionGuarantee): boolean =>
-        histories.some((history) => checkSession(history, each).verdict === "violation");
-      return new Set(sessionGuarantees.filter(isBroken));
-    };
-    expect(brokenBy(manySeeds, true)).toEqual(new Set());
-    expect(brokenBy(100, false)).toEqual(new Set(["read your writes", "monotonic reads"]));
   });
 
   test(

@@ -4,7 +4,6 @@ import { acknowledgedIsKept, always, checkLinearizable, crash, explore, models, 
 import { primaryBackup, simulate } from "distlab";
 import type { Fault, PrimaryBackupOperation, PrimaryBackupState, ReplicationMode, Run } from "distlab";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const modes: readonly ReplicationMode[] = ["asynchronous", "semi-synchronous", "synchronous"];
 const write = (value: string, at = "A"): PrimaryBackupOperation => ({ kind: "write", value, at });
@@ -72,19 +71,6 @@ describe("primary and backups (Alsberg and Day 1976)", () => {
     });
     const run = simulate({ protocol, faults: [crash("A", { atMs: 100, restartAtMs: 200 })], untilMs: 9000 });
     expect(["A", "B", "C"].map((node) => (run.states[node] as { log: unknown }).log)).toEqual([["v"], ["v"], ["v"]]);
-  });
-
-  test("many seeds, synchronous, with loss, duplication, crashes, partitions, pauses, skew and two promotions: nothing acknowledged is lost", () => {
-    const writes = (at: string): PrimaryBackupOperation[] => [1, 2, 3, 4].map((each) => write(`${at}${each}`, at));
-    const run = (mode: ReplicationMode, seed: number): Run => {
-      const promotions = ["B", "C"].map((node, index) => ({ node, atMs: 300 * (index + 1) }));
-      const clients = { U: writes("A"), V: writes("B"), W: writes("C") };
-      const protocol = primaryBackup({ mode, promotions, clients, pauseMs: [50, 200] });
-      const weather = { crashes: true, partitions: true, pauses: true, skew: true, untilMs: 1000 };
-      return inStorm(seed, { protocol }, [acknowledgedIsKept], weather);
-    };
-    expect(failingSeeds(manySeeds, (seed) => run("synchronous", seed))).toEqual([]);
-    expect(failingSeeds(300, (seed) => run("semi-synchronous", seed))).not.toEqual([]);
   });
 
   test("what a backup has refused it does not write after its promotion either, when a copy arrives late", () => {

@@ -25,7 +25,6 @@ import type {
 } from "distlab";
 import type { QuorumReplica } from "../../lib/protocols/replication/quorum-store";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const read = { kind: "read" } as const;
 const write = (value: string): QuorumOperation => ({ kind: "write", value });
@@ -50,18 +49,6 @@ describe("a store of quorums (Dynamo 2007)", () => {
     expect(run.history.map(({ result }) => result)).toEqual([null, "red", "red"]);
     expect(held(run, "C")).toBe("red");
     expectTrace(run.trace, "quorum-store");
-  });
-
-  test("many seeds of loss, copies, reordering, crashes, partitions, pauses and skew: any R replicas hold what is acknowledged", () => {
-    const clients = { Ann: [write("a1"), read, write("a2")], Ben: [write("b1"), read, write("b2"), read] };
-    const protocol = quorumStore({ ...strict, clients, pauseMs: [10, 200] });
-    const weather = { crashes: true, partitions: true, pauses: true, skew: true, untilMs: 1000 };
-    const storm = (seed: number): Run => inStorm(seed, { protocol }, [acknowledgedIsMet(strict)], weather);
-    expect(failingSeeds(manySeeds, storm)).toEqual([]);
-    const irregular = Array.from({ length: 300 }, (_, seed) => storm(seed + 1).history).filter(
-      (one) => !isRegular(one),
-    );
-    expect(irregular).toEqual([]);
   });
 
   test("two writers: the second write that ends is above the first, and without that rule it is lost", () => {
@@ -176,14 +163,14 @@ describe("broken twins of the quorum store are caught", () => {
     const newest: typeof quorumRules.newest = (answers) => answers[0] ?? null;
     const clients = { U: [write("u")], R: [read, read, read, read, read, read] };
     const protocol = quorumStoreWith({ newest })({ ...strict, clients, readRepair: false, pauseMs: [1, 100] });
-    const storm = (seed: number): Run =>
+    const runOf = (seed: number): Run =>
       simulate({
         protocol,
         seed,
         trace: false,
         network: { latencyMs: [1, 40], links: { "U->C": { latencyMs: 250 } } },
       });
-    expect(Array.from({ length: 100 }, (_, seed) => isRegular(storm(seed).history))).toContain(false);
+    expect(Array.from({ length: 100 }, (_, seed) => isRegular(runOf(seed).history))).toContain(false);
   });
 });
 

@@ -1,13 +1,10 @@
-/** Raft's election, from the happy path over a thousand storms to every run of three servers, and two broken twins. */
+/** Raft's election, from the happy path to every run of three servers, and two broken twins. */
 import { describe, expect, test } from "vitest";
 import { crash, explore, partition, raftElection, raftElectionHandlers, raftElectionWith, simulate } from "distlab";
 import type { Exploration, ExploreOptions, RaftElectionState, Run, World } from "distlab";
 import { electionSafety, leaderIsElected, leaderIsPossible } from "../../lib/protocols/raft/raft-election";
 import type { RaftElection } from "../../lib/protocols/raft/raft-election";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
-
-const everything = { crashes: true, partitions: true, pauses: true, skew: true };
 
 function stateOf(run: Run, node: string): RaftElectionState | null {
   return run.states[node] as RaftElectionState | null;
@@ -91,13 +88,6 @@ describe("Raft's election (ATC 2014, section 5.2)", () => {
     expect([elects(crashes), elects(crashes + 1)]).toEqual([true, false]);
   });
 
-  test("many seeds of loss, duplication, crashes, partitions, pauses and skew: never two leaders in a term", () => {
-    const storm = (seed: number): Run =>
-      inStorm(seed, { protocol: raftElection({ members: 5 }) }, [electionSafety, leaderIsElected], everything);
-    expect(failingSeeds(manySeeds, storm)).toEqual([]);
-    expect(storm(1).neverHeld).toEqual([]);
-  });
-
   /** Three servers: every order of messages, and of two or three timers. */
   const every = (protocol: RaftElection, more: Partial<ExploreOptions>): Exploration =>
     explore({
@@ -122,17 +112,15 @@ describe("Raft's election (ATC 2014, section 5.2)", () => {
     },
   );
 
-  test("a broken twin that forgets its vote in a crash is caught, also in a storm", () => {
+  test("a broken twin that forgets its vote in a crash is caught", () => {
     const good = raftElection({ members: 3 });
     const forgetful: RaftElection = { ...good, start: (self, _saved, out) => good.start(self, null, out) };
     const { counterexample } = every(forgetful, { faults: { crashes: 1, restarts: 1 } });
     expect(counterexample?.property).toBe(electionSafety.name);
     expectTrace(counterexample!.trace, "raft-election-that-forgets-its-vote");
-    const run = (seed: number): Run => inStorm(seed, { protocol: forgetful }, [electionSafety], everything);
-    expect(failingSeeds(1000, run).length).toBeGreaterThan(0);
   });
 
-  test("a broken twin that votes twice a term is caught, also in a storm", () => {
+  test("a broken twin that votes twice a term is caught", () => {
     const twice = raftElectionWith({
       requestVote: (state, request, from, out, config) => {
         if (request.term === state.currentTerm && state.role === "follower") state.votedFor = null;
@@ -142,8 +130,6 @@ describe("Raft's election (ATC 2014, section 5.2)", () => {
     const { counterexample } = every(twice({ members: 3 }), {});
     expect(counterexample?.property).toBe(electionSafety.name);
     expectTrace(counterexample!.trace, "raft-election-that-votes-twice-a-term");
-    const run = (seed: number): Run => inStorm(seed, { protocol: twice({ members: 5 }) }, [electionSafety], everything);
-    expect(failingSeeds(200, run).length).toBeGreaterThan(0);
   });
 
   test("wrong options are named with what is allowed", () => {

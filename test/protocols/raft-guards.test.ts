@@ -1,14 +1,12 @@
 /**
  * What Raft's remaining guards are for: those of its members, its snapshots, its reads and its leases. What the checker
- * cannot reach, because it takes a clock or very many steps, is a scenario or a storm.
+ * cannot reach, because it takes a clock or very many steps, is a scenario.
  */
 import { describe, expect, test } from "vitest";
 import {
   checkLinearizable,
-  checkSeeds,
   clock,
   crash,
-  createRandom,
   cutLinks,
   duplicate,
   electionSafety,
@@ -16,6 +14,7 @@ import {
   linearizable,
   models,
   partition,
+  playSchedule,
   raft,
   raftClient,
   simulate,
@@ -26,20 +25,18 @@ import type {
   ExploreOptions,
   Fault,
   KeyValueOperation,
+  Move,
   Protocol,
   RaftClientOptions,
   RaftMessage,
   RaftOptions,
   RaftState,
   Run,
-  SeedsReport,
-  SimulateOptions,
 } from "distlab";
 import { leaderCompleteness, logMatching, stateMachineSafety } from "../../lib/protocols/raft/properties";
 import { lastIndex } from "../../lib/structures/log";
 import { withoutGuards } from "../../lib/verify/explore/guards";
 import { expectTrace } from "../traces";
-import { stormFaults } from "./storm";
 
 type Work = KeyValueOperation | ChangeMembers;
 type Clients = { readonly [name: string]: Partial<RaftClientOptions> & { readonly operations: readonly Work[] } };
@@ -118,33 +115,31 @@ describe("the checker finds the shortest disaster", () => {
   });
 });
 
-describe("a storm finds it, and the run is made smaller", () => {
-  test("a snapshot never leads back: an old one that comes late takes away what was committed", () => {
-    const weather = { crashes: true, partitions: true, pauses: true, skew: true, untilMs: 1500 };
-    const storm = (seed: number, guards: readonly string[]): SimulateOptions => {
-      const random = createRandom(seed, "work");
-      const work = (name: string): Clients[string] => ({
-        operations: Array.from({ length: 30 }, (_, place) => (random.next() < 0.6 ? get : append(`${name}${place} `))),
-        timeoutMs: 150,
-        attempts: 5,
-        pauseMs: [0, 60],
-      });
-      const clients = { Ann: work("a"), Bob: work("b"), Cid: work("c") };
-      const protocol = store({ members: 3, snapshotAfter: 2, electionTimeoutMs: [60, 120] }, clients, guards);
-      return {
-        protocol,
-        network: { latencyMs: [1, 15], loss: 0.1, duplication: 0.3, reordering: 0.15, reorderingMs: 1500 },
-        faults: stormFaults(seed, Object.keys(protocol), weather),
-        untilMs: 3000,
-      };
-    };
-    const report = (guards: readonly string[]): SeedsReport =>
-      checkSeeds({ seeds: [62, 63, 64], properties: safety, run: (seed) => storm(seed, guards) });
-    const { smallest } = report(["never installs an older snapshot"]);
-    expect(smallest?.property).toBe(leaderCompleteness.name);
-    expectTrace(smallest!.trace, "raft-without-never-installs-an-older-snapshot");
-    expect(report([]).passed).toBe(3);
-  });
+test("a snapshot never leads back: an old one that comes late takes away what was committed", () => {
+  const timeout = (node: string): Move => ({ kind: "timer", node, timer: "election" });
+  /** "AB4" is the fourth message from A to B. */
+  const deliver = (messages: string): Move[] =>
+    messages.split(" ").map(([from, to, nth]) => ({ kind: "deliver", from: from!, to: to!, nth: Number(nth) }));
+  const moves: Move[] = [
+    timeout("B"),
+    ...deliver("BA1 AB1 BA2"),
+    timeout("A"),
+    ...deliver("AB3 BA3"),
+    { kind: "duplicate", from: "A", to: "B", nth: 4 },
+    ...deliver("AB4"),
+    timeout("B"),
+    ...deliver("BA4 BA5 AB5 BA6"),
+    timeout("A"),
+    ...deliver("AB6 AB7 BA7 AB8 AB4 BA9 BA8 AB9"),
+    timeout("B"),
+    ...deliver("BC5 CB1"),
+  ];
+  const play = (guards: readonly string[]) =>
+    playSchedule({ protocol: store({ members: 3, snapshotAfter: 2 }, {}, guards), properties: safety }, { moves });
+  const broken = play(["never installs an older snapshot"]);
+  expect(broken.property).toBe(leaderCompleteness.name);
+  expectTrace(broken.trace, "raft-without-never-installs-an-older-snapshot");
+  expect(play([]).property).toBeUndefined();
 });
 
 /** What clients saw with the guard and what they saw without it. */

@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 import { checkLinearizable, models } from "distlab";
 import { raftHour } from "../../bench/protocols/raft-hour";
-import { manySeeds } from "./storm";
+import { manySeeds } from "./many-seeds";
 
-/** The whole hour takes as long as many storms. */
+/** The whole hour takes as long as many seeds. */
 const minutes = manySeeds < 1000 ? 10 : 60;
 
 test(

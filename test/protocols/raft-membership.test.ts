@@ -1,6 +1,6 @@
-/** Raft's members change, one server at a time: happy paths, storms, and the two rules without which logs are lost. */
+/** Raft's members change, one server at a time: happy paths, and the two rules without which logs are lost. */
 import { describe, expect, test } from "vitest";
-import { checkLinearizable, crash, electionSafety, explore, partition, raft, raftClient, simulate } from "distlab";
+import { crash, electionSafety, explore, partition, raft, raftClient, simulate } from "distlab";
 import type {
   AnyProtocol,
   ChangeMembers,
@@ -18,7 +18,6 @@ import type {
 import { leaderCompleteness, logMatching, stateMachineSafety } from "../../lib/protocols/raft/properties";
 import { entryAt, lastIndex } from "../../lib/structures/log";
 import { expectTrace } from "../traces";
-import { inStorm, manySeeds } from "./storm";
 
 const safety = [electionSafety, logMatching, leaderCompleteness, stateMachineSafety];
 
@@ -109,32 +108,6 @@ describe("one server at a time (dissertation, sections 4.1 and 4.2)", () => {
     expect(termAfter(true)).toBe(1);
     expect(termAfter(false)).toBeGreaterThan(2);
   });
-});
-
-/** Walks from A, B, C to D, E, F in a storm, while a client works. */
-function walk(seed: number): Run {
-  const way = ["ABCD", "BCD", "BCDE", "CDE", "CDEF", "DEF", "ADEF", "AEF"].map(change);
-  const work = Array.from({ length: 20 }, (_, place) => append(`${place} `));
-  const options = { members: 3, preVote: seed % 2 === 0, snapshotAfter: seed % 3 === 0 ? 6 : Infinity };
-  const protocol = cluster("ABCDEF", raft(options), { Ann: way, Bob: work }, [0, 100]);
-  return inStorm(seed, { protocol }, safety, { crashes: true, partitions: true, skew: true, untilMs: 1500 });
-}
-
-function wrongIn({ violation, failure, history }: Run): string | undefined {
-  const { verdict } = checkLinearizable(history.filter(({ client }) => client !== "Ann"));
-  return violation?.what ?? failure?.message ?? (verdict === "linearizable" ? undefined : verdict);
-}
-
-describe("in storms", () => {
-  test("many seeds: figure 3 holds while all servers are replaced, and what clients see is linearizable", () => {
-    let changes = 0;
-    for (let seed = 1; seed <= manySeeds; seed++) {
-      const run = walk(seed);
-      expect(wrongIn(run), `seed ${seed}`).toBeUndefined();
-      changes += run.history.filter(({ client, result }) => client === "Ann" && result === true).length;
-    }
-    expect(changes).toBeGreaterThan(2 * manySeeds);
-  }, 60_000);
 });
 
 /** A client that asks each server once for other members, and does not wait. */

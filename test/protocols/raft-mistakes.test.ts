@@ -2,7 +2,7 @@
  * Raft, exhaustively at a small size, and its classic mistakes: for each the shortest run that it leads to.
  *
  * Three servers, of which A leads term 1 and C never stands for election; links keep their order; logs of two entries,
- * four terms, three timers that fire whenever they like; one entry a message. What this leaves out, storms try.
+ * four terms, three timers that fire whenever they like; one entry a message. What this leaves out, the adversary tries.
  */
 import { describe, expect, test } from "vitest";
 import { serverOf, raft, raftHandlers, raftWith } from "../../lib/protocols/raft/complete";

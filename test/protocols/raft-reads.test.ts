@@ -1,13 +1,9 @@
 /** Reads: by the log, by a read index, by leases; and what goes wrong without a majority, a clock or sessions. */
 import { describe, expect, test } from "vitest";
-import { checkLinearizable, clock, createRandom, explore, linearizable, models, partition, raft } from "distlab";
-import { electionSafety, raftClient, simulate } from "distlab";
+import { checkLinearizable, clock, explore, linearizable, models, partition, raft } from "distlab";
+import { raftClient, simulate } from "distlab";
 import type { AnyProtocol, KeyValueOperation, RaftClientOptions, RaftOptions, Run } from "distlab";
-import { leaderCompleteness, logMatching, stateMachineSafety } from "../../lib/protocols/raft/properties";
 import { expectTrace } from "../traces";
-import { inStorm, manySeeds } from "./storm";
-
-const safety = [electionSafety, logMatching, leaderCompleteness, stateMachineSafety];
 
 type Clients = { readonly [client: string]: Omit<RaftClientOptions, "servers"> & Partial<RaftClientOptions> };
 
@@ -68,29 +64,6 @@ describe("leases (dissertation, section 6.4.1)", () => {
   test("a bound that is no bound is refused", () => {
     expect(() => raft({ driftPpmMax: 1e6 })).toThrow("driftPpmMax is 1000000; it must be 0 or more and less");
   });
-});
-
-describe("leases in storms", () => {
-  function storm(seed: number, driftPpmMax: number, skew: boolean): Run {
-    const random = createRandom(seed, "work");
-    const work = (client: string): Omit<RaftClientOptions, "servers"> => ({
-      operations: Array.from({ length: 20 }, (_, place) => (random.next() < 0.6 ? get : append(`${client}${place} `))),
-      timeoutMs: 150,
-      attempts: 5,
-      pauseMs: [0, 100],
-    });
-    const options = { reads: "lease", members: 3, preVote: seed % 2 === 0, driftPpmMax } as const;
-    const protocol = store(options, { Ann: work("a"), Bob: work("b"), Cid: work("c") });
-    return inStorm(seed, { protocol }, safety, { crashes: true, partitions: true, pauses: true, skew, untilMs: 1200 });
-  }
-
-  test("many seeds with clocks within the bound: linearizable", () => {
-    for (let seed = 1; seed <= manySeeds; seed++) {
-      const { violation, failure, history } = storm(seed, 50_000, true);
-      expect(violation?.what ?? failure?.message, `seed ${seed}`).toBeUndefined();
-      expect(checkLinearizable(history, models.keyValue()).verdict, `seed ${seed}`).toBe("linearizable");
-    }
-  }, 60_000);
 });
 
 describe("broken twins, and the shortest run of each", () => {

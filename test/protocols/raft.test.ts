@@ -1,4 +1,4 @@
-/** Raft as a key-value store: from the happy path to storms, with histories judged by the linearizability checker. */
+/** Raft as a key-value store: its happy paths, and scenarios whose histories are judged for linearizability. */
 import { describe, expect, test } from "vitest";
 import {
   checkLinearizable,
@@ -8,7 +8,6 @@ import {
   partition,
   raft,
   raftClient,
-  raftHandlers,
   raftWith,
   simulate,
 } from "distlab";
@@ -23,10 +22,8 @@ import type {
   Run,
 } from "distlab";
 import { leaderCompleteness, logMatching, stateMachineSafety } from "../../lib/protocols/raft/properties";
-import { isRead, readValue } from "../../lib/protocols/raft/key-value";
-import { lastIndex } from "../../lib/structures/log";
+import { readValue } from "../../lib/protocols/raft/key-value";
 import { expectTrace } from "../traces";
-import { inStorm, manySeeds } from "./storm";
 
 const safety = [electionSafety, logMatching, leaderCompleteness, stateMachineSafety];
 
@@ -189,67 +186,4 @@ const hastyReads = raftWith({
     const result = readValue(state.machine, operation.key);
     out.send(client, { kind: "ClientReply", serial, done: true, result, leader: state.self });
   },
-});
-
-/** A broken twin: the machine has no sessions. */
-const repeats = raftWith({
-  apply: (machine, command, out) => raftHandlers.apply(machine, { ...command, serial: Infinity }, out),
-});
-
-describe("storms of loss, duplication, crashes, partitions, pauses and skew", () => {
-  const everything = { crashes: true, partitions: true, pauses: true, skew: true, untilMs: 1000 };
-  const variant = (seed: number): RaftOptions => ({
-    members: seed % 4 === 0 ? 5 : 3,
-    preVote: seed % 2 === 0,
-    snapshotAfter: seed % 3 === 0 ? Infinity : 5,
-    reads: seed % 5 === 0 ? "log" : "read index",
-  });
-
-  function storm(seed: number, server: Raft): Run {
-    const client = (name: string): Omit<RaftClientOptions, "servers"> => ({
-      operations: mixed(12, name, seed),
-      timeoutMs: 150,
-      attempts: 6,
-      pauseMs: [0, 100],
-    });
-    const clients = { Ann: client("Ann"), Bob: client("Bob"), Cid: client("Cid") };
-    return inStorm(seed, { protocol: store(server, clients) }, safety, everything);
-  }
-
-  function wrongSeeds(count: number, server: (options: RaftOptions) => Raft): string[] {
-    const wrong: string[] = [];
-    for (let seed = 1; seed <= count && wrong.length === 0; seed++) {
-      const { violation, failure, history } = storm(seed, server(variant(seed)));
-      const { verdict } = checkLinearizable(history);
-      const what = violation?.what ?? failure?.message ?? (verdict === "linearizable" ? undefined : verdict);
-      if (what !== undefined) wrong.push(`seed ${seed}: ${what}`);
-    }
-    return wrong;
-  }
-
-  test("many seeds: figure 3 holds, and what clients see is linearizable", () => {
-    expect(wrongSeeds(manySeeds, raft)).toEqual([]);
-  }, 60_000);
-
-  test("the storms do something: snapshots are installed, operations stay unknown, most are answered", () => {
-    const runs = [1, 2, 4, 5, 7, 8].map((seed) => storm(seed, raft(variant(seed))));
-    const histories = runs.flatMap(({ history }) => history);
-    const answered = histories.filter(({ returned }) => returned !== undefined).length;
-    expect(answered).toBeLessThan(histories.length);
-    expect(answered).toBeGreaterThan(histories.length / 2);
-    expect(histories.some(({ operation }) => isRead(operation as KeyValueOperation))).toBe(true);
-    expect(runs.some((run) => run.nodes.some((node) => serverOf(run, node)?.log?.base > 0))).toBe(true);
-    expect(
-      runs.every((run) =>
-        run.nodes.every((node) => lastIndex(serverOf(run, node)?.log ?? { base: 0, length: 0 }) < 200),
-      ),
-    ).toBe(true);
-  });
-
-  test.each([
-    ["answers reads at once", hastyReads],
-    ["carries out a repeated command again", repeats],
-  ])("a broken twin that %s is caught", (_name, twin) => {
-    expect(wrongSeeds(300, twin)).toHaveLength(1);
-  });
 });

@@ -4,7 +4,6 @@ import { crash, drop, explore, remoteCall, simulate } from "distlab";
 import type { Exploration, Protocol, RemoteCallOptions, Run, ServerState } from "distlab";
 import { atMostOnce, noLie } from "../../lib/protocols/services/remote-call";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const pay = { calls: [{ pay: 30 }, { pay: 12 }, { pay: 7 }] } satisfies RemoteCallOptions;
 
@@ -39,13 +38,6 @@ describe("a remote call (Birrell and Nelson 1984)", () => {
       simulate({ protocol: remoteCall({ ...pay, remember }), faults, properties: [atMostOnce] }).violation !==
       undefined;
     expect([twice("in memory"), twice("on disk")]).toEqual([true, false]);
-  });
-
-  test("many seeds with loss, duplication, partitions, skew and crashes of both sides: performed at most once, and no lie", () => {
-    const protocol = remoteCall({ ...pay, remember: "on disk" });
-    const storm = (seed: number): Run =>
-      inStorm(seed, { protocol }, [atMostOnce, noLie], { crashes: true, pauses: true, partitions: true, skew: true });
-    expect(failingSeeds(manySeeds, storm)).toEqual([]);
   });
 
   const everything = (remember: "nowhere" | "on disk", knockedOut: readonly string[] = []): Exploration =>

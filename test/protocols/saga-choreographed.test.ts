@@ -11,7 +11,6 @@ import type { Run } from "../../lib/sim";
 import { explore } from "../../lib/verify/explore";
 import type { Exploration } from "../../lib/verify/explore";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const restless = { willingness: { charge: "either", ship: "either" } } as const;
 
@@ -35,16 +34,6 @@ describe("the order saga as a chain (Richardson 2018, section 4.2.1)", () => {
     const protocol = sagaChoreographed({ orders: ["one", "two", "three"], capacity: { reserve: 2 } });
     const run = simulate({ protocol, network: { loss: 0.5 }, untilMs: 20_000 });
     expect(left(run)).toEqual([98, 0, 40, 98]);
-  });
-
-  test("many seeds with loss, duplication, reordering, crashes, partitions, pauses and skew", () => {
-    const orders = ["one", "two", "three"];
-    const protocol = sagaChoreographed({ orders, capacity: { reserve: 2 }, willingness: { ship: "either" } });
-    const properties = protocol.contract!.safety.filter(({ kind }) => kind === "always");
-    const storm = { crashes: true, partitions: true, pauses: true, skew: true };
-    expect(failingSeeds(manySeeds, (seed) => inStorm(seed, { protocol, untilMs: 6000 }, properties, storm))).toEqual(
-      [],
-    );
   });
 });
 

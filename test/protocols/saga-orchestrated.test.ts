@@ -14,7 +14,6 @@ import type { Run } from "../../lib/sim";
 import { explore } from "../../lib/verify/explore";
 import type { Exploration } from "../../lib/verify/explore";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const restless = { tries: 1, willingness: { charge: "either", ship: "either" } } as const;
 
@@ -55,16 +54,6 @@ describe("the order saga (Garcia-Molina and Salem 1987)", () => {
         expect([directions(run), left(run)], `event ${event}, ${effects} effects`).toEqual([["done"], [99, 70]]);
       }
     }
-  });
-
-  test("many seeds with loss, duplication, reordering, crashes, partitions, pauses and skew", () => {
-    const orders = ["one", "two", "three"];
-    const protocol = sagaOrchestrated({ orders, capacity: { reserve: 2 }, willingness: { ship: "either" } });
-    const properties = protocol.contract!.safety.filter(({ kind }) => kind === "always");
-    const storm = { crashes: true, partitions: true, pauses: true, skew: true };
-    expect(failingSeeds(manySeeds, (seed) => inStorm(seed, { protocol, untilMs: 6000 }, properties, storm))).toEqual(
-      [],
-    );
   });
 });
 

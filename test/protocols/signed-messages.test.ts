@@ -7,7 +7,6 @@ import { simulate } from "../../lib/sim";
 import { explore } from "../../lib/verify/explore";
 import type { Exploration } from "../../lib/verify/explore";
 import { expectTrace } from "../traces";
-import { manySeeds } from "./storm";
 
 const safety = [loyalAgree, loyalObey];
 const orders = ["attack", "retreat"] as const;
@@ -62,17 +61,6 @@ describe("SM(m) (Lamport, Shostak and Pease 1982, section 4)", () => {
     const found = explore({ protocol: signedMessages({ traitors: ["A"] }), properties: safety, network: "persistent" });
     expect(found.holds).toBe(true);
   });
-});
-
-test("many seeds of copies and reordering: seven generals withstand two traitors, whoever they are and whatever they say", () => {
-  const names = ["A", "B", "C", "D", "E", "F", "G"];
-  for (let seed = 1; seed <= manySeeds; seed++) {
-    const traitors = [names[seed % 7]!, names[(seed + 1 + (seed % 6)) % 7]!];
-    const protocol = signedMessages({ members: 7, traitorsTolerated: 2, order: orders[seed % 2]!, traitors });
-    const network = { latencyMs: [1, 200], duplication: 0.2, reordering: 0.3 } as const;
-    const run = simulate({ protocol, seed, network, properties: safety, trace: false });
-    expect(run.violation, `seed ${seed}`).toBeUndefined();
-  }
 });
 
 describe("broken twins, and the shortest run that catches each", () => {

@@ -3,7 +3,6 @@ import { describe, expect, test } from "vitest";
 import { crash, explore, simulate, streamCounter } from "distlab";
 import type { Exploration, SavingOrder, StreamCounterOptions, StreamCounterState } from "distlab";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const countedIn = (states: { readonly [node: string]: unknown }): number =>
   (states["counter"] as StreamCounterState).count;
@@ -26,15 +25,6 @@ describe("a counter that saves its count and its offset together", () => {
       expect([found.holds, found.complete]).toEqual([true, true]);
     },
   );
-
-  test("many seeds with loss, duplication, reordering, crashes, partitions, pauses and skew", () => {
-    const protocol = streamCounter({ orders: 10, batch: 3 });
-    const properties = protocol.contract!.safety.filter(({ kind }) => kind === "always");
-    const storm = { crashes: true, partitions: true, pauses: true, skew: true };
-    expect(failingSeeds(manySeeds, (seed) => inStorm(seed, { protocol, untilMs: 6000 }, properties, storm))).toEqual(
-      [],
-    );
-  });
 });
 
 describe("a counter that saves twice", () => {

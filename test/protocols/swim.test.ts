@@ -4,7 +4,6 @@ import { always, crash, cutLinks, explore, pause, simulate, swim, swimHandlers, 
 import type { SwimRumour, Run, SwimMessage, SwimOptions, SwimState, World } from "distlab";
 import { nobodyAliveIsDeclaredDead, overrides, someoneDenies } from "../../lib/protocols/failure-detection/swim";
 import { expectTrace } from "../traces";
-import { manySeeds, stormFaults } from "./storm";
 
 const states = (run: Run): readonly SwimState[] =>
   Object.values(run.states).flatMap((state) => (state === null ? [] : [state as SwimState]));
@@ -143,31 +142,6 @@ describe("SWIM (Das, Gupta and Motivala 2002)", () => {
     const { counterexample } = explore({ protocol: swim(small), time: "asynchronous", firings: 3 });
     expect(counterexample?.sentence).toMatch(/has declared . dead, but . is running/);
     expectTrace(counterexample!.trace, "swim-in-asynchronous-time");
-  });
-
-  // The weather is bad for five seconds: whoever may deny for six can always do so.
-  const storm = (seed: number, suspicionMs: number): string =>
-    dead(
-      simulate({
-        protocol: swim({ members: 5, periodMs: 200, suspicionMs }),
-        network: { latencyMs: [1, 40], loss: 0.05, duplication: 0.1, reordering: 0.1 },
-        faults: [
-          ...stormFaults(seed, ["A", "B", "C", "D"], { partitions: true, pauses: true }),
-          crash("E", { atMs: 1000 }),
-        ],
-        seed,
-        trace: false,
-        untilMs: 15_000,
-      }),
-    ).join(" ");
-
-  test("many seeds of loss, copies, pauses and partitions, and a crash: exactly the crashed member is declared dead", () => {
-    const wrong = Array.from({ length: manySeeds }, (_, seed) => seed).filter(
-      (seed) => storm(seed, 6000) !== "E E E E",
-    );
-    expect(wrong).toEqual([]);
-    // With less patience some of them would be taken for dead.
-    expect(Array.from({ length: 30 }, (_, seed) => storm(seed, 800)).some((text) => text !== "E E E E")).toBe(true);
   });
 
   test.each([

@@ -4,11 +4,10 @@ import { threePhaseCommit, threePhaseCommitWith, threePhaseRules } from "../../l
 import type { ThreePhaseRules, ThreePhaseState } from "../../lib/protocols";
 import { agreement, nobodyIsBlocked } from "../../lib/protocols/commit/atomic-commitment";
 import { terminate } from "../../lib/protocols/commit/three-phase-commit";
-import { crash, createRandom, simulate } from "../../lib/sim";
+import { crash, simulate } from "../../lib/sim";
 import type { Run } from "../../lib/sim";
 import { explore } from "../../lib/verify/explore";
 import { expectTrace } from "../traces";
-import { manySeeds } from "./storm";
 
 function phases(run: Run): readonly string[] {
   return Object.values(run.states).map((state) => (state as ThreePhaseState | null)?.phase ?? "down");
@@ -33,22 +32,6 @@ describe("simulated", () => {
     expect(phases(run)[0]).toBe("down");
     expect(new Set(phases(run).slice(1)).size).toBe(1);
     expect(["commit", "abort"]).toContain(phases(run)[1]);
-  });
-
-  test("many seeds of copies and reordering in which up to all but one die at any moment: the living agree, and are not blocked", () => {
-    for (let seed = 1; seed <= manySeeds; seed++) {
-      const random = createRandom(seed, "deaths");
-      const dead = ["C", "P1", "P2", "P3"].filter(() => random.next() < 0.4).slice(0, 3);
-      const faults = dead.map((node) => crash(node, { atMs: random.between(0, 400) }));
-      const protocol = threePhaseCommit({ votes: "either" });
-      const network = { ...quick, duplication: 0.2, reordering: 0.3, reorderingMs: 10 };
-      const run = simulate({ protocol, network, seed, faults, trace: false, properties: [agreement] });
-      expect(run.violation, `seed ${seed}`).toBeUndefined();
-      expect(
-        phases(run).filter((phase) => !["commit", "abort", "down"].includes(phase)),
-        `seed ${seed}`,
-      ).toEqual([]);
-    }
   });
 });
 

@@ -4,7 +4,6 @@ import { drop, explore, simulate, twoGenerals } from "distlab";
 import type { GeneralState, Run } from "distlab";
 import { agreement, attackIsPossible } from "../../lib/protocols/messaging/two-generals";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const properties = [agreement, attackIsPossible];
 
@@ -66,13 +65,6 @@ describe("two generals (Akkoyunlu, Ekanadham and Huber 1975)", () => {
       if (count === 2) expectTrace(counterexample!.trace, "two-generals-attack-alone");
     },
   );
-
-  test("many seeds with copies and slow messengers, none of them lost: nobody attacks alone", () => {
-    const network = { latencyMs: [1, 200], duplication: 0.3, reordering: 0.3 } as const;
-    const storm = (seed: number): Run =>
-      inStorm(seed, { protocol: twoGenerals({ acknowledgements: seed % 4 }), network }, [agreement], { lossy: false });
-    expect(failingSeeds(manySeeds, storm)).toEqual([]);
-  });
 
   test("a broken twin that attacks once it was asked to is caught when the last word is late", () => {
     const good = twoGenerals({ acknowledgements: 2 });

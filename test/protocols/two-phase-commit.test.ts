@@ -11,7 +11,6 @@ import { traceText } from "../../lib/trace/text";
 import { explore } from "../../lib/verify/explore";
 import type { Exploration, ExploreOptions } from "../../lib/verify/explore";
 import { expectTrace } from "../traces";
-import { failingSeeds, inStorm, manySeeds } from "./storm";
 
 const presumptions = ["nothing", "abort"] as const;
 
@@ -51,14 +50,6 @@ describe.each(presumptions)("presuming %s", (presume) => {
       untilMs: 5000,
     });
     expect(phases(back)).toEqual(["forgotten", "commit", "commit"]);
-  });
-
-  test("many seeds with loss, duplication, reordering, crashes, partitions, pauses and skew: nobody disagrees", () => {
-    const protocol = twoPhaseCommit({ presume, participants: 3, votes: "either" });
-    const storm = { crashes: true, partitions: true, pauses: true, skew: true };
-    expect(failingSeeds(manySeeds, (seed) => inStorm(seed, { protocol, untilMs: 6000 }, [agreement], storm))).toEqual(
-      [],
-    );
   });
 });
 

@@ -6,6 +6,7 @@ import { join } from "node:path";
 const [folder, ...sets] = process.argv.slice(2);
 const count = { passed: 0, failed: 0 };
 const failures = [];
+const durations = [];
 const [ran, leftOut] = [new Set(), new Set()];
 
 function fail(text) {
@@ -13,7 +14,8 @@ function fail(text) {
   count.failed += 1;
 }
 
-function readFileOfTests(set, { name, status, message, assertionResults }) {
+function readFileOfTests(set, { name, status, message, assertionResults, startTime = 0, endTime = 0 }) {
+  durations.push({ name, seconds: Math.round((endTime - startTime) / 1000) });
   // A file that cannot be loaded, or whose set-up fails, has no failed test to count.
   if (status === "failed" && assertionResults.every((test) => test.status !== "failed")) {
     return fail(`${set}: ${name}: ${message}`);
@@ -40,6 +42,8 @@ function readSet(name, end) {
 }
 
 for (const set of sets) readSet(...set.split("="));
+const slowest = durations.toSorted((one, other) => other.seconds - one.seconds).slice(0, 20);
+for (const { name, seconds } of slowest) console.log(`${seconds} s ${name}`);
 // One set may leave a test to another.
 const skipped = [...leftOut].filter((title) => !ran.has(title));
 for (const title of skipped) console.log(`SKIPPED ${title}`);

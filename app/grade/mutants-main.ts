@@ -12,7 +12,7 @@ import { typeFaults } from "./mutants/types";
 import type { Choice } from "./mutants/choose";
 
 /** After so long, `--changed` begins no further changed exercise. The nightly run examines them all. */
-const changedSecondsMax = 120;
+const changedSecondsMax = 60;
 
 const help = `Usage: npm run mutants -- [options] [chapter or exercise …]
 

@@ -1,6 +1,6 @@
 /** A linearizable key-value service: one server, with read, write and compare-and-set. */
 import { frozenCopy, ownField, sameData } from "../../model/data";
-import { refuseUnknown } from "../../options/errors";
+import { optionNames, refuseUnknown } from "../../options/errors";
 import type { Data } from "../../protocol";
 import { service } from "../service";
 import type { Service } from "../service";
@@ -47,7 +47,7 @@ function compareAndSet(state: Stored, { key, from, to }: { key: string; from: Da
  * simulate({ protocol: { ann, kv: keyValueService() } }).states.kv?.values; // → { owner: "Ann" }
  */
 export function keyValueService(options: KeyValueServiceOptions = {}): Service<Stored, KeyValueCalls> {
-  refuseUnknown("", options, ["values", "durable"]);
+  refuseUnknown("", options, optionNames<KeyValueServiceOptions>({ values: true, durable: true }));
   const { values = {}, durable = true } = options;
   const state: Stored = { values };
   return {

@@ -1,5 +1,5 @@
 /** A broker with one topic of one partition, and the committed offset of one consumer group. */
-import { checkCount, OptionError, refuseUnknown } from "../../options/errors";
+import { checkCount, OptionError, optionNames, refuseUnknown } from "../../options/errors";
 import { notYet, service } from "../service";
 import type { Service } from "../service";
 import { call } from "../steps";
@@ -34,7 +34,7 @@ type Topic = { records: string[]; committed: number };
  * simulate({ protocol: { shop, broker } }).states.broker?.records; // → ["#0", "#1", "#2", "lamp"]
  */
 export function logBroker(options: LogBrokerOptions = {}): Service<Topic, LogBrokerCalls> {
-  refuseUnknown("", options, ["records", "batch"]);
+  refuseUnknown("", options, optionNames<LogBrokerOptions>({ records: true, batch: true }));
   const { records = 0, batch = 4 } = options;
   if (typeof records === "number") checkCount("records", records, 0);
   else if (!Array.isArray(records)) throw new OptionError("records", records, "a number, or a list of texts");

@@ -102,6 +102,12 @@ const isCount = (value: number, least: number): boolean => Number.isInteger(valu
 
 /** The kinds of options. */
 export const option = {
+  /** One that a function of its own checks and gives its default. Unless it `seesNull`, null is the same as nothing. */
+  readBy: <Given, Value, Others>(
+    read: (given: Given | undefined, earlier: Others) => Value,
+    { seesNull = false } = {},
+  ): Option<Given, Value, false> =>
+    new Option((value, _name, earlier) => read(seesNull ? value : (value ?? undefined), earlier as Others), false),
   /** Whatever its type allows. */
   of: given,
   /** Besides true and false, what plainly means one of them. The text "no" would count as true. */

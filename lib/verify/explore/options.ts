@@ -14,6 +14,8 @@ import { members as namesOf } from "../../protocol";
 import type { AnyProtocol, Data, NodeId, Property, World } from "../../protocol";
 import { guardNames } from "./guards";
 import { scripted } from "./scripted";
+import { option, readOptions } from "../../options/table";
+import type { ConfigOf, OptionsOf } from "../../options/table";
 
 /**
  * When a timer may fire.
@@ -57,35 +59,14 @@ export interface Progress {
   readonly milliseconds: number;
 }
 
-/** Readers of options, by name. Each is also given what those before it have read. */
-type Readers = { readonly [option: string]: (given: never, earlier: never) => unknown };
-
-/** What a caller may write. */
-type Written<Table extends Readers> = { readonly [Name in keyof Table]?: NonNullable<Parameters<Table[Name]>[0]> };
-
-/** The same, checked and complete. */
-type Read<Table extends Readers> = { readonly [Name in keyof Table]: ReturnType<Table[Name]> };
-
-/** @throws RangeError that names the option, its value and what is allowed */
-function read<Table extends Readers>(table: Table, options: object): Read<Table> {
-  refuseUnknown("", options, Object.keys(table));
-  const found: Record<string, unknown> = {};
-  for (const [name, reader] of Object.entries(table)) {
-    const given: unknown = Reflect.get(options, name);
-    // Null stands for the default, except in the options that `simulate` has too, and refuses it in.
-    found[name] = reader(
-      (["protocol", "properties", "clients"].includes(name) ? given : (given ?? undefined)) as never,
-      found as never,
-    );
-  }
-  return found as Read<Table>;
-}
+/** For the options that `simulate` has too, and refuses null in. In the others, null stands for the default. */
+const seesNull = { seesNull: true };
 
 /** Reads one of some words. The first is the default. */
-function oneOf<Word extends string>(option: string, ...allowed: readonly Word[]): (given?: Word) => Word {
+function oneOf<Word extends string>(name: string, ...allowed: readonly Word[]): (given?: Word) => Word {
   return (given = allowed[0]!) => {
     if (allowed.includes(given)) return given;
-    throw new RangeError(`${option} is ${JSON.stringify(given)}; it must be one of ${allowed.join(", ")}`);
+    throw new RangeError(`${name} is ${JSON.stringify(given)}; it must be one of ${allowed.join(", ")}`);
   };
 }
 
@@ -96,45 +77,47 @@ const forSearch = {
    * `breadth-first`, the default, finds a shortest counterexample first. `depth-first` reaches the same states and
    * may find a deep counterexample sooner.
    */
-  order: oneOf("order", "breadth-first", "depth-first"),
+  order: option.readBy(oneOf("order", "breadth-first", "depth-first")),
   /** `first violation`, the default, or `everything`: go on until every state is known. */
-  until: oneOf("until", "first violation", "everything"),
+  until: option.readBy(oneOf("until", "first violation", "everything")),
   /** Where to stop before everything is explored. */
-  limits: (given: Limits = {}): Limits => {
+  limits: option.readBy((given: Limits = {}): Limits => {
     refuseUnknown("limits", given, limitNames);
     for (const [limit, value] of Object.entries(given)) {
       if (value === undefined || value > 0) continue;
       throw new RangeError(`limits.${limit} is ${String(value)}; it must be a number above 0`);
     }
     return given;
-  },
+  }),
   /**
    * Groups of names that can be exchanged without changing anything that matters; states that differ by such an
    * exchange count once. `true` takes all nodes. Whether the names really are interchangeable is checked. Keep a set
    * of names as a record (`{ A: true }`): an array has an order. Default: no symmetry.
    */
-  symmetry: (given: boolean | Groups = false, { nodes }: { readonly nodes?: readonly NodeId[] }): Groups => {
-    if (given === false) return [];
-    if (given === true && !nodes) {
-      throw new RangeError("symmetry is true; for a plain model it must be lists of interchangeable names");
-    }
-    const groups = given === true ? [nodes!] : given;
-    groups.flat().forEach((name, place, all) => {
-      if (all.indexOf(name) !== place) throw new RangeError(`symmetry names ${name} twice`);
-      if (nodes?.includes(name) !== false) return;
-      throw new RangeError(`symmetry names the node ${name}; the nodes are ${nodes.join(", ")}`);
-    });
-    return groups.filter((group) => group.length > 1);
-  },
+  symmetry: option.readBy(
+    (given: boolean | Groups = false, { nodes }: { readonly nodes?: readonly NodeId[] }): Groups => {
+      if (given === false) return [];
+      if (given === true && !nodes) {
+        throw new RangeError("symmetry is true; for a plain model it must be lists of interchangeable names");
+      }
+      const groups = given === true ? [nodes!] : given;
+      groups.flat().forEach((name, place, all) => {
+        if (all.indexOf(name) !== place) throw new RangeError(`symmetry names ${name} twice`);
+        if (nodes?.includes(name) !== false) return;
+        throw new RangeError(`symmetry names the node ${name}; the nodes are ${nodes.join(", ")}`);
+      });
+      return groups.filter((group) => group.length > 1);
+    },
+  ),
   /**
    * What happens when a handler throws or does what it may not: `throw`, the default, throws its HandlerError, with
    * the run that leads there in the field `run`; `report` puts both into the result's `failure`.
    */
-  onFailure: oneOf("onFailure", "throw", "report"),
+  onFailure: option.readBy(oneOf("onFailure", "throw", "report")),
   /** Stops the exploration, with an honest partial result, between two of `exploreInSlices`'s slices. */
-  signal: (given?: AbortSignal): AbortSignal | undefined => given,
+  signal: option.readBy((given?: AbortSignal): AbortSignal | undefined => given),
   /** Called about four times a second. Default: a line on standard error, after a second, if that is a terminal. */
-  onProgress: (given?: (progress: Progress) => void): typeof given => given,
+  onProgress: option.readBy((given?: (progress: Progress) => void): typeof given => given),
 };
 
 /** Lists of names that can be exchanged. */
@@ -150,15 +133,15 @@ interface Earlier {
 }
 
 const forProtocol = {
-  protocol: (given: ProtocolOrProtocols): ProtocolOrProtocols => {
+  protocol: option.readBy((given?: ProtocolOrProtocols): ProtocolOrProtocols => {
     if (typeof given !== "object" || given === null) {
       throw new RangeError(`protocol is ${String(given)}; it must be a protocol, or a record with one for each node`);
     }
     if (isOneProtocol(given)) checkHandlers("protocol", given);
     return given;
-  },
+  }, seesNull),
   /** How many nodes, or their names. Default: the protocol's members, or the names that `protocol` has. */
-  nodes: (given: number | readonly NodeId[] | undefined, { protocol }: Earlier): readonly NodeId[] => {
+  nodes: option.readBy((given: number | readonly NodeId[] | undefined, { protocol }: Earlier): readonly NodeId[] => {
     const own = isOneProtocol(protocol) ? protocol.members : Object.keys(protocol);
     const names = given === undefined ? own : namesOf(given);
     if (names === undefined) {
@@ -175,17 +158,17 @@ const forProtocol = {
       if (names.indexOf(node) !== place) throw new RangeError(`nodes[${place}] is ${node}, which is there already`);
     }
     return names;
-  },
+  }),
   /** Default: the contract card's; a partially synchronous protocol is explored in asynchronous time. */
-  time: (given: Time | undefined, earlier: Earlier): Time => {
+  time: option.readBy((given: Time | undefined, earlier: Earlier): Time => {
     const cards = protocolsOf(earlier).flatMap((protocol) => protocol.contract ?? []);
     const isSynchronous = cards.length > 0 && cards.every((card) => card.time === "synchronous");
     return given === undefined && isSynchronous ? "synchronous" : oneOf("time", "asynchronous", "synchronous")(given);
-  },
+  }),
   /** Default `unordered`. */
-  network: oneOf<Network>("network", "unordered", "ordered", "persistent"),
+  network: option.readBy(oneOf<Network>("network", "unordered", "ordered", "persistent")),
   /** How often what may go wrong. `simulate` and `checkSeeds` take the same. */
-  faults: (given: FaultBounds = {}, { nodes, network }: Earlier): FaultBounds => {
+  faults: option.readBy((given: FaultBounds = {}, { nodes, network }: Earlier): FaultBounds => {
     if (Array.isArray(given)) {
       throw new RangeError(
         "faults is a list of faults at certain times, which only simulate can play; explore needs how many there may be: { crashes: 1 }",
@@ -199,40 +182,43 @@ const forProtocol = {
       );
     }
     return given;
-  },
+  }),
   /** How many timers may fire in one run. What only this bound forbids is not counted against a property. Default: any number. */
-  firings: (given = Infinity): number => {
+  firings: option.readBy((given: number = Infinity): number => {
     checkBound("firings", given);
     return given;
-  },
+  }),
   /** Clients written as scripts, by name, as for `simulate`. Their chance is gone through; they have no time to read. */
-  clients: (given: Scripts = {}, { nodes }: Earlier): Scripts => {
+  clients: option.readBy((given: Scripts = {}, { nodes }: Earlier): Scripts => {
     checkClients(given, nodes);
     return given;
-  },
+  }, seesNull),
   /** Guards (`out.guard`) that are out of force, by name; `save` stands for every save. Default: none. */
-  knockedOut: (given: readonly string[] = []): ReadonlySet<string> => guardNames("knockedOut", given),
+  knockedOut: option.readBy((given: readonly string[] = []): ReadonlySet<string> => guardNames("knockedOut", given)),
   /** Default: the safety and the liveness of the protocol's contract card. */
-  properties: (given: readonly Property[] | undefined, earlier: Earlier): readonly Property[] => {
+  properties: option.readBy((given: readonly Property[] | undefined, earlier: Earlier): readonly Property[] => {
     const cards = protocolsOf(earlier).flatMap((protocol) => protocol.contract ?? []);
     if (given !== undefined) return checkKinds(given);
     return checkKinds([...new Set(cards.flatMap((card) => [...card.safety, ...card.liveness]))]);
-  },
-  within: (given?: (world: World) => boolean): typeof given => checkWithin(given || undefined),
+  }, seesNull),
+  within: option.readBy((given?: (world: World) => boolean): typeof given => checkWithin(given || undefined)),
 };
 
 const forModel = {
-  model: (given: Model): Model => given,
-  properties: (given: readonly ModelProperty<Fields>[] = []): typeof given => checkKinds(given),
-  within: (given?: (state: Fields) => boolean): typeof given => checkWithin(given || undefined),
+  model: option.of<Model>(),
+  properties: option.readBy(
+    (given: readonly ModelProperty<Fields>[] = []): typeof given => checkKinds(given),
+    seesNull,
+  ),
+  within: option.readBy((given?: (state: Fields) => boolean): typeof given => checkWithin(given || undefined)),
 };
 
 /** How the search goes, for protocols and plain models alike. */
-export interface SearchOptions extends Written<typeof forSearch> {}
+export interface SearchOptions extends OptionsOf<typeof forSearch> {}
 
 /** What to explore: a protocol. */
 export interface ExploreOptions<Given extends ProtocolOrProtocols = ProtocolOrProtocols>
-  extends SearchOptions, Written<Omit<typeof forProtocol, "protocol" | "within">> {
+  extends SearchOptions, OptionsOf<Omit<typeof forProtocol, "protocol" | "within">> {
   /** One protocol for all nodes, or one for each: clients, coordinators and traitors are protocols of their own. */
   readonly protocol: Given;
   /** States where this is false are judged, but no steps are taken from them: `world => highestTerm(world) <= 3`. */
@@ -280,10 +266,10 @@ export interface ExploreModelOptions<State extends Fields> extends SearchOptions
 export const protocolOptions = Object.keys({ ...forProtocol, ...forSearch });
 
 /** The options of a search, checked and complete. */
-export type SearchSetting = Read<typeof forSearch>;
+export type SearchSetting = ConfigOf<typeof forSearch>;
 
 /** The options of a protocol's exploration, checked and complete. */
-export interface Setting extends SearchSetting, Read<typeof forProtocol> {
+export interface Setting extends SearchSetting, ConfigOf<typeof forProtocol> {
   /** `nodes` without the clients that are scripts, which come last. */
   readonly members: readonly NodeId[];
   /** By place among `nodes`. */
@@ -291,14 +277,14 @@ export interface Setting extends SearchSetting, Read<typeof forProtocol> {
 }
 
 export function settingOf(options: ExploreOptions): Setting {
-  const found = read({ ...forProtocol, ...forSearch }, options);
+  const found = readOptions({ ...forProtocol, ...forSearch }, options);
   const scripts = Object.entries(found.clients).map(([client, script]) => scripted(client, script));
   const nodes = [...found.nodes, ...Object.keys(found.clients)];
   return { ...found, members: found.nodes, nodes, protocols: [...protocolsOf(found), ...scripts] };
 }
 
-export function modelSettingOf(options: ExploreModelOptions<Fields>): SearchSetting & Read<typeof forModel> {
-  return read({ ...forModel, ...forSearch }, options);
+export function modelSettingOf(options: ExploreModelOptions<Fields>): SearchSetting & ConfigOf<typeof forModel> {
+  return readOptions({ ...forModel, ...forSearch }, options);
 }
 
 function checkWithin<Bound>(given?: Bound): Bound | undefined {

@@ -26,6 +26,7 @@ import type { RunChange } from "./intervention";
 import type { ChangedRun, Difference, NextStep, OtherPart, WhatIfAnswer, WhatIfRequest } from "./messages";
 import { timeAfter } from "./moment";
 import { OptionError } from "../options/errors";
+import { failureOf } from "./rescue";
 
 /** A run that a cell shows, or a future of it. */
 interface Subject extends ShownRun, Changed {
@@ -152,6 +153,7 @@ function futureOf(subject: Subject): ChangedRun {
   // A run that has only just begun has no future of its own.
   const isCompared = !byHand || original.trace.events.at(-1)!.at > partsAt;
   const verdict = changes.length > 0 ? options.verdict?.(run, changes) : undefined;
+  const differences = !byHand ? differencesBetween(original, run) : isCompared ? otherStep(subject, partsAt) : [];
   return {
     kind: "changed",
     player: nameOf(originalName, changes),
@@ -163,11 +165,16 @@ function futureOf(subject: Subject): ChangedRun {
     story,
     partsAt,
     when: timeText(time, byHand ? run.schedule.moves.length : changes.at(-1)!.at),
-    differences: !byHand ? differencesBetween(original, run) : isCompared ? otherStep(subject, partsAt) : [],
+    differences: verdict?.good === false && !failureOf(run) ? differences.map(withoutRelief) : differences,
     ...(verdict ? { verdict: { text: verdict.text, good: verdict.good } } : {}),
     ...(byHand ? { next: nextAfter(run, events.length - 1) } : {}),
     code: codeOf(run) + guardsOf(changes),
   };
+}
+
+/** Below a verdict that the run still fails, a property that holds must not read like a rescue. */
+function withoutRelief(difference: Difference): Difference {
+  return { ...difference, text: difference.text.replace("no longer fails.", "holds, but only for that reason.") };
 }
 
 /** The part that the cell shows, if the change is well within it; else the part around the change. */

@@ -47,12 +47,15 @@ export function despiteCrashes(property: Property): Property {
   return { ...property, holds };
 }
 
-/** The nodes that a rescue must leave running, each with what follows if it does not: `{ dns: "no name is found" }`. */
+/**
+ * The nodes that a rescue must leave running and within reach of the other nodes, each with what follows if it does not:
+ * `{ dns: "no name is found" }`.
+ */
 export interface Witnesses {
   readonly [node: NodeId]: string;
 }
 
-function failureOf(run: Traced): Pick<FailureEvent, "at" | "what"> | undefined {
+export function failureOf(run: Traced): Pick<FailureEvent, "at" | "what"> | undefined {
   const event = run.trace.events.find((one): one is FailureEvent => one.kind === "violation" || one.kind === "fail");
   // The event begins with the property's name, which says the opposite of what has happened.
   const what = isSimulation(run) ? run.violation?.what : undefined;
@@ -68,6 +71,20 @@ function missingWitness({ trace }: Traced, witnesses: Witnesses): Pick<FailureEv
   const kind = condition === "down" ? "crash" : "pause";
   const { at } = trace.events.findLast((event) => event.kind === kind && event.node === node)!;
   return { at, what: `${node} is ${condition}, so ${witnesses[node]!}` };
+}
+
+/** The first witness that, when the run ends, can exchange messages with none of the nodes that are no witnesses. */
+function isolatedWitness({ trace }: Traced, witnesses: Witnesses): Pick<FailureEvent, "at" | "what"> | undefined {
+  const { cuts } = momentAt(trace, Infinity);
+  const others = trace.nodes.filter((node) => !Object.hasOwn(witnesses, node));
+  if (others.length === 0) return undefined;
+  const cutSince = (one: NodeId, other: NodeId): number =>
+    cuts.find(({ links }) => links.some((link) => link.includes(one) && link.includes(other)))?.at ?? Infinity;
+  for (const [node, harm] of Object.entries(witnesses)) {
+    const at = Math.max(...others.map((other) => cutSince(node, other)));
+    if (at < Infinity) return { at, what: `${node} is cut off, so ${harm}` };
+  }
+  return undefined;
 }
 
 const counts = ["no change", "one change", "two changes", "three changes"];
@@ -91,7 +108,7 @@ export function judgeRescue(
   if (stranger !== undefined) throw new OptionError("witness", stranger, `one of ${nodes.join(", ")}`);
   return (changed, { length }) => {
     if (failureOf(original) === undefined) return undefined;
-    const failure = failureOf(changed) ?? missingWitness(changed, witnesses);
+    const failure = failureOf(changed) ?? missingWitness(changed, witnesses) ?? isolatedWitness(changed, witnesses);
     if (failure === undefined) return { text: `Prevented, with ${counts[length] ?? `${length} changes`}`, good: true };
     const when = timeText(time, Math.round(failure.at * 10) / 10);
     return { text: `It still fails, at ${when}: ${failure.what}`, good: false };

@@ -3,13 +3,25 @@
  * from the clients' history. No property and nothing of the verdict is used: the run goes on unwatched to its end.
  */
 import { snapshots } from "../../lib/trace/replay";
-import type { RaftSaved, RaftState, Run } from "distlab";
+import type { Fault, RaftSaved, RaftState, Run } from "distlab";
 
 /** Whether a node can still do anything at the end. */
 function isThere({ states, trace }: Run, node: string): boolean {
   const count = (kind: string): number =>
     trace.events.filter((event) => event.kind === kind && "node" in event && event.node === node).length;
   return states[node] !== null && count("pause") <= count("resume");
+}
+
+/** Whether a node is there, and no fault keeps it for ever from an exchange with at least one other node. */
+function isReachable(run: Run, node: string): boolean {
+  const separates = (fault: Fault, other: string): boolean => {
+    if ((fault.kind !== "cut" && fault.kind !== "partition") || fault.healAtMs !== undefined) return false;
+    if (fault.kind === "partition") return fault.groups.some((group) => group.includes(node) !== group.includes(other));
+    const leads = (from: string, to: string): boolean => fault.from.includes(from) && fault.to.includes(to);
+    return leads(node, other) || leads(other, node);
+  };
+  const isOpen = (other: string): boolean => !(run.options.faults ?? []).some((fault) => separates(fault, other));
+  return isThere(run, node) && run.nodes.some((other) => other !== node && isOpen(other));
 }
 
 const everSaved = <Saved>({ trace }: Run, node: string): readonly Saved[] =>
@@ -62,16 +74,16 @@ const attacks = (run: Run, general: string): boolean =>
 /** By the failure's id: true where the harm is done, or the node that was to be spared is gone. */
 export const takesPlace: Readonly<Record<string, (run: Run) => boolean>> = {
   dynamodb: (run) =>
-    !isThere(run, "dns") ||
+    !isReachable(run, "dns") ||
     everSaved<{ inForce: number; oldest: number }>(run, "dns").some(({ inForce, oldest }) => inForce < oldest),
   lock(run) {
     const tokens = everSaved<{ writes: { token: number }[] }>(run, "storage").map(({ writes }) => writes.at(-1)!.token);
-    return !isThere(run, "storage") || tokens.some((token, at) => token < Math.max(...tokens.slice(0, at)));
+    return !isReachable(run, "storage") || tokens.some((token, at) => token < Math.max(...tokens.slice(0, at)));
   },
-  "stale-read": (run) => !isThere(run, "Ann") || readsAnOldValue(run),
-  github: (run) => !isThere(run, "office") || losesAnOrder(run),
-  redis: (run) => !isThere(run, "Ann") || losesAnOrder(run),
-  kafka: (run) => !isThere(run, "Ann") || losesAnOrder(run),
+  "stale-read": (run) => !isReachable(run, "Ann") || readsAnOldValue(run),
+  github: (run) => !isReachable(run, "office") || losesAnOrder(run),
+  redis: (run) => !isReachable(run, "Ann") || losesAnOrder(run),
+  kafka: (run) => !isReachable(run, "Ann") || losesAnOrder(run),
   "figure-eight": losesAnEntry,
   members: losesAnEntry,
   traitor: (run) => !isThere(run, "A") || !attacks(run, "B"),
@@ -79,6 +91,7 @@ export const takesPlace: Readonly<Record<string, (run: Run) => boolean>> = {
     const records = run.nodes.flatMap((node) => everSaved(run, node).map((saved) => fieldOf(saved, "record")));
     return records.includes("commit") && records.includes("abort");
   },
-  cloudflare: (run) => !isThere(run, "B") || everSaved<RaftSaved>(run, "B").some(({ currentTerm }) => currentTerm > 3),
+  cloudflare: (run) =>
+    !isReachable(run, "B") || everSaved<RaftSaved>(run, "B").some(({ currentTerm }) => currentTerm > 3),
   "two-generals": (run) => !isThere(run, "A") || !isThere(run, "B") || attacks(run, "A") !== attacks(run, "B"),
 };

@@ -11,6 +11,7 @@ import type { PlayerOptions, Run } from "distlab";
 import { failuresIn } from "../../app/course/failures";
 import { readNotebook } from "../../app/notebook/notebook";
 import { offeredChanges, withChanges } from "../../lib/what-if/changes";
+import { answerRequest } from "../../lib/what-if/requests";
 import type { RunChange } from "../../lib/what-if/intervention";
 import { takesPlace } from "./failure-oracles";
 
@@ -109,6 +110,8 @@ test.each([
   ["kafka", "Ann crashes", /^It still fails, at 450 ms: acknowledged but lost: "order 2", "order 3"$/],
   ["dynamodb", "dns crashes", /^It still fails, at 139.1 ms: dns is down, so nobody can look up the database$/],
   ["lock", "storage pauses", /^It still fails, at 206 ms: storage is paused, so nobody can read the data$/],
+  ["dynamodb", "dns is cut off", /^It still fails, at 139.1 ms: dns is cut off, so nobody can look up the database$/],
+  ["lock", "storage is cut off", /^It still fails, at 206 ms: storage is cut off, so nobody can read the data$/],
   ["traitor", "A crashes", /^It still fails, at 1000 ms: A ordered attack, but B will retreat$/],
 ])("%s: it is no rescue that %s", (id, words, verdict) => {
   expect(openings.get(id)!.told(words)?.text).toMatch(verdict);
@@ -124,4 +127,21 @@ test("the disks would tell if a verdict forgot what a crashed server had committ
   const { options } = openings.get("figure-eight")!.told("A crashes")!.changed;
   expect(distlab.simulate({ ...options, properties: distlab.safetyOf(options) }).violation).toBeUndefined();
   expect(takesPlace["figure-eight"]!(distlab.simulate({ ...options, properties: [] }))).toBe(true);
+});
+
+test("below the verdict on a witness that is cut off, no sentence says that the property no longer fails", () => {
+  const { run, options } = shown.get("dynamodb-run")!;
+  const html = distlab.player(run, options).toMimeBundle()["text/html"] as string;
+  const player = /data-distlab-player="(\w+)"/.exec(html)![1]!;
+  const cut = {
+    at: 139.1,
+    kind: "cut",
+    from: ["dns"],
+    to: ["planner", "enactor1", "enactor2"],
+    bothWays: true,
+  } as const;
+  expect(answerRequest({ player, event: 0, changes: [cut], show: true })).toMatchObject({
+    verdict: { good: false },
+    differences: [{ text: expect.stringContaining("holds, but only for that reason") }],
+  });
 });

@@ -99,6 +99,12 @@ export class WithMembership extends WithSnapshots {
     else super.electionTimeout();
   }
 
+  /** Only the votes of members count, and a candidate itself may be none. */
+  override votes(): number {
+    const { members, votesGranted } = this.state;
+    return votesGranted.filter((voter) => members.includes(voter)).length;
+  }
+
   override isAlone(): boolean {
     return super.isAlone() && this.state.members[0] === this.state.self;
   }

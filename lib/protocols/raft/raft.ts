@@ -144,12 +144,14 @@ export abstract class Election {
     if (isCurrent && state.role === "candidate" && reply.voteGranted) this.countVote(voter);
   }
 
-  /** Only the votes of members count. Where members change, even the candidate itself may be none. */
   countVote(voter: NodeId): void {
     const { votesGranted } = this.state;
-    const members = this.members();
     if (this.out.guard("counts each voter once", !votesGranted.includes(voter))) votesGranted.push(voter);
-    if (votesGranted.filter((name) => members.includes(name)).length > members.length / 2) this.becomeLeader();
+    if (this.votes() > this.members().length / 2) this.becomeLeader();
+  }
+
+  votes(): number {
+    return this.state.votesGranted.length;
   }
 
   becomeLeader(): void {

@@ -84,8 +84,8 @@ export function oralMessages(given: OralMessagesOptions = {}): OralMessages {
     onMessage(state, report, from, out) {
       // A report is believed to come from whoever the link says it comes from: that much oral messages give.
       if (report.path.at(-1) !== from || report.path.includes(state.self)) return;
-      // Only the first report counts. If a second one were passed on too, the two could arrive in either order.
-      if (Object.hasOwn(state.heard, report.path.join(">"))) return;
+      // The first order counts. If another one were passed on too, the two could arrive in either order.
+      if ((ownField(state.heard, report.path.join(">")) ?? report.order) !== report.order) return;
       state.heard[report.path.join(">")] = report.order;
       if (report.path.length <= traitorsTolerated) tell(state, report.path, report.order, out);
     },

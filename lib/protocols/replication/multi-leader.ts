@@ -198,8 +198,10 @@ function request(
   }
   // A late copy is no new write: it would bring back a value that its client has overwritten since.
   const latest = ownField(state.latest, client) ?? -Infinity;
-  if (serial === latest) out.send(client, { kind: "Reply", serial, result: null });
-  if (serial <= latest) return;
+  if (!out.guard("applies each request once", serial > latest)) {
+    if (serial === latest) out.send(client, { kind: "Reply", serial, result: null });
+    return;
+  }
   state.latest = { ...state.latest, [client]: serial };
   state.clock += 1;
   const tag = { clock: state.clock, writer: state.self };

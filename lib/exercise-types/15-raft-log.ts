@@ -57,3 +57,9 @@ export interface FigureEight {
   /** What happens, in order. */
   readonly schedule: readonly Move[];
 }
+
+/** An answer to `15-raft-log/late-refusal`. */
+export interface LateRefusal {
+  /** What happens, in order. */
+  readonly schedule: readonly Move[];
+}

@@ -10,7 +10,13 @@ import type {
 import type { ExactlyOnceEffect, FindDisagreement, IdempotentReceiver, Predicted } from "./05-two-generals";
 import type { HashRingAnswer, JumpInverted, Rebalance } from "./09-sharding";
 import type { FollowerRules, RequestVoteAnswer, TwoLeaders } from "./14-raft-election";
-import type { AdvanceCommitAnswer, AppendEntriesAnswer, FigureEight, RaftKeyValueAnswer } from "./15-raft-log";
+import type {
+  AdvanceCommitAnswer,
+  AppendEntriesAnswer,
+  FigureEight,
+  LateRefusal,
+  RaftKeyValueAnswer,
+} from "./15-raft-log";
 import type { AcceptorRules, ForgetfulAcceptor, LearnerRule, MultiPaxosLog, ProposerRule } from "./13-paxos";
 import type { ApRegister, CpRegister, StaleRead } from "./10-cap";
 import type {
@@ -87,6 +93,7 @@ export interface Answers {
   "15-raft-log/advance-commit": AdvanceCommitAnswer;
   "15-raft-log/raft-key-value": RaftKeyValueAnswer;
   "15-raft-log/figure-eight": FigureEight;
+  "15-raft-log/late-refusal": LateRefusal;
   "13-paxos/acceptor": AcceptorRules;
   "13-paxos/proposer": ProposerRule;
   "13-paxos/learner": LearnerRule;

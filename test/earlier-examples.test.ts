@@ -13,6 +13,7 @@ describe.each(keptPrograms)("of $release", ({ library, guides }) => {
   });
 
   test.each(guides.filter(({ code }) => !code.includes("export default")))("$path: $code", async ({ code }) => {
-    await expect(runExample(code.replace(/^import .*$/gm, ""))).resolves.toEqual([]);
+    const results = await runExample(code.replace(/^import .*$/gm, ""));
+    for (const [actual, expected] of results) expect(actual).toEqual(expected);
   });
 });

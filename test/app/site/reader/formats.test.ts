@@ -1,6 +1,7 @@
 /** What earlier releases have stored in a browser, and the file that they saved, opens whole. */
 import { beforeEach, expect, test } from "vitest";
-import work from "../../../formats/2/distlab-work.json";
+import second from "../../../formats/2/distlab-work.json";
+import third from "../../../formats/3/distlab-work.json";
 import { newReader, publish } from "./browser";
 import { keepFiles } from "./databases";
 
@@ -22,14 +23,16 @@ beforeEach(() => {
 });
 
 test.each([
-  ["a browser of format 2", () => keepFiles({ files: work.files }), false],
-  ["a file of format 2", () => keepFiles(), true],
+  ["a browser of format 2", () => keepFiles({ files: second.files }), null],
+  ["a file of format 2", () => keepFiles(), second],
+  ["a browser of format 3", () => keepFiles({ files: third.files }), null],
+  ["a file of format 3", () => keepFiles(), third],
 ])(
   "%s: answers, earlier versions, points, chapters, notebooks, progress and predictions",
-  async (_what, open, load) => {
+  async (_what, open, work) => {
     open();
     const reader = await newReader();
-    if (load) expect((await reader.bringIn(JSON.stringify(work))).damaged).toEqual([]);
+    if (work) expect((await reader.bringIn(JSON.stringify(work))).damaged).toEqual([]);
     const file = await reader.loadExercise(id);
     expect(file).toMatchObject({ content: "export const second = 2;\n", pristine: false, keptCount: 1 });
     expect((await reader.keptTexts(id)).map(({ content }) => content)).toEqual(["export const first = 1;\n"]);

@@ -1,0 +1,78 @@
+/**
+ * Schedules and links to runs that format 3 has stored still play, and go as they went. They count messages and effects,
+ * so a rule that sends one message more or fewer can break them. The samples were made by that release's code.
+ */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import * as distlab from "distlab";
+import type { AnyProtocol, Data, PlayerOptions, Run, Schedule } from "distlab";
+import { transformSync } from "esbuild";
+import { expect, test } from "vitest";
+import { readNotebook } from "../app/notebook/notebook";
+import { checksumOf, readLink } from "../app/page/model/link";
+import { linkIn } from "../app/page/model/link-address";
+import { textsOf } from "../app/page/model/sent-cells";
+import { snapshots } from "../lib/trace/replay";
+import { answerRequest } from "../lib/what-if";
+
+const read = (path: string): unknown => JSON.parse(readFileSync(join(import.meta.dirname, path), "utf8"));
+
+interface StoredSchedule {
+  readonly name: string;
+  /** An expression that makes the protocol. */
+  readonly protocol: string;
+  /** The run shows a fault that these guards now prevent. */
+  readonly without?: readonly string[];
+  readonly schedule: Schedule;
+  /** What each client was told, in order, and how each node was shown in the end. */
+  readonly returned: Data;
+  readonly views: Data;
+}
+
+/** Runs code that sees all of the library, with these names replaced. */
+function evaluate(code: string, replaced: object = {}): unknown {
+  const scope = { ...distlab, ...replaced };
+  return new Function("require", "module", ...Object.keys(scope), `{${code}}`)(
+    () => scope,
+    {},
+    ...Object.values(scope),
+  );
+}
+
+function weakened(nodes: object, guards: readonly string[]): { readonly [node: string]: AnyProtocol } {
+  return Object.fromEntries(Object.entries(nodes).map(([node, one]) => [node, distlab.withoutGuards(one, guards)]));
+}
+
+test.each(read("formats/3/schedules.json") as StoredSchedule[])("the schedule of $name", (stored) => {
+  const made = evaluate(`return ${stored.protocol}`) as AnyProtocol;
+  const protocol = stored.without ? weakened(made, stored.without) : made;
+  const run = distlab.playSchedule({ protocol, properties: [] }, stored.schedule);
+  const returned = run.trace.events.flatMap((event) => (event.kind === "complete" ? [[event.node, event.result]] : []));
+  const views = snapshots(run).map(({ node, state }) => [node, state && run.protocols[node]!.view!(state)]);
+  expect([returned, Object.fromEntries(views)]).toEqual([stored.returned, stored.views]);
+});
+
+/** The name of the player that these cells show. */
+function playerOf(sources: readonly string[]): string {
+  let html = "";
+  const player = (run: Run, options?: PlayerOptions): void => {
+    html = distlab.player(run, options).toMimeBundle()["text/html"] as string;
+  };
+  evaluate(transformSync(sources.join("\n"), { loader: "ts", format: "cjs" }).code, { player, show() {} });
+  return /data-distlab-player="(\w+)"/.exec(html)![1]!;
+}
+
+/** `chapter` is null where the link brings code of the sender's own. */
+const links = read("formats/3/links.json") as { name: string; chapter: string | null; link: string }[];
+
+/** Its copy was written as a second write, which was a fault. It opens, and the page says that the run differs. */
+const repaired = /^multi-leader: Request from Ben to B is duplicated/;
+
+test.each(links)("the link to $name", async ({ name, chapter, link }) => {
+  const course = chapter === null ? null : readNotebook(read(`../notebooks/${chapter}.ipynb`));
+  const { cells, run, isWhole } = await readLink(linkIn(link)!, (id) => textsOf(course, id));
+  const player = playerOf(cells.map(({ source }) => source));
+  const future = answerRequest({ player, event: 0, changes: run!.changes, show: true });
+  const isSame = future.kind === "changed" ? checksumOf(future) === run!.checksum : future;
+  expect([isWhole, isSame]).toEqual([true, !repaired.test(name)]);
+});

@@ -75,7 +75,7 @@ export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOpt
     const { best, isMinimal } = reduction;
     const isAsKept = kept !== undefined && best === failing;
     const schedule = isAsKept ? keptPart(kept, best.lines.length) : scheduleOf(participants, best);
-    const shrunk = new ScheduledRun(participants, schedule, originOf(participants));
+    const shrunk = new ScheduledRun(participants, schedule, originOf(participants), "states");
     const from = run ? eventCount(run.trace) : failing.lines.length;
     const shrinking = { from: Math.max(from, shrunk.size), to: shrunk.size, tries: work.tries, isMinimal };
     return new ShrunkFailure({ wrong: best.wrong, run: shrunk, schedule, shrinking, suspects });
@@ -150,7 +150,7 @@ function stallFailure(
   const participants = untimed(setting.participants);
   const before = lines.map(({ move, atMs = 0 }) => ({ ...move, atMs }));
   const whole = { ...start, moves: [...before, ...found.moves] };
-  const run = new ScheduledRun(participants, whole, originOf(participants));
+  const run = new ScheduledRun(participants, whole, originOf(participants), "states");
   const { sentence, lines: ending } = explainStall(participants, whole, found, setting.stall.withinMs);
   const to = eventCount({ ...run.trace, events: run.trace.events.slice(0, run.steps[before.length]?.firstEvent) });
   const shrinking = { from: from ?? to, to, tries: work.tries, isMinimal: calm !== undefined && !work.isSpent };

@@ -9,7 +9,7 @@ import { ScheduleReplayer } from "./replayer";
 import type { Participants, Wrong } from "./participants";
 import type { Transcript } from "./transcript";
 import { numberedLines, Teller } from "./teller";
-import type { ToldStep } from "./teller";
+import type { Detail, ToldStep } from "./teller";
 
 /** A run by an exact schedule. */
 export class ScheduledRun implements Traced {
@@ -31,9 +31,9 @@ export class ScheduledRun implements Traced {
   readonly #participants: Participants;
   readonly #steps: readonly ToldStep[];
 
-  constructor(participants: Participants, schedule: Schedule, origin: string) {
+  constructor(participants: Participants, schedule: Schedule, origin: string, detail: Detail = "views") {
     this.#participants = participants;
-    const teller = new Teller(participants, schedule);
+    const teller = new Teller(participants, schedule, detail);
     const { replay } = teller;
     const told = schedule.moves.map((move, index) => {
       const step = teller.play(move);

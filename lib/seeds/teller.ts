@@ -1,4 +1,4 @@
-/** Plays a schedule and tells each move by what it changes: in the node's view, and on its disk. */
+/** Plays a schedule and tells each move by what it changes: in the node's view or state, and on its disk. */
 import { ownField, sameData } from "../model/data";
 import type { Data, NodeId, NodeView } from "../protocol";
 import { kindOf } from "../step";
@@ -30,20 +30,26 @@ const sentWidth = 100;
 /** A save up to this width is written whole. */
 const saveWidth = 60;
 /** So many characters of a step's changes are told. */
-const changesWidth = 400;
+const changesWidth = 450;
 /** What a crash cuts off is found by playing up to it once more, in runs of at most so many moves. */
 const replayedMax = 200;
+
+/** What a step's changes are read from: the node's view, or also its state and its timers. */
+export type Detail = "views" | "states";
 
 export class Teller {
   readonly replay: ScheduleReplayer;
   /** What each node showed last; it stays while the node is down. */
   readonly views = new Map<NodeId, NodeView>();
+  /** Each node's state, likewise; only where states are told. */
+  readonly states = new Map<NodeId, Data>();
   private readonly cutOff: ReadonlyMap<number, readonly TraceEvent[]>;
   private readonly arrived = new Set<number>();
 
   constructor(
     private readonly participants: Participants,
     schedule: Schedule,
+    private readonly detail: Detail,
   ) {
     this.cutOff = uncutSteps(participants, schedule);
     this.replay = new ScheduleReplayer(participants, schedule);
@@ -58,15 +64,14 @@ export class Teller {
     const from = replay.events.length;
     const remark = this.remarkOn(move);
     const disk = replay.world.saved(node);
+    const timers = replay.timersOf(node);
     if (!replay.play(move)) return undefined;
     const events = replay.events.slice(from);
     const saved = new Set<string>();
     const wording = wordingFrom(disk, saved);
     const { event, effects: told } = tellMove(events, wording);
     const effects = withLost(told, events, this.cutOff.get(replay.now - 1), wording);
-    const all = this.look(node).filter((change) => !saved.has(change));
-    const isClient = replay.history.some(({ client }) => client === node);
-    const changes = isClient && !ownField(this.participants.protocols, node)?.view ? [] : some(all);
+    const changes = [...some(this.look(node).filter((change) => !saved.has(change))), ...this.timersOf(move, timers)];
     const found = move.kind === "restart" && disk !== null ? ` with ${briefData(disk, receivedWidth)}` : "";
     const heading = `${event}${remark}${found}`;
     return { event, heading, changes, effects, line: [heading, ...changes, ...effects].join(", "), firstEvent: from };
@@ -84,34 +89,62 @@ export class Teller {
     return ` (${isCopy ? "again, " : ""}sent ${sent.sentAt === 0 ? "at the start" : `in step ${sent.sentAt}`})`;
   }
 
-  /** Notes the node's view, and returns what is new in it. */
-  private look(node: NodeId): readonly string[] {
-    const view = this.viewNow(node);
-    if (!view) return [];
-    const before = this.views.get(node);
-    this.views.set(node, view);
-    if (!before) return [];
-    const { role, fields = {}, decided } = view;
-    const isDecision = decided !== undefined && !sameData(decided, before.decided ?? null);
+  /** Whether the node only calls the others: its protocol has begun an operation, and is not everybody's. */
+  isClient(node: NodeId): boolean {
+    const { protocols } = this.participants;
+    const name = ownField(protocols, node)?.name;
+    const calls = this.replay.history.some(({ client }) => ownField(protocols, client)?.name === name);
+    return name === undefined || (calls && Object.values(protocols).some((other) => other.name !== name));
+  }
+
+  /** The timers that begin or cease to run. That one is set again is too common to be told. */
+  private timersOf(move: Move, before: readonly string[]): readonly string[] {
+    const node = nodeOf(move);
+    if (this.detail === "views" || !this.replay.isUp(node) || this.isClient(node)) return [];
+    const after = this.replay.timersOf(node);
+    const isFiring = (timer: string): boolean => move.kind === "timer" && move.timer === timer;
     return [
-      ...(role !== undefined && role !== before.role ? [`becomes ${role}`] : []),
-      ...differences(before.fields ?? {}, fields),
-      ...(isDecision ? [`decides ${briefData(decided, sentWidth)}`] : []),
+      ...before.filter((timer) => !after.includes(timer) && !isFiring(timer)).map((timer) => `cancels timer ${timer}`),
+      ...after.filter((timer) => !before.includes(timer)).map((timer) => `sets timer ${timer}`),
+      ...(before.length > 0 && after.length === 0 ? ["has no timer left"] : []),
     ];
   }
 
-  private viewNow(node: NodeId): NodeView | undefined {
-    const { replay } = this;
+  /** Notes the node's view and state, and returns what is new in them. */
+  private look(node: NodeId): readonly string[] {
+    const { replay, views, states } = this;
     const protocol = ownField(this.participants.protocols, node);
-    if (!protocol || !replay.isUp(node) || replay.wrong?.kind === "fail") return undefined;
-    try {
-      // A view may share its parts with the state, which the next step changes.
-      return JSON.parse(JSON.stringify(viewOf(protocol, replay.world.state(node)))) as NodeView;
-    } catch {
-      // A view is no part of a protocol's behaviour: a run is told without one that fails.
-      return undefined;
-    }
+    if (!protocol || !replay.isUp(node) || replay.wrong?.kind === "fail") return [];
+    const [viewBefore, stateBefore] = [views.get(node), states.get(node)];
+    const view = copyOf(() => viewOf(protocol, replay.world.state(node)));
+    const state = this.detail === "states" && protocol.view ? copyOf(() => replay.world.state(node)) : undefined;
+    if (view) views.set(node, view);
+    if (state !== undefined) states.set(node, state);
+    const inView = view && viewBefore ? viewChanges(viewBefore, view) : [];
+    if (this.isClient(node)) return protocol.view ? inView : [];
+    const inState = state === undefined || stateBefore === undefined ? [] : differences(stateBefore, state);
+    // What the view says already is not said again.
+    const isRole = (change: string): boolean => inView.includes(change.replace(/^role .* → /, "becomes "));
+    return [...inView, ...inState.filter((change) => !inView.includes(change) && !isRole(change))];
   }
+}
+
+/** A view may share its parts with the state, which the next step changes. A run is told without a view that fails. */
+function copyOf<Value>(read: () => Value): Value | undefined {
+  try {
+    return JSON.parse(JSON.stringify(read())) as Value;
+  } catch {
+    return undefined;
+  }
+}
+
+function viewChanges(before: NodeView, { role, fields = {}, decided }: NodeView): readonly string[] {
+  const isDecision = decided !== undefined && !sameData(decided, before.decided ?? null);
+  return [
+    ...(role !== undefined && role !== before.role ? [`becomes ${role}`] : []),
+    ...differences(before.fields ?? {}, fields),
+    ...(isDecision ? [`decides ${briefData(decided, sentWidth)}`] : []),
+  ];
 }
 
 /** @param told gets the differences that saves show */
@@ -132,9 +165,12 @@ function wordingFrom(disk: Data, told: Set<string>): Wording {
 }
 
 function some(changes: readonly string[]): readonly string[] {
+  // The shortest are kept: a number that changes says more than a list.
   let width = 0;
-  const shown = changes.filter((change, place) => (width += change.length) <= changesWidth || place === 0);
-  return shown.length < changes.length ? [...shown, `${changes.length - shown.length} more changes`] : shown;
+  const byLength = changes.toSorted((one, other) => one.length - other.length);
+  const fitting = new Set(byLength.filter((change, place) => (width += change.length) <= changesWidth || place === 0));
+  const shown = changes.filter((change) => fitting.has(change));
+  return shown.length < changes.length ? [...shown, `${changes.length - shown.length} more`] : shown;
 }
 
 /** By the move's index, the events that each step with a crash in it would have had without. */

@@ -32,8 +32,8 @@ export function briefMessage(message: Data, width: number): string {
 
 /** A list grows at its end, so its last item says most. */
 function briefList(items: readonly Data[], width: number): string {
-  if (width < 36) return `[${items.length} ${items.length === 1 ? "item" : "items"}]`;
-  if (items.length * 36 <= width || items.length === 1) {
+  if (width < 28) return `[${items.length} ${items.length === 1 ? "item" : "items"}]`;
+  if (items.length * 28 <= width || items.length === 1) {
     return `[${items.map((item) => briefData(item, width / items.length - 2)).join(", ")}]`;
   }
   return `[… ${items.length - 1} more, ${briefData(items.at(-1)!, width - 14)}]`;

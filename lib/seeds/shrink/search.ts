@@ -223,7 +223,7 @@ const linesIn = (plan: readonly Planned[]): readonly Line[] => plan.filter((line
 /** For how many moves the search goes on without finding a smaller run. */
 function patienceFor(length: number): number {
   const over = Math.max(0, length - 5);
-  return 30 * over * over * over;
+  return Math.min(100_000, 30 * over * over * over);
 }
 
 /** What kind of move it is, and where; then each fault within it. */

@@ -18,6 +18,8 @@ import type { StallOptions } from "./stall";
 export interface Calm {
   /** When it begins. */
   readonly fromMs: Millis;
+  /** Within what time the timers fire that are overdue by then. */
+  readonly overdueMs: Millis;
   /** What its latencies and timers are drawn from. */
   readonly seed: number;
   /** Nodes that do not restart, and links that stay cut: they were so to the end of the first run. */
@@ -43,7 +45,7 @@ export function playCalm(trial: Trial, calm: Calm, stall: StallOptions, network:
   if (replay.wrong) return undefined;
   const goal = goalOf(stall, replay);
   const times = [0, ...played.map(({ atMs = 0 }) => atMs)];
-  const agenda = new Agenda(replay, deadlinesOf(calm, stall, network), times);
+  const agenda = new Agenda(replay, deadlinesOf(calm, network), times);
   const clocks = new Clocks();
   for (const { move, atMs = 0 } of played) clocks.note(nodeOf(move), move, atMs);
   const moves: Move[] = [];
@@ -67,7 +69,7 @@ export function playCalm(trial: Trial, calm: Calm, stall: StallOptions, network:
   return undefined;
 }
 
-function deadlinesOf({ fromMs, seed, idle }: Calm, { withinMs }: StallOptions, network: NetworkOptions): Deadlines {
+function deadlinesOf({ fromMs, overdueMs, seed, idle }: Calm, network: NetworkOptions): Deadlines {
   const [latencies, timers] = [createRandom(seed, "calm latencies"), createRandom(seed, "calm timers")];
   return {
     ofMessage({ from, to }, sentMs) {
@@ -79,7 +81,7 @@ function deadlinesOf({ fromMs, seed, idle }: Calm, { withinMs }: StallOptions, n
       if (idle.includes(node)) return Infinity;
       const dueMs = setMs + timers.between(minMs, maxMs);
       // Those that are overdue fire soon, but not all at once.
-      return dueMs >= fromMs ? dueMs : fromMs + timers.between(0, Math.min(maxMs, withinMs / 20));
+      return dueMs >= fromMs ? dueMs : fromMs + timers.between(0, Math.min(maxMs, overdueMs));
     },
   };
 }

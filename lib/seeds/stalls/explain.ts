@@ -1,5 +1,5 @@
 /** Why nothing more happens: which timer never fires, which exchange repeats without effect, and where each node is. */
-import type { Millis, NodeId, NodeView } from "../../protocol";
+import type { Millis, NodeId } from "../../protocol";
 import { kindOf } from "../../step";
 import { briefData } from "../../trace/brief";
 import type { Participants } from "../participants";
@@ -18,16 +18,17 @@ interface CalmStep {
   readonly cause: string;
   /** The kinds of messages that it sends. */
   readonly sends: readonly string[];
-  /** Steps of one shape have the same node and cause, and send the same kinds of messages. */
+  /** Steps of one shape begin and end in the same roles, and take and send the same kinds of messages, at any node. */
   readonly shape: string;
   /** The timers that were running, and that it set again. */
   readonly resets: readonly string[];
   readonly isFromLeader: boolean;
+  readonly isAtClient: boolean;
 }
 
 /** So many steps that happen once are told, and so many that repeat. */
 const singleMax = 14;
-const repeatedMax = 10;
+const repeatedMax = 8;
 /** What happens so often repeats. */
 const oftenMin = 4;
 const leaders = new Set(["leader", "coordinator", "primary", "master", "sequencer"]);
@@ -42,20 +43,23 @@ export function explainStall(
   stall: Stall,
   withinMs: Millis,
 ): { readonly sentence: string; readonly lines: readonly string[] } {
-  const teller = new Teller(participants, schedule);
+  const teller = new Teller(participants, schedule, "states");
+  const timed = participants.nodes.filter((node) => teller.replay.timersOf(node).length > 0);
   const steps = schedule.moves.map((move, index) => stepOf(teller, move, index + 1)).slice(stall.lines.length);
   const handled = steps.filter(({ move }) => move.kind !== "drop");
   const shapes = groupsOf(handled, ({ shape }) => shape);
-  const repeated = shapes.filter((group) => group.length >= oftenMin);
-  const single = shapes.filter((group) => group.length < oftenMin).flat();
-  const starved = starvedTimers(handled);
-  const cause = starved[0] ?? repetition(repeated) ?? silence(teller, handled.at(-1)?.number ?? stall.lines.length);
+  const halfway = (stall.lines.length + schedule.moves.length) / 2;
+  const repeated = shapes.filter((group) => group.length >= oftenMin && group.at(-1)!.number > halfway);
+  // What repeats often changes something only the first time.
+  const single = shapes.flatMap((group) => (!repeated.includes(group) ? group : group.slice(0, 1).filter(isNews)));
+  const causes = [...starvedTimers(handled), ...(repeated.length > 0 ? withoutTimers(teller, timed) : [])];
+  const cause = causes[0] ?? repetition(repeated) ?? silence(teller, handled.at(-1)?.number ?? stall.lines.length);
   const digits = String(schedule.moves.length).length;
   const lines = [
     ...wrapped(calmText(stall), "  ", "  "),
     ...singleLines(single, digits),
     ...repeatedLines(repeated, digits),
-    ...starved.slice(1).flatMap((text) => wrapped(`${text}.`, "  ")),
+    ...causes.slice(1).flatMap((text) => wrapped(`${text}.`, "  ")),
     ...endLines(teller),
   ];
   return { sentence: `${stall.missing} for ${duration(withinMs)}: ${cause}`, lines };
@@ -68,19 +72,17 @@ function stepOf(teller: Teller, move: Move, number: number): CalmStep {
   const from = replay.events.length;
   const sent = "nth" in move ? replay.inFlight.find(move) : undefined;
   const isFromLeader = sent !== undefined && leaders.has(views.get(sent.from)?.role ?? "");
+  const role = views.get(node)?.role;
   const told = teller.play(move)!;
-  const cause = sent
-    ? `${kindOf(sent.message)} from ${sent.from}`
-    : move.kind === "timer"
-      ? `its timer ${move.timer}`
-      : move.kind;
+  const input = move.kind === "timer" ? `its timer ${move.timer}` : sent ? kindOf(sent.message) : move.kind;
+  const cause = sent ? `${input} from ${sent.from}` : input;
   const kinds = replay.events.slice(from).flatMap((one) => (one.kind === "send" ? [kindOf(one.message)] : []));
   const sends = [...new Set(kinds)];
   const resets = [...replay.setTimersOf(node)]
     .filter(([timer, set]) => before.has(timer) && before.get(timer) !== set)
     .map(([timer]) => timer);
-  const shape = JSON.stringify([node, cause, sends]);
-  return { number, move, told, cause, sends, shape, resets, isFromLeader };
+  const shape = JSON.stringify([role, views.get(node)?.role, input, sends, move.kind === "restart" && node]);
+  return { number, move, told, cause, sends, shape, resets, isFromLeader, isAtClient: teller.isClient(node) };
 }
 
 function groupsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly (readonly Item[])[] {
@@ -110,14 +112,30 @@ function starvedTimers(steps: readonly CalmStep[]): readonly string[] {
     });
 }
 
-/** The message that arrives most often in vain; one that says the same each time comes first. */
+/** Nodes that began with a timer and have none now: they do nothing unless a message comes. */
+function withoutTimers(teller: Teller, timed: readonly NodeId[]): readonly string[] {
+  const { replay } = teller;
+  const idle = timed.filter(
+    (node) => replay.isUp(node) && !teller.isClient(node) && replay.timersOf(node).length === 0,
+  );
+  return idle.length === 0 ? [] : [`no timer is set any more at ${idle.join(" and ")}`];
+}
+
+/** The most common steps; those of clients last, because a client that waits always repeats itself. */
+function commonestFirst(repeated: readonly (readonly CalmStep[])[]): readonly (readonly CalmStep[])[] {
+  const isAtClient = (group: readonly CalmStep[]): number => Number(group.at(-1)!.isAtClient);
+  return repeated.toSorted((one, other) => isAtClient(one) - isAtClient(other) || other.length - one.length);
+}
+
+/** The exchange that takes place most often in vain. */
 function repetition(repeated: readonly (readonly CalmStep[])[]): string | undefined {
-  const arrivals = repeated.filter((group) => group[0]!.move.kind === "deliver");
-  const [most] = (arrivals.length > 0 ? arrivals : repeated).toSorted((one, other) => other.length - one.length);
+  const sorted = commonestFirst(repeated);
+  const most = sorted.find(([step]) => step!.move.kind === "deliver" && step!.sends.length > 0) ?? sorted[0];
   if (!most) return undefined;
-  const { move, cause, sends } = most[0]!;
-  const step = move.kind === "deliver" ? `receives ${cause}` : `handles ${cause}`;
-  return `the same steps repeat (${nodeOf(move)} ${step}${sends.length > 0 ? ` and sends ${sends.join(" and ")},` : ""} ${most.length} times)`;
+  const { move, cause, sends } = most.at(-1)!;
+  const times = most.filter((step) => step.cause === cause && nodeOf(step.move) === nodeOf(move)).length;
+  const answer = sends.length > 0 ? ` and sends ${sends.join(" and ")}` : "";
+  return `the same steps repeat (${times} times, ${nodeOf(move)} handles ${cause}${answer})`;
 }
 
 function silence({ replay }: Teller, last: number): string {
@@ -129,35 +147,36 @@ function calmText({ calm, lines }: Stall): string {
   if (!calm) return "Here the faults end.";
   const cut = calm.cut.map(([from, to]) => `${from}→${to}`);
   const lasting = cut.length > 0 ? ` Only these links stay cut: ${briefData(cut, 200).replaceAll('"', "")}.` : "";
-  return `${lines.length > 0 ? "From here on there" : "There"} are no faults: every message arrives, and every timer fires on time.${lasting}`;
+  return `${lines.length > 0 ? "From here on there" : "There"} are no faults: every message arrives, and every timer fires on time.${lasting} Only some steps are shown.`;
+}
+
+function isNews({ told, move }: CalmStep): boolean {
+  return (
+    told.changes.length > 0 || move.kind === "restart" || told.effects.some((effect) => effect.startsWith("saves"))
+  );
 }
 
 /** Where not all can be told, those that change something: the first of them, and the last. */
 function singleLines(steps: readonly CalmStep[], digits: number): readonly string[] {
-  const byNumber = (one: CalmStep, other: CalmStep): number => one.number - other.number;
-  const isNews = ({ told, move }: CalmStep): boolean =>
-    told.changes.length > 0 || move.kind === "restart" || told.effects.some((effect) => effect.startsWith("saves"));
-  const news = steps.filter((step) => steps.length <= singleMax || isNews(step)).toSorted(byNumber);
-  const shown = news.toSpliced(singleMax / 2, news.length - singleMax);
-  const rest = steps.length - shown.length;
-  return [
-    ...shown.flatMap(({ told, number }) => numberedLines(told, number, digits)),
-    ...(rest > 0 ? [`  (${rest} other steps that do not repeat are not shown.)`] : []),
-  ];
+  const news = steps.filter((step) => steps.length <= singleMax / 2 || isNews(step));
+  const shown = news
+    .toSorted((one, other) => one.number - other.number)
+    .toSpliced(singleMax / 2, news.length - singleMax);
+  return shown.flatMap(({ told, number }) => numberedLines(told, number, digits));
 }
 
 /** The last step of each shape that repeats. */
 function repeatedLines(repeated: readonly (readonly CalmStep[])[], digits: number): readonly string[] {
   if (repeated.length === 0) return [];
-  const shown = repeated.toSorted((one, other) => other.length - one.length).slice(0, repeatedMax);
+  const shown = commonestFirst(repeated).slice(0, repeatedMax);
   const lines = shown
     .toSorted((one, other) => one.at(-1)!.number - other.at(-1)!.number)
     .flatMap((group) => {
       const { told, number } = group.at(-1)!;
-      const same = group.filter(
-        (step) => step.told.event === told.event && step.told.effects.join() === told.effects.join(),
-      );
-      const count = `[${group.length} times${same.length === group.length ? ", always the same" : ""}] `;
+      const nodes = [...new Set(group.map(({ move }) => nodeOf(move)))];
+      const where =
+        nodes.length === 1 ? "" : nodes.length > 4 ? ` at ${nodes.length} nodes` : ` at ${nodes.toSorted().join(", ")}`;
+      const count = `[${group.length} times${where}] `;
       const line = count + [told.event, ...told.changes, ...told.effects].join(", ");
       return numberedLines({ ...told, heading: count + told.event, line }, number, digits);
     });
@@ -165,33 +184,23 @@ function repeatedLines(repeated: readonly (readonly CalmStep[])[], digits: numbe
   return [
     "  These steps repeat (the last of each is shown):",
     ...lines,
-    ...(rest > 0 ? [`  (${rest} others repeat less often.)`] : []),
+    ...(rest > 0 ? [`  (${rest} other kinds of step repeat too.)`] : []),
   ];
 }
 
-function endLines({ replay, views }: Teller): readonly string[] {
-  const clients = new Set(replay.history.map(({ client }) => client));
-  const { protocols } = replay.participants;
-  const hasView = (node: NodeId): boolean => protocols[node]?.view !== undefined;
-  const nodes = replay.world.nodes.filter((node) =>
-    replay.world.nodes.some(hasView) ? hasView(node) : !clients.has(node),
-  );
-  const lines = nodes.slice(0, 7).flatMap((node) => {
-    const timers = replay.timersOf(node);
-    const set = timers.length === 0 ? "no timer is set" : `timers: ${timers.join(", ")}`;
-    return wrapped(
-      replay.isUp(node) ? `${node}: ${[...viewText(views.get(node)), set].join("; ")}` : `${node} is down`,
-      "    ",
-    );
-  });
-  return lines.length === 0 ? [] : ["  At the end:", ...lines];
+function endLines(teller: Teller): readonly string[] {
+  const { replay } = teller;
+  const nodes = replay.world.nodes.filter((node) => !teller.isClient(node));
+  const lines = nodes.slice(0, 5).flatMap((node) => wrapped(endText(teller, node), "    "));
+  return ["  At the end:", ...lines, ...(nodes.length > 5 ? [`    (and ${nodes.length - 5} more nodes)`] : [])];
 }
 
-function viewText({ role, fields = {} }: NodeView = {}): readonly string[] {
-  return [
-    ...(role === undefined ? [] : [role]),
-    ...(Object.keys(fields).length > 0 ? [briefData(fields, 200).slice(1, -1)] : []),
-  ];
+function endText({ replay, views, states }: Teller, node: NodeId): string {
+  if (!replay.isUp(node)) return `${node} is down`;
+  const { role, fields = {} } = views.get(node) ?? {};
+  const timers = replay.timersOf(node);
+  const set = timers.length === 0 ? "no timer" : `timer ${timers.join(" and ")}`;
+  return `${node} (${role === undefined ? "" : `${role}, `}${set}): ${briefData(states.get(node) ?? fields, 330)}`;
 }
 
 function duration(ms: Millis): string {

@@ -58,23 +58,33 @@ export function shrinkStall(run: Run, setting: StallSetting, work: Work, keepsTi
   const recorded = recordedStall(run, setting);
   if (!recorded) return undefined;
   const { start, lines, fromMs } = recorded;
+  const calm = { fromMs, overdueMs: setting.stall.withinMs / 20, ...lastingFaults(run), idle: [] };
   let found: Stall | undefined;
   for (const seed of calmSeeds) {
-    found ??= stallAfter(setting, start, lines, { fromMs, seed, ...lastingFaults(run), idle: [] }, work);
+    found ??= stallAfter(setting, start, lines, { ...calm, seed }, work);
   }
   if (!found) return run.why === "quiet" || run.endedAtMs >= fromMs + setting.stall.withinMs ? recorded : undefined;
-  const participants = keepsTime ? setting.participants : untimed(setting.participants);
   const clients = setting.stall.until ? [] : [...new Set(run.history.map(({ client }) => client))];
+  const participants = keepsTime ? setting.participants : untimed(setting.participants);
+  // Each try that stalls plays the whole calm, so a shorter one does the rough work. Only the whole one counts.
+  const hasty = { ...setting, participants, stall: { ...setting.stall, withinMs: setting.stall.withinMs / 4 } };
+  const rough = work.share(0.5, () => smallest(found, hasty, clients, work));
+  const confirmed = stallAfter(setting, start, rough.lines, rough.calm!, work);
+  return smallest(confirmed ?? found, { ...setting, participants }, clients, work);
+}
+
+function smallest(found: Stall, setting: StallSetting, clients: readonly NodeId[], work: Work): Stall {
+  const { participants, stall, network } = setting;
   let best = found;
   for (let before; best !== before && !work.isSpent;) {
-    const calm: Calm = best.calm!;
-    const wrongOf = (trial: Trial): Wrong | undefined =>
-      playCalm(trial, calm, setting.stall, setting.network) && noProgress;
-    const fewer = new Shrinker(participants, { ...best, wrong: noProgress }, work, { wrongOf }).shrink(16);
-    before = best = stallAfter(setting, start, fewer.lines, calm, work)!;
+    before = best;
     for (const simpler of simplerCalms(best, clients)) {
-      if (!work.isSpent) best = stallAfter(setting, start, best.lines, simpler(best.calm!), work) ?? best;
+      if (!work.isSpent) best = stallAfter(setting, best.start, best.lines, simpler(best.calm!), work) ?? best;
     }
+    const calm: Calm = best.calm!;
+    const wrongOf = (trial: Trial): Wrong | undefined => playCalm(trial, calm, stall, network) && noProgress;
+    const { lines } = new Shrinker(participants, { ...best, wrong: noProgress }, work, { wrongOf }).shrink(16);
+    if (lines !== best.lines) best = stallAfter(setting, best.start, lines, calm, work) ?? best;
   }
   return best;
 }

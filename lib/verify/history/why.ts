@@ -4,6 +4,8 @@ import type { Data, Operation } from "../../protocol";
 import { appliedTwice } from "./applied-twice";
 import { instead, insteadNamed } from "./possible-results";
 import type { AnyModel } from "./model";
+import type { Fields } from "./operations";
+import { isRegister } from "./register";
 import { atTime, described, fromTo, shown } from "./sentences";
 import type { Case } from "./possible-results";
 
@@ -69,6 +71,15 @@ function whyStale({ model, unit }: Case, earlier: Operation, last: Operation): s
   if (left !== undefined && model.overwrites?.(earlier.operation) === true) {
     const what = left === null ? "deletion" : `write of ${shown(left)}`;
     return `although ${owner(earlier, last)} ${what} had returned${when}${again}`;
+  }
+  const { kind, value } = earlier.operation as Fields;
+  if (
+    isRegister(model) &&
+    kind === "append" &&
+    earlier.returned! < last.invoked &&
+    !String(seen ?? "").includes(String(value))
+  ) {
+    return `although ${owner(earlier, last)} append of ${shown(value)} had returned${when}`;
   }
   if (model.readOnly(earlier.operation, earlier.result) !== true) return undefined;
   const reader = earlier.client === last.client ? "it" : earlier.client;

@@ -19,7 +19,8 @@ export function fewestFaults(options: SimulateOptions, isWrong: (run: Run) => bo
     best = run;
     return true;
   };
-  fails(withoutChance(best));
+  const exact = withoutChance(best);
+  if ((exact.faults ?? []).length <= faultsMax) fails(exact);
   if (faultsOf(best).length > faultsMax) return best;
   for (let count = Infinity; faultsOf(best).length < count;) {
     count = faultsOf(best).length;
@@ -54,8 +55,14 @@ function withoutChance({ options, trace }: Run): PlannedOptions {
   return {
     ...options,
     network: { ...network, links: Object.fromEntries(plainLinks) },
-    faults: [...(options.faults ?? []), ...messageFaults(trace.events)],
+    faults: [...(options.faults ?? []).flatMap(withoutLinkChance), ...messageFaults(trace.events)],
   };
+}
+
+function withoutLinkChance(fault: Fault): readonly Fault[] {
+  if (fault.kind !== "link") return [fault];
+  const { loss: _loss, duplication: _duplication, ...options } = fault.options;
+  return Object.keys(options).length === 0 ? [] : [{ ...fault, options }];
 }
 
 function messageFaults(events: readonly TraceEvent[]): readonly Fault[] {

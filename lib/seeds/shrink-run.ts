@@ -56,10 +56,6 @@ const names = optionNames<ShrinkOptions>({
  * @param original options as for `simulate`, or any run: also a counterexample
  * @returns undefined where the run does not fail, or `schedule` can no longer be played
  * @throws OptionError before anything runs
- * @example
- * const elected = (world: World) => world.nodes.every((node) => (world.state(node) as { leader: unknown }).leader);
- * const run = { protocol: changRoberts({ members: 3 }), network: { loss: 0.5 } };
- * shrinkRun(run, { stall: { afterMs: 100, withinMs: 1000, until: elected } })?.kind; // → "stall"
  */
 export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOptions = {}): ShrunkFailure | undefined {
   checkShrinkOptions(options);

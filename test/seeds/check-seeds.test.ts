@@ -3,8 +3,10 @@ import { runInNewContext } from "node:vm";
 import {
   always,
   brokenProtocols,
+  changRoberts,
   checkSeeds,
   crash,
+  linkFault,
   partition,
   playSchedule,
   raftElection,
@@ -210,6 +212,19 @@ describe("a claim about a whole run", () => {
       expect(hasLeader(simulate({ ...options, faults }))).toBe(true);
     }
   });
+});
+
+it("the losses of a link's fault are reduced to single messages", () => {
+  const protocol = changRoberts({ members: 3 });
+  const { fewestFaults } = checkSeeds({
+    seeds: 10,
+    run: () => ({
+      protocol,
+      faults: [linkFault(protocol.members!, protocol.members!, { atMs: 0, untilMs: 900, loss: 0.5 })],
+    }),
+    check: ({ states }) => Object.values(states).every((state) => state!.leader !== null) || "a node knows no leader",
+  });
+  expect(fewestFaults!.options.faults!.map(({ kind }) => kind)).toEqual(["drop"]);
 });
 
 it("a smaller run does not leave out a timer that was due before it was set again", () => {

@@ -16,7 +16,7 @@ const ofToday = [...guide.matchAll(/^```ts\n(.*?)^```$/gms)]
   .filter((code) => code.includes("export default"));
 const ofEarlier = keptPrograms.map(({ release, guides }) => ({
   release,
-  files: guides.flatMap(({ code }) => (code.includes("export default") ? [code] : [])),
+  files: guides.flatMap(({ code }) => (code.includes("export default grading.") ? [code] : [])),
 }));
 
 function exerciseOf(code: string): distlab.grading.Exercise {
@@ -35,8 +35,8 @@ type Range = { readonly from: string; readonly server: string };
 
 const guides = [{ release: "today", files: ofToday }, ...ofEarlier.filter(({ files }) => files.length > 0)];
 
-test("today's guide has two exercises, and so had an earlier one", () => {
-  expect(guides.map(({ files }) => files.length)).toEqual([2, 2]);
+test("today's guide has two exercises, and so had two earlier ones", () => {
+  expect(guides.map(({ files }) => files.length)).toEqual([2, 2, 2]);
 });
 
 test.each(guides)("a function, as $release", ({ files: [file = ""] }) => {

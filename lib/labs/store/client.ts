@@ -1,0 +1,94 @@
+/** The store's client: one command at a time, retried at one server after the other until it is answered. */
+import type { NodeId, Out, Protocol } from "../../protocol";
+import type { StoreCommand, StoreOperation, StoreReply, StoreRequest } from "./types";
+
+/** Whom a client asks, and what. */
+export interface StoreClientOptions {
+  readonly servers: readonly NodeId[];
+  /**
+   * The operations in order, or a function that gives those to choose from for the command `seq`. The client stops
+   * when there is none left.
+   */
+  readonly operations: readonly StoreOperation[] | ((seq: number, self: NodeId) => readonly StoreOperation[]);
+  /** How long it waits before each command. Default [0, 100] ms. */
+  readonly thinkMs?: readonly [min: number, max: number];
+  /** Whether it sometimes begins with another server than the one that answered last. Default false. */
+  readonly wanders?: boolean;
+}
+
+type State = {
+  self: NodeId;
+  seq: number;
+  open: StoreCommand | null;
+  asked: NodeId;
+  /** The place in `servers` from which it goes on. Redirects do not move it, so they cannot lead it in a circle. */
+  turn: number;
+  wasRedirected: boolean;
+};
+type Message = StoreRequest | StoreReply;
+type Timer = "next" | "retry" | "redirected";
+
+/**
+ * A client for a store that speaks `Request`, `Reply` and `Redirect`. Each command is one operation of the run's history,
+ * however often it is sent.
+ * @example
+ * const ann = storeClient({ servers: ["A"], operations: [{ kind: "get", key: "x" }] });
+ * ann.name; // → "client"
+ */
+export function storeClient(options: StoreClientOptions): Protocol<State, Message, Timer> {
+  const { servers, operations, thinkMs = [0, 100], wanders = false } = options;
+  const choicesFor = (seq: number, self: NodeId): readonly StoreOperation[] =>
+    typeof operations === "function" ? operations(seq, self) : operations.slice(seq - 1, seq);
+  const think = ({ seq, self }: State, out: Out<Message, Timer>): void => {
+    if (choicesFor(seq + 1, self).length > 0) out.setTimer("next", thinkMs);
+  };
+  const begin = (state: State, out: Out<Message, Timer>): void => {
+    const choices = choicesFor(++state.seq, state.self);
+    const operation = choices.length === 1 ? choices[0]! : out.choose(choices);
+    state.open = { client: state.self, seq: state.seq, operation };
+    if (wanders) state.asked = out.choose([...servers.flatMap(() => [state.asked, state.asked]), ...servers]);
+    state.turn = servers.indexOf(state.asked);
+    out.invoke(operation);
+  };
+  const moveOn = (state: State): void => {
+    state.turn = (state.turn + 1) % servers.length;
+    state.asked = servers[state.turn]!;
+    state.wasRedirected = false;
+  };
+  return {
+    name: "client",
+    start(self, _saved, out) {
+      const state = { self, seq: 0, open: null, asked: servers[0]!, turn: 0, wasRedirected: false };
+      think(state, out);
+      return state;
+    },
+    onTimer(state, timer, out) {
+      if (timer === "next") begin(state, out);
+      if (timer === "retry") moveOn(state);
+      out.send(state.asked, { kind: "Request", command: state.open! });
+      out.setTimer("retry", [180, 220]);
+    },
+    onMessage(state, message, from, out) {
+      if (state.open === null || !isReply(message) || message.seq !== state.seq) return;
+      if (message.kind === "Reply") {
+        Object.assign(state, { open: null, asked: from, wasRedirected: false });
+        out.cancelTimer("retry");
+        out.cancelTimer("redirected");
+        out.complete(message.value ?? null);
+        return think(state, out);
+      }
+      if (from !== state.asked) return;
+      const { leader } = message;
+      if (leader === null || !servers.includes(leader) || state.wasRedirected) moveOn(state);
+      else Object.assign(state, { asked: leader, wasRedirected: true });
+      out.cancelTimer("retry");
+      out.setTimer("redirected", [20, 60]);
+    },
+    view: () => ({ role: "client", fields: {} }),
+  };
+}
+
+/** A server under test may send anything. */
+function isReply(message: Message | null): message is StoreReply {
+  return message?.kind === "Reply" || message?.kind === "Redirect";
+}

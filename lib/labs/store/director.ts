@@ -1,0 +1,240 @@
+/**
+ * Steers one simulated run. A script waits for something to show in the views, and then cuts links, holds messages or
+ * crashes servers. It does nothing that a real network or machine could not do, so it is fair to every design.
+ */
+import type { Data, Millis, NodeId, Operation } from "../../protocol";
+import { crash, cutLinks, holdLinks, linkFault } from "../../sim";
+import type { CrashFault, CutFault, HoldFault, LinkOptions, LiveRun, LiveStep, Random } from "../../sim";
+import type { Ledger } from "./ledger";
+
+/** A script, or a part of one. What it yields is the condition on which it goes on. */
+export type Steps<Result = void> = Generator<() => boolean, Result, void>;
+
+/** What a script found wrong. */
+export type Complaint =
+  | { readonly kind: "rule"; readonly rule: string; readonly sentence: string }
+  | {
+      readonly kind: "stall";
+      readonly goal: "leader" | "answers" | "catching up";
+      readonly sentence: string;
+      /** When the faults ended. */
+      readonly sinceMs: Millis;
+      /** The servers that have had a healthy network since. */
+      readonly connected: readonly NodeId[];
+    };
+
+/** What a director is given. */
+export interface Scene {
+  readonly servers: readonly NodeId[];
+  readonly clients: readonly NodeId[];
+  /** Whether servers may restart in this stage. */
+  readonly restarts: boolean;
+  readonly ledger: Ledger;
+  readonly random: Random;
+  sizeOf(saved: Data): number;
+}
+
+type Nodes = readonly NodeId[];
+
+export class Director {
+  readonly servers: Nodes;
+  readonly clients: Nodes;
+  readonly ledger: Ledger;
+  readonly random: Random;
+  /** The step that has just ended, while a condition is asked. */
+  step: LiveStep | undefined;
+  complaint: Complaint | undefined;
+  isDone = false;
+  /** Whether the script got to the situation that it is about. */
+  hasReached = false;
+  private readonly cuts = new Map<string, CutFault>();
+  private readonly holds = new Map<string, HoldFault>();
+  private readonly crashes = new Map<NodeId, CrashFault>();
+  private readonly script: Steps;
+  private condition = (): boolean => true;
+
+  constructor(
+    readonly run: LiveRun,
+    readonly scene: Scene,
+    script: (director: Director) => Steps,
+  ) {
+    ({ servers: this.servers, clients: this.clients, ledger: this.ledger, random: this.random } = scene);
+    run.afterStep((step) => (this.step = step));
+    this.script = script(this);
+  }
+
+  /** Lets the script go on as far as it can. To be called at the start, and after every event. */
+  advance(): void {
+    while (!this.isDone && this.condition()) {
+      this.step = undefined;
+      const next = this.script.next();
+      if (next.done) this.isDone = true;
+      else this.condition = next.value;
+    }
+    this.step = undefined;
+  }
+
+  /** Ends the run. */
+  complain(complaint: Complaint): void {
+    this.complaint ??= complaint;
+    this.isDone = true;
+  }
+
+  get nowMs(): Millis {
+    return this.run.nowMs;
+  }
+
+  get history(): readonly Operation[] {
+    return this.run.history;
+  }
+
+  others(...some: Nodes): Nodes {
+    return this.servers.filter((server) => !some.includes(server));
+  }
+
+  // Waiting
+
+  /** Whether it came true in time. */
+  *until(condition: () => boolean, withinMs: Millis): Steps<boolean> {
+    let [isMet, isLate] = [false, false];
+    this.run.at(this.nowMs + withinMs, () => {
+      isLate = true;
+      if (!isMet) this.advance();
+    });
+    yield () => (isMet = condition()) || isLate;
+    return isMet;
+  }
+
+  *wait(minMs: Millis, maxMs = minMs): Steps {
+    yield* this.until(() => false, this.random.between(minMs, maxMs));
+  }
+
+  /** The one of these servers that leads the highest epoch so far, if that is at least `from`. */
+  leader(among = this.servers, from = 0): NodeId | undefined {
+    const { ledger } = this;
+    return ledger.epoch < from ? undefined : among.find((server) => ledger.leads(server) === ledger.epoch);
+  }
+
+  /** Returns in the very step in which one of these servers begins to lead a new epoch. */
+  *newLeader(among = this.servers): Steps<NodeId | undefined> {
+    const from = this.ledger.epoch + 1;
+    yield* this.until(() => this.leader(among, from) !== undefined, 2000);
+    return this.leader(among, from);
+  }
+
+  /** A leader that has been at work for a moment. */
+  *establishedLeader(): Steps<NodeId | undefined> {
+    yield* this.until(() => this.leader() !== undefined, 2000);
+    yield* this.wait(40, 250);
+    return this.leader();
+  }
+
+  /** Returns in the very step in which the server commits more. */
+  *commitBy(server: NodeId, withinMs = 600): Steps<boolean> {
+    const before = this.ledger.topOf(server);
+    return yield* this.until(() => this.ledger.topOf(server) > before, withinMs);
+  }
+
+  /** Returns in the very step in which a server sends a `Reply` to a write. */
+  *acknowledgement(clients = this.clients): Steps<NodeId | undefined> {
+    let server: NodeId | undefined;
+    const writes = (client: NodeId): boolean => {
+      const last = this.history.findLast((operation) => operation.client === client);
+      return last !== undefined && last.returned === undefined && kindOf(last.operation) !== "get";
+    };
+    yield* this.until(() => {
+      const acknowledges = this.step?.effects.some(
+        (effect) =>
+          effect.kind === "send" && kindOf(effect.message) === "Reply" && clients.includes(effect.to) && writes(effect.to),
+      );
+      if (acknowledges) server = this.step!.node;
+      return server !== undefined;
+    }, 2000);
+    return server;
+  }
+
+  // Links
+
+  /** From now on, servers reach each other only if they share one of these groups. */
+  connect(...groups: readonly Nodes[]): void {
+    for (const from of this.servers) {
+      const near = this.others(from).filter((to) => groups.some((group) => group.includes(from) && group.includes(to)));
+      this.heal([from], near);
+      this.cut([from], this.others(from, ...near));
+    }
+  }
+
+  cut(from: Nodes, to: Nodes): void {
+    this.begin(this.cuts, from, to, cutLinks);
+  }
+
+  heal(from: Nodes, to: Nodes): void {
+    this.end(this.cuts, from, to);
+  }
+
+  /** Messages wait until they are released. If the link is also cut, those that already wait are kept. */
+  hold(from: Nodes, to: Nodes): void {
+    this.begin(this.holds, from, to, holdLinks);
+  }
+
+  release(from: Nodes, to: Nodes): void {
+    this.end(this.holds, from, to);
+  }
+
+  /** Changes how these links behave, for a time. */
+  alter(from: Nodes, to: Nodes, forMs: Millis, options: LinkOptions): void {
+    const atMs = this.run.soonMs;
+    this.run.inject(linkFault(from, to, { atMs, untilMs: atMs + forMs, ...options }));
+  }
+
+  private begin<Fault extends CutFault | HoldFault>(
+    faults: Map<string, Fault>,
+    from: Nodes,
+    to: Nodes,
+    make: (from: Nodes, to: Nodes, when: { atMs: Millis }) => Fault,
+  ): void {
+    for (const sender of from) {
+      for (const receiver of to) {
+        const link = `${sender}->${receiver}`;
+        if (sender === receiver || faults.has(link)) continue;
+        faults.set(link, this.run.inject(make([sender], [receiver], { atMs: this.run.soonMs })));
+      }
+    }
+  }
+
+  private end(faults: Map<string, CutFault | HoldFault>, from: Nodes, to: Nodes): void {
+    for (const [link, fault] of faults) {
+      if (!from.includes(fault.from[0]!) || !to.includes(fault.to[0]!)) continue;
+      this.run.end(fault);
+      faults.delete(link);
+    }
+  }
+
+  // Servers
+
+  crash(...servers: Nodes): void {
+    for (const server of servers.filter((each) => this.run.isUp(each))) {
+      this.crashes.set(server, this.run.inject(crash(server, { atMs: this.run.soonMs })));
+    }
+  }
+
+  restart(...servers: Nodes): void {
+    for (const server of servers) {
+      const fault = this.crashes.get(server);
+      if (fault) this.run.end(fault);
+      this.crashes.delete(server);
+    }
+  }
+
+  /** Crashes the servers, and returns when they are up again. */
+  *reboot(...servers: Nodes): Steps {
+    this.crash(...servers);
+    yield* this.wait(0.1);
+    this.restart(...servers);
+    yield* this.wait(0.1);
+  }
+}
+
+export function kindOf(value: Data): unknown {
+  return (value as { kind?: unknown } | null)?.kind;
+}

@@ -1,0 +1,73 @@
+/** Situations that show what a server has failed to save. */
+import { calm } from "../calm";
+import { kindOf } from "../director";
+import type { Director, Steps } from "../director";
+
+/** All servers crash right after a write is acknowledged. Sometimes the one that answered stays down. */
+export function* blackout(director: Director): Steps {
+  const { random, servers } = director;
+  yield* director.establishedLeader();
+  let away: readonly string[] = [];
+  for (let times = 1 + random.index(2); times > 0; times--) {
+    const leader = director.leader();
+    // A bare majority has the write.
+    if (leader !== undefined && random.chance(0.5)) {
+      director.connect([leader, ...random.shuffled(director.others(leader)).slice(0, servers.length >> 1)]);
+    }
+    yield* director.wait(0, 200);
+    const server = yield* director.acknowledgement();
+    director.hasReached ||= server !== undefined;
+    director.connect();
+    yield* director.reboot(...servers);
+    away = server !== undefined && servers.length > 1 && random.chance(0.6) ? [server] : [];
+    director.connect(director.others(...away));
+  }
+  yield* calm(director, away);
+}
+
+/** A write takes effect, but its reply is lost. The client's retries arrive after more commands and a change of server. */
+export function* lostReply(director: Director): Steps {
+  const { random, servers, clients, scene } = director;
+  const client = [clients[0]!];
+  const follower = random.pick(servers);
+  if (servers.length > 1) yield* director.establishedLeader();
+  // A server that is away now may get the client's command only as a part of a snapshot.
+  if (random.chance(0.5) && follower !== director.leader()) director.connect(director.others(follower));
+  const server = yield* director.acknowledgement(client);
+  if (server === undefined) return yield* calm(director);
+  director.hasReached = true;
+  director.cut(servers, client);
+  director.cut(client, servers);
+  yield* director.wait(20, 600);
+  director.connect(servers);
+  yield* director.wait(0, 400);
+  if (scene.restarts && (servers.length === 1 || random.chance(0.5))) yield* director.reboot(...servers);
+  yield* calm(director, servers.length > 1 && random.chance(0.7) ? [director.leader() ?? server] : []);
+}
+
+/**
+ * Until the returned function is called, crashes a server before a save, if the same step has already sent or saved
+ * something. That is harmless only if nothing depended on the save.
+ */
+export function tearSteps(director: Director, chance: number): () => void {
+  let isOn = true;
+  director.run.beforeEffect(({ effects }, effect) => {
+    if (!isOn || effect.kind !== "save") return undefined;
+    const hasActed = effects.some((each) => each.kind === "save" || (each.kind === "send" && kindOf(each.message) !== "Redirect"));
+    return hasActed && director.random.chance(chance) ? { restartAfterMs: 0.1 } : undefined;
+  });
+  return () => void (isOn = false);
+}
+
+/** Servers crash in the middle of their steps, while a bare majority works. Then the leader is lost. */
+export function* tornSteps(director: Director): Steps {
+  const { random, servers } = director;
+  const leader = servers.length > 1 ? yield* director.establishedLeader() : undefined;
+  if (leader !== undefined) director.connect([leader, random.pick(director.others(leader))]);
+  yield* director.wait(20, 400);
+  const stop = tearSteps(director, random.pick([0.3, 1]));
+  yield* director.wait(20, 100);
+  director.hasReached = (yield* director.acknowledgement()) !== undefined;
+  stop();
+  yield* calm(director, leader === undefined ? [] : [leader]);
+}

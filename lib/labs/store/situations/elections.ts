@@ -1,0 +1,115 @@
+/** Situations that tell a right election from one that is nearly right. */
+import type { NodeId } from "../../../protocol";
+import { calm, deadlineMs } from "../calm";
+import type { Director, Steps } from "../director";
+
+/** Elects a leader; after the deadline, it must stay. */
+export function* steadyLeader(director: Director, away: readonly NodeId[] = []): Steps {
+  const { ledger } = director;
+  const sinceMs = director.nowMs;
+  yield* calm(director, away);
+  yield* director.wait(Math.max(0, sinceMs + deadlineMs + 10 - director.nowMs));
+  director.hasReached = true;
+  const near = director.others(...away);
+  const leaders = (): string =>
+    near
+      .flatMap((server) => (ledger.leads(server) === null ? [] : `${server} leads epoch ${ledger.leads(server)}`))
+      .join(" and ") || "no server leads";
+  const before = leaders();
+  const count = near.filter((server) => ledger.leads(server) !== null).length;
+  if (count === 1 && !(yield* director.until(() => leaders() !== before, 2000))) return;
+  const since = `${((director.nowMs - sinceMs) / 1000).toFixed(1)} s`;
+  const what = count === 1 ? `the leader changes for no reason: first ${before}, then ${leaders()}` : before;
+  const sentence = `after ${since} with a healthy network, ${what}`;
+  director.complain({ kind: "rule", rule: "a leader stays while there is no fault", sentence });
+}
+
+/** The leader crashes or is cut off, with as many others as the cluster can lose. */
+export function* lostLeader(director: Director): Steps {
+  const { random, servers } = director;
+  const leader = yield* director.establishedLeader();
+  if (leader === undefined) return yield* calm(director);
+  const away = [leader, ...random.shuffled(director.others(leader))].slice(0, servers.length >> 1);
+  if (random.chance(0.5)) director.crash(...away);
+  director.hasReached = true;
+  if (director.clients.length === 0 && random.chance(0.3)) yield* steadyLeader(director, away);
+  else yield* calm(director, away);
+  yield* calm(director);
+}
+
+/** A minority is on its own, and each of its messages arrives twice. */
+export function* loneMinority(director: Director): Steps {
+  const { random, servers, ledger } = director;
+  const leader = yield* director.establishedLeader();
+  if (leader === undefined) return yield* calm(director);
+  const few = random.shuffled(director.others(leader)).slice(0, servers.length >> 1);
+  director.connect(few, director.others(...few));
+  director.alter(few, few, 1600, { duplication: 1 });
+  // An election that was under way may still end.
+  yield* director.wait(100);
+  director.hasReached = true;
+  const before = few.map((server) => ledger.leads(server));
+  const usurper = (): NodeId | undefined =>
+    few.find((server, place) => ledger.leads(server) !== null && ledger.leads(server) !== before[place]);
+  if (yield* director.until(() => usurper() !== undefined, 1500)) {
+    const reach = few.length === 1 ? "no other server" : `only ${few.filter((other) => other !== usurper()).join(", ")}`;
+    const sentence = `${usurper()} leads epoch ${ledger.leads(usurper()!)}, although of ${servers.length} servers it reaches ${reach}`;
+    return director.complain({ kind: "rule", rule: "only a majority elects a leader", sentence });
+  }
+  yield* calm(director);
+}
+
+/** Returns when the server sends something to another server. */
+function* speaks(director: Director, server: NodeId): Steps<boolean> {
+  const isToPeer = (to: NodeId): boolean => to !== server && director.servers.includes(to);
+  return yield* director.until(
+    () => director.step?.node === server && director.step.effects.some((each) => each.kind === "send" && isToPeer(each.to)),
+    1000,
+  );
+}
+
+/** The votes for a candidate arrive when the others have held another election. */
+export function* lateVotes(director: Director): Steps {
+  const { random, servers } = director;
+  const candidate = random.pick(servers);
+  const voters = director.others(candidate);
+  director.hold(voters, [candidate]);
+  // Until the candidate has asked, the voters cannot elect one of their own.
+  director.connect(...voters.map((voter) => [candidate, voter]));
+  yield* speaks(director, candidate);
+  yield* director.wait(32);
+  director.connect(voters);
+  director.hasReached = (yield* director.newLeader(voters)) !== undefined;
+  yield* director.wait(0, 150);
+  director.heal(voters, [candidate]);
+  director.release(voters, [candidate]);
+  yield* director.wait(20);
+  yield* calm(director);
+}
+
+/** Two candidates ask the same voter, which restarts between their requests. */
+export function* forgottenVote(director: Director): Steps {
+  const { random, servers } = director;
+  const [voter, first, second] = random.shuffled(servers) as [NodeId, NodeId, NodeId];
+  director.crash(voter);
+  director.connect([first, voter], [second, voter]);
+  director.hold([first, second], [voter]);
+  yield* director.wait(250, 350);
+  director.restart(voter);
+  yield* director.wait(1);
+  // In some runs the voter crashes earlier: between its answer and a save that comes too late.
+  let tears = random.chance(0.5);
+  director.run.beforeEffect(({ node, effects }, effect) => {
+    if (!tears || node !== voter || effect.kind !== "save" || !effects.some(({ kind }) => kind === "send")) return undefined;
+    tears = false;
+    return { restartAfterMs: 0.1 };
+  });
+  director.release([first], [voter]);
+  director.hasReached = (yield* director.newLeader([first, voter])) === first;
+  tears = false;
+  director.connect([second, voter]);
+  yield* director.reboot(voter);
+  director.release([second], [voter]);
+  yield* director.wait(100);
+  yield* calm(director);
+}

@@ -1,0 +1,72 @@
+/** Situations in which a server is tempted to answer a read from old data. */
+import { calm } from "../calm";
+import { kindOf } from "../director";
+import type { Director, Steps } from "../director";
+
+/**
+ * A leader is cut off with a client that only reads, while its successor acknowledges a write as early as it can. The
+ * clients are those of the workload `readerAndWriter`.
+ */
+export function* deposedLeader(director: Director): Steps {
+  const { random, servers, scene, run } = director;
+  // Both wait, so that the writer has a request ready at every server.
+  director.hold(["ann", "bob"], servers);
+  const leader = yield* director.establishedLeader();
+  if (leader === undefined) return yield* calm(director);
+  const rest = director.others(leader);
+  // A follower that has not heard from the leader is ready for an election while a lease still runs.
+  if (random.chance(0.4)) director.connect(director.others(random.pick(rest)));
+  yield* director.wait(350, 450);
+  director.release(["ann"], [leader]);
+  if (random.chance(0.7)) director.alter(run.nodes, run.nodes, 400, { latencyMs: [0.2, 1] });
+  yield* director.wait(60, 110);
+  const hasLateAnswers = random.chance(0.4);
+  if (hasLateAnswers) {
+    director.hold(rest, [leader]);
+    yield* director.wait(60);
+  }
+  director.connect(rest);
+  director.cut(["cy"], [leader]);
+  if (scene.restarts && random.chance(0.3)) yield* director.reboot(random.pick(rest));
+  const successor = yield* director.newLeader(rest);
+  if (successor === undefined) return yield* calm(director);
+  director.release(["bob"], [successor]);
+  director.hasReached = (yield* director.acknowledgement()) !== undefined;
+  yield* director.wait(40);
+  if (hasLateAnswers) yield* lateConfirmation(director, leader);
+  yield* calm(director);
+}
+
+/** A new read reaches the old leader, and then the answers that its followers sent before they elected another. */
+function* lateConfirmation(director: Director, leader: string): Steps {
+  const rest = director.others(leader);
+  const old = director.history.length;
+  yield* director.until(() => director.history.slice(old).some(({ client }) => client === "cy"), 800);
+  director.cut(["cy"], rest);
+  director.heal(["cy"], [leader]);
+  yield* director.until(() => {
+    const { node, input } = director.step ?? {};
+    return node === leader && input?.kind === "message" && input.from === "cy" && kindOf(input.message) === "Request";
+  }, 800);
+  director.heal(rest, [leader]);
+  director.release(rest, [leader]);
+  yield* director.wait(50);
+}
+
+/** A leader acknowledges a write and is lost. Reads reach its successor in the moment of the election. */
+export function* freshLeader(director: Director): Steps {
+  const { random, servers, clients, scene } = director;
+  const leader = yield* director.establishedLeader();
+  if (leader === undefined) return yield* calm(director);
+  const rest = director.others(leader);
+  if (random.chance(0.7)) director.connect([leader, random.pick(rest)]);
+  yield* director.wait(50, 300);
+  yield* director.acknowledgement();
+  director.connect();
+  director.hold(clients, servers);
+  if (scene.restarts && random.chance(0.3)) yield* director.reboot(...rest);
+  yield* director.wait(500);
+  director.connect(rest);
+  director.hasReached = (yield* director.newLeader(rest)) !== undefined;
+  yield* calm(director, [leader]);
+}

@@ -1,0 +1,88 @@
+/** Situations that tell a right log from one that is nearly right. */
+import type { NodeId } from "../../../protocol";
+import { calm, serving } from "../calm";
+import type { Director, Steps } from "../director";
+
+export function* noFaults(director: Director): Steps {
+  director.hasReached = true;
+  yield* serving(director, director.servers, 0, () => director.history.length >= 20);
+  yield* calm(director);
+}
+
+/** Messages arrive twice, and some of them long after later ones. */
+export function* lateCopies(director: Director): Steps {
+  const { random, run } = director;
+  const late = { reordering: random.pick([0.2, 0.5]), reorderingMs: random.pick([60, 300, 1000]) };
+  director.alter(run.nodes, run.nodes, 1200, { duplication: 0.3, ...late });
+  director.hasReached = true;
+  yield* director.wait(1200);
+  yield* calm(director);
+}
+
+/**
+ * Figure 8 of the Raft paper. A leader that is cut off collects commands, and its successor is cut off at once. The first
+ * one leads again, and is lost in the step in which it commits. Then the second one returns.
+ */
+export function* figure8(director: Director): Steps {
+  const { random } = director;
+  const first = yield* director.establishedLeader();
+  if (first === undefined) return yield* calm(director);
+  director.connect();
+  yield* director.wait(0, random.pick([100, 800]));
+  director.connect(director.others(first));
+  const second = yield* director.newLeader(director.others(first));
+  if (second === undefined) return yield* calm(director);
+  director.connect();
+  yield* director.wait(20, 400);
+  director.connect(director.others(second));
+  const third = yield* director.newLeader(director.others(second));
+  if (third === undefined) return yield* calm(director);
+  // A leader with no new commands can commit only old ones.
+  if (random.chance(0.5)) director.cut(director.clients, [third]);
+  director.hasReached = (yield* director.commitBy(third)) && third === first;
+  yield* calm(director, [third]);
+}
+
+/** Of five servers, a leader keeps one follower, whose acknowledgements arrive only when it leads a later epoch. */
+export function* lateAcknowledgements(director: Director): Steps {
+  const { random, clients } = director;
+  const leader = yield* director.establishedLeader();
+  if (leader === undefined) return yield* calm(director);
+  const [follower, ...rest] = random.shuffled(director.others(leader)) as [NodeId, ...NodeId[]];
+  director.connect([leader, follower]);
+  director.hold([follower], [leader]);
+  yield* director.wait(300, 900);
+  director.cut(clients, director.servers);
+  director.connect([leader, ...rest]);
+  const successor = yield* director.newLeader([leader, ...rest]);
+  yield* director.wait(150);
+  // Only the centre of a star can gather a majority.
+  const voters = rest.filter((server) => server !== successor).slice(0, 2);
+  director.connect(...voters.map((voter) => [leader, voter]));
+  if ((yield* director.newLeader([leader])) === undefined) return yield* calm(director);
+  director.hasReached = true;
+  director.connect([leader, voters[0]!]);
+  director.heal([follower], [leader]);
+  director.release([follower], [leader]);
+  yield* director.wait(1);
+  director.heal(clients, director.servers);
+  yield* director.commitBy(leader, 300);
+  yield* calm(director, [leader, voters[0]!]);
+}
+
+/** A follower misses so many commands, and has to catch up. Afterwards the cluster depends on it. */
+export function serverAway(commands: number): (director: Director) => Steps {
+  return function* (director) {
+    const { random, scene } = director;
+    const leader = yield* director.establishedLeader();
+    if (leader === undefined) return yield* calm(director);
+    const away = random.pick(director.others(leader));
+    if (scene.restarts && random.chance(0.5)) director.crash(away);
+    director.connect(director.others(away));
+    const enough = director.history.length + commands;
+    yield* serving(director, director.others(away), director.nowMs, () => director.history.length >= enough);
+    director.hasReached = true;
+    yield* calm(director);
+    yield* calm(director, [director.leader(director.others(away)) ?? leader]);
+  };
+}

@@ -19,6 +19,7 @@ export function* calm(director: Director, away: readonly NodeId[] = []): Steps {
   if (scene.restarts) director.restart(...near);
   yield* director.wait(2);
   const connected = near.filter((server) => run.isUp(server));
+  director.connect(connected, away);
   if (clients.length === 0) return yield* elects(director, connected);
   const sinceMs = director.nowMs;
   yield* answers(director, connected, sinceMs);
@@ -75,7 +76,7 @@ export function* serving(director: Director, connected: readonly NodeId[], since
     const { client, operation } = oldest;
     const seq = history.filter((each) => each.client === client).length;
     const sentence = `after ${afterCalm}, ${commandText({ client, seq, operation: operation as StoreOperation })} has no reply`;
-    director.complain({ kind: "stall", goal: "answers", sentence, sinceMs, connected });
+    director.complain({ kind: "stall", goal: "answers", sentence, sinceMs: Math.max(sinceMs, oldest.invoked + 1), connected });
   }
 }
 

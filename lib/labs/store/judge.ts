@@ -1,0 +1,85 @@
+/** `judgeStore`: the judge of chapter 24, for any replicated store with a leader and a log. */
+import { checkBoolean, checkCount, OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import { judgeStoreStage } from "./judge-stage";
+import type { StageOptions, StageReport } from "./judge-stage";
+import { stages } from "./stages";
+import { systemOf } from "./system";
+import type { Store } from "./types";
+
+/** Up to which stage a store is judged, and how. */
+export interface JudgeStoreOptions extends StageOptions {
+  /** From 1 to 6. The stages before it are judged too. Default 6. */
+  readonly stage?: number;
+}
+
+const names = optionNames<JudgeStoreOptions>({
+  stage: true,
+  thorough: true,
+  seedFrom: true,
+  shrink: true,
+  seed: true,
+  onProgress: true,
+});
+
+/** The verdicts, up to the first stage that fails. It prints itself. */
+export class StoreReport {
+  constructor(readonly stages: readonly StageReport[]) {}
+
+  /** Whether no mistake was found, which does not prove that there is none. */
+  get passed(): boolean {
+    return this.stages.every(({ passed }) => passed);
+  }
+
+  /** The stage that failed. */
+  get failure(): StageReport | undefined {
+    return this.stages.find(({ passed }) => !passed);
+  }
+
+  toString(): string {
+    return this.stages.flatMap(linesOf).join("\n");
+  }
+
+  /** What `console.log` and a notebook's cell print. */
+  [Symbol.for("nodejs.util.inspect.custom")](): string {
+    return this.toString();
+  }
+}
+
+function linesOf({ stage, title, passed, sentence, rule, situation, seed, run }: StageReport): readonly string[] {
+  if (passed) return [`✓ Stage ${stage}. ${title}: ${sentence}`];
+  return [
+    `✗ Stage ${stage}. ${title}`,
+    `  Broken rule: ${rule}`,
+    `  What happened: ${sentence}`,
+    `  Found by: ${situation}${seed === undefined ? "" : ` (seed ${seed})`}`,
+    ...(run ? ["", ...run.lines] : []),
+  ];
+}
+
+/**
+ * Judges a store by the specification of chapter 24, stage by stage, with a fixed number of runs. The same store always
+ * gets the same report.
+ * @param store an object, or a module, with the functions `server` and `view`
+ * @throws OptionError before anything runs
+ * @example
+ * const silent = { name: "silent", start: () => ({}), onMessage: () => {} };
+ * const store = { server: () => silent, view: () => ({ leads: null, compacted: 0, committed: [] }) };
+ * judgeStore(store, { stage: 1 }).failure?.rule; // → "the store makes progress within the deadline"
+ */
+export function judgeStore(store: Store, options: JudgeStoreOptions = {}): StoreReport {
+  refuseUnknown("", options, names);
+  const { stage: last = stages.length, thorough = false, shrink = true, seedFrom = 0, seed = 0 } = options;
+  for (const name of ["server", "view"] as const) {
+    if (typeof store?.[name] !== "function") throw new OptionError(`store.${name}`, store?.[name], "a function");
+  }
+  if (stages[last - 1] === undefined) throw new OptionError("stage", last, `a whole number from 1 to ${stages.length}`);
+  checkBoolean("thorough", thorough);
+  checkBoolean("shrink", shrink);
+  checkCount("seedFrom", seedFrom, 0);
+  checkCount("seed", seed, 0);
+  const reports: StageReport[] = [];
+  for (let stage = 1; stage <= last && reports.every(({ passed }) => passed); stage++) {
+    reports.push(judgeStoreStage((config) => systemOf(store, config), stage, options));
+  }
+  return new StoreReport(reports);
+}

@@ -1,0 +1,159 @@
+/** The six stages: what may happen in each, and which runs judge it. A stage adds to the stages before it. */
+import { adversary } from "../../adversary";
+import { calm } from "./calm";
+import type { Director, Steps } from "./director";
+import { noSnapshots } from "./ledger";
+import { fewMessages, onlyReads, smallDisk } from "./situations/budgets";
+import { blackout, lostReply, tornSteps } from "./situations/crashes";
+import { forgottenVote, lateVotes, loneMinority, lostLeader, steadyLeader } from "./situations/elections";
+import { deposedLeader, freshLeader } from "./situations/reads";
+import { figure8, lateAcknowledgements, lateCopies, noFaults, serverAway } from "./situations/replication";
+import { succession } from "./situations/succession";
+import type { TinyCluster } from "./tiny";
+import type { Conditions, Trial } from "./trial";
+import { workloads } from "./workloads";
+import type { Workload } from "./workloads";
+
+export interface Stage extends Conditions {
+  readonly title: string;
+  readonly tiny?: TinyCluster;
+  /** Situations first, the adversary last. A seed names its trial by its place here, so add new ones at the end. */
+  readonly trials: readonly Trial[];
+}
+
+function* randomFaults(director: Director): Steps {
+  const { servers, clients, scene, random } = director;
+  const untilMs = random.pick([1500, 3000]);
+  adversary({ untilMs, servers, spared: clients, card: { failures: scene.restarts ? "recovery" : "stop" } })(director.run);
+  director.hasReached = true;
+  yield* director.wait(untilMs + 1);
+  yield* calm(director);
+}
+
+const scripts = {
+  "no faults": noFaults,
+  "a leader is elected, and nothing fails": steadyLeader,
+  "the leader is lost": lostLeader,
+  "a minority is on its own": loneMinority,
+  "votes arrive an election too late": lateVotes,
+  "a voter restarts between two candidates": forgottenVote,
+  "messages arrive twice, and late": lateCopies,
+  "a reply is lost, and the client retries late": lostReply,
+  "a leader returns with old entries (figure 8)": figure8,
+  "acknowledgements arrive an epoch too late": lateAcknowledgements,
+  "a server misses 300 commands": serverAway(300),
+  "a server misses 20 commands": serverAway(20),
+  "a deposed leader is asked to read": deposedLeader,
+  "a new leader is asked to read at once": freshLeader,
+  "all servers crash right after an answer": blackout,
+  "servers crash in the middle of a step": tornSteps,
+  "1,000 commands on a small disk": smallDisk,
+  "the clients only read": onlyReads,
+  "messages are counted": fewMessages,
+  "one leader after another is cut off": succession,
+  "random faults": randomFaults,
+} satisfies Record<string, Trial["script"]>;
+
+function trial(title: keyof typeof scripts, sizes: number[], some: Workload[], quick: number, thorough: number): Trial {
+  return { title, script: scripts[title], sizes, workloads: some, runs: [quick, thorough] };
+}
+
+const { none, usual, slow, reading, crowd, busy, writesThenReads, readerAndWriter } = workloads;
+const mostlyThree = [3, 3, 3, 5];
+const append = { kind: "append", key: "x", value: "a1;" } as const;
+const get = { kind: "get", key: "x" } as const;
+const basic = { looksAtView: true, restarts: false, drifts: false, snapshotEvery: [noSnapshots] };
+
+export const stages: readonly Stage[] = [
+  {
+    ...basic,
+    title: "One server",
+    looksAtView: false,
+    restarts: true,
+    tiny: { size: 1, operations: [append, get], firings: 5, faults: { crashes: { A: 1 }, restarts: 1 }, states: [2000, 20_000] },
+    trials: [
+      trial("no faults", [1], [usual], 1, 5),
+      trial("messages arrive twice, and late", [1], [usual], 4, 30),
+      trial("all servers crash right after an answer", [1], [usual], 4, 30),
+      trial("a reply is lost, and the client retries late", [1], [usual], 8, 50),
+      trial("servers crash in the middle of a step", [1], [usual], 4, 30),
+      trial("random faults", [1], [usual, slow], 8, 100),
+    ],
+  },
+  {
+    ...basic,
+    title: "Electing a leader",
+    tiny: { size: 3, operations: [], firings: 3, faults: {}, states: [3000, 30_000] },
+    trials: [
+      trial("a leader is elected, and nothing fails", [3, 5], [none], 2, 10),
+      trial("the leader is lost", [3, 5], [none], 8, 60),
+      trial("a minority is on its own", [3, 5, 5], [none], 4, 20),
+      trial("votes arrive an election too late", [3, 3, 5], [none], 20, 150),
+      trial("one leader after another is cut off", [3, 5], [none], 15, 200),
+      trial("random faults", [3, 5], [none], 10, 200),
+    ],
+  },
+  {
+    ...basic,
+    title: "Replication",
+    tiny: { size: 3, operations: [append], firings: 2, faults: {}, states: [2000, 20_000] },
+    trials: [
+      trial("no faults", [3, 5], [usual], 2, 10),
+      trial("the leader is lost", [3, 5], [usual], 4, 40),
+      trial("messages arrive twice, and late", [3, 5], [usual], 5, 50),
+      trial("a reply is lost, and the client retries late", [3], [slow], 4, 40),
+      trial("a deposed leader is asked to read", [3], [readerAndWriter], 4, 40),
+      trial("a new leader is asked to read at once", [3], [reading], 4, 40),
+      trial("a leader returns with old entries (figure 8)", [3], [usual, crowd], 12, 120),
+      trial("acknowledgements arrive an epoch too late", [5], [usual], 3, 40),
+      trial("a server misses 300 commands", [3], [busy], 1, 3),
+      trial("one leader after another is cut off", mostlyThree, [usual, slow, slow, crowd], 15, 350),
+      trial("random faults", mostlyThree, [usual, slow], 8, 150),
+    ],
+  },
+  {
+    ...basic,
+    title: "Crashes and restarts",
+    restarts: true,
+    trials: [
+      trial("all servers crash right after an answer", mostlyThree, [usual, slow], 12, 120),
+      trial("a voter restarts between two candidates", [3], [none, none, slow], 20, 150),
+      trial("servers crash in the middle of a step", [3], [slow], 12, 120),
+      trial("a reply is lost, and the client retries late", [3], [slow], 4, 40),
+      trial("one leader after another is cut off", mostlyThree, [usual, slow, slow, crowd], 30, 600),
+      trial("random faults", mostlyThree, [usual, slow], 12, 300),
+    ],
+  },
+  {
+    ...basic,
+    title: "A disk of limited size",
+    restarts: true,
+    snapshotEvery: [2, 3, 5, 10],
+    trials: [
+      { ...trial("1,000 commands on a small disk", [3], [busy], 1, 3), snapshotEvery: [10] },
+      trial("a server misses 20 commands", mostlyThree, [usual], 4, 40),
+      trial("a reply is lost, and the client retries late", [1, 3, 3, 3], [usual], 15, 150),
+      trial("all servers crash right after an answer", [1, 3, 3, 5], [usual], 8, 100),
+      trial("servers crash in the middle of a step", [1, 3, 3], [usual], 5, 80),
+      trial("messages arrive twice, and late", mostlyThree, [usual], 5, 80),
+      trial("one leader after another is cut off", mostlyThree, [usual, usual, slow, crowd], 20, 500),
+      trial("random faults", mostlyThree, [usual], 10, 300),
+    ],
+  },
+  {
+    ...basic,
+    title: "Reads that write nothing",
+    restarts: true,
+    drifts: true,
+    snapshotEvery: [3, 10, noSnapshots],
+    trials: [
+      trial("the clients only read", [3], [writesThenReads], 1, 3),
+      trial("messages are counted", [3], [usual], 1, 3),
+      trial("a deposed leader is asked to read", mostlyThree, [readerAndWriter], 25, 400),
+      trial("a new leader is asked to read at once", mostlyThree, [reading], 15, 150),
+      trial("all servers crash right after an answer", [1, 3, 3], [reading], 5, 60),
+      trial("one leader after another is cut off", mostlyThree, [reading], 10, 200),
+      trial("random faults", mostlyThree, [reading], 5, 150),
+    ],
+  },
+];

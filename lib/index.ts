@@ -44,6 +44,7 @@ export type { TimelineOptions } from "./draw/timeline";
 export type { TableCell, TableColumn, TableOptions, TableRow } from "./draw/table";
 export * from "./verify/explore";
 export * from "./seeds";
+export * from "./labs/store";
 export { despiteCrashes, judgeRescue } from "./what-if/rescue";
 export type { Witnesses } from "./what-if/rescue";
 export { contractCard, whatIf, withChanges } from "./what-if";

@@ -1,0 +1,136 @@
+/** Judges `24-build-a-store/store`: one conversation that can be followed by hand, and then the library's judge, stage by stage. */
+import { grading, judgeStoreStage, replayStoreFailure, storeClient } from "distlab";
+import type { AnyProtocol, Data, KeptFailure, StageReport, StoreOperation, StoreSystems } from "distlab";
+
+const systemsOf =
+  (answer: grading.Answer): StoreSystems =>
+  (config) =>
+    grading.systemFrom(answer, "server", [config], { view: "view" });
+
+const conversation: readonly (readonly [StoreOperation, string | null])[] = [
+  [{ kind: "get", key: "x" }, null],
+  [{ kind: "append", key: "x", value: "a" }, null],
+  [{ kind: "append", key: "x", value: "b" }, null],
+  [{ kind: "get", key: "x" }, "ab"],
+  [{ kind: "put", key: "x", value: "c" }, null],
+  [{ kind: "put", key: "y", value: "d" }, null],
+  [{ kind: "get", key: "x" }, "c"],
+];
+
+const oneClient = grading.example({
+  name: "one server answers get, put and append",
+  points: 2,
+  hint: "Follow the first command that goes wrong. Does a Reply go to its client, with its seq and the right value?",
+  run(answer) {
+    const servers = ["A"];
+    const ann = storeClient({ servers, operations: conversation.map(([operation]) => operation) }) as AnyProtocol;
+    const { history } = grading.simulation({
+      protocol: { A: systemsOf(answer)({ servers, snapshotEvery: 1000 }).withStates, ann },
+      untilMs: 6000,
+      maxEvents: 5000,
+      until: (world) => world.history[conversation.length - 1]?.returned !== undefined,
+    });
+    const wrong = conversation.findIndex(([, value], place) => history[place]?.result !== value);
+    const [operation, value] = conversation[wrong] ?? [];
+    const result = history[wrong]?.result;
+    const got = result === undefined ? "no reply" : `the value ${JSON.stringify(result)}`;
+    const message = `ann's command ${wrong + 1} (${operation?.kind} ${operation?.key}) gets ${got}; it should get the value ${JSON.stringify(value)}`;
+    grading.expectTrue(wrong === -1, message);
+  },
+});
+
+function outcomeOf({ passed, sentence, rule, situation, seed, run, kept }: StageReport): grading.Outcome {
+  return {
+    passed,
+    message: sentence,
+    ...(passed ? { coverage: sentence } : { note: `Broken rule: ${rule}. Found by: ${situation}.` }),
+    ...(run && { run }),
+    ...(seed !== undefined && { seed }),
+    ...(kept && { keep: kept as unknown as Data }),
+  };
+}
+
+function judged(stage: number, points: number, name: string, hint: string): grading.Check {
+  return {
+    name,
+    kind: "seeds",
+    points,
+    hint,
+    run(answer, { isQuick = false, isBrief = false, seedOffset, seed, onProgress }) {
+      const options = { thorough: !isQuick, shrink: !isBrief, seedFrom: seedOffset };
+      const given = { ...options, ...(seed !== undefined && { seed }), ...(onProgress && { onProgress }) };
+      return outcomeOf(judgeStoreStage(systemsOf(answer), stage, given));
+    },
+    again(answer, kept) {
+      const report = replayStoreFailure(systemsOf(answer), kept as unknown as KeptFailure);
+      return report && outcomeOf(report);
+    },
+  };
+}
+
+export default grading.staged({
+  exports: ["server", "view"],
+  difference:
+    "The solution is Raft with as few parts as will do. It logs every retry, saves its whole state at each change, " +
+    "and confirms every read with a round of messages. A production store appends to a file, sends several commands " +
+    "in one round, and asks before it starts an election (pre-vote).",
+  stages: [
+    {
+      title: "One server",
+      hints: [
+        "A client has one command open at a time, and numbers its commands. What is the least that the server must remember about each client?",
+        "A retry must get the same answer as the first request. A request that is older than the client's latest needs no answer at all.",
+        "Keep a table from each client to its latest seq and result. Apply a command only if its seq is higher. Save the data and the table in one out.save, and reply afterwards. Saved data is frozen, so copy it in start.",
+      ],
+      checks: [
+        oneClient,
+        judged(1, 8, "each command takes effect exactly once, through retries and crashes", "Find the request that arrives twice, or the last crash. What does the server know at that moment?"),
+      ],
+    },
+    {
+      title: "Electing a leader",
+      hints: [
+        "Chapter 14 has all that this stage needs. Leave the commands as they are: clients come only to a cluster of one server.",
+        "Put the epoch into every message. A higher epoch makes any server a follower, and a message from a lower one is ignored. Count voters, not votes, because a message can arrive twice.",
+        "When its timer of 150 to 300 ms fires, a server increases its term, votes for itself and asks the others. It grants one vote per term. With a majority it leads, and sends a heartbeat every 50 ms. Reset the timer only for a heartbeat or a granted vote, and set it again when a leader steps down.",
+      ],
+      checks: [judged(2, 15, "each epoch has one leader at most, and a majority always gets one", "For each message in the run, compare its epoch with that of its receiver. Which timers are set at the end?")],
+    },
+    {
+      title: "Replication",
+      hints: [
+        "Chapter 15 has the rules. Apply a command when it is committed, on every server, with the table from stage 1. A cluster of one server is its own majority, and must still survive a crash: for now, go on saving the data after each command.",
+        "Any message can be old. An answer should say up to which position the follower's log matches, and a follower should cut its log only at an entry that conflicts.",
+        "Vote only for a candidate whose log is at least as up to date as yours. Commit a position only if a majority has it and its entry is from the current term. A follower commits no further than the last entry of the message that it has just accepted. Put reads into the log too.",
+      ],
+      checks: [judged(3, 25, "the cluster answers like one server, and all logs agree", "Find the step in which the position was first committed, or the answer was sent. Which servers had the entry then?")],
+    },
+    {
+      title: "Crashes and restarts",
+      hints: [
+        "Every message is a promise: a vote, an acknowledgement, a request for votes. Which parts of the state does a server need to keep its promises after a restart?",
+        "A crash can come between any two calls of out. The order of out.save and out.send matters, and two saves are not atomic.",
+        "Save the term, the vote and the log together, whenever one of them changes, before anything is sent. Do not save the data any more: after a restart, it is rebuilt as the log is committed again.",
+      ],
+      checks: [judged(4, 20, "nothing is lost when servers crash and restart", "Compare what the server sent before its crash with what it had saved.")],
+    },
+    {
+      title: "A disk of limited size",
+      hints: [
+        "First put every access to the log behind two or three functions that take a position. Then only these need to know where the log begins.",
+        "A snapshot must hold everything that applying the log produced, and what the election and the next append need to know about the last entry that it replaces. A snapshot can also arrive late, or twice.",
+        "A snapshot is the data, the clients' table, an index and that entry's term. Send it to a follower that needs a discarded entry. The follower ignores it unless it is beyond its commit index, keeps the later entries only if its log has the snapshot's last entry, and saves before it answers.",
+      ],
+      checks: [judged(5, 20, "snapshots keep the disk small, and lose nothing", "Look at the last snapshot in the run. What did the server know before it, and what does it know afterwards?")],
+    },
+    {
+      title: "Reads that write nothing",
+      hints: [
+        "A leader cannot tell by itself that it has been replaced. A new leader also does not yet know how much of its log is committed.",
+        "An answer from a follower confirms a read only if the follower sent it after the read arrived. How can the leader tell such an answer from an old one?",
+        "Count the reads, put the count into every append, and let followers repeat it. Answer a read once a majority has repeated its number, and an entry of the current term is committed. A new leader gets such an entry by appending a no-op.",
+      ],
+      checks: [judged(6, 10, "reads are linearizable without a write, within the budget of messages", "What did the server that answered know about the others, and how old was that knowledge?")],
+    },
+  ],
+});

@@ -135,6 +135,24 @@ export class Director {
     return yield* this.until(() => this.ledger.topOf(server) > before, withinMs);
   }
 
+  /** Returns in the very step in which one of these servers takes or receives a snapshot. */
+  *snapshotBy(servers: Nodes, withinMs = 600): Steps<boolean> {
+    const before = servers.map((server) => this.ledger.compactedOf(server));
+    return yield* this.until(() => servers.some((server, at) => this.ledger.compactedOf(server) > before[at]!), withinMs);
+  }
+
+  /** Cuts off one leader after another, in the hope that this server succeeds it. */
+  *promote(server: NodeId): Steps<boolean> {
+    for (let tries = 0; tries < 4 && this.leader() !== server; tries++) {
+      const rest = this.others(this.leader() ?? "");
+      this.connect(rest);
+      yield* this.newLeader(rest);
+      this.connect(this.servers);
+      yield* this.wait(100);
+    }
+    return this.leader() === server;
+  }
+
   /** Returns in the very step in which a server sends a `Reply` to a write. */
   *acknowledgement(clients = this.clients): Steps<NodeId | undefined> {
     let server: NodeId | undefined;

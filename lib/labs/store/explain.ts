@@ -61,9 +61,9 @@ export function shownFailure({ run, sentence, lines, size, wrongEvent }: ShrunkF
 /** The whole run, told by its faults. */
 export function shownWhole(cast: Cast, run: Run, sentence: string): ShownRun {
   const traced = simulate({ ...repeated(cast, run, cast.system.withStates), maxEvents: Math.max(1, run.events) });
-  const faults = (run.options.faults ?? []).filter(({ kind }) => kind !== "clock").map((fault) => `  ${faultText(fault)}`);
+  const faults = (run.options.faults ?? []).filter(({ kind }) => kind !== "clock").map((fault) => `    ${faultText(fault)}`);
   const more = faults.length > 12 ? [`  and ${faults.length - 12} more`] : [];
-  const heading = `The run lasts ${Math.round(run.endedAtMs)} ms, ${faults.length === 0 ? "without faults." : "with these faults:"}`;
+  const heading = `  The run lasts ${Math.round(run.endedAtMs)} ms, ${faults.length === 0 ? "without faults." : "with these faults:"}`;
   return { traced, sentence, lines: [heading, ...faults.slice(0, 12), ...more], size: run.events };
 }
 

@@ -31,7 +31,7 @@ export class Ledger {
   readonly log: ({ readonly command: StoreCommand | null; readonly server: NodeId } | undefined)[] = [];
   private readonly leaders = new Map<number, NodeId>();
   /** Of the servers that are up. */
-  private readonly views = new Map<NodeId, { view: StoreView; leads: number | null; top: number }>();
+  private readonly views = new Map<NodeId, { view: StoreView; leads: number | null; compacted: number; top: number }>();
   private readonly sent = new Map<NodeId, StoreOperation[]>();
   private operationsRead = 0;
 
@@ -48,6 +48,10 @@ export class Ledger {
   /** Up to which position the server shows the log as committed now. */
   topOf(server: NodeId): number {
     return this.views.get(server)?.top ?? 0;
+  }
+
+  compactedOf(server: NodeId): number {
+    return this.views.get(server)?.compacted ?? 0;
   }
 
   /** To be called after every event. */
@@ -71,7 +75,7 @@ export class Ledger {
   private take(server: NodeId, view: StoreView, history: readonly Operation[]): Breach | undefined {
     const { leads, compacted, committed } = view;
     const [before, top] = [this.topOf(server), compacted + committed.length];
-    this.views.set(server, { view, leads, top });
+    this.views.set(server, { view, leads, compacted, top });
     if (leads !== null) {
       const first = this.leaders.get(leads) ?? server;
       if (first !== server) return { rule: rules.epoch, sentence: `${first} and ${server} both led epoch ${leads}` };

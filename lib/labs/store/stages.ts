@@ -7,7 +7,7 @@ import { fewMessages, onlyReads, smallDisk } from "./situations/budgets";
 import { blackout, lostReply, tornSteps } from "./situations/crashes";
 import { forgottenVote, lateVotes, loneMinority, lostLeader, steadyLeader } from "./situations/elections";
 import { deposedLeader, freshLeader } from "./situations/reads";
-import { figure8, lateAcknowledgements, lateCopies, noFaults, serverAway } from "./situations/replication";
+import { figure8, lateAcknowledgements, lateCopies, noFaults, serverAway, troubledReturn } from "./situations/replication";
 import { succession } from "./situations/succession";
 import type { TinyCluster } from "./tiny";
 import type { Conditions, Trial } from "./trial";
@@ -43,6 +43,7 @@ const scripts = {
   "acknowledgements arrive an epoch too late": lateAcknowledgements,
   "a server misses 300 commands": serverAway(300),
   "a server misses 20 commands": serverAway(20),
+  "a server is disturbed while it catches up": troubledReturn,
   "a deposed leader is asked to read": deposedLeader,
   "a new leader is asked to read at once": freshLeader,
   "all servers crash right after an answer": blackout,
@@ -120,6 +121,8 @@ export const stages: readonly Stage[] = [
       trial("a voter restarts between two candidates", [3], [none, none, slow], 20, 150),
       trial("servers crash in the middle of a step", [3], [slow], 12, 120),
       trial("a reply is lost, and the client retries late", [3], [slow], 4, 40),
+      trial("a leader returns with old entries (figure 8)", [3], [usual, crowd], 4, 80),
+      trial("a server is disturbed while it catches up", mostlyThree, [usual, crowd], 12, 150),
       trial("one leader after another is cut off", mostlyThree, [usual, slow, slow, crowd], 30, 600),
       trial("random faults", mostlyThree, [usual, slow], 12, 300),
     ],
@@ -136,6 +139,7 @@ export const stages: readonly Stage[] = [
       trial("all servers crash right after an answer", [1, 3, 3, 5], [usual], 8, 100),
       trial("servers crash in the middle of a step", [1, 3, 3], [usual], 5, 80),
       trial("messages arrive twice, and late", mostlyThree, [usual], 5, 80),
+      trial("a server is disturbed while it catches up", mostlyThree, [usual, usual, crowd], 12, 250),
       trial("one leader after another is cut off", mostlyThree, [usual, usual, slow, crowd], 20, 500),
       trial("random faults", mostlyThree, [usual], 10, 300),
     ],

@@ -42,7 +42,7 @@ export const workloads = {
   busy: three({ operations: shortValues, thinkMs: [0, 10] }),
   writesThenReads: three({ operations: (seq, self) => (seq <= 5 ? mixed : reads)(seq, self) }),
   readerAndWriter: {
-    ann: { operations: reads, thinkMs: [4, 12] },
+    ann: { operations: reads, thinkMs: [1, 3] },
     bob: { operations: choosing(["append x"]), thinkMs: [0, 100] },
     cy: { operations: reads, thinkMs: [0, 100] },
   },

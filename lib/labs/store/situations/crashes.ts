@@ -1,4 +1,5 @@
 /** Situations that show what a server has failed to save. */
+import type { NodeId } from "../../../protocol";
 import { calm } from "../calm";
 import { kindOf } from "../director";
 import type { Director, Steps } from "../director";
@@ -7,7 +8,7 @@ import type { Director, Steps } from "../director";
 export function* blackout(director: Director): Steps {
   const { random, servers } = director;
   yield* director.establishedLeader();
-  let away: readonly string[] = [];
+  let away: readonly NodeId[] = [];
   for (let times = 1 + random.index(2); times > 0; times--) {
     const leader = director.leader();
     // A bare majority has the write.
@@ -29,20 +30,20 @@ export function* blackout(director: Director): Steps {
 export function* lostReply(director: Director): Steps {
   const { random, servers, clients, scene } = director;
   const client = [clients[0]!];
-  const follower = random.pick(servers);
-  if (servers.length > 1) yield* director.establishedLeader();
+  const leader = servers.length > 1 ? yield* director.establishedLeader() : undefined;
+  const follower = random.pick(director.others(leader ?? ""));
   // A server that is away now may get the client's command only as a part of a snapshot.
-  if (random.chance(0.5) && follower !== director.leader()) director.connect(director.others(follower));
-  const server = yield* director.acknowledgement(client);
-  if (server === undefined) return yield* calm(director);
+  if (leader !== undefined && random.chance(0.6)) director.connect(director.others(follower));
+  if ((yield* director.acknowledgement(client)) === undefined) return yield* calm(director);
   director.hasReached = true;
   director.cut(servers, client);
   director.cut(client, servers);
   yield* director.wait(20, 600);
   director.connect(servers);
-  yield* director.wait(0, 400);
-  if (scene.restarts && (servers.length === 1 || random.chance(0.5))) yield* director.reboot(...servers);
-  yield* calm(director, servers.length > 1 && random.chance(0.7) ? [director.leader() ?? server] : []);
+  yield* director.wait(100, 500);
+  if (scene.restarts && (servers.length === 1 || random.chance(0.4))) yield* director.reboot(...servers);
+  if (servers.length > 1 && random.chance(0.8)) yield* director.promote(follower);
+  yield* calm(director);
 }
 
 /**

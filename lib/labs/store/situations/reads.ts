@@ -1,4 +1,5 @@
 /** Situations in which a server is tempted to answer a read from old data. */
+import type { NodeId } from "../../../protocol";
 import { calm } from "../calm";
 import { kindOf } from "../director";
 import type { Director, Steps } from "../director";
@@ -9,36 +10,43 @@ import type { Director, Steps } from "../director";
  */
 export function* deposedLeader(director: Director): Steps {
   const { random, servers, scene, run } = director;
-  // Both wait, so that the writer has a request ready at every server.
+  // They wait, so that each has a request ready at every server.
   director.hold(["ann", "bob"], servers);
   const leader = yield* director.establishedLeader();
   if (leader === undefined) return yield* calm(director);
-  const rest = director.others(leader);
+  const rest = random.shuffled(director.others(leader));
   // A follower that has not heard from the leader is ready for an election while a lease still runs.
-  if (random.chance(0.4)) director.connect(director.others(random.pick(rest)));
+  const isReady = random.chance(0.4);
+  if (isReady) director.connect(director.others(rest[0]!));
   yield* director.wait(350, 450);
-  director.release(["ann"], [leader]);
-  if (random.chance(0.7)) director.alter(run.nodes, run.nodes, 400, { latencyMs: [0.2, 1] });
+  if (random.chance(0.8)) director.alter(run.nodes, run.nodes, 500, { latencyMs: [0.1, 0.3] });
   yield* director.wait(60, 110);
-  const hasLateAnswers = random.chance(0.4);
+  const hasLateAnswers = random.chance(0.3);
   if (hasLateAnswers) {
     director.hold(rest, [leader]);
     yield* director.wait(60);
   }
   director.connect(rest);
   director.cut(["cy"], [leader]);
-  if (scene.restarts && random.chance(0.3)) yield* director.reboot(random.pick(rest));
+  if (scene.restarts && isReady && random.chance(0.6)) yield* director.reboot(...rest.slice(1));
   const successor = yield* director.newLeader(rest);
   if (successor === undefined) return yield* calm(director);
   director.release(["bob"], [successor]);
   director.hasReached = (yield* director.acknowledgement()) !== undefined;
-  yield* director.wait(40);
+  yield* readAtOnce(director, leader);
   if (hasLateAnswers) yield* lateConfirmation(director, leader);
   yield* calm(director);
 }
 
+/** Lets the reader through to the server, until it has had a few answers. */
+function* readAtOnce(director: Director, server: NodeId): Steps {
+  const enough = director.history.length + 4;
+  director.release(["ann"], [server]);
+  yield* director.until(() => director.history.length >= enough, 60);
+}
+
 /** A new read reaches the old leader, and then the answers that its followers sent before they elected another. */
-function* lateConfirmation(director: Director, leader: string): Steps {
+function* lateConfirmation(director: Director, leader: NodeId): Steps {
   const rest = director.others(leader);
   const old = director.history.length;
   yield* director.until(() => director.history.slice(old).some(({ client }) => client === "cy"), 800);
@@ -50,7 +58,7 @@ function* lateConfirmation(director: Director, leader: string): Steps {
   }, 800);
   director.heal(rest, [leader]);
   director.release(rest, [leader]);
-  yield* director.wait(50);
+  yield* director.wait(30);
 }
 
 /** A leader acknowledges a write and is lost. Reads reach its successor in the moment of the election. */

@@ -40,6 +40,8 @@ export function* figure8(director: Director): Steps {
   // A leader with no new commands can commit only old ones.
   if (random.chance(0.5)) director.cut(director.clients, [third]);
   director.hasReached = (yield* director.commitBy(third)) && third === first;
+  director.connect();
+  if (director.scene.restarts) yield* director.reboot(...director.others(third));
   yield* calm(director, [third]);
 }
 
@@ -70,7 +72,7 @@ export function* lateAcknowledgements(director: Director): Steps {
   yield* calm(director, [leader, voters[0]!]);
 }
 
-/** A follower misses so many commands, and has to catch up. Afterwards the cluster depends on it. */
+/** A follower misses so many commands, and has to catch up. Afterwards it is made the leader, if that can be done. */
 export function serverAway(commands: number): (director: Director) => Steps {
   return function* (director) {
     const { random, scene } = director;
@@ -83,6 +85,35 @@ export function serverAway(commands: number): (director: Director) => Steps {
     yield* serving(director, director.others(away), director.nowMs, () => director.history.length >= enough);
     director.hasReached = true;
     yield* calm(director);
-    yield* calm(director, [director.leader(director.others(away)) ?? leader]);
+    yield* director.promote(away);
+    yield* calm(director);
   };
+}
+
+/**
+ * A server returns with a log that is too short, or that ends in entries of a lost epoch. It is disturbed in the moment in
+ * which it catches up, and then the cluster depends on it.
+ */
+export function* troubledReturn(director: Director): Steps {
+  const { random, servers, scene } = director;
+  const first = yield* director.establishedLeader();
+  if (first === undefined) return yield* calm(director);
+  const away = random.chance(0.6) ? first : random.pick(director.others(first));
+  const rest = director.others(away);
+  director.connect(rest);
+  yield* director.wait(200, 900);
+  const leader = director.leader(rest) ?? (yield* director.newLeader(rest));
+  if (leader === undefined) return yield* calm(director);
+  if (random.chance(0.4)) director.alter(servers, servers, 400, { duplication: 0.5, reordering: 0.5, reorderingMs: 300 });
+  // Without the other servers, whatever is committed from now on depends on the one that returns.
+  const voters = random.shuffled(director.others(leader, away)).slice(0, (servers.length >> 1) - 1);
+  director.connect(random.chance(0.6) ? [leader, away, ...voters] : servers);
+  const hasSnapshots = director.ledger.compactedOf(leader) > 0 && random.chance(0.7);
+  director.hasReached = yield* hasSnapshots ? director.snapshotBy([away], 1500) : director.commitBy(away, 1500);
+  if (random.chance(0.4)) yield* director.commitBy(leader, 100);
+  director.cut([leader], [away]);
+  yield* director.wait(16);
+  director.cut([away], [leader]);
+  if (scene.restarts && random.chance(0.7)) yield* director.reboot(away);
+  yield* calm(director, random.chance(0.6) ? [leader] : []);
 }

@@ -57,8 +57,9 @@ function* round(director: Director, tricks: Tricks, last: NodeId | undefined): S
   }
   // Of five servers, the leader may reach only one other before it is lost.
   if (servers.length > 3 && random.chance(0.3)) director.connect([leader, random.pick(director.others(leader))]);
-  const ending = random.pick(["at once", "soon", "at a commit", "at a commit", "later, at a commit"]);
+  const ending = random.pick(["at once", "soon", "at a commit", "at a commit", "later, at a commit", "at a snapshot"]);
   if (ending === "soon") yield* director.wait(5, 45);
+  if (ending === "at a snapshot" && director.ledger.compactedOf(leader) > 0) yield* director.snapshotBy(majority, 300);
   if (ending === "later, at a commit") yield* director.wait(50, 300);
   if (ending.endsWith("at a commit")) yield* director.commitBy(leader, clients.length === 0 ? 30 : 300);
   return leader;

@@ -3,7 +3,7 @@
  * crashes servers. It does nothing that a real network or machine could not do, so it is fair to every design.
  */
 import type { Data, Millis, NodeId, Operation } from "../../protocol";
-import { crash, cutLinks, holdLinks, linkFault } from "../../sim";
+import { clock, crash, cutLinks, holdLinks, linkFault } from "../../sim";
 import type { CrashFault, CutFault, HoldFault, LinkOptions, LiveRun, LiveStep, Random } from "../../sim";
 import type { Ledger } from "./ledger";
 
@@ -29,10 +29,14 @@ export interface Scene {
   readonly clients: readonly NodeId[];
   /** Whether servers may restart in this stage. */
   readonly restarts: boolean;
+  /** Whether their clocks may be wrong. */
+  readonly drifts: boolean;
   readonly ledger: Ledger;
   readonly random: Random;
   sizeOf(saved: Data): number;
 }
+
+export const driftPpm = 50_000;
 
 type Nodes = readonly NodeId[];
 
@@ -241,6 +245,13 @@ export class Director {
       const fault = this.crashes.get(server);
       if (fault) this.run.end(fault);
       this.crashes.delete(server);
+    }
+  }
+
+  /** From now on, each clock is as slow or as fast as the specification allows. */
+  setDrift(paceOf: (server: NodeId) => "slow" | "fast"): void {
+    for (const server of this.servers) {
+      this.run.inject(clock(server, { atMs: this.run.soonMs, driftPpm: paceOf(server) === "slow" ? -driftPpm : driftPpm }));
     }
   }
 

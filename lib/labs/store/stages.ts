@@ -5,7 +5,7 @@ import type { Director, Steps } from "./director";
 import { noSnapshots } from "./ledger";
 import { fewMessages, onlyReads, smallDisk } from "./situations/budgets";
 import { blackout, lostReply, tornSteps } from "./situations/crashes";
-import { forgottenVote, lateVotes, loneMinority, lostLeader, steadyLeader } from "./situations/elections";
+import { lateVotes, loneMinority, lostLeader, steadyLeader, twoCandidates } from "./situations/elections";
 import { deposedLeader, freshLeader } from "./situations/reads";
 import { figure8, lateAcknowledgements, lateCopies, noFaults, serverAway, troubledReturn } from "./situations/replication";
 import { succession } from "./situations/succession";
@@ -17,7 +17,7 @@ import type { Workload } from "./workloads";
 export interface Stage extends Conditions {
   readonly title: string;
   readonly tiny?: TinyCluster;
-  /** Situations first, the adversary last. A seed names its trial by its place here, so add new ones at the end. */
+  /** Situations first, the adversary last. A seed names its trial by its place here. */
   readonly trials: readonly Trial[];
 }
 
@@ -36,7 +36,8 @@ const scripts = {
   "the leader is lost": lostLeader,
   "a minority is on its own": loneMinority,
   "votes arrive an election too late": lateVotes,
-  "a voter restarts between two candidates": forgottenVote,
+  "a voter restarts between two candidates": twoCandidates,
+  "two candidates ask the same voter": twoCandidates,
   "messages arrive twice, and late": lateCopies,
   "a reply is lost, and the client retries late": lostReply,
   "a leader returns with old entries (figure 8)": figure8,
@@ -90,6 +91,7 @@ export const stages: readonly Stage[] = [
       trial("the leader is lost", [3, 5], [none], 8, 60),
       trial("a minority is on its own", [3, 5, 5], [none], 4, 20),
       trial("votes arrive an election too late", [3, 3, 5], [none], 20, 150),
+      trial("two candidates ask the same voter", [3], [none], 10, 100),
       trial("one leader after another is cut off", [3, 5], [none], 15, 200),
       trial("random faults", [3, 5], [none], 10, 200),
     ],
@@ -106,7 +108,7 @@ export const stages: readonly Stage[] = [
       trial("a deposed leader is asked to read", [3], [readerAndWriter], 4, 40),
       trial("a new leader is asked to read at once", [3], [reading], 4, 40),
       trial("a leader returns with old entries (figure 8)", [3], [usual, crowd], 12, 120),
-      trial("acknowledgements arrive an epoch too late", [5], [usual], 3, 40),
+      trial("acknowledgements arrive an epoch too late", [5], [usual], 5, 40),
       trial("a server misses 300 commands", [3], [busy], 1, 3),
       trial("one leader after another is cut off", mostlyThree, [usual, slow, slow, crowd], 15, 350),
       trial("random faults", mostlyThree, [usual, slow], 8, 150),

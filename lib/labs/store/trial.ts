@@ -5,7 +5,7 @@ import { clock, createRandom, simulate } from "../../sim";
 import type { LiveRun, Random, Run, SimulateOptions } from "../../sim";
 import { checkLinearizable, models } from "../../verify/history";
 import { storeClient } from "./client";
-import { Director, kindOf } from "./director";
+import { Director, driftPpm, kindOf } from "./director";
 import type { Complaint, Steps } from "./director";
 import { Ledger } from "./ledger";
 import type { Breach } from "./ledger";
@@ -55,7 +55,6 @@ export interface Played {
 }
 
 export const model = models.keyValue();
-const driftPpm = 50_000;
 const floodPerSecond = 5000;
 
 export function castOf(systems: StoreSystems, conditions: Conditions, trial: Trial, seed: number): Cast {

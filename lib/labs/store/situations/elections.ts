@@ -87,18 +87,18 @@ export function* lateVotes(director: Director): Steps {
   yield* calm(director);
 }
 
-/** Two candidates ask the same voter, which restarts between their requests. */
-export function* forgottenVote(director: Director): Steps {
-  const { random, servers } = director;
+/** Two candidates ask the same voter. If the stage allows it, the voter restarts between their requests. */
+export function* twoCandidates(director: Director): Steps {
+  const { random, servers, scene } = director;
   const [voter, first, second] = random.shuffled(servers) as [NodeId, NodeId, NodeId];
-  director.crash(voter);
+  if (scene.restarts) director.crash(voter);
   director.connect([first, voter], [second, voter]);
   director.hold([first, second], [voter]);
-  yield* director.wait(250, 350);
+  yield* director.wait(180, 320);
   director.restart(voter);
   yield* director.wait(1);
   // In some runs the voter crashes earlier: between its answer and a save that comes too late.
-  let tears = random.chance(0.5);
+  let tears = scene.restarts && random.chance(0.5);
   director.run.beforeEffect(({ node, effects }, effect) => {
     if (!tears || node !== voter || effect.kind !== "save" || !effects.some(({ kind }) => kind === "send")) return undefined;
     tears = false;
@@ -107,8 +107,9 @@ export function* forgottenVote(director: Director): Steps {
   director.release([first], [voter]);
   director.hasReached = (yield* director.newLeader([first, voter])) === first;
   tears = false;
+  if (!scene.restarts) yield* director.wait(0, 40);
   director.connect([second, voter]);
-  yield* director.reboot(voter);
+  if (scene.restarts) yield* director.reboot(voter);
   director.release([second], [voter]);
   yield* director.wait(100);
   yield* calm(director);

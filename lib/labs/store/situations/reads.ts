@@ -17,7 +17,11 @@ export function* deposedLeader(director: Director): Steps {
   const rest = random.shuffled(director.others(leader));
   // A follower that has not heard from the leader is ready for an election while a lease still runs.
   const isReady = random.chance(0.4);
-  if (isReady) director.connect(director.others(rest[0]!));
+  if (isReady) {
+    director.cut(servers, [rest[0]!]);
+    director.hold([rest[0]!], servers);
+  }
+  if (scene.drifts) director.setDrift((server) => (server === leader ? "slow" : "fast"));
   yield* director.wait(350, 450);
   if (random.chance(0.8)) director.alter(run.nodes, run.nodes, 500, { latencyMs: [0.1, 0.3] });
   yield* director.wait(60, 110);
@@ -29,6 +33,7 @@ export function* deposedLeader(director: Director): Steps {
   director.connect(rest);
   director.cut(["cy"], [leader]);
   if (scene.restarts && isReady && random.chance(0.6)) yield* director.reboot(...rest.slice(1));
+  director.release(rest, rest);
   const successor = yield* director.newLeader(rest);
   if (successor === undefined) return yield* calm(director);
   director.release(["bob"], [successor]);

@@ -10,6 +10,7 @@ export const parts: readonly { readonly title: string; readonly chapters: readon
   { title: "Agreement", chapters: [12, 13, 14, 15, 16] },
   { title: "Transactions and events", chapters: [21, 17, 18, 22] },
   { title: "In practice", chapters: [19, 23, 20] },
+  { title: "Build it yourself", chapters: [24, 25] },
 ];
 
 const numbers = parts.flatMap(({ chapters }) => chapters);

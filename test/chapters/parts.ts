@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { parseNotebook } from "../../app/notebook/nbformat";
 import type { Cell, Notebook } from "../../app/notebook/nbformat";
 import { isNumbered } from "../../app/course/numbered";
+import { partOf as partOfCourse } from "../../app/course/reading-order";
 import { text } from "../../app/notebook/canonical";
 import { exerciseOf } from "../../app/notebook/exercise";
 import { readNotebook } from "../../app/notebook/notebook";
@@ -103,6 +104,9 @@ function isFolded({ metadata }: Cell): boolean {
   return isObject(own) && ("fold" in own || "prediction" in own);
 }
 
+/** A lab is a specification: the reader writes one large answer instead of predicting and dragging. */
+const isLab = (id: string): boolean => partOfCourse(id) === "Build it yourself";
+
 const opening = ({ prose }: Chapter): string => prose[0] ?? "";
 const furtherReading = /^## Further reading$/m;
 const partOf = ({ prose }: Chapter, heading: RegExp): string => {
@@ -149,31 +153,32 @@ const knowsItsPrerequisites: PartRule = ({ id, prerequisites }) => {
 };
 
 /** Cells that draw, by a word of their own. */
-function draws({ code }: Chapter): string[] {
+function draws({ id, code }: Chapter): string[] {
   const drawn = code.filter((source) => /\b(?:player|spaceTime|timeline|chart\.\w+)\(/.test(source)).length;
-  return drawn >= drawingsMin ? [] : [`${drawn} cells draw a chart or diagram; at least ${drawingsMin}`];
+  const least = isLab(id) ? 1 : drawingsMin;
+  return drawn >= least ? [] : [`${drawn} cells draw a chart or diagram; at least ${least}`];
 }
 
 /** Sliders and choices: values that the reader changes in the page. */
-function hasControls({ code }: Chapter): string[] {
+function hasControls({ id, code }: Chapter): string[] {
   const made = code.flatMap((source) => matches(/= (slider|choice)\(/g, source)).length;
-  return made >= controlsMin ? [] : [`${made} sliders and choices; at least ${controlsMin}`];
+  return made >= controlsMin || isLab(id) ? [] : [`${made} sliders and choices; at least ${controlsMin}`];
 }
 
 function predicts({ id, code }: Chapter): string[] {
   const source = code.join("\n");
   const asked = matches(/\bpredict\((\{)/g, source).length;
   const ids = matches(/\bpredict\(\{\s*id: "([^"]*)"/g, source);
-  const faults = asked >= predictionsMin ? [] : [`${asked} predictions; at least ${predictionsMin}`];
+  const faults = asked >= predictionsMin || isLab(id) ? [] : [`${asked} predictions; at least ${predictionsMin}`];
   if (ids.length < asked) faults.push(`${asked - ids.length} predictions do not begin with a literal id`);
   const foreign = ids.filter((one) => !one.startsWith(`${id}/`)).map((one) => `prediction ${one} is not ${id}/…`);
   const twice = ids.filter((one, index) => ids.indexOf(one) !== index).map((one) => `prediction ${one} is there twice`);
   return [...faults, ...foreign, ...twice];
 }
 
-function setsExercises({ exercises, checked }: Chapter): string[] {
+function setsExercises({ id: chapter, exercises, checked }: Chapter): string[] {
   if (exercises.length === 0) return checked.map((id) => `a cell checks ${id}, which the metadata does not list`);
-  const faults = exercises.length >= exercisesMin ? [] : [`${exercises.length} exercises; at least ${exercisesMin}`];
+  const faults = exercises.length >= exercisesMin || isLab(chapter) ? [] : [`${exercises.length} exercises; at least ${exercisesMin}`];
   const unchecked = exercises.filter((id) => !checked.includes(id)).map((id) => `no cell checks ${id}`);
   const unlisted = checked.filter((id) => !exercises.includes(id));
   return [...faults, ...unchecked, ...unlisted.map((id) => `a cell checks ${id}, which the metadata does not list`)];

@@ -36,5 +36,5 @@ test("each number belongs to one part, and a chapter without one to the last", (
   expect(new Set(numbers).size).toBe(numbers.length);
   expect(partOf("21-isolation")).toBe(partOf("17-two-and-three-phase-commit"));
   expect(partOf("23-testing")).toBe("In practice");
-  expect(partOf("42-new")).toBe("In practice");
+  expect(partOf("42-new")).toBe("Build it yourself");
 });

@@ -1,0 +1,79 @@
+/** The judge of chapter 24 catches each kind of wrong store, and says why. Its wrong answers are in test/mutants. */
+import { describe, expect, test } from "vitest";
+import { judgeStore, judgeStoreStage, replayStoreFailure, simulate, storeClient } from "distlab";
+import { systemOf } from "../../lib/labs/store/system";
+import { solutionText, storeFrom } from "./stores";
+
+const solution = solutionText();
+const systemsOf = (store) => (config) => systemOf(store, config);
+const judged = (stage, ...changes) =>
+  judgeStoreStage(systemsOf(storeFrom(solution, ...changes)), stage, { shrink: false });
+const committed = "state.log.slice(0, state.commit - state.snapshot.index).map((entry) => entry.command)";
+
+test.each([
+  [1, "the store makes progress within the deadline"],
+  [2, "the answers are linearizable"],
+  [3, expect.stringMatching(/^one /)],
+  [4, "what is saved fits on the disk"],
+  [5, "reads write nothing"],
+])("the solution of stage %i does not pass the next stage", (stage, rule) => {
+  const report = judgeStoreStage(systemsOf(storeFrom(solutionText(stage))), stage + 1, { shrink: false });
+  expect(report).toMatchObject({ passed: false, rule });
+});
+
+test("a pass says what was tried, and is the same twice", () => {
+  const store = storeFrom(solutionText(1));
+  const text = String(judgeStore(store, { stage: 1 }));
+  expect(text).toMatch(/^✓ Stage 1. One server: no mistake found in 29 simulated runs .* tiny cluster/);
+  expect(String(judgeStore(store, { stage: 1 }))).toBe(text);
+});
+
+test("a store that reads its clock skips the exhaustive search, with a remark", () => {
+  const store = storeFrom(solutionText(1), ["execute(state.machine, command);", "void out.localTime; execute(state.machine, command);"]);
+  expect(String(judgeStore(store, { stage: 1 }))).toMatch(/^✓.*skipped, because this store reads its clock$/);
+});
+
+describe("gets a verdict in words", () => {
+  test.each([
+    ["a flood", 2, ["advanceCommit(state, out);\n  progress", "sendHeartbeats(state, out);\n  progress"], /send more than 5000 messages.* Append/],
+    ["a timer without delay", 2, ["[50, 50]", "[0, 0]"], /more than 5000 .* within one second/],
+    ["a view without a field", 2, ["compacted: state.snapshot.index,", ""], /view has compacted: undefined/],
+    ["a view of entries instead of commands", 2, [".map((entry) => entry.command)", ""], /neither null nor a command/],
+    ["a view that hides the log", 3, [committed, "[]"], /was acknowledged, but no server shows it/],
+    ["a view that calls the log a snapshot", 2, ["compacted: state.snapshot.index", "compacted: state.commit"], /no snapshot is due/],
+    ["a log without end", 2, [committed, "Array(6000).fill(null)"], /grows without end/],
+    ["a leader that does not last", 2, ["[50, 50]", "[200, 200]"], /the leader changes for no reason/],
+    ["a vote that counts twice", 2, ["hasMajority(state, (peer) => state.votes.includes(peer))", "(state.votes.length >= state.peers.length / 2)"], /reaches only/],
+    ["too many heartbeats", 6, ["[50, 50]", "[5, 5]"], /messages \(\d+ Append.*the budget is/],
+  ] as const)("%s", (_name, stage, change, sentence) => {
+    expect(judged(stage, change).sentence).toMatch(sentence);
+  });
+});
+
+test("a failure is shrunk, comes back by its seed, and is kept until the store is repaired", { tags: "long" }, () => {
+  const forgetful = systemsOf(storeFrom(solution, ["out.save({ term, votedFor,", "out.save({ term, votedFor: null,"]));
+  const report = judgeStoreStage(forgetful, 4);
+  expect(report.rule).toBe("one leader per epoch");
+  expect(report.run!.size).toBeLessThanOrEqual(10);
+  expect(judgeStoreStage(forgetful, 4, { seed: report.seed!, shrink: false }).passed).toBe(false);
+  const kept = JSON.parse(JSON.stringify(report.kept));
+  expect(replayStoreFailure(forgetful, kept)?.run?.lines).toEqual(report.run!.lines);
+  expect(replayStoreFailure(systemsOf(storeFrom(solution)), kept)).toBeUndefined();
+});
+
+test("redirects to a silent server do not keep the client from the one that answers", () => {
+  const answering = (answer) => ({
+    name: "server",
+    start: () => ({}),
+    onMessage: (_state, { command }, from, out) => void (answer && out.send(from, { ...answer, seq: command.seq })),
+  });
+  const ann = storeClient({ servers: ["A", "B", "C"], operations: [{ kind: "get", key: "x" }] });
+  const [A, B, C] = [answering(null), answering({ kind: "Redirect", leader: "A" }), answering({ kind: "Reply", value: "v" })];
+  expect(simulate({ protocol: { A, B, C, ann } }).history).toMatchObject([{ result: "v" }]);
+});
+
+test("wrong options are refused before anything runs", () => {
+  const store = storeFrom(solution);
+  expect(() => judgeStore(store, { stage: 7 })).toThrow(/stage is 7; .*from 1 to 6/);
+  expect(() => judgeStore({ server: store.server } as never)).toThrow(/store.view/);
+});

@@ -31,6 +31,7 @@ const computing = folders(
   "what-if",
   "seeds",
   "adversary",
+  "labs",
 );
 
 /** Files that replace modules or globals (`vi.mock`, `vi.stubGlobal`). The others of `npm test` share their modules. */

@@ -178,7 +178,10 @@ function predicts({ id, code }: Chapter): string[] {
 
 function setsExercises({ id: chapter, exercises, checked }: Chapter): string[] {
   if (exercises.length === 0) return checked.map((id) => `a cell checks ${id}, which the metadata does not list`);
-  const faults = exercises.length >= exercisesMin || isLab(chapter) ? [] : [`${exercises.length} exercises; at least ${exercisesMin}`];
+  const faults =
+    exercises.length >= exercisesMin || isLab(chapter)
+      ? []
+      : [`${exercises.length} exercises; at least ${exercisesMin}`];
   const unchecked = exercises.filter((id) => !checked.includes(id)).map((id) => `no cell checks ${id}`);
   const unlisted = checked.filter((id) => !exercises.includes(id));
   return [...faults, ...unchecked, ...unlisted.map((id) => `a cell checks ${id}, which the metadata does not list`)];

@@ -1,12 +1,13 @@
 /** The judge of chapter 24 catches each kind of wrong store, and says why. Its wrong answers are in test/mutants. */
 import { describe, expect, test } from "vitest";
 import { judgeStore, judgeStoreStage, replayStoreFailure, simulate, storeClient } from "distlab";
+import type { AnyProtocol, Store, StoreConfig, StoreRequest } from "distlab";
 import { systemOf } from "../../lib/labs/store/system";
 import { solutionText, storeFrom } from "./stores";
 
 const solution = solutionText();
-const systemsOf = (store) => (config) => systemOf(store, config);
-const judged = (stage, ...changes) =>
+const systemsOf = (store: Store) => (config: StoreConfig) => systemOf(store, config);
+const judged = (stage: number, ...changes: (readonly [string, string])[]) =>
   judgeStoreStage(systemsOf(storeFrom(solution, ...changes)), stage, { shrink: false });
 const committed = "state.log.slice(0, state.commit - state.snapshot.index).map((entry) => entry.command)";
 
@@ -29,21 +30,39 @@ test("a pass says what was tried, and is the same twice", () => {
 });
 
 test("a store that reads its clock skips the exhaustive search, with a remark", () => {
-  const store = storeFrom(solutionText(1), ["execute(state.machine, command);", "void out.localTime; execute(state.machine, command);"]);
+  const store = storeFrom(solutionText(1), [
+    "execute(state.machine, command);",
+    "void out.localTime; execute(state.machine, command);",
+  ]);
   expect(String(judgeStore(store, { stage: 1 }))).toMatch(/^✓.*skipped, because this store reads its clock$/);
 });
 
 describe("gets a verdict in words", () => {
   test.each([
-    ["a flood", 2, ["advanceCommit(state, out);\n  progress", "sendHeartbeats(state, out);\n  progress"], /send more than 5000 messages.* Append/],
+    [
+      "a flood",
+      2,
+      ["advanceCommit(state, out);\n  progress", "sendHeartbeats(state, out);\n  progress"],
+      /send more than 5000 messages.* Append/,
+    ],
     ["a timer without delay", 2, ["[50, 50]", "[0, 0]"], /more than 5000 .* within one second/],
     ["a view without a field", 2, ["compacted: state.snapshot.index,", ""], /view has compacted: undefined/],
     ["a view of entries instead of commands", 2, [".map((entry) => entry.command)", ""], /neither null nor a command/],
     ["a view that hides the log", 3, [committed, "[]"], /was acknowledged, but no server shows it/],
-    ["a view that calls the log a snapshot", 2, ["compacted: state.snapshot.index", "compacted: state.commit"], /no snapshot is due/],
+    [
+      "a view that calls the log a snapshot",
+      2,
+      ["compacted: state.snapshot.index", "compacted: state.commit"],
+      /no snapshot is due/,
+    ],
     ["a log without end", 2, [committed, "Array(6000).fill(null)"], /grows without end/],
     ["a leader that does not last", 2, ["[50, 50]", "[200, 200]"], /the leader changes for no reason/],
-    ["a vote that counts twice", 2, ["hasMajority(state, (peer) => state.votes.includes(peer))", "(state.votes.length >= state.peers.length / 2)"], /reaches only/],
+    [
+      "a vote that counts twice",
+      2,
+      ["hasMajority(state, (peer) => state.votes.includes(peer))", "(state.votes.length >= state.peers.length / 2)"],
+      /reaches only/,
+    ],
     ["too many heartbeats", 6, ["[50, 50]", "[5, 5]"], /messages \(\d+ Append.*the budget is/],
   ] as const)("%s", (_name, stage, change, sentence) => {
     expect(judged(stage, change).sentence).toMatch(sentence);
@@ -62,13 +81,17 @@ test("a failure is shrunk, comes back by its seed, and is kept until the store i
 });
 
 test("redirects to a silent server do not keep the client from the one that answers", () => {
-  const answering = (answer) => ({
+  const answering = (answer: object | null): AnyProtocol => ({
     name: "server",
     start: () => ({}),
-    onMessage: (_state, { command }, from, out) => void (answer && out.send(from, { ...answer, seq: command.seq })),
+    onMessage: (_state, request, from, out) => void (answer && out.send(from, { ...answer, seq: (request as StoreRequest).command.seq })),
   });
   const ann = storeClient({ servers: ["A", "B", "C"], operations: [{ kind: "get", key: "x" }] });
-  const [A, B, C] = [answering(null), answering({ kind: "Redirect", leader: "A" }), answering({ kind: "Reply", value: "v" })];
+  const [A, B, C] = [
+    answering(null),
+    answering({ kind: "Redirect", leader: "A" }),
+    answering({ kind: "Reply", value: "v" }),
+  ];
   expect(simulate({ protocol: { A, B, C, ann } }).history).toMatchObject([{ result: "v" }]);
 });
 

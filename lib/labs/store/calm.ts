@@ -67,7 +67,12 @@ function* answers(director: Director, connected: readonly NodeId[], sinceMs: Mil
 }
 
 /** Waits for something that only answers can bring about, and complains if a client waits too long. */
-export function* serving(director: Director, connected: readonly NodeId[], sinceMs: Millis, isEnough: () => boolean): Steps {
+export function* serving(
+  director: Director,
+  connected: readonly NodeId[],
+  sinceMs: Millis,
+  isEnough: () => boolean,
+): Steps {
   while (!isEnough()) {
     yield* director.wait(40);
     const { history, nowMs } = director;
@@ -76,7 +81,13 @@ export function* serving(director: Director, connected: readonly NodeId[], since
     const { client, operation } = oldest;
     const seq = history.filter((each) => each.client === client).length;
     const sentence = `after ${afterCalm}, ${commandText({ client, seq, operation: operation as StoreOperation })} has no reply`;
-    director.complain({ kind: "stall", goal: "answers", sentence, sinceMs: Math.max(sinceMs, oldest.invoked + 1), connected });
+    director.complain({
+      kind: "stall",
+      goal: "answers",
+      sentence,
+      sinceMs: Math.max(sinceMs, oldest.invoked + 1),
+      connected,
+    });
   }
 }
 

@@ -142,7 +142,10 @@ export class Director {
   /** Returns in the very step in which one of these servers takes or receives a snapshot. */
   *snapshotBy(servers: Nodes, withinMs = 600): Steps<boolean> {
     const before = servers.map((server) => this.ledger.compactedOf(server));
-    return yield* this.until(() => servers.some((server, at) => this.ledger.compactedOf(server) > before[at]!), withinMs);
+    return yield* this.until(
+      () => servers.some((server, at) => this.ledger.compactedOf(server) > before[at]!),
+      withinMs,
+    );
   }
 
   /** Cuts off one leader after another, in the hope that this server succeeds it. */
@@ -167,7 +170,10 @@ export class Director {
     yield* this.until(() => {
       const acknowledges = this.step?.effects.some(
         (effect) =>
-          effect.kind === "send" && kindOf(effect.message) === "Reply" && clients.includes(effect.to) && writes(effect.to),
+          effect.kind === "send" &&
+          kindOf(effect.message) === "Reply" &&
+          clients.includes(effect.to) &&
+          writes(effect.to),
       );
       if (acknowledges) server = this.step!.node;
       return server !== undefined;
@@ -251,7 +257,9 @@ export class Director {
   /** From now on, each clock is as slow or as fast as the specification allows. */
   setDrift(paceOf: (server: NodeId) => "slow" | "fast"): void {
     for (const server of this.servers) {
-      this.run.inject(clock(server, { atMs: this.run.soonMs, driftPpm: paceOf(server) === "slow" ? -driftPpm : driftPpm }));
+      this.run.inject(
+        clock(server, { atMs: this.run.soonMs, driftPpm: paceOf(server) === "slow" ? -driftPpm : driftPpm }),
+      );
     }
   }
 

@@ -42,7 +42,10 @@ function repeated(cast: Cast, run: Run, server = cast.system.protocol): Simulate
 export function shrunk(cast: Cast, run: Run, finding: Finding): (Replay & { readonly size: number }) | undefined {
   if (finding.kind === "rule") return undefined;
   const stall = finding.kind === "stall" ? finding : undefined;
-  const simulation = { ...repeated(cast, run), ...(stall && { untilMs: Math.max(run.endedAtMs, stall.sinceMs + deadlineMs) }) };
+  const simulation = {
+    ...repeated(cast, run),
+    ...(stall && { untilMs: Math.max(run.endedAtMs, stall.sinceMs + deadlineMs) }),
+  };
   const readsClock = simulate(simulation).trace.events.some((event) => "clockMs" in event);
   const failure = shrinkRun(simulation, { ...judging(cast, stall), ...(!readsClock && { time: "asynchronous" }) });
   return failure && { schedule: failure.schedule, size: failure.size, ...(stall && { stall }) };
@@ -61,7 +64,9 @@ export function shownFailure({ run, sentence, lines, size, wrongEvent }: ShrunkF
 /** The whole run, told by its faults. */
 export function shownWhole(cast: Cast, run: Run, sentence: string): ShownRun {
   const traced = simulate({ ...repeated(cast, run, cast.system.withStates), maxEvents: Math.max(1, run.events) });
-  const faults = (run.options.faults ?? []).filter(({ kind }) => kind !== "clock").map((fault) => `    ${faultText(fault)}`);
+  const faults = (run.options.faults ?? [])
+    .filter(({ kind }) => kind !== "clock")
+    .map((fault) => `    ${faultText(fault)}`);
   const more = faults.length > 12 ? [`  and ${faults.length - 12} more`] : [];
   const heading = `  The run lasts ${Math.round(run.endedAtMs)} ms, ${faults.length === 0 ? "without faults." : "with these faults:"}`;
   return { traced, sentence, lines: [heading, ...faults.slice(0, 12), ...more], size: run.events };
@@ -81,5 +86,8 @@ function judging({ system, config, conditions, clients }: Cast, stall: Stall | u
     if (!topsAtCalm.has(world)) topsAtCalm.set(world, ledger.top);
     return haveCommitted(ledger, stall.connected, topsAtCalm.get(world)!);
   };
-  return { properties, stall: { afterMs: stall.sinceMs, withinMs: deadlineMs, ...(stall.goal !== "answers" && { until }) } };
+  return {
+    properties,
+    stall: { afterMs: stall.sinceMs, withinMs: deadlineMs, ...(stall.goal !== "answers" && { until }) },
+  };
 }

@@ -72,10 +72,23 @@ export function attempt(systems: StoreSystems, seed: number): Attempt {
 export function seedsOf(stage: number, { thorough = false, seedFrom = 0 }: StageOptions): readonly number[] {
   const between = (from: (trial: Trial) => number, to: (trial: Trial) => number): number[] =>
     stages[stage - 1]!.trials.flatMap((trial, place) =>
-      Array.from({ length: to(trial) - from(trial) }, (_, run) => seedOf(seedFrom + from(trial) + run + 1, stage, place)),
+      Array.from({ length: to(trial) - from(trial) }, (_, run) =>
+        seedOf(seedFrom + from(trial) + run + 1, stage, place),
+      ),
     );
-  const quick = between(() => 0, ({ runs }) => runs[0]);
-  return thorough ? [...quick, ...between(({ runs }) => runs[0], ({ runs }) => runs[1])] : quick;
+  const quick = between(
+    () => 0,
+    ({ runs }) => runs[0],
+  );
+  return thorough
+    ? [
+        ...quick,
+        ...between(
+          ({ runs }) => runs[0],
+          ({ runs }) => runs[1],
+        ),
+      ]
+    : quick;
 }
 
 /**
@@ -128,7 +141,13 @@ function oneSeed(systems: StoreSystems, stage: number, seed: number, { shrink = 
   const tried = attempt(systems, seed);
   if (tried.finding) return failureOf(systems, tried, shrink ? 1 : 0);
   const sentence = `no mistake found in the run with seed ${seed}`;
-  return { passed: true, sentence, seed, situation: tried.trial.title, run: shownWhole(tried.cast, tried.run, sentence) };
+  return {
+    passed: true,
+    sentence,
+    seed,
+    situation: tried.trial.title,
+    run: shownWhole(tried.cast, tried.run, sentence),
+  };
 }
 
 /** How many later seeds of a failing trial are tried for a failure that is easier to read. */
@@ -140,14 +159,17 @@ function failureOf(systems: StoreSystems, first: Attempt, shrinks: number): Verd
   const plain = { passed: false, rule, sentence, situation: first.trial.title, seed: first.cast.seed };
   if (shrinks === 0) return plain;
   const failing = [first];
-  for (let later = 1; shrinks > 1 && first.finding!.kind === "safety" && later <= neighbours; later++) {
+  const more = shrinks > 1 && first.finding!.kind === "safety" ? neighbours : 0;
+  for (let later = 1; later <= more; later++) {
     const other = attempt(systems, first.cast.seed + later * 1000);
     if (other.finding?.kind === "safety") failing.push(other);
   }
   const [smallest] = failing
     .toSorted((one, other) => one.run.events - other.run.events)
     .slice(0, shrinks)
-    .flatMap(({ cast, run, finding }) => [shrunk(cast, run, finding!)].flatMap((replay) => (replay ? { cast, ...replay } : [])))
+    .flatMap(({ cast, run, finding }) =>
+      [shrunk(cast, run, finding!)].flatMap((replay) => (replay ? { cast, ...replay } : [])),
+    )
     .toSorted((one, other) => one.size - other.size);
   const verdict = smallest && replayedVerdict(smallest.cast, smallest);
   return verdict ? { ...plain, ...verdict } : { ...plain, run: shownWhole(first.cast, first.run, sentence) };
@@ -157,7 +179,14 @@ function replayedVerdict(cast: Cast, { schedule, stall }: Replay): Verdict | und
   const kept = { seed: cast.seed, schedule, ...(stall && { stall }) };
   const failure = replayed(cast, kept);
   if (failure === undefined) return undefined;
-  return { passed: false, rule: ruleOf(failure), sentence: failure.sentence, seed: cast.seed, run: shownFailure(failure), kept };
+  return {
+    passed: false,
+    rule: ruleOf(failure),
+    sentence: failure.sentence,
+    seed: cast.seed,
+    run: shownFailure(failure),
+    kept,
+  };
 }
 
 /** Plays the `kept` run of an earlier report. Undefined where it cannot be played any more, or no longer fails. */

@@ -2,7 +2,7 @@
 import { checkBoolean, checkCount, OptionError, optionNames, refuseUnknown } from "../../options/errors";
 import { judgeStoreStage } from "./judge-stage";
 import type { StageOptions, StageReport } from "./judge-stage";
-import { stages } from "./stages";
+import { stages as allStages } from "./stages";
 import { systemOf } from "./system";
 import type { Store } from "./types";
 
@@ -68,11 +68,11 @@ function linesOf({ stage, title, passed, sentence, rule, situation, seed, run }:
  */
 export function judgeStore(store: Store, options: JudgeStoreOptions = {}): StoreReport {
   refuseUnknown("", options, names);
-  const { stage: last = stages.length, thorough = false, shrink = true, seedFrom = 0, seed = 0 } = options;
+  const { stage: last = allStages.length, thorough = false, shrink = true, seedFrom = 0, seed = 0 } = options;
   for (const name of ["server", "view"] as const) {
     if (typeof store?.[name] !== "function") throw new OptionError(`store.${name}`, store?.[name], "a function");
   }
-  if (stages[last - 1] === undefined) throw new OptionError("stage", last, `a whole number from 1 to ${stages.length}`);
+  if (allStages[last - 1] === undefined) throw new OptionError("stage", last, `a whole number from 1 to ${allStages.length}`);
   checkBoolean("thorough", thorough);
   checkBoolean("shrink", shrink);
   checkCount("seedFrom", seedFrom, 0);

@@ -7,7 +7,14 @@ import { fewMessages, onlyReads, smallDisk } from "./situations/budgets";
 import { blackout, lostReply, tornSteps } from "./situations/crashes";
 import { lateVotes, loneMinority, lostLeader, steadyLeader, twoCandidates } from "./situations/elections";
 import { deposedLeader, freshLeader } from "./situations/reads";
-import { figure8, lateAcknowledgements, lateCopies, noFaults, serverAway, troubledReturn } from "./situations/replication";
+import {
+  figure8,
+  lateAcknowledgements,
+  lateCopies,
+  noFaults,
+  serverAway,
+  troubledReturn,
+} from "./situations/replication";
 import { succession } from "./situations/succession";
 import type { TinyCluster } from "./tiny";
 import type { Conditions, Trial } from "./trial";
@@ -24,7 +31,9 @@ export interface Stage extends Conditions {
 function* randomFaults(director: Director): Steps {
   const { servers, clients, scene, random } = director;
   const untilMs = random.pick([1500, 3000]);
-  adversary({ untilMs, servers, spared: clients, card: { failures: scene.restarts ? "recovery" : "stop" } })(director.run);
+  adversary({ untilMs, servers, spared: clients, card: { failures: scene.restarts ? "recovery" : "stop" } })(
+    director.run,
+  );
   director.hasReached = true;
   yield* director.wait(untilMs + 1);
   yield* calm(director);
@@ -72,7 +81,13 @@ export const stages: readonly Stage[] = [
     title: "One server",
     looksAtView: false,
     restarts: true,
-    tiny: { size: 1, operations: [append, get], firings: 5, faults: { crashes: { A: 1 }, restarts: 1 }, states: [2000, 20_000] },
+    tiny: {
+      size: 1,
+      operations: [append, get],
+      firings: 5,
+      faults: { crashes: { A: 1 }, restarts: 1 },
+      states: [2000, 20_000],
+    },
     trials: [
       trial("no faults", [1], [usual], 1, 5),
       trial("messages arrive twice, and late", [1], [usual], 4, 30),

@@ -33,7 +33,9 @@ export function searchTiny(systems: StoreSystems, tiny: TinyCluster, states: num
   const { size, operations, firings, faults } = tiny;
   const config = { servers: nodeNames(size), snapshotEvery: noSnapshots };
   const system = systems(config);
-  const protocol: Record<string, AnyProtocol> = Object.fromEntries(config.servers.map((name) => [name, system.withStates]));
+  const protocol: Record<string, AnyProtocol> = Object.fromEntries(
+    config.servers.map((name) => [name, system.withStates]),
+  );
   if (operations.length > 0) protocol["ann"] = storeClient({ servers: config.servers, operations }) as AnyProtocol;
   const properties = [
     ...(size > 1 ? new LedgerProperties(system, config, false).properties : []),

@@ -112,7 +112,8 @@ function setClocks(run: LiveRun, servers: readonly NodeId[], random: Random): vo
 function watchForFloods(director: Director): void {
   const [messages, timers] = [new Map<unknown, number>(), new Map<unknown, number>()];
   let [second, sent, fired] = [0, 0, 0];
-  const count = (counts: Map<unknown, number>, kind: unknown): void => void counts.set(kind, (counts.get(kind) ?? 0) + 1);
+  const count = (counts: Map<unknown, number>, kind: unknown): void =>
+    void counts.set(kind, (counts.get(kind) ?? 0) + 1);
   director.run.afterStep(({ node, input, effects }) => {
     if (director.nowMs >= (second + 1) * 1000) {
       [second, sent, fired] = [Math.floor(director.nowMs / 1000), 0, 0];

@@ -30,7 +30,10 @@ function three(client: Workload[NodeId]): Workload {
 const usual = { operations: mixed, thinkMs: [0, 120], wanders: true } as const;
 
 /** A client that keeps to a key of its own adds to the log, and little to the work of checking the history. */
-const bystander = { operations: (seq: number, self: NodeId) => choosing([`put ${self}`])(seq, self), thinkMs: [0, 200] } as const;
+const bystander = {
+  operations: (seq: number, self: NodeId) => choosing([`put ${self}`])(seq, self),
+  thinkMs: [0, 200],
+} as const;
 const bystanders = ["dan", "eve", "fay", "gus", "hal", "ivy", "jo", "kim", "lee"];
 
 export const workloads = {

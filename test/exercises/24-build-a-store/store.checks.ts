@@ -84,7 +84,12 @@ export default grading.staged({
       ],
       checks: [
         oneClient,
-        judged(1, 8, "each command takes effect exactly once, through retries and crashes", "Find the request that arrives twice, or the last crash. What does the server know at that moment?"),
+        judged(
+          1,
+          8,
+          "each command takes effect exactly once, through retries and crashes",
+          "Find the request that arrives twice, or the last crash. What does the server know at that moment?",
+        ),
       ],
     },
     {
@@ -94,7 +99,14 @@ export default grading.staged({
         "Put the epoch into every message. A higher epoch makes any server a follower, and a message from a lower one is ignored. Count voters, not votes, because a message can arrive twice.",
         "When its timer of 150 to 300 ms fires, a server increases its term, votes for itself and asks the others. It grants one vote per term. With a majority it leads, and sends a heartbeat every 50 ms. Reset the timer only for a heartbeat or a granted vote, and set it again when a leader steps down.",
       ],
-      checks: [judged(2, 15, "each epoch has one leader at most, and a majority always gets one", "For each message in the run, compare its epoch with that of its receiver. Which timers are set at the end?")],
+      checks: [
+        judged(
+          2,
+          15,
+          "each epoch has one leader at most, and a majority always gets one",
+          "For each message in the run, compare its epoch with that of its receiver. Which timers are set at the end?",
+        ),
+      ],
     },
     {
       title: "Replication",
@@ -103,7 +115,14 @@ export default grading.staged({
         "Any message can be old. An answer should say up to which position the follower's log matches, and a follower should cut its log only at an entry that conflicts.",
         "Vote only for a candidate whose log is at least as up to date as yours. Commit a position only if a majority has it and its entry is from the current term. A follower commits no further than the last entry of the message that it has just accepted. Put reads into the log too.",
       ],
-      checks: [judged(3, 25, "the cluster answers like one server, and all logs agree", "Find the step in which the position was first committed, or the answer was sent. Which servers had the entry then?")],
+      checks: [
+        judged(
+          3,
+          25,
+          "the cluster answers like one server, and all logs agree",
+          "Find the step in which the position was first committed, or the answer was sent. Which servers had the entry then?",
+        ),
+      ],
     },
     {
       title: "Crashes and restarts",
@@ -112,7 +131,14 @@ export default grading.staged({
         "A crash can come between any two calls of out. The order of out.save and out.send matters, and two saves are not atomic.",
         "Save the term, the vote and the log together, whenever one of them changes, before anything is sent. Do not save the data any more: after a restart, it is rebuilt as the log is committed again.",
       ],
-      checks: [judged(4, 20, "nothing is lost when servers crash and restart", "Compare what the server sent before its crash with what it had saved.")],
+      checks: [
+        judged(
+          4,
+          20,
+          "nothing is lost when servers crash and restart",
+          "Compare what the server sent before its crash with what it had saved.",
+        ),
+      ],
     },
     {
       title: "A disk of limited size",
@@ -121,7 +147,14 @@ export default grading.staged({
         "A snapshot must hold everything that applying the log produced, and what the election and the next append need to know about the last entry that it replaces. A snapshot can also arrive late, or twice.",
         "A snapshot is the data, the clients' table, an index and that entry's term. Send it to a follower that needs a discarded entry. The follower ignores it unless it is beyond its commit index, keeps the later entries only if its log has the snapshot's last entry, and saves before it answers.",
       ],
-      checks: [judged(5, 20, "snapshots keep the disk small, and lose nothing", "Look at the last snapshot in the run. What did the server know before it, and what does it know afterwards?")],
+      checks: [
+        judged(
+          5,
+          20,
+          "snapshots keep the disk small, and lose nothing",
+          "Look at the last snapshot in the run. What did the server know before it, and what does it know afterwards?",
+        ),
+      ],
     },
     {
       title: "Reads that write nothing",
@@ -130,7 +163,14 @@ export default grading.staged({
         "An answer from a follower confirms a read only if the follower sent it after the read arrived. How can the leader tell such an answer from an old one?",
         "Count the reads, put the count into every append, and let followers repeat it. Answer a read once a majority has repeated its number, and an entry of the current term is committed. A new leader gets such an entry by appending a no-op.",
       ],
-      checks: [judged(6, 10, "reads are linearizable without a write, within the budget of messages", "What did the server that answered know about the others, and how old was that knowledge?")],
+      checks: [
+        judged(
+          6,
+          10,
+          "reads are linearizable without a write, within the budget of messages",
+          "What did the server that answered know about the others, and how old was that knowledge?",
+        ),
+      ],
     },
   ],
 });

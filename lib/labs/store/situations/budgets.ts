@@ -55,7 +55,8 @@ export function* fewMessages(director: Director): Steps {
   const kinds = new Map<unknown, number>();
   run.afterStep(({ node, effects }) => {
     for (const effect of effects) {
-      if (effect.kind !== "send" || effect.to === node || !servers.includes(node) || !servers.includes(effect.to)) continue;
+      if (effect.kind !== "send" || effect.to === node || !servers.includes(node) || !servers.includes(effect.to))
+        continue;
       kinds.set(kindOf(effect.message), (kinds.get(kindOf(effect.message)) ?? 0) + 1);
     }
   });

@@ -54,7 +54,9 @@ export function tearSteps(director: Director, chance: number): () => void {
   let isOn = true;
   director.run.beforeEffect(({ effects }, effect) => {
     if (!isOn || effect.kind !== "save") return undefined;
-    const hasActed = effects.some((each) => each.kind === "save" || (each.kind === "send" && kindOf(each.message) !== "Redirect"));
+    const hasActed = effects.some(
+      (each) => each.kind === "save" || (each.kind === "send" && kindOf(each.message) !== "Redirect"),
+    );
     return hasActed && director.random.chance(chance) ? { restartAfterMs: 0.1 } : undefined;
   });
   return () => void (isOn = false);

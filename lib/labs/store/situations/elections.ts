@@ -52,7 +52,8 @@ export function* loneMinority(director: Director): Steps {
   const usurper = (): NodeId | undefined =>
     few.find((server, place) => ledger.leads(server) !== null && ledger.leads(server) !== before[place]);
   if (yield* director.until(() => usurper() !== undefined, 1500)) {
-    const reach = few.length === 1 ? "no other server" : `only ${few.filter((other) => other !== usurper()).join(", ")}`;
+    const reach =
+      few.length === 1 ? "no other server" : `only ${few.filter((other) => other !== usurper()).join(", ")}`;
     const sentence = `${usurper()} leads epoch ${ledger.leads(usurper()!)}, although of ${servers.length} servers it reaches ${reach}`;
     return director.complain({ kind: "rule", rule: "only a majority elects a leader", sentence });
   }
@@ -63,7 +64,8 @@ export function* loneMinority(director: Director): Steps {
 function* speaks(director: Director, server: NodeId): Steps<boolean> {
   const isToPeer = (to: NodeId): boolean => to !== server && director.servers.includes(to);
   return yield* director.until(
-    () => director.step?.node === server && director.step.effects.some((each) => each.kind === "send" && isToPeer(each.to)),
+    () =>
+      director.step?.node === server && director.step.effects.some((each) => each.kind === "send" && isToPeer(each.to)),
     1000,
   );
 }
@@ -100,7 +102,8 @@ export function* twoCandidates(director: Director): Steps {
   // In some runs the voter crashes earlier: between its answer and a save that comes too late.
   let tears = scene.restarts && random.chance(0.5);
   director.run.beforeEffect(({ node, effects }, effect) => {
-    if (!tears || node !== voter || effect.kind !== "save" || !effects.some(({ kind }) => kind === "send")) return undefined;
+    if (!tears || node !== voter || effect.kind !== "save" || !effects.some(({ kind }) => kind === "send"))
+      return undefined;
     tears = false;
     return { restartAfterMs: 0.1 };
   });

@@ -105,7 +105,8 @@ export function* troubledReturn(director: Director): Steps {
   const leader = director.leader(rest) ?? (yield* director.newLeader(rest));
   if (leader === undefined) return yield* calm(director);
   if (scene.restarts && random.chance(0.5)) yield* director.reboot(away);
-  if (random.chance(0.4)) director.alter(servers, servers, 400, { duplication: 0.5, reordering: 0.5, reorderingMs: 300 });
+  if (random.chance(0.4))
+    director.alter(servers, servers, 400, { duplication: 0.5, reordering: 0.5, reorderingMs: 300 });
   // Without the other servers, whatever is committed from now on depends on the one that returns.
   const voters = random.shuffled(director.others(leader, away)).slice(0, (servers.length >> 1) - 1);
   director.connect(random.chance(0.6) ? [leader, away, ...voters] : servers);

@@ -22,7 +22,8 @@ export function* succession(director: Director): Steps {
     waitingClients: random.pick([0, 0, 0.5]),
   };
   const stopTearing = tearSteps(director, scene.restarts ? random.pick([0, 0, 0.2]) : 0);
-  if (random.chance(0.3)) director.alter(servers, servers, 1000, { duplication: 0.3, reordering: 0.2, reorderingMs: 400 });
+  if (random.chance(0.3))
+    director.alter(servers, servers, 1000, { duplication: 0.3, reordering: 0.2, reorderingMs: 400 });
   let leader: NodeId | undefined;
   for (let rounds = 3 + random.index(4); rounds > 0; rounds--) {
     leader = yield* round(director, tricks, leader);

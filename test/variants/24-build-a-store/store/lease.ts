@@ -97,7 +97,8 @@ export function view(state: State): StoreView {
 }
 
 function onPeerMessage(state: State, message: PeerMessage, from: NodeId, out: Effects): void {
-  const isLoyal = state.role === "leader" ? hasAnsweredWithin(state, loyalMs, out) : out.localTime < state.heardAt + loyalMs;
+  const isLoyal =
+    state.role === "leader" ? hasAnsweredWithin(state, loyalMs, out) : out.localTime < state.heardAt + loyalMs;
   if (message.kind === "RequestVote" && isLoyal) return;
   if (message.term < state.term && (message.kind === "Append" || message.kind === "Install")) {
     return out.send(from, { kind: "Vote", term: state.term, granted: false });

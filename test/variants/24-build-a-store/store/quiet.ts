@@ -115,7 +115,9 @@ function onRequest(state: State, command: StoreCommand, out: Effects): void {
   if (state.role !== "leader") return;
   if (command.seq <= (state.machine.clients[command.client]?.seq ?? 0)) return reply(state.machine, command, out);
   if (termAt(state, lastIndex(state)) !== state.term) propose(state, null, out);
-  const isLogged = state.log.some((entry) => entry.command?.client === command.client && entry.command.seq === command.seq);
+  const isLogged = state.log.some(
+    (entry) => entry.command?.client === command.client && entry.command.seq === command.seq,
+  );
   if (isLogged) return;
   if (command.operation.kind !== "get") return propose(state, command, out);
   state.round += 1;

@@ -115,6 +115,8 @@ export interface FailingRun {
   readonly sentence: string;
   readonly lines: readonly string[];
   readonly size: number;
+  /** Whether the lines are a report with its own numbers, as those of `shrinkRun`, and not one line for each step. */
+  readonly isLaidOut?: boolean;
   /** The event of the trace at which things first go wrong. Default: the last step of the answer. */
   readonly wrongAt?: number;
 }

@@ -15,6 +15,8 @@ export interface ShownRun {
   readonly sentence: string;
   /** The run in words, a line for each step. */
   readonly lines: readonly string[];
+  /** Whether the lines are a report with its own numbers instead. */
+  readonly isLaidOut?: boolean;
   /** How many events it has. */
   readonly size: number;
   /** The space-time diagram as text. Empty where no drawings were asked for. */

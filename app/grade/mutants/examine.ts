@@ -40,9 +40,9 @@ export async function examine(root: string, id: string, isExplained = false): Pr
   const { kind, stages } = grading.loadExercise(root, id);
   const judge = (
     source: string,
-    how: Pick<grading.CheckFileOptions, "seedOffset" | "verdictOf" | "stage"> = {},
+    how: Pick<grading.CheckFileOptions, "seedOffset" | "verdictOf" | "stage" | "isQuick"> = {},
   ): Promise<grading.ExerciseResult> =>
-    grading.checkFile({ root, id, source, ...how, types: false, drawings: "none", timeMsMax });
+    grading.checkFile({ root, id, source, isQuick: true, ...how, types: false, drawings: "none", timeMsMax });
   const scored = async (path: string, isRight: boolean, stage?: number): Promise<Judged> => {
     // Of a stub only the points matter, and no check has an empty name: all are run.
     const result = await judge(readFileSync(path, "utf8"), isRight || stages ? { stage } : { verdictOf: "" });
@@ -53,10 +53,10 @@ export async function examine(root: string, id: string, isExplained = false): Pr
   const stub = await scored(files.stub, false);
   const wrong: Judged[] = [];
   for (const mutant of mutants) {
-    const result = await judge(
-      mutant.source,
-      isExplained ? {} : { verdictOf: newNames.get(mutant.caughtBy) ?? mutant.caughtBy },
-    );
+    const how = isExplained ? {} : { verdictOf: newNames.get(mutant.caughtBy) ?? mutant.caughtBy };
+    const first = await judge(mutant.source, how);
+    const needsMore = stages !== undefined && !isCaughtBy(mutant.caughtBy, failedIn(first));
+    const result = needsMore ? await judge(mutant.source, { ...how, isQuick: false }) : first;
     wrong.push({ where: `${id} ${mutant.name}`, mutant, result, ...faultOf(mutantFault(mutant, result, kind)) });
   }
   const right: Judged[] = [];
@@ -80,7 +80,7 @@ export async function examine(root: string, id: string, isExplained = false): Pr
 export async function solutionFault(root: string, id: string): Promise<string | undefined> {
   const { solution } = grading.exerciseFiles(root, id);
   const source = readFileSync(solution, "utf8");
-  const result = await grading.checkFile({ root, id, source, types: false, drawings: "none", timeMsMax });
+  const result = await grading.checkFile({ root, id, source, isQuick: true, types: false, drawings: "none", timeMsMax });
   const fault = rightFault(result);
   return fault && `${relative(root, solution)} ${fault}`;
 }

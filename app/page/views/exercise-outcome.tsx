@@ -115,7 +115,7 @@ function Failure({ check, chapter, cellId }: Place & { readonly check: Check }):
         <Lines title={isCaseWithCode ? "The failing case as text" : callsTitle} lines={calls} />
       )}
       {run === undefined || run.bundle !== undefined || stepped?.kind === "run" ? null : (
-        <Lines title={runTitle(run.size, kind)} lines={shortened(run.lines)} />
+        <Lines title={runTitle(run.size, kind)} lines={run.isLaidOut === true ? run.lines : shortened(run.lines)} />
       )}
       {hint === undefined ? null : (
         <p class="soft">

@@ -268,8 +268,8 @@ const keptLettersMost = 200_000;
 const eventsDrawnMost = 60;
 
 /** A run that cannot be drawn, because the answer behaves otherwise the second time, is told in words. */
-function shownRun({ traced, sentence, lines, size }: FailingRun, drawnOf: Answer | undefined): ShownRun {
-  const words = { sentence, lines, size };
+function shownRun({ traced, sentence, lines, size, isLaidOut }: FailingRun, drawnOf: Answer | undefined): ShownRun {
+  const words = { sentence, lines, size, ...(isLaidOut === true && { isLaidOut }) };
   if (drawnOf === undefined) return { ...words, diagram: "" };
   try {
     // To draw a run is to play it again.

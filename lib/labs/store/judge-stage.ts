@@ -3,6 +3,7 @@ import { shrinkRun } from "../../seeds";
 import { counted, grouped } from "../../verify/explore/limits";
 import { replayed, shownFailure, shownWhole, shrunk } from "./explain";
 import type { Replay, ShownRun } from "./explain";
+import { noSnapshots } from "./ledger";
 import { stages } from "./stages";
 import type { Stage } from "./stages";
 import { preparedSystems } from "./system";
@@ -106,7 +107,7 @@ export function judgeStoreStage(given: StoreSystems, stage: number, options: Sta
   const reached = new Set<Trial>();
   for (const [done, seed] of seeds.entries()) {
     const tried = attempt(systems, seed);
-    if (tried.finding) return { ...heading, ...failureOf(systems, tried, options.shrink === false ? 0 : 3) };
+    if (tried.finding) return { ...heading, ...failureOf(systems, tried, options.shrink === false ? 0 : 2) };
     if (tried.hasReached) reached.add(tried.trial);
     options.onProgress?.(done + 1, seeds.length);
   }
@@ -151,7 +152,13 @@ function oneSeed(systems: StoreSystems, stage: number, seed: number, { shrink = 
 }
 
 /** How many later seeds of a failing trial are tried for a failure that is easier to read. */
-const neighbours = 40;
+const neighbours = { safety: 80, stall: 10, rule: 0 };
+
+/** Shrinking removes events, but neither servers nor the commands that it takes to reach a snapshot. */
+function effortOf({ cast: { config }, run }: Attempt): number {
+  const toSnapshot = config.snapshotEvery === noSnapshots ? 0 : config.snapshotEvery;
+  return config.servers.length * 10_000 + toSnapshot * 200 + run.events;
+}
 
 /** @param shrinks how many failing runs are shrunk, of which the smallest is shown */
 function failureOf(systems: StoreSystems, first: Attempt, shrinks: number): Verdict {
@@ -159,13 +166,14 @@ function failureOf(systems: StoreSystems, first: Attempt, shrinks: number): Verd
   const plain = { passed: false, rule, sentence, situation: first.trial.title, seed: first.cast.seed };
   if (shrinks === 0) return plain;
   const failing = [first];
-  const more = shrinks > 1 && first.finding!.kind === "safety" ? neighbours : 0;
-  for (let later = 1; later <= more; later++) {
+  const { kind } = first.finding!;
+  const more = shrinks > 1 ? neighbours[kind] : 0;
+  for (let later = 1; later <= more && failing.length < 8; later++) {
     const other = attempt(systems, first.cast.seed + later * 1000);
-    if (other.finding?.kind === "safety") failing.push(other);
+    if (other.finding?.kind === kind) failing.push(other);
   }
   const [smallest] = failing
-    .toSorted((one, other) => one.run.events - other.run.events)
+    .toSorted((one, other) => effortOf(one) - effortOf(other))
     .slice(0, shrinks)
     .flatMap(({ cast, run, finding }) =>
       [shrunk(cast, run, finding!)].flatMap((replay) => (replay ? { cast, ...replay } : [])),

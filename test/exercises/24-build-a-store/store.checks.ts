@@ -42,9 +42,9 @@ const oneClient = grading.example({
 function outcomeOf({ passed, sentence, rule, situation, seed, run, kept }: StageReport): grading.Outcome {
   return {
     passed,
-    message: sentence,
+    message: passed ? "as expected" : sentence,
     ...(passed ? { coverage: sentence } : { note: `Broken rule: ${rule}. Found by: ${situation}.` }),
-    ...(run && { run }),
+    ...(run && { run: { ...run, isLaidOut: true } }),
     ...(seed !== undefined && { seed }),
     ...(kept && { keep: kept as unknown as Data }),
   };

@@ -68,6 +68,7 @@ const median = (numbers: readonly number[]): number =>
 async function waits(): Promise<BenchmarkRow[]> {
   const again: number[] = [];
   for (const id of grading.exerciseIds(root)) {
+    if (grading.loadExercise(root, id).stages !== undefined) continue;
     const path = grading.exerciseFiles(root, id).solution;
     await grading.checkFile({ root, id, path });
     again.push((await grading.checkFile({ root, id, path })).milliseconds);

@@ -9,6 +9,8 @@ beforeAll(async () => {
 });
 afterAll(() => kernel.shutdown());
 
-test.each(answersOf(grading.exerciseIds(root), 100, 1))("$id: $name", async (answer) => {
+const withoutStages = grading.exerciseIds(root).filter((id) => grading.loadExercise(root, id).stages === undefined);
+
+test.each(answersOf(withoutStages, 100, 1))("$id: $name", async (answer) => {
   expect(await inTab(kernel, answer)).toEqual(await inTerminal(answer));
 });

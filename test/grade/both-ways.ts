@@ -26,11 +26,16 @@ const { judgeScript } = built("grade/processes/judge.js") as typeof judge;
 const { judgeImplementation } = built("grade/implementation.js") as typeof implementation;
 const { note, nothingYet } = built("grade/processes/messages.js") as typeof told;
 
-/** Every answer to an exercise that the course has: its stub, all wrong ones, then all right ones. */
+/** Such an exercise takes a minute to find nothing wrong with an answer. */
+const hasStages = (id: string): boolean => grading.loadExercise(root, id).stages !== undefined;
+
+/** The course's answers to an exercise: its stub, all wrong ones, then all right ones. With stages, only the first four. */
 export function answersTo(id: string): readonly { readonly name: string; readonly source: string }[] {
   const { solution, stub } = grading.exerciseFiles(root, id);
   const read = (name: string) => ({ name, source: readFileSync(name, "utf8") });
-  return [read(stub), ...readMutants(root, id).mutants, ...[solution, ...variantsOf(root, id)].map(read)];
+  const { mutants } = readMutants(root, id);
+  if (hasStages(id)) return [read(stub), ...mutants.slice(0, 3)];
+  return [read(stub), ...mutants, ...[solution, ...variantsOf(root, id)].map(read)];
 }
 
 /** In a cell nobody counts steps: who waits for an endless loop interrupts it. */

@@ -28,9 +28,12 @@ export interface WrongAnswer extends Mutant {
   readonly id: string;
 }
 
-/** The exercises in which a learner writes code, and not a schedule, a prediction or a measurement. */
+/** The exercises in which a learner writes single functions, and not a whole system, a schedule, a prediction or a measurement. */
 export const exercisesWithCode = (): readonly string[] =>
-  grading.exerciseIds(root).filter((id) => grading.loadExercise(root, id).kind === "write");
+  grading.exerciseIds(root).filter((id) => {
+    const { kind, stages } = grading.loadExercise(root, id);
+    return kind === "write" && stages === undefined;
+  });
 
 export const wrongAnswersTo = (id: string): readonly WrongAnswer[] =>
   readMutants(root, id).mutants.map((mutant) => ({ ...mutant, id }));

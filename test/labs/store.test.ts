@@ -84,7 +84,8 @@ test("redirects to a silent server do not keep the client from the one that answ
   const answering = (answer: object | null): AnyProtocol => ({
     name: "server",
     start: () => ({}),
-    onMessage: (_state, request, from, out) => void (answer && out.send(from, { ...answer, seq: (request as StoreRequest).command.seq })),
+    onMessage: (_state, request, from, out) =>
+      void (answer && out.send(from, { ...answer, seq: (request as StoreRequest).command.seq })),
   });
   const ann = storeClient({ servers: ["A", "B", "C"], operations: [{ kind: "get", key: "x" }] });
   const [A, B, C] = [

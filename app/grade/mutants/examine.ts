@@ -80,7 +80,15 @@ export async function examine(root: string, id: string, isExplained = false): Pr
 export async function solutionFault(root: string, id: string): Promise<string | undefined> {
   const { solution } = grading.exerciseFiles(root, id);
   const source = readFileSync(solution, "utf8");
-  const result = await grading.checkFile({ root, id, source, isQuick: true, types: false, drawings: "none", timeMsMax });
+  const result = await grading.checkFile({
+    root,
+    id,
+    source,
+    isQuick: true,
+    types: false,
+    drawings: "none",
+    timeMsMax,
+  });
   const fault = rightFault(result);
   return fault && `${relative(root, solution)} ${fault}`;
 }

@@ -19,7 +19,7 @@ export function checkText(check: CheckResult): string {
   lines.push(...caseLines(check));
   if (run !== undefined) {
     lines.push("", runTitle(run, check.kind));
-    lines.push(...shortened(run.lines));
+    lines.push(...(run.isLaidOut === true ? run.lines : shortened(run.lines)));
     if (run.sentence !== message) lines.push(`       ${run.sentence}`);
     if (run.printed !== undefined) lines.push("", ...cutInTheMiddle(printedLines(run)));
   }

@@ -161,7 +161,10 @@ export function expectation({ message, expected, happened }: CheckResult): reado
 }
 
 function runLines(run: ShownRun, title: string, { full, diagram, seeAll }: Manner): readonly string[] {
-  const lines = [`  ${title}`, ...(run.isLaidOut === true ? run.lines : full ? numbered(run.lines) : shortened(run.lines, seeAll))];
+  const lines = [
+    `  ${title}`,
+    ...(run.isLaidOut === true ? run.lines : full ? numbered(run.lines) : shortened(run.lines, seeAll)),
+  ];
   const printed = printedLines(run).map((line) => `  ${line}`);
   if (printed.length > 0) lines.push("", ...(full ? printed : cutInTheMiddle(printed, seeAll)));
   if (!diagram || run.diagram === "") return lines;

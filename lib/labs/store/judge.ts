@@ -72,7 +72,8 @@ export function judgeStore(store: Store, options: JudgeStoreOptions = {}): Store
   for (const name of ["server", "view"] as const) {
     if (typeof store?.[name] !== "function") throw new OptionError(`store.${name}`, store?.[name], "a function");
   }
-  if (allStages[last - 1] === undefined) throw new OptionError("stage", last, `a whole number from 1 to ${allStages.length}`);
+  if (allStages[last - 1] === undefined)
+    throw new OptionError("stage", last, `a whole number from 1 to ${allStages.length}`);
   checkBoolean("thorough", thorough);
   checkBoolean("shrink", shrink);
   checkCount("seedFrom", seedFrom, 0);

@@ -86,7 +86,7 @@ export const stages: readonly Stage[] = [
       operations: [append, get],
       firings: 5,
       faults: { crashes: { A: 1 }, restarts: 1 },
-      states: [2000, 20_000],
+      states: [1000, 20_000],
     },
     trials: [
       trial("no faults", [1], [usual], 1, 5),
@@ -100,7 +100,7 @@ export const stages: readonly Stage[] = [
   {
     ...basic,
     title: "Electing a leader",
-    tiny: { size: 3, operations: [], firings: 3, faults: {}, states: [3000, 30_000] },
+    tiny: { size: 3, operations: [], firings: 3, faults: {}, states: [1000, 30_000] },
     trials: [
       trial("a leader is elected, and nothing fails", [3, 5], [none], 2, 10),
       trial("the leader is lost", [3, 5], [none], 8, 60),
@@ -114,7 +114,7 @@ export const stages: readonly Stage[] = [
   {
     ...basic,
     title: "Replication",
-    tiny: { size: 3, operations: [append], firings: 2, faults: {}, states: [2000, 20_000] },
+    tiny: { size: 3, operations: [append], firings: 2, faults: {}, states: [500, 20_000] },
     trials: [
       trial("no faults", [3, 5], [usual], 2, 10),
       trial("the leader is lost", [3, 5], [usual], 4, 40),

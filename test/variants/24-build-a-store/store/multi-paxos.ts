@@ -37,7 +37,11 @@ type Message = StoreRequest | StoreReply | Prepare | Promised | Accept | Accepte
 type Timer = "election" | "heartbeat";
 type Effects = Out<Message, Timer, Saved>;
 
-const copyOf = (machine: Machine): Machine => ({ ...machine, values: { ...machine.values }, written: { ...machine.written } });
+const copyOf = (machine: Machine): Machine => ({
+  ...machine,
+  values: { ...machine.values },
+  written: { ...machine.written },
+});
 
 export function server({ servers, snapshotEvery }: StoreConfig): Protocol<State, Message, Timer, Saved> {
   const isMajority = (count: number): boolean => count > servers.length / 2;
@@ -120,7 +124,8 @@ export function server({ servers, snapshotEvery }: StoreConfig): Protocol<State,
     install(state, snapshot, out);
     for (const one of votes) {
       const best = state.reported.find(({ position }) => position === one.position);
-      if (best === undefined || best.ballot < one.ballot) state.reported = [...state.reported.filter((other) => other !== best), one];
+      if (best === undefined || best.ballot < one.ballot)
+        state.reported = [...state.reported.filter((other) => other !== best), one];
     }
     if (isMajority(state.promisers.length)) lead(state, out);
   }
@@ -135,7 +140,8 @@ export function server({ servers, snapshotEvery }: StoreConfig): Protocol<State,
     const last = Math.max(0, ...state.reported.map(({ position }) => position));
     const values: Value[] = [];
     // A gap gets a no-op.
-    for (let at = state.next; at <= last; at++) values.push(state.reported.find(({ position }) => position === at)?.value ?? null);
+    for (let at = state.next; at <= last; at++)
+      values.push(state.reported.find(({ position }) => position === at)?.value ?? null);
     state.reported = [];
     propose(state, values, out);
   }
@@ -230,7 +236,11 @@ export function server({ servers, snapshotEvery }: StoreConfig): Protocol<State,
   return {
     name: "Multi-Paxos store",
     start(self, saved, out) {
-      const { promised, votes, snapshot } = saved ?? { promised: 0, votes: [], snapshot: { position: 0, values: {}, written: {} } };
+      const { promised, votes, snapshot } = saved ?? {
+        promised: 0,
+        votes: [],
+        snapshot: { position: 0, values: {}, written: {} },
+      };
       out.setTimer("election", [150, 300]);
       const leading = { promisers: [], reported: [], proposals: [], next: 0, round: 0, confirmed: {}, reads: [] };
       const machine = copyOf(snapshot);

@@ -27,7 +27,14 @@ type State = Saved & {
   reads: StoreCommand[];
 };
 
-type Prepare = { kind: "Prepare"; view: number; after: number; entries: StoreCommand[]; commit: number; sentAt: number };
+type Prepare = {
+  kind: "Prepare";
+  view: number;
+  after: number;
+  entries: StoreCommand[];
+  commit: number;
+  sentAt: number;
+};
 type PrepareOk = { kind: "PrepareOk"; view: number; op: number; sentAt: number };
 type GetState = { kind: "GetState"; view: number };
 type StartView = { kind: "StartView"; view: number; log: Log };
@@ -40,11 +47,16 @@ type Effects = Out<Message, Timer, Saved>;
 /** The lease ends before the backups' loyalty, even if the primary's clock is 5 % slow and theirs are 5 % fast. */
 const [leaseMs, loyalMs] = [110, 130];
 
-const copyOf = (machine: Machine): Machine => ({ ...machine, values: { ...machine.values }, written: { ...machine.written } });
+const copyOf = (machine: Machine): Machine => ({
+  ...machine,
+  values: { ...machine.values },
+  written: { ...machine.written },
+});
 const lastOp = ({ checkpoint, entries }: Log): number => checkpoint.op + entries.length;
 const logOf = ({ checkpoint, entries }: Log): Log => ({ checkpoint, entries });
 const isNormal = (state: State): boolean => state.lastNormal === state.view;
-const save = (state: State, out: Effects): void => out.save({ ...logOf(state), view: state.view, lastNormal: state.lastNormal });
+const save = (state: State, out: Effects): void =>
+  out.save({ ...logOf(state), view: state.view, lastNormal: state.lastNormal });
 
 export function server({ servers, snapshotEvery }: StoreConfig): Protocol<State, Message, Timer, Saved> {
   const majority = Math.floor(servers.length / 2) + 1;
@@ -101,7 +113,14 @@ export function server({ servers, snapshotEvery }: StoreConfig): Protocol<State,
     for (const other of othersOf(state)) {
       const after = Math.max(state.backups[other]!.op, state.machine.op);
       const entries = state.entries.slice(after - state.checkpoint.op);
-      out.send(other, { kind: "Prepare", view: state.view, after, entries, commit: state.machine.op, sentAt: out.localTime });
+      out.send(other, {
+        kind: "Prepare",
+        view: state.view,
+        after,
+        entries,
+        commit: state.machine.op,
+        sentAt: out.localTime,
+      });
     }
     out.setTimer("heartbeat", [40, 40]);
     advance(state, out);
@@ -144,7 +163,8 @@ export function server({ servers, snapshotEvery }: StoreConfig): Protocol<State,
 
   function onRequest(state: State, command: StoreCommand, out: Effects): void {
     const { client, seq } = command;
-    if (!state.leads) return out.send(client, { kind: "Redirect", seq, leader: isNormal(state) ? primaryOf(state.view) : null });
+    if (!state.leads)
+      return out.send(client, { kind: "Redirect", seq, leader: isNormal(state) ? primaryOf(state.view) : null });
     const isSame = (other: StoreCommand): boolean => other.client === client && other.seq === seq;
     if (command.operation.kind === "get") {
       if (!state.reads.some(isSame)) state.reads.push(command);
@@ -180,7 +200,9 @@ export function server({ servers, snapshotEvery }: StoreConfig): Protocol<State,
     state.offerers.push(from);
     const { best } = state;
     const isBetter =
-      best === null || offer.lastNormal > best.lastNormal || (offer.lastNormal === best.lastNormal && lastOp(offer) > lastOp(best));
+      best === null ||
+      offer.lastNormal > best.lastNormal ||
+      (offer.lastNormal === best.lastNormal && lastOp(offer) > lastOp(best));
     if (isBetter) state.best = offer;
     if (state.offerers.length < majority) return;
     adopt(state, state.best!);
@@ -194,7 +216,8 @@ export function server({ servers, snapshotEvery }: StoreConfig): Protocol<State,
   function onDoViewChange(state: State, { view: number, offer }: DoViewChange, from: NodeId, out: Effects): void {
     join(state, number, out);
     // After a restart its own offer is forgotten, and the next view must do.
-    if (number === state.view && !isNormal(state) && state.offerers.includes(state.self)) count(state, offer, from, out);
+    if (number === state.view && !isNormal(state) && state.offerers.includes(state.self))
+      count(state, offer, from, out);
   }
 
   function onStartView(state: State, { view: number, log }: StartView, out: Effects): void {
@@ -239,5 +262,9 @@ export function server({ servers, snapshotEvery }: StoreConfig): Protocol<State,
 
 export function view(state: State): StoreView {
   const { checkpoint, entries, machine } = state;
-  return { leads: state.leads ? state.view : null, compacted: checkpoint.op, committed: entries.slice(0, machine.op - checkpoint.op) };
+  return {
+    leads: state.leads ? state.view : null,
+    compacted: checkpoint.op,
+    committed: entries.slice(0, machine.op - checkpoint.op),
+  };
 }

@@ -1,4 +1,5 @@
 /** The store's client: one command at a time, retried at one server after the other until it is answered. */
+import { checkBoolean, checkList, OptionError, optionNames, refuseUnknown } from "../../options/errors";
 import type { NodeId, Out, Protocol } from "../../protocol";
 import type { StoreCommand, StoreOperation, StoreReply, StoreRequest } from "./types";
 
@@ -16,6 +17,21 @@ export interface StoreClientOptions {
   readonly wanders?: boolean;
 }
 
+const names = optionNames<StoreClientOptions>({ servers: true, operations: true, thinkMs: true, wanders: true });
+
+function checkOptions(options: StoreClientOptions): void {
+  refuseUnknown("", options, names);
+  const { servers, operations, thinkMs = [0, 0], wanders = false } = options;
+  checkList("servers", servers);
+  if (typeof operations !== "function" && !Array.isArray(operations)) {
+    throw new OptionError("operations", operations, "a list of operations, or a function that returns one");
+  }
+  if (!(Array.isArray(thinkMs) && thinkMs[0] >= 0 && thinkMs[0] <= thinkMs[1])) {
+    throw new OptionError("thinkMs", thinkMs, "[min, max] with 0 <= min <= max");
+  }
+  checkBoolean("wanders", wanders);
+}
+
 type State = {
   self: NodeId;
   seq: number;
@@ -31,11 +47,13 @@ type Timer = "next" | "retry" | "redirected";
 /**
  * A client for a store that speaks `Request`, `Reply` and `Redirect`. Each command is one operation of the run's history,
  * however often it is sent.
+ * @throws OptionError
  * @example
  * const ann = storeClient({ servers: ["A"], operations: [{ kind: "get", key: "x" }] });
  * ann.name; // → "client"
  */
 export function storeClient(options: StoreClientOptions): Protocol<State, Message, Timer> {
+  checkOptions(options);
   const { servers, operations, thinkMs = [0, 100], wanders = false } = options;
   const choicesFor = (seq: number, self: NodeId): readonly StoreOperation[] =>
     typeof operations === "function" ? operations(seq, self) : operations.slice(seq - 1, seq);

@@ -1,4 +1,5 @@
 /** Judges one stage: every run of a tiny cluster, then the steered situations, then random faults. */
+import { checkBoolean, checkCount, OptionError, optionNames, refuseUnknown } from "../../options/errors";
 import { shrinkRun } from "../../seeds";
 import { counted, grouped } from "../../verify/explore/limits";
 import { replayed, shownFailure, shownWhole, shrunk } from "./explain";
@@ -24,6 +25,23 @@ export interface StageOptions {
   readonly seed?: number;
   /** Called after every run. */
   readonly onProgress?: (done: number, total: number) => void;
+}
+
+export const stageOptions = { thorough: true, seedFrom: true, shrink: true, seed: true, onProgress: true } as const;
+
+/** @throws OptionError */
+export function checkStage(stage: number): void {
+  if (Number.isInteger(stage) && stages[stage - 1] !== undefined) return;
+  throw new OptionError("stage", stage, `a whole number from 1 to ${stages.length}`);
+}
+
+function checkOptions(options: StageOptions): void {
+  refuseUnknown("", options, optionNames<StageOptions>(stageOptions));
+  const { thorough = false, shrink = true, seedFrom = 0, seed = 0 } = options;
+  checkBoolean("thorough", thorough);
+  checkBoolean("shrink", shrink);
+  checkCount("seedFrom", seedFrom, 0);
+  checkCount("seed", seed, 0);
 }
 
 /** The verdict on one stage. */
@@ -96,8 +114,11 @@ export function seedsOf(stage: number, { thorough = false, seedFrom = 0 }: Stage
  * Judges only the runs of one stage, of servers that may live elsewhere: this is what an exercise calls. For a store of
  * your own, `judgeStore` is simpler.
  * @param given makes the servers of a configuration
+ * @throws OptionError before anything runs
  */
 export function judgeStoreStage(given: StoreSystems, stage: number, options: StageOptions = {}): StageReport {
+  checkStage(stage);
+  checkOptions(options);
   const systems = preparedSystems(given);
   const heading = { stage, title: stages[stage - 1]!.title };
   if (options.seed !== undefined) return { ...heading, ...oneSeed(systems, stage, options.seed, options) };

@@ -1,6 +1,6 @@
 /** `judgeStore`: the judge of chapter 24, for any replicated store with a leader and a log. */
-import { checkBoolean, checkCount, OptionError, optionNames, refuseUnknown } from "../../options/errors";
-import { judgeStoreStage } from "./judge-stage";
+import { OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import { checkStage, judgeStoreStage, stageOptions } from "./judge-stage";
 import type { StageOptions, StageReport } from "./judge-stage";
 import { stages as allStages } from "./stages";
 import { systemOf } from "./system";
@@ -12,14 +12,7 @@ export interface JudgeStoreOptions extends StageOptions {
   readonly stage?: number;
 }
 
-const names = optionNames<JudgeStoreOptions>({
-  stage: true,
-  thorough: true,
-  seedFrom: true,
-  shrink: true,
-  seed: true,
-  onProgress: true,
-});
+const names = optionNames<JudgeStoreOptions>({ ...stageOptions, stage: true });
 
 /** The verdicts, up to the first stage that fails. It prints itself. */
 export class StoreReport {
@@ -68,19 +61,14 @@ function linesOf({ stage, title, passed, sentence, rule, situation, seed, run }:
  */
 export function judgeStore(store: Store, options: JudgeStoreOptions = {}): StoreReport {
   refuseUnknown("", options, names);
-  const { stage: last = allStages.length, thorough = false, shrink = true, seedFrom = 0, seed = 0 } = options;
+  const { stage: last = allStages.length, ...others } = options;
   for (const name of ["server", "view"] as const) {
     if (typeof store?.[name] !== "function") throw new OptionError(`store.${name}`, store?.[name], "a function");
   }
-  if (allStages[last - 1] === undefined)
-    throw new OptionError("stage", last, `a whole number from 1 to ${allStages.length}`);
-  checkBoolean("thorough", thorough);
-  checkBoolean("shrink", shrink);
-  checkCount("seedFrom", seedFrom, 0);
-  checkCount("seed", seed, 0);
+  checkStage(last);
   const reports: StageReport[] = [];
   for (let stage = 1; stage <= last && reports.every(({ passed }) => passed); stage++) {
-    reports.push(judgeStoreStage((config) => systemOf(store, config), stage, options));
+    reports.push(judgeStoreStage((config) => systemOf(store, config), stage, others));
   }
   return new StoreReport(reports);
 }

@@ -15,8 +15,8 @@ test("each protocol of the build has all its counters, and without them is the l
   const files = JSON.parse(textOf("app/dist/protocol-files.json")) as { [key: string]: CodeFile };
   const body = (script: string): string => script.replaceAll("\r", "").replace(/.*/, "").trim();
   expect(Object.keys(files).length).toBeGreaterThan(60);
-  for (const { name: file, sites } of Object.values(files)) {
-    const name = file.slice(0, -".ts".length);
+  for (const [key, { sites }] of Object.entries(files)) {
+    const name = key.split(" ")[0]!;
     expect(new Set(code[name]!.match(/\(__code,\d+/g)).size, name).toBe(sites.length);
     expect(body(withoutCounters(code[name]!)), name).toBe(body(textOf(`lib/dist/protocols/${name}.js`)));
   }

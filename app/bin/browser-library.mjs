@@ -18,7 +18,8 @@ const nameOf = (path) => relative(library, path).replaceAll("\\", "/");
 const hasSource = (name) => [".ts", "/index.ts"].some((end) => existsSync(join(root, "lib", name.slice(0, -3) + end)));
 
 /** Their exports come later, and so does everything that only these need. */
-const isLater = (name) => /^(?:aliases|grade|real|seeds|verify|what-if)\//.test(name) && name !== "grade/predict.js";
+const isLater = (name) =>
+  /^(?:aliases|experiments|grade|labs|real|seeds|verify|what-if)\//.test(name) && name !== "grade/predict.js";
 
 /** Cells print functions of these, so they keep their lines. */
 const isPrinted = (name) => /^(?:protocols|structures)\//.test(name);

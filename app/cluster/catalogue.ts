@@ -13,7 +13,7 @@ import {
   threePhaseCommit,
   twoPhaseCommit,
 } from "distlab";
-import type { AnyProtocol, KeyValueOperation, NodeId, RaftOptions } from "distlab";
+import type { AnyProtocol, KeyValueOperation, NodeId, Property, RaftOptions } from "distlab";
 
 export interface ClusterProtocol {
   readonly name: string;
@@ -28,6 +28,10 @@ export interface ClusterProtocol {
     operations: readonly KeyValueOperation[],
     pauseMs: readonly [number, number],
   ): AnyProtocol;
+  /** Of a person's own file: its module, and how many nodes were asked for. Each process loads it for itself. */
+  readonly module?: { readonly url: string; readonly nodes: number | undefined };
+  /** What is judged on the merged trace, and whose states it sees. */
+  readonly judged?: { readonly properties: readonly Property[]; readonly nodes: readonly NodeId[] };
 }
 
 /** Longer than in a simulation: processes share two cores, and an fsync may take tens of milliseconds. */

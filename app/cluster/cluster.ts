@@ -3,16 +3,29 @@ import { randomUUID } from "node:crypto";
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { machineClock, mergeTraces, parseTraceFile, traceFileName } from "distlab";
-import type { AnyProtocol, NodeId, ProcessTrace, Trace, Traced, TraceEvent } from "distlab";
+import type {
+  AnyProtocol,
+  Data,
+  HostStatus,
+  KeyValueOperation,
+  NodeId,
+  ProcessTrace,
+  Trace,
+  Traced,
+  TraceEvent,
+} from "distlab";
 import { protocolNamed } from "./catalogue";
 import type { ClusterProtocol } from "./catalogue";
 import type { Part, TraceLevel } from "./control";
 import { Member } from "./member";
-import { clientNames, operationsOf, readerName } from "./operations";
+import { clientNames, operationsOf, readerName, typistName } from "./operations";
 import type { LoadOptions } from "./operations";
+import { visitorFor } from "./visitors";
+import type { Errand, Replies } from "./visitors";
 
 export interface ClusterOptions {
-  readonly protocol: string;
+  /** A name in the catalogue, or any other protocol. */
+  readonly protocol: string | ClusterProtocol;
   /** How many servers. */
   readonly nodes: number;
   /** Where their files are; made, and removed at the end unless `keep`. */
@@ -23,16 +36,23 @@ export interface ClusterOptions {
   readonly groupCommit?: boolean;
   /** Told in a sentence when a process ends by itself. */
   readonly onNews?: (news: string) => void;
+  /** Told what is no failure: a line that a process prints, or that one was killed from outside. */
+  readonly onRemark?: (remark: string) => void;
 }
 
 /** The name of the process in which a load's clients run. */
 const loadProcess = "clients";
+
+const noClients = (name: string): string =>
+  `${name} has no clients; raft has, and so has a store. To send it a message, type send <node> <JSON>`;
 
 export class Cluster {
   readonly entry: ClusterProtocol;
   readonly servers: readonly NodeId[];
   /** The load that runs, or ran last. */
   load: LoadOptions | undefined;
+  /** The keys of the operations that were typed. */
+  readonly typedKeys = new Set<string>();
   private readonly protocols: { [node: NodeId]: AnyProtocol };
   private readonly members = new Map<string, Member>();
   private readonly lives = new Map<string, number>();
@@ -44,10 +64,11 @@ export class Cluster {
   private cuts: readonly (readonly [NodeId, NodeId])[] = [];
   private cutId = 0;
   private readers = 0;
+  private typists = 0;
   private readonly ending = new AbortController();
 
   private constructor(readonly options: ClusterOptions) {
-    this.entry = protocolNamed(options.protocol);
+    this.entry = typeof options.protocol === "string" ? protocolNamed(options.protocol) : options.protocol;
     this.protocols = { ...this.entry.servers(options.nodes) };
     this.servers = Object.keys(this.protocols);
   }
@@ -62,6 +83,8 @@ export class Cluster {
     try {
       await Promise.all(cluster.servers.map((node) => cluster.open(node, { kind: "server", node }, [node])));
       cluster.routeAll();
+      // Each must know the others before the first message reaches it.
+      await cluster.look();
       for (const node of cluster.servers) cluster.members.get(node)!.tell({ kind: "start" });
     } catch (error) {
       await cluster.end(false);
@@ -166,7 +189,7 @@ export class Cluster {
   /** @throws RangeError where this protocol has no clients, or a load runs */
   async startLoad(load: LoadOptions): Promise<void> {
     const { client, name } = this.entry;
-    if (client === undefined) throw new RangeError(`${name} has no clients; raft has`);
+    if (client === undefined) throw new RangeError(noClients(name));
     if (this.members.get(loadProcess)?.up) throw new RangeError("a load runs already; stop it first");
     if (this.load !== undefined) throw new RangeError("a load has run; its clients' numbers are used up");
     this.load = load;
@@ -188,22 +211,59 @@ export class Cluster {
 
   /** Reads these keys, one after the other, and waits until all have been read. False where that did not happen in time. */
   async readAll(keys: readonly string[], withinMs: number): Promise<boolean> {
-    const node = readerName(++this.readers);
     const operations = keys.map((key) => ({ kind: "get" as const, key }));
-    this.protocols[node] = this.entry.client!(this.servers, operations, [0, 0]);
-    await this.open(node, { kind: "reader", node, keys }, [node]);
+    const isDone = ({ counts }: HostStatus): boolean => counts.completed === keys.length;
+    const status = await this.visit(readerName(++this.readers), { kind: "operations", operations }, withinMs, isDone);
+    return status !== undefined && isDone(status);
+  }
+
+  /**
+   * Has a new client ask for one operation. Undefined where no answer came in time: the client then gives up.
+   * @throws RangeError where this protocol has no clients
+   */
+  async request(operation: KeyValueOperation, withinMs: number): Promise<Data | undefined> {
+    if (this.entry.client === undefined) throw new RangeError(noClients(this.entry.name));
+    const node = typistName(++this.typists);
+    this.typedKeys.add(operation.key);
+    const errand = { kind: "operations", operations: [operation] } as const;
+    return (await this.visit(node, errand, withinMs, ({ counts }) => counts.completed > 0))?.results?.[node];
+  }
+
+  /** Sends a message from a new node, and waits for the first replies. */
+  async send(to: NodeId, message: Data, withinMs: number): Promise<Replies> {
+    const node = typistName(++this.typists);
+    const status = await this.visit(
+      node,
+      { kind: "message", to, message },
+      withinMs,
+      ({ counts }) => counts.delivered > 0,
+    );
+    return (status?.nodes[node]?.view.fields?.["replies"] ?? []) as Replies;
+  }
+
+  /** Runs a visitor until it is done or its time is up. @returns how it did at the end */
+  private async visit(
+    node: NodeId,
+    errand: Errand,
+    withinMs: number,
+    isDone: (status: HostStatus) => boolean,
+  ): Promise<HostStatus | undefined> {
+    this.protocols[node] = visitorFor(this.entry, this.servers, errand);
+    await this.open(node, { kind: "visitor", node, errand }, [node]);
+    const member = this.members.get(node);
+    // The cluster has ended meanwhile.
+    if (member === undefined) return undefined;
     this.routeAll();
-    const member = this.members.get(node)!;
+    // A server must know the newcomer before it can answer.
+    await this.look();
     member.tell({ kind: "start" });
     const deadline = this.nowMs + withinMs;
-    for (;;) {
-      await member.look();
-      if (member.status?.counts.completed === keys.length) break;
-      if (this.nowMs > deadline || !member.up) return false;
+    do {
       await new Promise((resolve) => setTimeout(resolve, 20));
-    }
+      await member.look();
+    } while (member.up && this.nowMs < deadline && !(member.status && isDone(member.status)));
     await member.stop();
-    return true;
+    return member.status;
   }
 
   /** Ends every process, in good order where it still can. */
@@ -218,8 +278,7 @@ export class Cluster {
     for (const name of await this.traceFiles()) {
       traces.push(parseTraceFile(await readFile(join(this.options.folder, name), "utf8"), name));
     }
-    const { protocol } = this.options;
-    const trace: Trace = mergeTraces(traces, { nodes: this.servers, origin: `${protocol}, real processes` });
+    const trace: Trace = mergeTraces(traces, { nodes: this.servers, origin: `${this.entry.name}, real processes` });
     return { trace, protocols: this.protocols };
   }
 
@@ -237,13 +296,14 @@ export class Cluster {
   }
 
   private async open(process: string, part: Part, nodes: readonly NodeId[]): Promise<void> {
-    const { protocol, folder, entry, trace = "all", groupCommit = true, onNews } = this.options;
+    const { folder, entry, trace = "all", groupCommit = true, onNews, onRemark } = this.options;
     const life = (this.lives.get(process) ?? 0) + 1;
     this.lives.set(process, life);
     for (const node of nodes) this.processOf[node] = process;
     const { epochMs, id: cluster } = this;
     const spec = {
-      protocol,
+      protocol: this.entry.name,
+      module: this.entry.module,
       servers: this.options.nodes,
       part,
       process,
@@ -254,9 +314,12 @@ export class Cluster {
       trace,
       groupCommit,
     };
-    const member = await Member.start(spec, entry, ({ failure }) => {
-      this.events.push({ kind: "crash", at: this.nowMs, node: nodes[0]! });
-      onNews?.(`${process} ended: ${failure}`);
+    const member = await Member.start(spec, entry, {
+      onEnd: ({ failure }, how) => {
+        this.events.push({ kind: "crash", at: this.nowMs, node: nodes[0]! });
+        (failure === undefined ? onRemark : onNews)?.(`${process} ended: ${how}`);
+      },
+      onPrint: (line) => onRemark?.(`${process}: ${line}`),
     });
     // Whoever was asked to end meanwhile must not leave a process behind.
     if (this.ending.signal.aborted) return member.kill();

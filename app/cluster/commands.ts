@@ -1,9 +1,12 @@
 /** What can be typed at a cluster, and how it reads. Pure. */
+import type { Data, KeyValueOperation } from "distlab";
 
 export type ClusterCommand =
   | { readonly kind: "crash" | "pause" | "resume" | "restart"; readonly node: string }
   | { readonly kind: "partition"; readonly groups: readonly (readonly string[])[] }
   | { readonly kind: "slow"; readonly from: string; readonly to: string; readonly delayMs: number }
+  | { readonly kind: "request"; readonly operation: KeyValueOperation }
+  | { readonly kind: "send"; readonly node: string; readonly message: Data }
   | { readonly kind: "load"; readonly clients: number }
   | { readonly kind: "wait"; readonly milliseconds: number }
   /** Until some server has that role, or the load has completed so many operations. */
@@ -16,7 +19,9 @@ export class CommandTypo extends Error {
   override readonly name = "CommandTypo";
 }
 
-export const commandHelp = `crash <node>            SIGKILL: what is not on the disk is gone
+export const commandHelp = `put <key> <value>       write; append <key> <value> and get <key> work alike
+send <node> <JSON>      send it any message, and print its reply
+crash <node>            SIGKILL: what is not on the disk is gone
 restart <node>          start it again, with what it had saved
 pause <node>            SIGSTOP: it stands still and does not know
 resume <node>           SIGCONT: it goes on
@@ -37,7 +42,7 @@ const clientsDefault = 8;
 
 /** One line; undefined where it is empty or a comment. @throws CommandTypo that says what is allowed */
 export function parseCommand(line: string): ClusterCommand | undefined {
-  const text = line.replace(/#.*$/, "").trim();
+  const text = line.replace(/^((?:"(?:\\.|[^"\\])*"|[^#"])*)#.*$/, "$1").trim();
   if (text === "") return undefined;
   const [word = "", ...rest] = text.split(/\s+/);
   switch (word) {
@@ -46,6 +51,14 @@ export function parseCommand(line: string): ClusterCommand | undefined {
     case "resume":
     case "restart":
       return { kind: word, node: only(word, rest, "a node") };
+    case "get":
+      return { kind: "request", operation: { kind: "get", key: only(word, rest, "a key") } };
+    case "put":
+    case "append":
+      if (rest.length < 2) throw new CommandTypo(`${word} takes a key and a value: ${word} x 1`);
+      return { kind: "request", operation: { kind: word, key: rest[0]!, value: afterTwoWords(text) } };
+    case "send":
+      return { kind: "send", node: rest[0] ?? "", message: json(afterTwoWords(text)) };
     case "partition":
       return partition(text.slice(word.length));
     case "slow":
@@ -65,6 +78,16 @@ export function parseCommand(line: string): ClusterCommand | undefined {
       return { kind: word };
     default:
       throw new CommandTypo(`there is no command ${word}; help lists them`);
+  }
+}
+
+const afterTwoWords = (text: string): string => text.replace(/^\S+\s*\S*\s*/, "");
+
+function json(text: string): Data {
+  try {
+    return JSON.parse(text) as Data;
+  } catch {
+    throw new CommandTypo('send takes a node and a message in JSON: send A {"kind": "Ping"}');
   }
 }
 

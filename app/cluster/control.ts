@@ -1,18 +1,21 @@
 /** What the process that a person started and the processes of the cluster say to each other, through their own channel. */
 import type { Address, Directory, HostStatus, NodeId } from "distlab";
+import type { ClusterProtocol } from "./catalogue";
 import type { LoadOptions } from "./operations";
+import type { Errand } from "./visitors";
 
-/** What runs in a process: one server, the clients of a load, or one client that reads everything once. */
+/** What runs in a process: one server, the clients of a load, or one visitor. */
 export type Part =
   | { readonly kind: "server"; readonly node: NodeId }
   | { readonly kind: "load"; readonly load: LoadOptions }
-  | { readonly kind: "reader"; readonly node: NodeId; readonly keys: readonly string[] };
+  | { readonly kind: "visitor"; readonly node: NodeId; readonly errand: Errand };
 
 /** How much is told: see `RealHostOptions`. */
 export type TraceLevel = "all" | "history" | "none";
 
 export interface ProcessSpec {
   readonly protocol: string;
+  readonly module: ClusterProtocol["module"];
   readonly servers: number;
   readonly part: Part;
   readonly process: string;

@@ -2,6 +2,7 @@
 import { fork } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
 import type { Address, HostStatus } from "distlab";
 import type { FromProcess, ProcessSpec, ToProcess } from "./control";
 import { Pause } from "./pause";
@@ -15,6 +16,13 @@ process.on("exit", () => {
   for (const child of running) child.kill("SIGKILL");
 });
 
+/** What happens to a process without being asked for. */
+export interface Listeners {
+  /** It has ended by itself, which `failure` then explains, or has been killed from outside. */
+  readonly onEnd: (member: Member, how: string) => void;
+  readonly onPrint: (line: string) => void;
+}
+
 export class Member {
   address: Address | undefined;
   status: HostStatus | undefined;
@@ -25,26 +33,31 @@ export class Member {
   private readonly child: ChildProcess;
   private readonly standstill: Pause;
   private readonly exited: Promise<void>;
-  private readonly waiting = new Map<FromProcess["kind"], (message: FromProcess) => void>();
+  /** Who waits for which answer. The terminal and a command may both wait for a status. */
+  private readonly waiting = new Map<(message: FromProcess) => void, FromProcess["kind"]>();
   private isUp = true;
+  private isAskedToEnd = false;
 
   private constructor(
     readonly spec: ProcessSpec,
     entry: string,
-    onFailure: (member: Member) => void,
+    { onEnd, onPrint }: Listeners,
   ) {
     // Standard output would mix with what the person sees; errors of Node itself are worth seeing.
-    this.child = fork(entry, [], { stdio: ["ignore", "ignore", "inherit", "ipc"], execArgv: ["--enable-source-maps"] });
+    this.child = fork(entry, [], { stdio: ["ignore", "pipe", "inherit", "ipc"], execArgv: ["--enable-source-maps"] });
+    createInterface({ input: this.child.stdout! }).on("line", onPrint);
     this.standstill = new Pause(this.child, join(spec.folder, `${spec.process}.paused`));
     running.add(this.child);
     this.child.on("message", (message: FromProcess) => this.hear(message));
     this.child.on("error", () => undefined);
     this.exited = new Promise((resolve) => {
-      this.child.once("exit", () => {
+      this.child.once("exit", (code, signal) => {
         running.delete(this.child);
         this.isUp = false;
-        for (const settle of this.waiting.values()) settle({ kind: "failed", message: "it ended" });
-        if (this.failure !== undefined) onFailure(this);
+        for (const settle of this.waiting.keys()) settle({ kind: "failed", message: "it ended" });
+        if (!this.isAskedToEnd && signal === null) this.failure ??= `its exit code is ${code}`;
+        if (this.failure !== undefined || !this.isAskedToEnd)
+          onEnd(this, this.failure ?? `killed from outside (${signal})`);
         resolve();
       });
     });
@@ -54,8 +67,8 @@ export class Member {
    * Starts a process and waits until it listens.
    * @throws Error that says why it could not
    */
-  static async start(spec: ProcessSpec, entry: string, onFailure: (member: Member) => void): Promise<Member> {
-    const member = new Member(spec, entry, onFailure);
+  static async start(spec: ProcessSpec, entry: string, listeners: Listeners): Promise<Member> {
+    const member = new Member(spec, entry, listeners);
     const answer = await member.ask({ kind: "open", spec }, "listens");
     if (answer.kind !== "listens") {
       await member.kill();
@@ -85,6 +98,7 @@ export class Member {
 
   /** SIGKILL: what is not on the disk is gone. Works on one that is paused too. */
   async kill(): Promise<void> {
+    this.isAskedToEnd = true;
     this.child.kill("SIGKILL");
     await this.exited;
   }
@@ -101,6 +115,7 @@ export class Member {
   /** Ends it in good order, so that its trace is whole; kills it where that takes too long. */
   async stop(): Promise<void> {
     if (!this.isUp) return;
+    this.isAskedToEnd = true;
     if (this.paused) this.resume();
     await this.ask({ kind: "stop" }, "stopped");
     const late = setTimeout(() => this.child.kill("SIGKILL"), 5000);
@@ -112,8 +127,7 @@ export class Member {
     if (message.kind === "status") this.status = message.status;
     if (message.kind === "failed") this.failure = message.message;
     if (message.kind === "refused") this.refusals += 1;
-    this.waiting.get(message.kind)?.(message);
-    if (message.kind === "failed") for (const settle of this.waiting.values()) settle(message);
+    for (const [settle, kind] of this.waiting) if (message.kind === kind || message.kind === "failed") settle(message);
   }
 
   /** Resolves with the answer, or with `failed` where it does not come. */
@@ -122,10 +136,10 @@ export class Member {
       const late = setTimeout(() => settle({ kind: "failed", message: "it did not answer" }), withinMs);
       const settle = (heard: FromProcess): void => {
         clearTimeout(late);
-        this.waiting.delete(answer);
+        this.waiting.delete(settle);
         resolve(heard);
       };
-      this.waiting.set(answer, settle);
+      this.waiting.set(settle, answer);
       this.tell(message);
       if (!this.isUp) settle({ kind: "failed", message: "it ended" });
     });

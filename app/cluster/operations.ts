@@ -34,6 +34,11 @@ export function readerName(number: number): string {
   return `r${number}`;
 }
 
+/** The name of a client that does one thing that was typed. */
+export function typistName(number: number): string {
+  return `you${number}`;
+}
+
 export function isReader(client: string): boolean {
   return /^r\d+$/.test(client);
 }

@@ -4,7 +4,9 @@ import type { AnyProtocol, NodeId } from "distlab";
 import { protocolNamed } from "./catalogue";
 import type { FromProcess, ProcessSpec, ToProcess } from "./control";
 import { clientNames, operationsOf } from "./operations";
+import { loadOwn } from "./own";
 import { standStill } from "./pause";
+import { visitorFor } from "./visitors";
 
 let host: RealHost | undefined;
 
@@ -12,15 +14,17 @@ function tell(message: FromProcess): void {
   if (process.connected) process.send!(message);
 }
 
-function nodesOf({ protocol, servers, part }: ProcessSpec): { readonly [node: NodeId]: AnyProtocol } {
-  const entry = protocolNamed(protocol);
+async function nodesOf({
+  protocol,
+  module,
+  servers,
+  part,
+}: ProcessSpec): Promise<{ readonly [node: NodeId]: AnyProtocol }> {
+  const entry = module === undefined ? protocolNamed(protocol) : await loadOwn(protocol, module);
   const all = entry.servers(servers);
   if (part.kind === "server") return { [part.node]: all[part.node]! };
+  if (part.kind === "visitor") return { [part.node]: visitorFor(entry, Object.keys(all), part.errand) };
   const client = entry.client!;
-  if (part.kind === "reader") {
-    const operations = part.keys.map((key) => ({ kind: "get" as const, key }));
-    return { [part.node]: client(Object.keys(all), operations, [0, 0]) };
-  }
   const { load } = part;
   return Object.fromEntries(
     clientNames(load.clients).map((name) => [name, client(Object.keys(all), operationsOf(name, load), load.pauseMs)]),
@@ -30,16 +34,22 @@ function nodesOf({ protocol, servers, part }: ProcessSpec): { readonly [node: No
 async function open(spec: ProcessSpec): Promise<void> {
   host = await RealHost.open({
     ...spec,
-    nodes: nodesOf(spec),
+    nodes: await nodesOf(spec),
     onFailure: fail,
     onRefusal: (why) => tell({ kind: "refused", why }),
   });
   tell({ kind: "listens", address: await host.listen() });
 }
 
+/** Where a handler threw. Of all frames, only those of a person's own file and of this program name a source. */
+function lineOf(cause: unknown): string {
+  const frame = cause instanceof Error ? /^ +at .*?([^\\/]+\.[cm]?ts):(\d+):\d+\)?$/m.exec(cause.stack ?? "") : null;
+  return frame === null || frame[1] === "process.ts" ? "" : ` (line ${frame[2]} of ${frame[1]})`;
+}
+
 function fail(error: unknown): void {
   process.exitCode = 1;
-  tell({ kind: "failed", message: error instanceof Error ? error.message : String(error) });
+  tell({ kind: "failed", message: error instanceof Error ? error.message + lineOf(error.cause) : String(error) });
   // The channel is emptied first.
   if (process.connected) process.disconnect();
 }

@@ -1,6 +1,6 @@
 /** Judges what a cluster's clients were told. */
 import { checkLinearizable, historyOf, models } from "distlab";
-import type { LinearizabilityVerdict, NodeId, Operation, Trace } from "distlab";
+import type { LinearizabilityVerdict, NodeId, Operation, Property, Trace, TraceJudgement } from "distlab";
 import { isReader, journalOf } from "./operations";
 
 export interface Judgement {
@@ -51,8 +51,8 @@ function journalEntry({
   client,
   operation,
 }: Operation): readonly { readonly client: NodeId; readonly entry: string }[] {
-  const { kind, value } = operation as unknown as KeyValue;
-  return kind === "append" ? [{ client, entry: value!.trim() }] : [];
+  const { kind, key, value } = operation as unknown as KeyValue;
+  return kind === "append" && key === journalOf(client) ? [{ client, entry: value!.trim() }] : [];
 }
 
 /** What readers were answered last, by key: a journal is a text of numbers. */
@@ -75,5 +75,22 @@ export function judgementText({ verdict, acknowledged, open, journal, lost }: Ju
         : `LOST: ${lost.length} of ${journal} acknowledged journal entries: ${lost.slice(0, 5).join(", ")}`,
     );
   }
+  return lines.join("\n");
+}
+
+/** What one run has shown of a file's own properties, a line for each. */
+export function propertiesText(properties: readonly Property[], found: TraceJudgement): string {
+  const { looks, violation, neverHeld } = found;
+  if (properties.length === 0) return "! No property was checked. Write export default { protocol, properties }.";
+  if (looks === 0) return "! No property was checked, because not all nodes have started.";
+  const lines = properties.map(({ kind, name }) => {
+    if (kind === "canAlwaysReach") return `? ${name}: one run cannot show this; distlab explore can`;
+    if (kind === "sometimes") return neverHeld.includes(name) ? `? ${name}: not in this run` : `✓ ${name}: happened`;
+    if (violation === undefined) return `✓ ${name}: held at all ${looks} moments of this run`;
+    const when = `${Math.round(violation.atMs)} ms`;
+    return violation.property === name
+      ? `✗ ${name}: violated at ${when}: ${violation.what}`
+      : `? ${name}: held until ${when}`;
+  });
   return lines.join("\n");
 }

@@ -55,6 +55,8 @@ export interface RealHostOptions {
 export interface HostStatus {
   readonly process: string;
   readonly nodes: { readonly [node: NodeId]: { readonly view: NodeView; readonly up: boolean } };
+  /** For each node that has completed an operation, what the last one returned. */
+  readonly results?: { readonly [node: NodeId]: Data };
   /** Since this process was started. */
   readonly counts: {
     readonly sent: number;
@@ -78,6 +80,8 @@ export class RealHost {
   private readonly transport: Transport;
   private refused = 0;
   private holds = false;
+  /** What has come from processes that were started a moment earlier; undefined after the start. */
+  private early: Parcel[] | undefined = [];
 
   private constructor(
     private readonly options: RealHostOptions,
@@ -171,6 +175,9 @@ export class RealHost {
   /** Boots the nodes. */
   start(): void {
     for (const node of this.nodes.values()) node.start();
+    const early = this.early ?? [];
+    this.early = undefined;
+    for (const parcel of early) this.deliver(parcel);
     this.trace.flush();
   }
 
@@ -199,9 +206,11 @@ export class RealHost {
       const disk = this.saveFiles.get(id)!.counts;
       counts.saves += disk.saves;
       counts.syncs += disk.syncs;
-      nodes[id] = { view: this.options.nodes[id]!.view?.(current) ?? {}, up };
+      nodes[id] = { view: (up ? this.options.nodes[id]!.view?.(current) : undefined) ?? {}, up };
     }
-    return { process: this.options.process, nodes, counts: { ...counts, refused: this.refused } };
+    const done = [...this.nodes].filter(([, node]) => node.counts.completed > 0);
+    const results = Object.fromEntries(done.map(([id, { result }]) => [id, result]));
+    return { process: this.options.process, nodes, results, counts: { ...counts, refused: this.refused } };
   }
 
   /** Ends everything in good order: as a crash, but with nothing left half-written. */
@@ -216,7 +225,8 @@ export class RealHost {
     const node = this.nodes.get(parcel.to);
     if (node === undefined)
       return this.refuse(`${parcel.from} sent a message to ${parcel.to}, which does not run in this process`);
-    node.deliver(parcel);
+    if (this.early === undefined) node.deliver(parcel);
+    else if (this.early.length < waitingMax) this.early.push(parcel);
     if (node.waiting > waitingMax) this.hold();
   }
 

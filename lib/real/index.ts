@@ -4,6 +4,8 @@ export { decrypt, encrypt } from "./network/encryption";
 export { RealHost, traceFileName } from "./host";
 export type { HostStatus, RealHostOptions } from "./host";
 export type { Address } from "./network/link";
+export { judgeTrace } from "./judge";
+export type { TraceJudgement } from "./judge";
 export { mergeTraces } from "./merge";
 export type { MergeOptions } from "./merge";
 export type { OutboxLimits } from "./network/outbox";

@@ -35,6 +35,8 @@ type Leaving = Exclude<Effect, { kind: "setTimer" | "cancelTimer" }>;
 
 export class RealNode implements EffectSink {
   readonly counts = { sent: 0, delivered: 0, timers: 0, invoked: 0, completed: 0 };
+  /** What the last operation that it completed has returned. */
+  result: Data = null;
   private state: Data = null;
   private up = false;
   private readonly recorder: Recorder;
@@ -203,6 +205,7 @@ export class RealNode implements EffectSink {
         return trace.add({ kind: "invoke", at, node, op: this.openOperation, operation: effect.operation });
       case "complete":
         this.counts.completed += 1;
+        this.result = effect.result;
         return trace.add({ kind: "complete", at, node, op: this.openOperation, result: effect.result });
       case "save":
         return undefined;

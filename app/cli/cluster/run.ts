@@ -2,17 +2,18 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { resolve } from "node:path";
-import { player, traceFileText } from "distlab";
+import { judgeTrace, player, traceFileText } from "distlab";
 import type { Traced } from "distlab";
 import { Cluster } from "../../cluster/cluster";
 import type { ClusterProtocol } from "../../cluster/catalogue";
 import { removeRun, runFolder } from "../../cluster/folders";
 import { isWritable } from "../../course/places";
-import { judge, judgementText } from "../../cluster/verdict";
+import { judge, judgementText, propertiesText } from "../../cluster/verdict";
 import type { Context } from "../context";
 import { CommandError, exitCodes, UsageError } from "../errors";
 import { parseScript, Session } from "./session";
 import { typedLines } from "./typed";
+import { unheard } from "./unheard";
 
 export interface ClusterFlags {
   readonly nodes?: number;
@@ -48,7 +49,7 @@ export async function runCluster(
   });
   try {
     const cluster = await Cluster.start({
-      protocol: protocol.name,
+      protocol,
       nodes: flags.nodes ?? protocol.nodesDefault,
       folder,
       entry,
@@ -57,13 +58,14 @@ export async function runCluster(
         news.push(text);
         session?.tell(text);
       },
+      onRemark: (text) => session?.tell(text),
     });
     session = new Session(cluster, context, flags.json === true);
     if (interrupted) session.interrupt();
     await (script === undefined ? typedLines(session, context) : session.runAll(script));
     await cluster.end(!interrupted);
     if (interrupted) return exitCodes.interrupted;
-    return await conclude(cluster, flags, context, news);
+    return await conclude(session, flags, context, news);
   } finally {
     await session?.cluster.end(false);
     release();
@@ -88,24 +90,31 @@ async function scriptOf({ script }: ClusterFlags, context: Context): Promise<rea
 }
 
 async function conclude(
-  cluster: Cluster,
+  { cluster, answers, isMute }: Session,
   flags: ClusterFlags,
   context: Context,
   failures: readonly string[],
 ): Promise<number> {
   const run = await cluster.merged();
-  const judgement = cluster.load === undefined ? undefined : judge(run.trace);
+  const judgement = cluster.load === undefined && cluster.typedKeys.size === 0 ? undefined : judge(run.trace);
+  const { judged, module } = cluster.entry;
+  const found = judged && unheard(() => judgeTrace(run, judged.properties, judged.nodes));
   if (flags.trace !== undefined) await writeTrace(run, resolve(context.cwd, flags.trace), context);
   if (flags.json) {
     const { verdict, acknowledged, open, lost, holds } = judgement ?? {};
     const events = run.trace.events.length;
-    context.out.line(
-      JSON.stringify({ events, failures, holds, verdict: verdict?.verdict, acknowledged, open, lost }, null, 2),
-    );
+    const onHistory = { holds, verdict: verdict?.verdict, acknowledged, open, lost };
+    const typed = answers.length === 0 ? {} : { answers };
+    context.out.line(JSON.stringify({ events, failures, ...onHistory, properties: found, ...typed }, null, 2));
   } else {
     context.out.line(`${run.trace.events.length} events in one trace`);
     if (judgement !== undefined) context.out.line(judgementText(judgement));
+    else if (cluster.entry.client !== undefined)
+      context.out.line("nothing was asked, so nothing was judged: try put, get or load");
+    if (found !== undefined) context.out.line(propertiesText(judged!.properties, found));
+    if (isMute) context.out.line("the last reads got no answer, although every fault was healed");
   }
+  if (found?.violation !== undefined || (isMute && module !== undefined)) return exitCodes.failed;
   const wrong = failures.length > 0 || (judgement !== undefined && judgement.verdict.verdict === "violation");
   return wrong || judgement?.lost.length ? exitCodes.failed : exitCodes.done;
 }
@@ -113,10 +122,9 @@ async function conclude(
 async function writeTrace(run: Traced, path: string, context: Context): Promise<void> {
   const { nodes, events } = run.trace;
   const drawn = events.slice(0, drawnEventsMax);
-  const html = player(
-    { ...run, trace: { ...run.trace, events: drawn } },
-    { maxEvents: diagramEventsMax },
-  ).toMimeBundle()["text/html"];
+  const html = unheard(() =>
+    player({ ...run, trace: { ...run.trace, events: drawn } }, { maxEvents: diagramEventsMax }).toMimeBundle(),
+  )["text/html"];
   const page = `<!doctype html><meta charset="utf-8"><title>${run.trace.origin}</title>${String(html)}\n`;
   try {
     await writeFile(path, traceFileText({ process: "all", nodes, events }));

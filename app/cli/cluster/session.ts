@@ -1,5 +1,6 @@
 /** Carries out what is typed at a cluster, one command after the other. */
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Data, KeyValueOperation } from "distlab";
 import type { Cluster } from "../../cluster/cluster";
 import { commandHelp, parseCommand } from "../../cluster/commands";
 import type { ClusterCommand } from "../../cluster/commands";
@@ -13,12 +14,20 @@ import { columns } from "../terminal";
 /** How long a wait may take before it is an error, and how long the last reads may, in milliseconds. */
 const patienceMs = 60_000;
 
+/** How long a request that was typed waits for its answer, and a message for a reply, which it may never get. */
+const answerMs = 5000;
+const replyMs = 2000;
+
 /** A client asks for at most so many operations: enough for hours. */
 const operationsMax = 20_000;
 
 export class Session {
   /** Where sentences go: to the terminal's view, or to standard error. */
   onTell: ((text: string) => void) | undefined;
+  /** What was typed and what came back, for `--json`. An operation without an answer has no result. */
+  readonly answers: { readonly asked: Data; readonly result?: Data }[] = [];
+  /** Whether `check` healed every fault and still got no answer. */
+  isMute = false;
   private over = false;
   private readonly interruption = new AbortController();
   private before: ClusterLook | undefined;
@@ -64,6 +73,10 @@ export class Session {
       case "resume":
       case "restart":
         return this.toNode(command.kind, command.node);
+      case "request":
+        return this.request(command.operation);
+      case "send":
+        return this.send(command.node, command.message);
       case "partition":
         return this.partition(command.groups);
       case "heal":
@@ -90,6 +103,30 @@ export class Session {
       case "quit":
         this.over = true;
     }
+  }
+
+  private async request(operation: KeyValueOperation): Promise<void> {
+    const result = await this.cluster.request(operation, answerMs);
+    this.answers.push({ asked: operation, ...(result === undefined ? {} : { result }) });
+    const isRead = operation.kind === "get";
+    if (result !== undefined) this.answer(isRead ? JSON.stringify(result) : "ok");
+    else
+      this.answer(`no answer within ${answerMs / 1000} s${isRead ? "" : "; it may have taken effect, or still do so"}`);
+  }
+
+  private async send(name: string, message: Data): Promise<void> {
+    await this.cluster.look();
+    const replies = await this.cluster.send(this.cluster.resolve(name), message, replyMs);
+    this.answers.push({ asked: message, result: replies });
+    for (const reply of replies) this.answer(`${reply.from}: ${JSON.stringify(reply.message)}`);
+    if (replies.length === 0) this.answer(`no reply within ${replyMs / 1000} s`);
+  }
+
+  /** What a script has asked for goes to standard output. */
+  private answer(text: string): void {
+    if (this.over) return;
+    if (this.onTell !== undefined) this.onTell(`  ${text}`);
+    else if (!this.quiet) this.context.out.line(text);
   }
 
   private async wait(milliseconds: number): Promise<void> {
@@ -149,7 +186,10 @@ export class Session {
       if (!member.up) await cluster.restart(node);
       else if (member.paused) cluster.resume(node);
     }
-    if (cluster.load !== undefined && !(await cluster.readAll(keysOf(cluster.load), patienceMs))) {
+    const keys = [...new Set([...(cluster.load === undefined ? [] : keysOf(cluster.load)), ...cluster.typedKeys])];
+    if (keys.length > 0) this.tell("  all faults are healed; reading every key once more");
+    if (keys.length > 0 && !(await cluster.readAll(keys, patienceMs))) {
+      this.isMute = true;
       if (!this.over)
         this.tell(
           "after all faults were healed, the cluster did not answer the last reads; only the earlier answers are judged",

@@ -7,7 +7,7 @@ import { truncate } from "../terminal";
 import type { Session } from "./session";
 
 const redrawMs = 500;
-const newsMax = 16;
+const newsMax = 20;
 const prompt = "> ";
 
 /** Reads commands until one of them, Ctrl-C or Ctrl-D ends it. */

@@ -20,3 +20,4 @@ export type {
   Time,
 } from "./options";
 export type { Stop } from "./limits";
+export { scripted as scriptedClient } from "./scripted";

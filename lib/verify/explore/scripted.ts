@@ -24,7 +24,7 @@ type Pause = Exclude<ScriptCommand, { readonly kind: "send" }>;
 /** So many messages without a wait between them are taken for a loop that never ends. */
 const sendsInARowMax = 1000;
 
-/** The protocol of the client `self`. */
+/** The client `self` as a protocol, for a host that runs no scripts. It cannot read `client.nowMs`. */
 export function scripted(self: NodeId, script: Script): AnyProtocol {
   return {
     name: "client",

@@ -1,0 +1,108 @@
+/** Judges properties on a run that has already happened, such as the merged trace of real processes. */
+import { ownField } from "../model/data";
+import type { Data, Envelope, NodeId, Operation, Property, World } from "../protocol";
+import { Properties } from "../sim/properties";
+import { HandlerError } from "../step";
+import { stepAgain } from "../trace/replay";
+import type { Traced } from "../trace/replay";
+import type { TraceEvent } from "../trace/trace";
+
+/** What a trace shows of some properties. */
+export interface TraceJudgement {
+  /** After how many events they were looked at: 0 where some node never started. */
+  readonly looks: number;
+  /** The first `always` that fails. Later events are not judged. */
+  readonly violation: { readonly property: string; readonly what: string; readonly atMs: number } | undefined;
+  /** The `sometimes` that never held. */
+  readonly neverHeld: readonly string[];
+  /** The `canAlwaysReach`, of which one run shows nothing. */
+  readonly notJudged: readonly string[];
+}
+
+/**
+ * Runs the handlers again on what the trace says they were given, and looks at the properties as `simulate` does: once
+ * all nodes have started, after each step with its effects. In a merged trace no message arrives before it was sent, so
+ * each moment is a consistent cut, though perhaps not one that a clock on the wall would have shown.
+ * @param nodes those whose states the properties see
+ * @example
+ * const ring = changRoberts({ members: 3 });
+ * const run = simulate({ protocol: ring });
+ * judgeTrace(run, ring.contract!.safety, run.nodes).violation; // → undefined
+ */
+export function judgeTrace(run: Traced, properties: readonly Property[], nodes: readonly NodeId[]): TraceJudgement {
+  const world = new TracedWorld(run, nodes);
+  const { events } = run.trace;
+  let [atMs, looks] = [0, 0];
+  const watched = new Properties(properties, world, () => `at ${atMs} ms`);
+  let violation: TraceJudgement["violation"];
+  for (let index = 0; index < events.length && violation === undefined; index++) {
+    atMs = events[index]!.at;
+    world.apply(events[index]!);
+    if (!world.hasBegun || isEffect(events[index + 1])) continue;
+    looks += 1;
+    const broken = watched.judge();
+    violation = broken && { ...broken, atMs };
+  }
+  return { looks, violation, neverHeld: watched.neverHeld, notJudged: watched.notJudged };
+}
+
+const isEffect = (event: TraceEvent | undefined): boolean =>
+  event !== undefined && ["send", "save", "invoke", "complete"].includes(event.kind);
+
+class TracedWorld implements World {
+  private readonly states = new Map<NodeId, Data>();
+  private readonly disks = new Map<NodeId, Data>();
+  private readonly onTheirWay = new Map<number, Envelope>();
+  private readonly places = new Map<number, number>();
+  readonly history: Operation[] = [];
+
+  constructor(
+    private readonly run: Traced,
+    readonly nodes: readonly NodeId[],
+  ) {}
+
+  get hasBegun(): boolean {
+    return this.nodes.every((node) => this.states.has(node));
+  }
+
+  state(node: NodeId): Data {
+    return this.states.get(node) ?? null;
+  }
+
+  saved(node: NodeId): Data {
+    return this.disks.get(node) ?? null;
+  }
+
+  get messages(): readonly Envelope[] {
+    return [...this.onTheirWay.values()];
+  }
+
+  apply(event: TraceEvent): void {
+    if (event.kind === "deliver" || event.kind === "lose") this.onTheirWay.delete(event.id);
+    if (event.kind === "start") this.disks.set(event.node, event.saved);
+    if (event.kind === "start" || event.kind === "deliver" || event.kind === "timer") this.step(event);
+    else if (event.kind === "crash") this.states.set(event.node, null);
+    else if (event.kind === "save") this.disks.set(event.node, event.saved);
+    else if (event.kind === "send") {
+      this.onTheirWay.set(event.id, { from: event.node, to: event.to, message: event.message });
+    } else if (event.kind === "invoke") {
+      this.places.set(event.op, this.history.length);
+      this.history.push({ client: event.node, operation: event.operation, invoked: event.at });
+    } else if (event.kind === "complete") {
+      const place = this.places.get(event.op);
+      if (place !== undefined)
+        this.history[place] = { ...this.history[place]!, result: event.result, returned: event.at };
+    }
+  }
+
+  private step(event: Parameters<typeof stepAgain>[2]): void {
+    if (ownField(this.run.protocols, event.node) === undefined) return;
+    try {
+      this.states.set(event.node, stepAgain(this.run, this.state(event.node), event).state);
+    } catch (error) {
+      // The trace tells of this failure itself.
+      if (!(error instanceof HandlerError)) throw error;
+      this.states.set(event.node, null);
+    }
+  }
+}

@@ -209,8 +209,10 @@ export class Engine implements Scheduler<TimedNode> {
   // What the nodes ask of a scheduler.
 
   get messages(): readonly Envelope[] {
+    // What waits at a paused node has not been delivered either.
+    const paused = this.cluster.nodes.flatMap(({ waiting }) => waiting.filter((what) => what.kind === "message"));
     return this.queue
-      .deliveries(this.faults.waiting)
+      .deliveries([...this.faults.waiting, ...paused])
       .map(({ from, message, link }) => ({ from, to: link.to.id, message }));
   }
 

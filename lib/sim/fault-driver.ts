@@ -190,6 +190,7 @@ export class FaultDriver {
         // A crash has ended the pause already.
         if (!node.pausedBy.delete(fault) || node.pausedBy.size > 0) return;
         this.tellNode(node, "resume");
+        this.links.beforeResume(node);
         return resume(this.queue, node);
       case "slow":
         node.delayMs -= fault.delayMs ?? 0;
@@ -263,6 +264,7 @@ const rankOfReleased = 1_000_000_000;
 class LinkFaults {
   waiting: Delivery[] = [];
   private released = 0;
+  private readonly resumedAtMs = new Map<TimedNode, Millis>();
   /** What a fault took hold of: it lets go of the same, whoever has a role then. */
   private readonly cuts = new Map<Fault, Cut>();
   private readonly changed = new Map<Fault, readonly Link<TimedNode>[]>();
@@ -304,9 +306,25 @@ class LinkFaults {
     for (const link of links) link.holds -= 1;
     this.waiting = waiting.filter(({ link }) => link.holds > 0);
     for (const delivery of waiting) {
-      if (delivery.link.holds === 0) queue.addFirst(queue.nowMs, delivery, rankOfReleased + this.released++);
+      const { link, node } = delivery;
+      if (link.holds > 0) continue;
+      // It must not overtake what has waited at a paused node.
+      if (node.pausedBy.size > 0) node.waiting.push(delivery);
+      else if (this.resumedAtMs.get(node) === queue.nowMs) queue.add(queue.nowMs, delivery);
+      else queue.addFirst(queue.nowMs, delivery, rankOfReleased + this.released++);
     }
     this.tellReceivers(links, (senders) => `gets messages from ${senders} again`);
+  }
+
+  /** What waited at the node came before what is held on the same link, and is now held in front of it. */
+  beforeResume(node: TimedNode): void {
+    this.resumedAtMs.set(node, this.queue.nowMs);
+    const held: Delivery[] = [];
+    for (const what of node.waiting.splice(0)) {
+      if (what.kind === "message" && what.link.holds > 0) held.push(what);
+      else node.waiting.push(what);
+    }
+    this.waiting = held.concat(this.waiting);
   }
 
   private tellReceivers(links: readonly Link<TimedNode>[], words: (senders: string) => string): void {
@@ -333,11 +351,23 @@ class LinkFaults {
     const groups = fault.groups.map((group) => this.named(fault, group)).filter((group) => group.length > 0);
     const placed = new Set(groups.flat());
     const rest = this.cluster.nodes.filter((node) => node.protocol && !placed.has(node));
+    if (groups.length > 1) this.noteForgotten(fault, rest, placed);
     const all = rest.length > 0 ? [...groups, rest] : groups;
     const links = all.flatMap((group) =>
       all.filter((other) => other !== group).flatMap((other) => this.between(group, other)),
     );
     return { links, groups: all.map((group) => group.map((node) => node.id)) };
+  }
+
+  /** A partition among servers also cuts off the clients that are protocols, which its author seldom means. */
+  private noteForgotten(fault: PartitionFault, rest: readonly TimedNode[], placed: ReadonlySet<TimedNode>): void {
+    const kinds = new Set([...placed].map(({ protocol }) => protocol?.name));
+    if (kinds.size > 1 || rest.length === 0 || rest.some(({ protocol }) => kinds.has(protocol?.name))) return;
+    const names = rest.map(({ id }) => id).join(", ");
+    this.cluster.recording.notes.push(
+      `${faultText(fault)} names no group for ${names}, and so cuts ${rest.length === 1 ? "it" : "them"} off from all ` +
+        "groups; to separate only the servers, use cutLinks in both directions",
+    );
   }
 
   /** The nodes of these names or roles; a note says where there is none. A node is there once, whatever it is called. */

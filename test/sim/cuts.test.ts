@@ -195,3 +195,22 @@ describe("a single message", () => {
     expect(without).toEqual(times(arrivals([])).filter(([id]) => id !== nth));
   });
 });
+
+test("a partition among servers says that it cuts off a client with a protocol, too", () => {
+  const server = stream(1);
+  const notes = (...groups: string[]) =>
+    simulate({
+      protocol: { A: server, B: server, C: server, ann: { ...server, name: "client" } },
+      faults: [
+        partition(
+          groups.map((group) => group.split(" ")),
+          { atMs: 0 },
+        ),
+      ],
+    }).notes;
+  expect(notes("B", "A C")).toEqual([
+    'partition([["B"], ["A", "C"]], { atMs: 0 }) names no group for ann, and so cuts it off from all groups; ' +
+      "to separate only the servers, use cutLinks in both directions",
+  ]);
+  expect([notes("B"), notes("A", "B"), notes("B ann", "A C")]).toEqual([[], [], []]);
+});

@@ -1,6 +1,6 @@
 /** Faults that react to a run, and links that are held. */
 import { describe, expect, test } from "vitest";
-import { crash, cutLinks, drop, faultText, holdLinks, simulate } from "../../lib/sim";
+import { crash, cutLinks, drop, faultText, holdLinks, pause, simulate } from "../../lib/sim";
 import type { Adversary, LiveRun, Run } from "../../lib/sim";
 import { stream, ticker } from "./small";
 
@@ -32,6 +32,14 @@ describe("links that are held", () => {
   test("keep their messages among those on their way", () => {
     const run = simulate({ protocol: stream(5), network, faults, until: ({ messages }) => messages.length === 3 });
     expect(run.endedAtMs).toBe(3);
+  });
+
+  test.each([4.5, 6.5, 8.5])("keep the order with what waits at a node that is paused until %d ms", (untilMs) => {
+    const both = [pause("B", { atMs: 1.5, untilMs }), holdLinks(["A"], ["B"], { atMs: 3.5, healAtMs: 6.5 })];
+    for (const schedule of [both, both.toReversed()]) {
+      const { states } = simulate({ protocol: stream(6), network, faults: schedule });
+      expect(states["B"]!.got.map(({ number }) => number)).toEqual([1, 2, 3, 4, 5, 6]);
+    }
   });
 
   test("wait for the last of two holds", () => {

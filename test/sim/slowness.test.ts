@@ -141,3 +141,9 @@ describe("a clock", () => {
     expect(event!.clockMs).toBe(140);
   });
 });
+
+test("messages that wait at a paused node are still on their way", () => {
+  const faults = [pause("B", { atMs: 1, untilMs: 100 })];
+  const run = simulate({ protocol: stream(3, 20), faults, until: ({ messages }) => messages.length === 3 });
+  expect([run.why, run.endedAtMs]).toEqual(["until", 60]);
+});

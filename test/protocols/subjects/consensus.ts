@@ -108,7 +108,10 @@ export const raftMembers =
   (make = raft): Subject =>
   (random) => {
     const servers = ["A", "B", "C", "D", "E"];
-    const server = make({ members: 3, ...raftVariant(random) });
+    const variant = raftVariant(random);
+    const server = make({ members: 3, ...variant });
+    // Without pre-vote, a server that has not heard of its removal can disturb the others for ever (Ongaro 2014, 4.2.3).
+    const isLive = variant.preVote;
     let members = three;
     const changes = list(few(random, 8), () => {
       const node = random.pick(servers.filter((one) => members.length > 1 || !members.includes(one)));
@@ -128,11 +131,15 @@ export const raftMembers =
     return {
       protocol: Object.fromEntries([...servers.map((node) => [node, server]), ...clients]),
       attack: { untilMs: 2500, servers, driftPpm },
-      recoveryMs: 30_000,
-      endsEarly: true,
+      recoveryMs: isLive ? 30_000 : 1500,
+      endsEarly: isLive,
       isCostly: true,
       claims: [...server.contract!.safety, replaced],
-      oracles: [linearizable(models.keyValue(), (one) => !isChange(one)), ...changesOnce(), answered(lists)],
+      oracles: [
+        linearizable(models.keyValue(), (one) => !isChange(one)),
+        ...changesOnce(),
+        ...(isLive ? [answered(lists)] : []),
+      ],
     };
   };
 

@@ -46,7 +46,8 @@ export const strictQuorums: Subject = (random) => {
   ] as const);
   const asks = random.pick(["all", "just enough"] as const);
   const protocol = quorumStore({ clients, pauseMs, writeQuorum, readQuorum, asks, readRepair: random.chance(0.5) });
-  return { protocol, attack, oracles: [regular, answered(clients)] };
+  // Writes are ordered only where any two write quorums meet.
+  return { protocol, attack, oracles: [writeQuorum > 1 ? regular : nothingInvented, answered(clients)] };
 };
 
 const onDisk = (world: World, node: string): Omit<QuorumReplicaState, "role"> =>

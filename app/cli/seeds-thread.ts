@@ -1,9 +1,19 @@
 /** A thread of `distlab seeds`: loads the person's file, and tries the seeds that it is given. */
 import { parentPort, workerData } from "node:worker_threads";
 import { checkSeeds, SeedsReport, spaceTime } from "distlab";
+import { attacked } from "./own/attacked";
 import { load, toSimulate, withLine } from "./own/file";
 import type { OwnFile } from "./own/file";
 import { answerLooks } from "./own/watchdog";
+
+/** What a thread is started with. */
+export interface Task {
+  /** Of the module that was made of the person's file. */
+  readonly url: string;
+  readonly isAttacked: boolean;
+}
+
+const task = workerData as Task;
 
 /** What a thread is asked: to try seeds, or to tell what was found and shrink the first failing runs. */
 export type Asked =
@@ -23,7 +33,7 @@ export type Answer =
   | { readonly kind: "failed"; readonly message: string };
 
 function answer(asked: Asked, file: OwnFile): Answer {
-  const options = { ...toSimulate(file), onProgress: () => undefined };
+  const options = { ...(task.isAttacked ? attacked : toSimulate)(file), onProgress: () => undefined };
   if (asked.kind === "try") {
     const { total, failing, neverHeld, notJudged, remarks, events } = checkSeeds({
       ...options,
@@ -47,7 +57,7 @@ answerLooks((message) => parentPort!.postMessage({ kind: "failed", message } sat
 let loading: Promise<OwnFile> | undefined;
 
 parentPort!.on("message", (asked: Asked) => {
-  void (loading ??= load(workerData as string))
+  void (loading ??= load(task.url))
     .then((file) => answer(asked, file))
     .catch((error: unknown): Answer => ({ kind: "failed", message: withLine(error) }))
     .then((reply) => parentPort!.postMessage(reply, []));

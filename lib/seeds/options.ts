@@ -12,7 +12,7 @@ import type { Participants } from "./participants";
 export interface CheckSeedsOptions<Given = ProtocolOrProtocols> {
   /** How many seeds, from 1 on, or which. Default 1000. */
   readonly seeds?: number | readonly number[];
-  /** The simulation for a seed: `seed => ({ protocol, seed, faults: faultsFor(seed) })`. */
+  /** The simulation for a seed: `() => ({ protocol, faults: adversary() })`. */
   readonly run: (seed: number) => SimulateOptions<Data, Data, Data, Given>;
   /** Looked at after every event, with those of `run`. Default: the safety of the protocol's contract card. */
   readonly properties?: readonly Property[];

@@ -34,6 +34,8 @@ export interface SwarmOptions {
 
 /**
  * The faults and the network of a seed: `simulate({ protocol, seed, ...swarm(seed, { nodes: protocol.members, crashes: 1 }) })`.
+ * Its partitions are often shorter than a timeout, or leave all nodes on one side, and its network never recovers. To
+ * look for bugs, use `adversary`.
  * @throws OptionError where an option is not allowed
  */
 export function swarm(

@@ -9,11 +9,13 @@ const notes = `
 The file is the one that distlab run and distlab explore take (distlab new makes
 one). Or it exports what checkSeeds takes, as its default:
 
-  import { raftElection, swarm } from "distlab";
+  import { adversary, raftElection } from "distlab";
   const protocol = raftElection({ members: 3 });
-  export default {
-    run: (seed) => ({ protocol, ...swarm(seed, { nodes: protocol.members, crashes: 2 }) }),
-  };
+  export default { run: () => ({ protocol, faults: adversary() }) };
+
+With --adversary, the file's faults only say which kinds may happen. The
+adversary injects many of each kind during the first half of each run, and aims
+them at leaders and at nodes that have just saved or answered.
 
 The first runs that fail are shrunk; the smallest is shown, with a cell for a
 notebook that plays it again.
@@ -38,6 +40,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .option("--seeds <n>", "how many", whole(10_000_000), 1000)
     .option("--from <seed>", "the first", whole(1_000_000_000), 1)
     .option("--jobs <n>", "how many threads (default: one per core)", whole(256), availableParallelism())
+    .option("--adversary", "inject many more faults, and aim them")
     .option("--json", "print the results as JSON")
     .option("--open", "open the file in the page instead")
     .addHelpText("after", notes)

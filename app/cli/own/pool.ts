@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { CommandError } from "../errors";
-import type { Answer, Asked, Told, Tried } from "../seeds-thread";
+import type { Answer, Asked, Task, Told, Tried } from "../seeds-thread";
 import { watchWorkers } from "./watchdog";
 
 /** One thread. It does one thing at a time. */
@@ -11,8 +11,8 @@ class Thread {
   private settle: { readonly resolve: (answer: Answer | undefined) => void; readonly reject: (error: Error) => void } =
     { resolve: () => undefined, reject: () => undefined };
 
-  constructor(program: string, url: string, file: string) {
-    this.worker = new Worker(program, { workerData: url });
+  constructor(program: string, task: Task, file: string) {
+    this.worker = new Worker(program, { workerData: task });
     this.worker.on("message", (answer: Answer) => {
       if (answer.kind === "failed") this.settle.reject(new CommandError(`${file}: ${answer.message}`));
       else this.settle.resolve(answer);
@@ -39,10 +39,9 @@ export class Pool {
   private ended = false;
   private readonly endWatch = watchWorkers();
 
-  /** @param url of the module that was made of `file` */
-  constructor(root: string, url: string, count: number, file: string) {
+  constructor(root: string, task: Task, count: number, file: string) {
     const program = join(root, "app/dist/cli/seeds-thread.js");
-    this.threads = Array.from({ length: count }, () => new Thread(program, url, file));
+    this.threads = Array.from({ length: count }, () => new Thread(program, task, file));
   }
 
   /** Tries all chunks; `onTried` is told of each. Ends early, with what there is, after `end`. */

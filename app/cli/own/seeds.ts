@@ -13,6 +13,7 @@ export interface SeedsFlags {
   readonly seeds: number;
   /** Processes' worth of work at a time. */
   readonly jobs: number;
+  readonly adversary?: true;
   readonly json?: true;
   readonly open?: true;
 }
@@ -28,7 +29,12 @@ export function seeds(file: string, flags: SeedsFlags, context: Context): Promis
 
 async function check(url: string, file: string, flags: SeedsFlags, context: Context): Promise<number> {
   const chunks = chunksOf(flags);
-  const pool = new Pool(context.root, url, Math.min(flags.jobs, chunks.length), file);
+  const pool = new Pool(
+    context.root,
+    { url, isAttacked: flags.adversary === true },
+    Math.min(flags.jobs, chunks.length),
+    file,
+  );
   let interrupted = false;
   const release = context.onInterrupt(() => {
     interrupted = true;

@@ -67,3 +67,24 @@ test("a number of seeds that is none is refused", () => {
   expect({ status, stderr }).toMatchObject({ status: 2 });
   expect(stderr).toContain("It must be a whole number from 1 to 10000000.");
 });
+
+test("--adversary injects the kinds of fault that the file allows, more often than its bounds", () => {
+  const counter = (faults: string): string => `
+import { always } from "distlab";
+const protocol = {
+  name: "boots",
+  start(_self: string, saved: number | null, out: any) {
+    out.save((saved ?? 0) + 1);
+    return { boots: (saved ?? 0) + 1 };
+  },
+  onMessage() {},
+};
+const properties = [always<any>("A boots at most twice", (world) => (world.state("A")?.boots ?? 0) <= 2)];
+export default { protocol, nodes: 2, properties, faults: ${faults} };
+`;
+  const fails = (faults: string, ...flags: string[]) =>
+    JSON.parse(type(counter(faults), "--seeds", "20", "--jobs", "1", "--json", ...flags).stdout).passed < 20;
+  expect(fails("{ crashes: 1, restarts: 1 }")).toBe(false);
+  expect(fails("{ crashes: 1, restarts: 1 }", "--adversary")).toBe(true);
+  expect(fails("{ crashes: { B: 1 }, restarts: 1 }", "--adversary")).toBe(false);
+});

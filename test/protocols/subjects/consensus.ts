@@ -185,11 +185,13 @@ const executions = (world: World): Data[][] =>
 export const byzantineLog =
   (hasTraitor: boolean, make = pbft): Subject =>
   (random) => {
-    const requests = ["x", "y", "z"].slice(0, 1 + random.index(3));
+    const requests = [..."xyzuvw"].slice(0, random.pick([1, 3, 6, 6]));
     const honest = make({ requests, patienceMs: 40 });
     return {
       protocol: hasTraitor ? { A: equivocator, B: honest, C: honest, D: honest } : honest,
-      attack: { untilMs: 600, driftPpm, ...(hasTraitor && { stopsMax: 0 }) },
+      attack: { untilMs: 600, driftPpm, stopsMax: hasTraitor ? 0 : random.pick([0, 0, 1]) },
+      // Where messages take about as long as a replica waits, one view change follows another.
+      network: { latencyMs: [1, random.pick([15, 40, 60])] },
       claims: hasTraitor ? [sameOrder] : claimsOf(honest),
       recoveryMs: 4000,
       oracles: [

@@ -92,23 +92,27 @@ export const sloppyQuorums: Subject = (random) => {
  * Each operation goes to the replica that `at` names. The latecomer only reads: among several leaders, her write would
  * hide that they had fallen silent while they differ; and a primary that has crashed stays a backup until it is promoted.
  */
-function addressed(random: Random, at: (operation: RegisterOperation) => string) {
+function addressed(random: Random, at: (operation: RegisterOperation, client: string) => string, most = 10) {
   const lists = Object.entries({
-    ...registerClients(random),
+    ...registerClients(random, most),
     Zoe: list(3, () => ({ kind: "read" }) as RegisterOperation),
   });
-  return Object.fromEntries(lists.map(([client, all]) => [client, all.map((one) => ({ ...one, at: at(one) }))]));
+  return Object.fromEntries(
+    lists.map(([client, all]) => [client, all.map((one) => ({ ...one, at: at(one, client) }))]),
+  );
 }
 
 export const severalLeaders =
   (conflicts: "last write wins" | "keep all"): Subject =>
   (random) => {
-    const replicas = servers.slice(0, random.pick([2, 3]));
+    const replicas = servers.slice(0, random.pick([2, 2, 3]));
     const untilMs = random.pick([400, 1000]);
-    const clients = addressed(random, () => random.pick(replicas));
+    const homes: Record<string, string> = random.chance(0.7) ? { Ann: "A", Bob: "B" } : {};
+    const clients = addressed(random, (_, client) => homes[client] ?? random.pick(replicas), random.pick([3, 10]));
+    const failures = random.pick(["none", "recovery"] as const);
     return {
       protocol: multiLeader({ conflicts, replicas, clients, pauseMs: [0, untilMs / 20], timeoutMs: untilMs / 10 }),
-      attack: { ...attack, untilMs, servers: replicas },
+      attack: { ...attack, untilMs, servers: replicas, card: { failures } },
       oracles: [regularAtEachReplica, answered(clients, ["Ann", "Bob"])],
     };
   };

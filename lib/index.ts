@@ -45,6 +45,7 @@ export type { TableCell, TableColumn, TableOptions, TableRow } from "./draw/tabl
 export * from "./verify/explore";
 export * from "./seeds";
 export * from "./labs/store";
+export * from "./labs/challenges";
 export { despiteCrashes, judgeRescue } from "./what-if/rescue";
 export type { Witnesses } from "./what-if/rescue";
 export { contractCard, whatIf, withChanges } from "./what-if";

@@ -16,6 +16,8 @@ export { shown as failingRun, simulated as failingSimulation } from "./checks/ki
 export type { CheckOptions, ExampleOptions, ExhaustiveOptions, SeedsOptions } from "./checks/kinds";
 export { breaks, expectBroken, expectShort, possible, short } from "./checks/schedules";
 export type { PossibleOptions, ScheduleEnd, ScheduleOptions, ShortOptions } from "./checks/schedules";
+export { challenge } from "./checks/challenge";
+export type { ChallengeExerciseOptions } from "./checks/challenge";
 export { generated } from "./checks/generated";
 export type { GeneratedOptions } from "./checks/generated";
 export { anyCount, anyNames, anyValue, plainNamesOr } from "./checks/inputs";

@@ -28,7 +28,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   seeds: [...bottom, "trace", "sim", "verify"],
   draw: [...bottom, "bundler", "trace"],
   "what-if": [...bottom, "trace", "sim", "verify", "seeds", "draw", "lines"],
-  labs: [...bottom, "trace", "sim", "adversary", "verify", "seeds"],
+  labs: [...bottom, "sequential", "trace", "sim", "adversary", "verify", "seeds"],
   real: [...bottom, "structures", "protocols", "trace", "sim"],
   "exercise-types": [...bottom, "structures", "protocols", "sim", "verify", "seeds"],
   grade: [
@@ -45,6 +45,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     "real",
     "what-if",
     "lines",
+    "labs",
     "exercise-types",
   ],
 };

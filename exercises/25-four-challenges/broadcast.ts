@@ -1,0 +1,37 @@
+/**
+ * Broadcast.
+ *
+ * Every server runs the protocol that `server` returns, and may send to any other. It answers each request of its
+ * client within 50 ms, with `{ kind: "ok", id, result }`:
+ *
+ *   { kind: "broadcast", id, value }   needs no result. Each value is a number that is broadcast only once.
+ *   { kind: "read", id }               result: the values that this server has, each once, in any order.
+ *
+ * A read lists every value that this server has acknowledged or listed before. Within 5 s after the last fault, every
+ * server must list every acknowledged value. Servers do not crash.
+ *
+ * Level 1: up to five servers, no faults.
+ * Level 2: up to 25 servers. Messages between them are lost, copied and delayed, and for up to 20 s none arrives.
+ * Level 3: 25 servers, 100 ms apart, get 100 requests a second, half of them reads. They may send each other 20
+ *   messages per request. A value must be everywhere after 1 s in the median, and after 2 s at most.
+ * Level 4: the same, with a par of 400 ms in the median and 600 ms at most.
+ *
+ * You may add fields, messages and timers. Instead of handlers, you may use `sequential` from "distlab".
+ */
+import type { ChallengeConfig, Protocol } from "distlab";
+
+type Message =
+  | { kind: "broadcast"; id: number; value: number }
+  | { kind: "read"; id: number }
+  | { kind: "ok"; id: number; result?: number[] };
+type State = { self: string };
+
+export function server({ servers }: ChallengeConfig): Protocol<State, Message, string> {
+  return {
+    name: "broadcast",
+    start: (self) => ({ self }),
+    onMessage(state, message, from, out) {
+      void [servers, state, message, from, out];
+    },
+  };
+}

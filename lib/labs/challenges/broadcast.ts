@@ -1,0 +1,110 @@
+/** Broadcast: a value that one server has accepted reaches all of them. */
+import { printed } from "../../options/errors";
+import type { NodeId, Operation } from "../../protocol";
+import { scored, serverOf } from "./challenge";
+import type { Asked, Auditor, Cast, Challenge, Trial } from "./challenge";
+import { badNetwork, latestReads, soundNetwork } from "./spreading";
+
+type Request = { readonly kind: "read" } | { readonly kind: "broadcast"; readonly value: number };
+
+function auditor(cast: Cast): Auditor<Request> {
+  const sent = new Set<unknown>();
+  const acknowledgedBy = new Map<number, NodeId>();
+  /** By client: what its server has acknowledged or listed. */
+  const shown = new Map(cast.clients.map((client) => [client, new Set<unknown>()]));
+  return {
+    invoked({ operation }) {
+      if (operation.kind === "broadcast") sent.add(operation.value);
+    },
+    answered({ client, operation, result }) {
+      const [server, before] = [serverOf(cast, client), shown.get(client)!];
+      if (operation.kind === "broadcast") {
+        acknowledgedBy.set(operation.value, server);
+        return void before.add(operation.value);
+      }
+      if (!Array.isArray(result))
+        return `${server} answers a read with ${printed(result)}; it must be a list of values`;
+      const listed = new Set<unknown>(result);
+      shown.set(client, listed);
+      if (listed.size < result.length)
+        return `${server} lists ${printed(result.find((one, at) => result.indexOf(one) < at))} twice`;
+      for (const value of listed)
+        if (!sent.has(value)) return `${server} lists ${printed(value)}, which no client has broadcast`;
+      for (const value of before)
+        if (!listed.has(value))
+          return `${server} does not list ${printed(value)}, which it has acknowledged or listed before`;
+      return undefined;
+    },
+    missing(recent) {
+      const reads = latestReads(recent);
+      for (const client of cast.clients) {
+        for (const [value, origin] of acknowledgedBy) {
+          if (!shown.get(client)!.has(value))
+            return `${serverOf(cast, client)} lacks the value ${value} that ${origin} acknowledged`;
+        }
+      }
+      const silent = cast.clients.find((client) => !reads.has(client));
+      return silent && `${serverOf(cast, silent)} answers no read`;
+    },
+  };
+}
+
+/** For each value, from its request until the last read that lacks it has returned; shortest first. */
+function spreadingTimes(history: readonly Operation[]): readonly number[] {
+  const operations = history as readonly Asked<Request>[];
+  const reads = operations.flatMap(({ operation, returned, result }) =>
+    operation.kind === "read" && returned !== undefined
+      ? [{ returned, values: new Set(result as readonly number[]) }]
+      : [],
+  );
+  const times = operations.flatMap(({ operation, invoked }) => {
+    if (operation.kind !== "broadcast") return [];
+    return [Math.max(0, (reads.findLast(({ values }) => !values.has(operation.value))?.returned ?? 0) - invoked)];
+  });
+  return times.toSorted((one, other) => one - other);
+}
+
+/** The setting and the pars are those of the two efficiency parts of Gossip Glomers' broadcast challenge. */
+const measured = (messages: number, medianMs: number, longestMs: number): Trial => ({
+  title: "25 servers, 100 ms apart, get 100 requests a second for 20 s",
+  servers: 25,
+  runs: [1, 1],
+  requests: 80,
+  pauseMs: [148, 348],
+  calmAtMs: 20_000,
+  latencyMs: 100,
+  score(usage, history) {
+    const times = spreadingTimes(history);
+    return [
+      scored("messages per operation", usage.messages / usage.operations, "messages", messages),
+      scored("median time until a value is everywhere", Math.round(times[times.length >> 1]!), "ms", medianMs),
+      scored("longest time until a value is everywhere", Math.round(times.at(-1)!), "ms", longestMs),
+    ];
+  },
+});
+
+export const broadcast: Challenge<Request> = {
+  rule: "a read lists the right values",
+  answerWithinMs: 50,
+  next: ({ isBusy, choose, unique }) =>
+    isBusy && choose([false, true]) ? { kind: "broadcast", value: unique } : { kind: "read" },
+  auditor,
+  levels: [
+    { title: "A sound network", claim: "every value reaches every server", trials: soundNetwork },
+    {
+      title: "A bad network",
+      claim: "every value reaches every server once the network works again",
+      trials: badNetwork(25),
+    },
+    {
+      title: "Few messages",
+      claim: "25 servers need at most 20 messages per operation, and at most 2 s",
+      trials: [measured(20, 1000, 2000)],
+    },
+    {
+      title: "Fast too",
+      claim: "with as few messages, a value is everywhere within 600 ms",
+      trials: [measured(20, 400, 600)],
+    },
+  ],
+};

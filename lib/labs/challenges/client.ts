@@ -1,0 +1,44 @@
+/** A challenge's client. It asks one server, one request at a time, and gives up on a request instead of repeating it. */
+import type { AnyProtocol, Data, Millis, Protocol } from "../../protocol";
+import type { CallRequest } from "../../sequential";
+import type { Cast, Challenge, Trial, Turn } from "./challenge";
+
+type ClientState = { asked: number; open: CallRequest | null; notes: Turn["notes"] };
+
+/** How long a client waits for an answer. */
+export const patienceMs = ({ answerWithinMs }: Challenge): Millis => 2 * answerWithinMs;
+
+export function clientOf(challenge: Challenge, trial: Trial, { servers }: Cast, place: number): AnyProtocol {
+  const { pauseMs = [20, 95], requests } = trial;
+  const patience = patienceMs(challenge);
+  const client: Protocol<ClientState, Data, "next request"> = {
+    name: "client",
+    start(_self, _saved, out) {
+      out.setTimer("next request", pauseMs);
+      return { asked: 0, open: null, notes: {} };
+    },
+    onTimer(state, _timer, out) {
+      const request = challenge.next({
+        unique: state.asked * servers.length + place + 1,
+        isBusy: state.asked < requests,
+        notes: state.notes,
+        choose: (options) => out.choose(options),
+      });
+      state.asked += 1;
+      state.open = request;
+      out.invoke(request);
+      out.send(servers[place]!, { ...request, id: state.asked });
+      out.setTimer("next request", [patience, patience]);
+    },
+    onMessage(state, message, _from, out) {
+      const { kind, id, result = null } = (message ?? {}) as Partial<CallRequest>;
+      if (state.open === null || kind !== "ok" || id !== state.asked) return;
+      challenge.note?.(state.notes, state.open, result);
+      state.open = null;
+      out.complete(result);
+      out.setTimer("next request", pauseMs);
+    },
+    view: () => ({ role: "client" }),
+  };
+  return client as unknown as AnyProtocol;
+}

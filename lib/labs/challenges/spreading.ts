@@ -1,0 +1,66 @@
+/** What broadcast and the counter share: writes that any server accepts at once, and that reach all servers in the end. */
+import type { Asked, Level, Trial } from "./challenge";
+import { noNetwork, randomFaults } from "./faults";
+
+/** Each client's latest answered read among these operations. */
+export function latestReads<Request extends { readonly kind: string }>(
+  operations: readonly Asked<Request>[],
+): ReadonlyMap<string, Asked<Request>> {
+  const reads = operations.filter(({ operation, returned }) => operation.kind === "read" && returned !== undefined);
+  return new Map(reads.map((read) => [read.client, read]));
+}
+
+export const soundNetwork: readonly Trial[] = [
+  { title: "two servers work without faults", servers: 2, runs: [2, 2], requests: 6, calmAtMs: 600 },
+  { title: "five servers work without faults", servers: 5, runs: [1, 3], requests: 10, calmAtMs: 1000 },
+];
+
+/**
+ * In the first runs every message is lost while the clients write, so a system that does not retry cannot pass by luck,
+ * and in the longest one neither can a system that soon gives up.
+ * @param scoredServers the size of the run that is scored, which must survive faults too
+ */
+export const badNetwork = (scoredServers: number): Level["trials"] => [
+  {
+    title: "no message between servers arrives for 2 s",
+    servers: 3,
+    runs: [1, 1],
+    requests: 12,
+    calmAtMs: 2000,
+    faults: noNetwork,
+  },
+  {
+    title: "the network fails at random",
+    servers: 3,
+    runs: [4, 20],
+    requests: 20,
+    calmAtMs: 2000,
+    faults: randomFaults("none"),
+  },
+  {
+    title: "the network of five servers fails at random",
+    servers: 5,
+    runs: [1, 6],
+    requests: 15,
+    calmAtMs: 1500,
+    faults: randomFaults("none"),
+  },
+  {
+    title: "no message between servers arrives for 20 s",
+    servers: 3,
+    runs: [1, 1],
+    requests: 8,
+    pauseMs: [200, 400],
+    calmAtMs: 20_000,
+    faults: noNetwork,
+  },
+  {
+    title: `no message between ${scoredServers} servers arrives for 1 s`,
+    servers: scoredServers,
+    runs: [1, 1],
+    requests: 2,
+    pauseMs: [200, 400],
+    calmAtMs: 1000,
+    faults: noNetwork,
+  },
+];

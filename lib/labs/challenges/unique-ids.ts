@@ -1,0 +1,120 @@
+/** Unique ids: every server hands out whole numbers, at once, and none is ever handed out twice. */
+import { printed } from "../../options/errors";
+import type { NodeId } from "../../protocol";
+import { clock } from "../../sim";
+import { isWhole, scored, serverOf } from "./challenge";
+import type { Auditor, Cast, Challenge, Trial } from "./challenge";
+import { crashAll, crashBeforeLateSaves, noNetwork, randomFaults, together } from "./faults";
+
+type Request = { readonly kind: "generate" };
+
+function auditor(cast: Cast): Auditor<Request> {
+  const givenBy = new Map<number, NodeId>();
+  return {
+    invoked() {},
+    answered({ client, result }) {
+      const server = serverOf(cast, client);
+      if (!isWhole(result))
+        return `${server} hands out ${printed(result)}; an id must be a whole number from 0 to 2^53 − 1`;
+      const earlier = givenBy.get(result);
+      givenBy.set(result, server);
+      if (earlier === undefined) return undefined;
+      return `${earlier === server ? `${server} hands` : `${earlier} and ${server} both hand`} out the id ${result}${earlier === server ? " twice" : ""}`;
+    },
+    missing(recent) {
+      const waiting = cast.clients.find(
+        (name) => !recent.some(({ client, returned }) => client === name && returned !== undefined),
+      );
+      return waiting && `${serverOf(cast, waiting)} hands out no id`;
+    },
+  };
+}
+
+/** A request every 20 ms, at the same moments on all servers: that is the hard case for ids from a clock. */
+const steady = { servers: 3, runs: [1, 1], requests: 0, pauseMs: [18, 18], calmAtMs: 500 } as const;
+
+const clocksGoBack: Trial["faults"] = (run, { servers }) => {
+  for (const server of servers) run.inject(clock(server, { atMs: 250, jumpMs: -200 }));
+};
+
+export const uniqueIds: Challenge<Request> = {
+  rule: "no id is handed out twice",
+  answerWithinMs: 50,
+  next: () => ({ kind: "generate" }),
+  auditor,
+  levels: [
+    {
+      title: "Several servers",
+      claim: "servers hand out ids, and no two are the same",
+      trials: [
+        { ...steady, title: "three servers work without faults" },
+        { ...steady, title: "twelve servers work without faults", servers: 12, calmAtMs: 300 },
+      ],
+    },
+    {
+      title: "No network",
+      claim: "a server that can reach no other still hands out unique ids at once",
+      trials: [
+        { ...steady, title: "no server can reach another", faults: noNetwork },
+        {
+          ...steady,
+          title: "the network fails at random",
+          runs: [3, 10],
+          calmAtMs: 1000,
+          faults: randomFaults("none"),
+        },
+      ],
+    },
+    {
+      title: "Crashes and clocks",
+      claim: "no id is handed out again after a crash, or after a clock was set back",
+      trials: [
+        { ...steady, title: "all servers crash and restart, twice", faults: crashAll(0.3, 0.6), excusesSilence: true },
+        { ...steady, title: "the clocks are set back", faults: clocksGoBack },
+        {
+          ...steady,
+          title: "the clocks are set back during a crash",
+          faults: together(crashAll(0.5), clocksGoBack),
+          excusesSilence: true,
+        },
+        {
+          ...steady,
+          title: "the servers hand out hundreds of ids, and crash when they save after answering",
+          servers: 2,
+          pauseMs: [0, 0],
+          calmAtMs: 2500,
+          faults: together(crashBeforeLateSaves, crashAll(0.9)),
+          excusesSilence: true,
+        },
+        {
+          ...steady,
+          title: "servers and network fail at random",
+          runs: [5, 30],
+          calmAtMs: 1000,
+          faults: randomFaults("recovery"),
+          excusesSilence: true,
+        },
+      ],
+    },
+    {
+      title: "Few writes, small numbers",
+      claim: "the servers seldom write to their disks, and leave few numbers unused",
+      trials: [
+        {
+          ...steady,
+          title: "three servers hand out about 500 ids each, and crash twice",
+          calmAtMs: 10_000,
+          faults: crashAll(0.23, 0.57),
+          excusesSilence: true,
+          score({ saves, operations }, history) {
+            const ids = history.flatMap(({ result }) => (isWhole(result) ? [result] : []));
+            return [
+              scored("saves per 100 ids", (100 * saves) / operations, "saves", 3),
+              scored("largest id ÷ number of ids", Math.max(...ids) / ids.length, "times", 1.5),
+            ];
+          },
+        },
+      ],
+    },
+  ],
+};

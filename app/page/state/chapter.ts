@@ -26,6 +26,7 @@ import { Progress } from "./progress";
 import { Times } from "./times";
 import { WhatIfs, type WhatIf } from "./what-if";
 import type { Notice } from "./chapter-parts";
+import { withClipboard } from "./clipboard";
 
 /** What a reader finds something wrong with: a cell, or the exercise below it. */
 export interface Reported {
@@ -166,7 +167,7 @@ export class OpenChapter {
 
   /** A link to a cell, or to what the reader has made of its run. */
   async copyLink(cell: string, whatIf?: WhatIf): Promise<void> {
-    await (await import("./copy-link")).copyLink(this, cell, whatIf);
+    await withClipboard(async (copy) => (await import("./copy-link")).copyLink(this, copy, cell, whatIf));
   }
 
   dismiss(id: number): void {

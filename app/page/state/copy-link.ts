@@ -11,6 +11,7 @@ import { readNotebook, type Notebook } from "../../notebook/notebook";
 import { cellsToSend, notCarried } from "../model/sent-cells";
 import { aloneWith } from "./address";
 import type { ChapterParts } from "./chapter-parts";
+import { withClipboard, type Copy } from "./clipboard";
 import { chapterOf, isChapterOfCourse, theCourse } from "./course";
 import { download } from "./download";
 import type { WhatIf } from "./what-if";
@@ -38,16 +39,6 @@ function publicAddress(): string | null {
   return theCourse.peek()?.map.homepage ?? (isPublic ? new URL(".", location.href).href : null);
 }
 
-/** False where the browser does not allow it, or the page came without encryption. */
-async function isCopied(text: string): Promise<boolean> {
-  try {
-    await navigator.clipboard.writeText(text);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 async function saveFile(teller: Teller, { chapter, failure, letters }: Destination): Promise<void> {
   const page = failure === undefined ? chapter : failureName(failure);
   const name = `${page ?? "run"}.html`;
@@ -61,7 +52,7 @@ async function saveFile(teller: Teller, { chapter, failure, letters }: Destinati
   }
 }
 
-async function handOver(teller: Teller, to: Destination): Promise<void> {
+async function handOver(teller: Teller, copy: Copy, to: Destination): Promise<void> {
   const asFile = { label: "Save a file", act: () => void saveFile(teller, to) };
   const home = publicAddress();
   if (home === null)
@@ -69,21 +60,36 @@ async function handOver(teller: Teller, to: Destination): Promise<void> {
   const page = to.failure === undefined ? (to.chapter ?? "index") : failureName(to.failure);
   const address = `${home}${page}.html${to.letters === undefined ? "" : `#${to.letters}`}`;
   const length = `${address.length.toLocaleString("en")} characters`;
-  const isDone = await isCopied(address);
-  const told = isDone ? `The link was copied (${length}).` : `Copy this link (${length}): ${address}`;
-  if (address.length <= lettersMax) return teller.notify(told, undefined, isDone ? toldForMs : undefined);
-  teller.notify(`${told} Some chat programs truncate links this long. You can send a file instead.`, asFile);
+  const tell = (): void => {
+    const told = `The link was copied (${length}).`;
+    if (address.length <= lettersMax) return teller.notify(told, undefined, toldForMs);
+    teller.notify(`${told} Some chat programs truncate links this long. You can send a file instead.`, asFile);
+  };
+  if (await copy(address)) return tell();
+  // Both need a click of their own.
+  const again = (): void => void withClipboard(async (copyNow) => (await copyNow(address)) && tell());
+  const share = (): void => void navigator.share({ url: address }).catch(() => undefined);
+  const isPhone = "share" in navigator && matchMedia("(pointer: coarse)").matches;
+  const action = isPhone ? { label: "Share", act: share } : { label: "Copy", act: again };
+  // A page without encryption has neither.
+  teller.notify(`Copy this link (${length}): ${address}`, isSecureContext ? action : asFile);
 }
 
-export const sendFailure = (teller: Teller, failure: string): Promise<void> =>
-  handOver(teller, { chapter: galleryId, failure });
+export const sendFailure = (teller: Teller, copy: Copy, failure: string): Promise<void> =>
+  handOver(teller, copy, { chapter: galleryId, failure });
 
 /** @param course the chapter's own text; null with `chapter` */
-export async function send(teller: Teller, chapter: string | null, course: Notebook | null, sent: Sent): Promise<void> {
+export async function send(
+  teller: Teller,
+  copy: Copy,
+  chapter: string | null,
+  course: Notebook | null,
+  sent: Sent,
+): Promise<void> {
   const failures = chapter === galleryId && sent.run !== undefined ? failuresIn(course?.cells ?? []) : [];
   const failure = failures.find(({ cell }) => cell === sent.cells.at(-1)?.cell)?.id;
   try {
-    await handOver(teller, { chapter, failure, letters: await linkTo(sent) });
+    await handOver(teller, copy, { chapter, failure, letters: await linkTo(sent) });
   } catch (error) {
     teller.notify(`No link was made: ${reasonOf(error)}.`);
   }
@@ -103,7 +109,7 @@ export function runToSend({ future, output, at }: WhatIf): SentRun {
 }
 
 /** A link to a cell with its present code, or to what the reader has made of its run. */
-export async function copyLink(chapter: ChapterParts, id: string, whatIf?: WhatIf): Promise<void> {
+export async function copyLink(chapter: ChapterParts, copy: Copy, id: string, whatIf?: WhatIf): Promise<void> {
   try {
     if (whatIf !== undefined && !(await isCurrent(chapter, id, whatIf))) {
       const text = "No link was made: the code has changed since this run, so a link would show another one.";
@@ -114,11 +120,12 @@ export async function copyLink(chapter: ChapterParts, id: string, whatIf?: WhatI
     const title = course === null ? (chapterOf(chapter.id)?.title ?? chapter.id) : undefined;
     const run = whatIf && runToSend(whatIf);
     const sent = { ...cellsToSend(course, notebook, id), title, run };
-    const copy = (): Promise<void> => send(chapter, course === null ? null : chapter.id, course, sent);
+    const sendWith = (how: Copy): Promise<void> =>
+      send(chapter, how, course === null ? null : chapter.id, course, sent);
     const missing = notCarried(notebook, id);
-    if (missing.length === 0) return await copy();
+    if (missing.length === 0) return await sendWith(copy);
     const text = `A link cannot carry ${missing.join(" or ")}, so its receiver may see something else than you do.`;
-    chapter.notify(text, { label: "Copy the link anyway", act: () => void copy() });
+    chapter.notify(text, { label: "Copy the link anyway", act: () => void withClipboard(sendWith) });
   } catch (error) {
     chapter.notify(`No link was made: ${reasonOf(error)}.`);
   }

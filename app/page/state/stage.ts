@@ -15,6 +15,7 @@ import { courseCell, openLinked, type LinkedCode } from "./linked";
 import type { WhatIf } from "./what-if";
 import type { Notice } from "./chapter-parts";
 import { isObject } from "../../notebook/json";
+import { withClipboard } from "./clipboard";
 
 export class Stage {
   /** Code that is not the course's is `held` until the reader wants it to run. */
@@ -29,7 +30,7 @@ export class Stage {
     const { chapter, course, linked, foreign, id } = code;
     const failures = chapter === galleryId && foreign.length === 0 ? failuresIn(course?.cells ?? []) : [];
     this.failure = failures.find(({ cell }) => cell === id);
-    code.onSend = (run) => void send(this, chapter, course, { ...code.sent, run });
+    code.onSend = (run) => void withClipboard((copy) => send(this, copy, chapter, course, { ...code.sent, run }));
     if (linked.isWhole && foreign.length === 0) void this.start();
   }
 

@@ -4,6 +4,7 @@ import { failuresIn, type Failure } from "../../course/failures";
 import { slug } from "../../notebook/outline";
 import { failureAddress } from "../state/address";
 import type { OpenChapter } from "../state/chapter";
+import { withClipboard } from "../state/clipboard";
 
 const addressOfPicture = (svg: string): string =>
   `data:image/svg+xml,${svg.replaceAll(/[%#\n]/g, (letter) => encodeURIComponent(letter))}`;
@@ -28,7 +29,8 @@ export function BelowInGallery({ chapter, id }: { chapter: OpenChapter; id: stri
   if (id === cells[0]?.id) return <FailureList failures={failures} />;
   const failure = failures.find((one) => one.id === id);
   if (failure === undefined) return null;
-  const send = async (): Promise<void> => (await import("../state/copy-link")).sendFailure(chapter, id);
+  const send = (): Promise<void> =>
+    withClipboard(async (copy) => (await import("../state/copy-link")).sendFailure(chapter, copy, id));
   return (
     <p class="failure-actions">
       <button

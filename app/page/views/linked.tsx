@@ -10,6 +10,7 @@ import { duration, type OpenChapter } from "../state/chapter";
 import type { LinkedCode } from "../state/linked";
 import { Difference } from "./difference";
 import { Icon } from "./icons";
+import { withClipboard } from "../state/clipboard";
 
 /** The code that the address brings, until the reader closes it or follows another such link. */
 export function useLinkedCode(chapter: OpenChapter): readonly [LinkedCode | null, () => void] {
@@ -25,8 +26,10 @@ export function useLinkedCode(chapter: OpenChapter): readonly [LinkedCode | null
   }, [chapter, place]);
   useEffect(() => {
     if (code === null) return;
-    code.onSend = async (run) =>
-      (await import("../state/copy-link")).send(chapter, code.chapter, code.course, { ...code.sent, run });
+    code.onSend = (run) =>
+      withClipboard(async (copy) =>
+        (await import("../state/copy-link")).send(chapter, copy, code.chapter, code.course, { ...code.sent, run }),
+      );
     return () => code.close();
   }, [chapter, code]);
   const close = (): void => {

@@ -17,6 +17,7 @@ import { Icon } from "./icons";
 import { ForeignCode, LinkedOutputs } from "./linked";
 import { Prose } from "./prose";
 import { Brand } from "./sidebar";
+import { withClipboard } from "../state/clipboard";
 
 const Text = ({ paragraphs }: { paragraphs: readonly string[] }): JSX.Element => (
   <Prose source={paragraphs.join("\n\n")} cellId="stage" folder="notebooks" />
@@ -197,7 +198,11 @@ function Staged({ stage }: { stage: Stage }): JSX.Element {
               <summary>Show the whole answer</summary>
               <Text paragraphs={[failure.wrong, ...failure.rescue]} />
             </details>
-            <button type="button" class="small" onClick={() => void sendFailure(stage, failure.id)}>
+            <button
+              type="button"
+              class="small"
+              onClick={() => void withClipboard((copy) => sendFailure(stage, copy, failure.id))}
+            >
               Send this failure
             </button>
           </div>

@@ -3,7 +3,6 @@
  * and in browsers. Everything here is also in `distlab`, as the same object.
  */
 // oxlint-disable-next-line import/no-unassigned-import -- it must run before the code that imports the library
-import "./step/early-watch";
 
 // Protocols and properties
 export { always, canAlwaysReach, sometimes } from "./protocol";

@@ -13,10 +13,10 @@ const isFields = (value: Data | undefined): value is Fields =>
 /** As `dataText`, in about `width` characters at most. The longest parts are cut first, so numbers stay. */
 export function briefData(value: Data, width: number): string {
   const whole = dataText(value);
-  if (whole.length <= width) return whole;
+  if (whole.length <= (typeof value === "string" ? Math.min(width, 81) : width)) return whole;
   if (isList(value)) return briefList(value, width);
   if (isFields(value)) return width < 16 ? "{…}" : `{${briefFields(Object.entries(value), ": ", width).join(", ")}}`;
-  const half = Math.max(6, width >> 1);
+  const half = Math.min(40, Math.max(6, width >> 1));
   return whole.length <= 2 * half + 1 ? whole : `${whole.slice(0, half)}…${whole.slice(-half)}`;
 }
 

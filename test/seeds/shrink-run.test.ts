@@ -195,6 +195,25 @@ describe("a stall", () => {
     expect(shrinkRun(storm(undefined, 1), { stall, schedule, movesMax: 0 })).toBeUndefined();
   });
 
+  it("shows the one step among many alike in which a list loses an item", () => {
+    const forgetful: Protocol<{ ticks: number; log: number[] }, never, "tick"> = {
+      name: "forgetful",
+      start(_self, _saved, out) {
+        out.setTimer("tick", [10, 10]);
+        return { ticks: 0, log: [1, 2] };
+      },
+      onMessage: () => undefined,
+      onTimer(state, _timer, out) {
+        if (++state.ticks === 20) state.log.pop();
+        out.setTimer("tick", [10, 10]);
+      },
+    };
+    const never = { afterMs: 0, withinMs: 1000, until: () => false };
+    expect(String(shrinkRun({ protocol: forgetful, nodes: 1, untilMs: 1000 }, { stall: never }))).toContain(
+      "20. A's timer tick fires, ticks 19 → 20, log loses [2]",
+    );
+  });
+
   it("is not found in a right system, wherever its run is cut off for the calm", () => {
     const { calm } = shrinkRun(storm("no retry", 1), { stall })!.schedule;
     for (let seed = 1; seed <= 10; seed++) {

@@ -51,7 +51,9 @@ export function explainStall(
   const halfway = (stall.lines.length + schedule.moves.length) / 2;
   const repeated = shapes.filter((group) => group.length >= oftenMin && group.at(-1)!.number > halfway);
   // What repeats often changes something only the first time.
-  const single = shapes.flatMap((group) => (!repeated.includes(group) ? group : group.slice(0, 1).filter(isNews)));
+  const single = shapes
+    .toSorted((one, other) => one.length - other.length)
+    .flatMap((group) => (!repeated.includes(group) ? group : group.slice(0, 1).filter(isNews)));
   const causes = [...starvedTimers(handled), ...(repeated.length > 0 ? withoutTimers(teller, timed) : [])];
   const cause = causes[0] ?? repetition(repeated) ?? silence(teller, handled.at(-1)?.number ?? stall.lines.length);
   const digits = String(schedule.moves.length).length;
@@ -81,7 +83,9 @@ function stepOf(teller: Teller, move: Move, number: number): CalmStep {
   const resets = [...replay.setTimersOf(node)]
     .filter(([timer, set]) => before.has(timer) && before.get(timer) !== set)
     .map(([timer]) => timer);
-  const shape = JSON.stringify([role, views.get(node)?.role, input, sends, move.kind === "restart" && node]);
+  // A refusal is another step than an acceptance, and one that cuts a log another than one that adds to it.
+  const marks = [...new Set(told.line.match(/\w+=(?:true|false)\b|\w+ (?:loses|ends in) /g))];
+  const shape = JSON.stringify([role, views.get(node)?.role, input, sends, marks, move.kind === "restart" && node]);
   return { number, move, told, cause, sends, shape, resets, isFromLeader, isAtClient: teller.isClient(node) };
 }
 
@@ -156,12 +160,10 @@ function isNews({ told, move }: CalmStep): boolean {
   );
 }
 
-/** Where not all can be told, those that change something: the first of them, and the last. */
+/** @param steps the rarest first: where not all can be told, those of them that change something */
 function singleLines(steps: readonly CalmStep[], digits: number): readonly string[] {
   const news = steps.filter((step) => steps.length <= singleMax / 2 || isNews(step));
-  const shown = news
-    .toSorted((one, other) => one.number - other.number)
-    .toSpliced(singleMax / 2, news.length - singleMax);
+  const shown = news.slice(0, singleMax).toSorted((one, other) => one.number - other.number);
   return shown.flatMap(({ told, number }) => numberedLines(told, number, digits));
 }
 

@@ -2,7 +2,6 @@
  * `distlab/core`: what it takes to describe a protocol of your own, to test it and to read what went wrong. It runs in Node
  * and in browsers. Everything here is also in `distlab`, as the same object.
  */
-// oxlint-disable-next-line import/no-unassigned-import -- it must run before the code that imports the library
 
 // Protocols and properties
 export { always, canAlwaysReach, sometimes } from "./protocol";

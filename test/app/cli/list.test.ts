@@ -53,7 +53,7 @@ test("chapters stand in the order in which they are read", async () => {
   const ids = ["17-two-and-three-phase-commit", "18-sagas", "21-isolation"];
   const some = Object.fromEntries(ids.map((id) => [id, `---\ntitle: ${id}\n---\n%% ts a\n1\n`]));
   const { out } = await commandLine({ chapters: some }).type("list", "--json");
-  expect((JSON.parse(out) as { id: string }[]).map(({ id }) => id)).toEqual([ids[2], ids[0], ids[1]]);
+  expect((JSON.parse(out) as { id: string }[]).map(({ id }) => id)).toEqual(ids);
 });
 
 test("a chapter is done when its exercises have passed, not when its cells were run", async () => {

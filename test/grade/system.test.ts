@@ -150,3 +150,35 @@ inCheck("the steps of nodes are not among those of the check", () => {
     expect(answer.call("view", { log: [], told: 1 })).toEqual({ log: [], told: 1 });
   });
 });
+
+inCheck("messages among peers stay unread, and the run is the same", () => {
+  const { native, nativeView, answer } = load(gossip());
+  const system = grading.systemFrom(answer, "server", [["A", "B", "C"]], { view: "view", peers: ["A", "B"] });
+  const [expected, { trace, states }] = [run(native), run(system.protocol)];
+  expect(system.viewOf(states["B"]!)).toEqual(nativeView(expected.states["B"]!));
+  const read = trace.events.flatMap((one) => (one.kind === "send" && "entry" in Object(one.message) ? [one.to] : []));
+  expect(new Set(read)).toEqual(new Set(["C"]));
+  expect(run(system.withStates).trace.events).toEqual(expected.trace.events);
+});
+
+inCheck("each save is what the data was at that moment, however it has changed since the last", () => {
+  const { native, system } = load(
+    gossip(`
+      const shapes = [1, "a\\n", null, [], {}, [1, 2], { a: 1 }, { b: 1, a: [2] }, [[[[[[[[[0]]]]]]]]], state.log[0] ?? 0];
+      state.disk ??= [{}];
+      for (let change = 0; change < 6; change++) {
+        let place = state.disk;
+        const inner = () => Object.values(place).filter((one) => one && typeof one === "object" && !Object.isFrozen(one));
+        while (inner().length > 0 && out.choose([true, true, true, false])) place = out.choose(inner());
+        const field = Array.isArray(place) ? out.choose([0, place.length]) : out.choose(["a", "b", "c"]);
+        if (out.choose([true, true, false])) place[field] = out.choose(shapes.map((one) => Object.isFrozen(one) ? one : JSON.parse(JSON.stringify(one))));
+        else if (Array.isArray(place)) place.shift();
+        else delete place[field];
+        out.save({ log: [], disk: state.disk });
+      }`),
+  );
+  const saves = (protocol: AnyProtocol) =>
+    run(protocol).trace.events.flatMap((one) => (one.kind === "save" ? [JSON.stringify(one.saved)] : []));
+  expect(new Set(saves(native)).size).toBeGreaterThan(100);
+  expect(saves(system.withStates)).toEqual(saves(native));
+});

@@ -55,9 +55,8 @@ export type Patch =
   | readonly [kind: "list", kept: number, added: readonly unknown[]]
   | readonly [kind: "fields", changed: { readonly [field: string]: Patch }];
 
-/** The first line of a reply. Each further line is what one `save` was given, as JSON. */
+/** The first line of a reply. Each further line is an effect: `[method, ...args]`, or `=` and what is saved. */
 export interface NodeReply {
-  readonly effects?: readonly (readonly [method: string, first?: unknown, second?: unknown])[];
   readonly view?: Patch;
   readonly hasReadClock?: boolean;
   readonly state?: unknown;
@@ -84,6 +83,8 @@ interface Life {
   view: unknown;
   steps: number;
   spent: number;
+  /** Makes JSON of what it saves. */
+  written: ((saved: unknown) => string) | undefined;
   /** The step at which the state is inspected next, and how large it was the last time. */
   inspectAt: number;
   size: number;
@@ -92,7 +93,7 @@ interface Life {
 /** Where the nodes are set up, in the realm of whoever calls this. */
 export function nodesHere(program: Program, words: Words, data: DataTools): (request: string) => string {
   const values = makeValues(data);
-  const out = makeOut(data, values);
+  const out = makeOut(data, values, makeWriter(values));
   const lives = makeLives(program, data, values, makeViews(values), out);
   return makeNodes(program, makeAccounts(program, words, data, out), out, lives);
 }
@@ -100,7 +101,7 @@ export function nodesHere(program: Program, words: Words, data: DataTools): (req
 /** The same, as source text. */
 export const nodesSource: string = `((program, words, data) => {
   const values = (${makeValues.toString()})(data);
-  const out = (${makeOut.toString()})(data, values);
+  const out = (${makeOut.toString()})(data, values, (${makeWriter.toString()})(values));
   const lives = (${makeLives.toString()})(program, data, values, (${makeViews.toString()})(values), out);
   return (${makeNodes.toString()})(program, (${makeAccounts.toString()})(program, words, data, out), out, lives);
 })`;
@@ -166,6 +167,73 @@ function makeValues({ Fault, plain }: DataTools) {
   return { isObject, isArray, keys, check, textOf, frozen, copied };
 }
 
+/** What was saved last, part by part. */
+interface Written {
+  /** Where it cannot change: it is no object, or a frozen one. */
+  value: unknown;
+  text: string;
+  /** Undefined for a list. */
+  fields: string[] | undefined;
+  readonly parts: Written[];
+  count: number;
+  /** In an object: `"field":`. */
+  name: string;
+}
+
+/** Writes saved data as JSON. Most of a save is as it was in the one before, and only the rest is written anew. */
+function makeWriter({ isObject, isArray, textOf }: Values) {
+  const { getPrototypeOf, isFrozen, prototype } = Object;
+  const { stringify } = JSON;
+  const changing = {};
+  const blank = (): Written => ({ value: changing, text: "", fields: undefined, parts: [], count: 0, name: "" });
+  /** @returns whether the text has changed */
+  const write = (value: unknown, last: Written, most: number, depth: number): boolean => {
+    if (value === last.value) return false;
+    if (!isObject(value) || depth > 6 || isFrozen(value) || !(isArray(value) || getPrototypeOf(value) === prototype)) {
+      last.text = textOf(value, "saved", most);
+      last.value = isObject(value) && !isFrozen(value) ? last : value;
+      return true;
+    }
+    const fields = isArray(value) ? undefined : (last.fields ?? []);
+    let isNew = last.value !== changing || last.text === "" || fields !== last.fields;
+    let count = 0;
+    const { parts } = last;
+    if (fields === undefined) {
+      for (const item of value as unknown as unknown[])
+        isNew = write(item, (parts[count++] ??= blank()), most, depth + 1) || isNew;
+    } else {
+      for (const field in value) {
+        isNew = write(value[field], (parts[count] ??= blank()), most, depth + 1) || isNew;
+        if (fields[count] !== field) [isNew, fields[count], parts[count]!.name] = [true, field, `${stringify(field)}:`];
+        count += 1;
+      }
+    }
+    if (!isNew && count === last.count) return false;
+    let text = "";
+    for (let at = 0; at < count; at++)
+      text += `${at === 0 ? "" : ","}${fields ? `${parts[at]!.name}` : ""}${parts[at]!.text}`;
+    if (text.length > most) throw new RangeError("too long");
+    last.text = fields ? `{${text}}` : `[${text}]`;
+    last.value = changing;
+    last.fields = fields;
+    last.count = count;
+    return true;
+  };
+  return (most: number): ((saved: unknown) => string) => {
+    let last = blank();
+    return (saved) => {
+      try {
+        write(saved, last, most, 0);
+        return last.text;
+      } catch {
+        last = blank();
+        // This says what is wrong, and where.
+        return textOf(saved, "saved", most);
+      }
+    };
+  };
+}
+
 /** How a view has changed. */
 function makeViews({ isObject, isArray, keys }: Values) {
   const sameItems = (before: readonly unknown[], now: readonly unknown[]): number => {
@@ -197,14 +265,14 @@ function makeViews({ isObject, isArray, keys }: Values) {
 }
 
 /** The `out` of all steps: it writes effects down as they are at that moment, and notes what it has to ask the host. */
-function makeOut({ Fault, Asks }: DataTools, { textOf }: Values) {
+function makeOut({ Fault, Asks }: DataTools, { textOf }: Values, writer: ReturnType<typeof makeWriter>) {
   const blank = (limits: NodeLimits | undefined, told: Told) => ({
     limits,
     told,
     effects: "",
-    saves: "",
     count: 0,
     choices: 0,
+    life: undefined as Life | undefined,
     hasReadClock: false,
     /** A handler may catch what is thrown, so it is kept here too. */
     asks: undefined as number | undefined,
@@ -215,7 +283,7 @@ function makeOut({ Fault, Asks }: DataTools, { textOf }: Values) {
     const { step } = now;
     const most = step.limits!.effectsInCall;
     if (++step.count > most) throw new Fault("", `called out more than ${most} times; look for a loop that floods`);
-    step.effects += step.count === 1 ? effect : `,${effect}`;
+    step.effects += `\n${effect}`;
   };
   const ask = (options: number): number => {
     const { step } = now;
@@ -235,8 +303,7 @@ function makeOut({ Fault, Asks }: DataTools, { textOf }: Values) {
     setTimer: (timer: unknown, after: unknown) => note(`["setTimer",${text(timer, "timer")},${text(after, "after")}]`),
     cancelTimer: (timer: unknown) => note(`["cancelTimer",${text(timer, "timer")}]`),
     save(saved: unknown) {
-      now.step.saves += `\n${textOf(saved, "saved", now.step.limits!.data)}`;
-      note('["save"]');
+      note(`=${(now.step.life!.written ??= writer(now.step.limits!.data))(saved)}`);
     },
     choose(options: readonly unknown[]) {
       if (!(options.length > 0)) throw new Fault("", "called choose with an empty list");
@@ -259,6 +326,7 @@ function makeLives(
   { out }: StepOut,
 ) {
   const { parse } = JSON;
+  const newborn = { state: null, view: undefined, steps: 0, spent: 0, written: undefined, inspectAt: 0, size: 0 };
   let shared: object | undefined;
   const called = (owner: Fields, name: string, whose: string): Callable => {
     if (typeof owner[name] === "function") return owner[name] as Callable;
@@ -270,7 +338,7 @@ function makeLives(
     const protocol = called(exported, name, "the answer")(...args);
     if (!isObject(protocol)) throw new Fault("missing", `${name} must return a protocol, with start and onMessage`);
     const viewOf = view === null ? undefined : called(exported, view, "the answer");
-    return { protocol, viewOf, limits, state: null, view: undefined, steps: 0, spent: 0, inspectAt: 0, size: 0 };
+    return { protocol, viewOf, limits, ...newborn };
   };
   const handle = (life: Life, line: Line): void => {
     const { protocol, state } = life;
@@ -365,13 +433,14 @@ function makeNodes(
     program.grant(limits.stepsInCall);
     try {
       const life = recipe === undefined ? lives[slot]! : (lives[slot] = born(recipe, line[1] === "start"));
+      step.life = life;
       if (shown === undefined) handle(life, line);
       else observed(life, shown, () => handle(life, line));
       if (step.asks !== undefined) throw new RangeError("the handler has caught its question");
       inspect(life);
       const view = viewChange(life);
-      charge(life, step.effects.length + step.saves.length);
-      fields = `"effects":[${step.effects}]${view === undefined ? "" : `,"view":${stringify(view)}`}`;
+      charge(life, step.effects.length);
+      fields = view === undefined ? "" : `,"view":${stringify(view)}`;
       if (detail > 0) fields += `,"state":${stringify(life.state)}`;
     } catch (error) {
       if (step.asks !== undefined) {
@@ -379,11 +448,11 @@ function makeNodes(
         if (before !== undefined) lives[slot]!.state = before;
         return `{"asks":${step.asks},"isIntact":${before !== undefined || recipe !== undefined}}`;
       }
-      fields = `"fault":${stringify(reasonOf(error, limits))}`;
+      fields = `,"fault":${stringify(reasonOf(error, limits))}`;
     }
     if (step.hasReadClock) fields += ',"hasReadClock":true';
     if (shown !== undefined) fields += `,"printed":${stringify(shown.printed)},"seen":${stringify(shown.seen)}`;
-    return `{${fields}}${step.saves}`;
+    return `{${fields.slice(1)}}${step.effects}`;
   };
   return (request) => {
     // The steps of nodes are not among those of the check.

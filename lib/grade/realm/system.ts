@@ -30,6 +30,11 @@ export interface System<View extends Data = Data> {
 export interface SystemOptions {
   /** The exported function that says what a judge may see of a state. Default: none, and every view is null. */
   readonly view?: string;
+  /**
+   * The nodes that run the answer. If they are named, a judge can read only the `kind` of what they send each other under
+   * `protocol`, and runs are faster. Default: none.
+   */
+  readonly peers?: readonly NodeId[];
 }
 
 /** A step of the course's own store takes about a hundred steps, and a life under twenty thousand. */
@@ -49,11 +54,11 @@ export function systemFrom<View extends Data = Data>(
   answer: Answer,
   name: string,
   args: readonly Data[],
-  { view }: SystemOptions = {},
+  { view, peers }: SystemOptions = {},
 ): System<View> {
   for (const exported of view === undefined ? [name] : [name, view]) answer.handler(exported);
   const recipe: Recipe = [name, args, view ?? null, nodeLimits];
-  const nodes = new Nodes(answer, JSON.stringify(recipe));
+  const nodes = new Nodes(answer, JSON.stringify(recipe), peers);
   const views = new WeakMap<object, Data>();
   const viewOf = (state: Data): Data => {
     if (isObject(state) && lifeField in state) return state[lifeField]!.view;
@@ -96,7 +101,7 @@ const isSavedText = (saved: Data): saved is readonly string[] => Array.isArray(s
 
 const startInput = (self: NodeId, saved: string): string => `"start",${JSON.stringify(self)},${JSON.stringify(saved)}`;
 const messageInput = (from: NodeId, message: Data): string =>
-  `"onMessage",${JSON.stringify(from)},${JSON.stringify(message)}`;
+  `"onMessage",${JSON.stringify(from)},${isObject(message) && pastField in message ? String(message[pastField]) : JSON.stringify(message)}`;
 const timerInput = (timer: string): string => `"onTimer",${JSON.stringify(timer)},null`;
 
 function opaque(name: string, nodes: Nodes): AnyProtocol {
@@ -176,6 +181,7 @@ class Nodes {
   constructor(
     { askNodes }: Answer,
     private readonly recipe: string,
+    private readonly peers: readonly NodeId[] = [],
   ) {
     if (askNodes === undefined) throw new AnswerError("missing", "this kind of answer cannot run a whole system");
     this.ask = askNodes;
@@ -209,7 +215,7 @@ class Nodes {
       if (listener !== undefined) listener(this.told(life, line, reply));
       if (reply.hasReadClock === true) this.clockOf(out);
       if (reply.fault !== undefined) throw new Misstep(String(reply.fault).slice(0, 1000));
-      perform(reply, said, out, detail);
+      perform(reply, said, out, detail, this.peers);
       const past = life.past + line;
       this.slots.get(life.node)!.past = past;
       return { node: life.node, past, view: patched(life.view, reply.view), state: (reply.state ?? null) as Data };
@@ -244,7 +250,8 @@ class Nodes {
     if (!isThere) {
       for (const [at, earlier] of past.trimEnd().split("\n").entries()) {
         const reply = replyIn(this.ask(`[${slot.number},0,${earlier}${at === 0 ? `,${this.recipe}` : ""}]`));
-        if (reply.effects === undefined) throw new Misstep("is not deterministic: the same steps gave another result");
+        if (reply.fault !== undefined || reply.asks !== undefined)
+          throw new Misstep("is not deterministic: the same steps gave another result");
       }
     }
     return this.ask(`[${slot.number},${detail},${line}${past === "" ? `,${this.recipe}` : ""}]`);
@@ -270,6 +277,7 @@ function unnoticedClock(out: AnyOut): number | null {
 }
 
 function replyIn(said: string): NodeReply {
+  if (said.startsWith("{}")) return {};
   const end = said.indexOf("\n");
   const reply = dataIn(end === -1 ? said : said.slice(0, end));
   if (!isObject(reply)) throw broken();
@@ -285,22 +293,45 @@ function dataIn(text: string): Data {
 }
 
 /** `out` looks at all that it is given. */
-function perform({ effects, state = null }: NodeReply, said: string, out: AnyOut, detail: Detail): void {
-  if (!Array.isArray(effects) || effects.length > nodeLimits.effectsInCall) throw broken();
+function perform(
+  { state = null }: NodeReply,
+  said: string,
+  out: AnyOut,
+  detail: Detail,
+  peers: readonly NodeId[],
+): void {
   // Refuses what is nested too deeply, and a field that would be an object's ancestor.
   if (detail > 0) frozenCopy(state, "state");
-  let saves: string[] | undefined;
-  for (const effect of effects as readonly unknown[]) {
-    if (!Array.isArray(effect)) throw broken();
-    if (effect[0] === "send") out.send(effect[1] as NodeId, effect[2] as Data);
-    else if (effect[0] === "setTimer") out.setTimer(effect[1] as string, effect[2] as [number, number]);
-    else if (effect[0] === "cancelTimer") out.cancelTimer(String(effect[1]));
-    else {
-      const text = (saves ??= said.split("\n").slice(1)).shift();
-      if (text === undefined) throw broken();
-      out.save(text === "null" ? null : detail > 0 ? dataIn(text) : Object.freeze([text, pastField]));
-    }
+  for (let from = said.indexOf("\n") + 1, count = 1; from > 0; count++) {
+    if (count > nodeLimits.effectsInCall) throw broken();
+    const next = said.indexOf("\n", from) + 1;
+    const line = said.slice(from, next === 0 ? undefined : next - 1);
+    from = next;
+    if (detail > 0 || !performUnread(line, out, peers)) performEffect(line, out);
   }
+}
+
+const sending = /^\["send","([\w-]+)",\{"kind":"(\w+)"/;
+
+/** What only the answer will read stays the text that it is. @returns whether the effect is of this kind */
+function performUnread(line: string, out: AnyOut, peers: readonly NodeId[]): boolean {
+  if (line.startsWith("=") && line !== "=null") {
+    out.save(Object.freeze([line.slice(1), pastField]));
+    return true;
+  }
+  const [, to = "", kind = ""] = sending.exec(line) ?? [];
+  if (!peers.includes(to)) return false;
+  out.send(to, Object.freeze({ kind, [pastField]: line.slice(to.length + 11, -1) }));
+  return true;
+}
+
+function performEffect(line: string, out: AnyOut): void {
+  if (line.startsWith("=")) return out.save(dataIn(line.slice(1)));
+  const effect = dataIn(line);
+  if (!Array.isArray(effect)) throw broken();
+  if (effect[0] === "send") out.send(effect[1] as NodeId, effect[2] as Data);
+  else if (effect[0] === "setTimer") out.setTimer(effect[1] as string, effect[2] as [number, number]);
+  else out.cancelTimer(String(effect[1]));
 }
 
 function patched(before: Data, patch: Patch | undefined, depth = 0): Data {

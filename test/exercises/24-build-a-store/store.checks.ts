@@ -5,7 +5,7 @@ import type { AnyProtocol, Data, KeptFailure, StageReport, StoreOperation, Store
 const systemsOf =
   (answer: grading.Answer): StoreSystems =>
   (config) =>
-    grading.systemFrom(answer, "server", [config], { view: "view" });
+    grading.systemFrom(answer, "server", [config], { view: "view", peers: config.servers });
 
 const conversation: readonly (readonly [StoreOperation, string | null])[] = [
   [{ kind: "get", key: "x" }, null],

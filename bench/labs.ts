@@ -1,0 +1,85 @@
+/**
+ * `npm run bench -- labs`: how many seeds of chapter 24 are judged in a second of processor time, in the answer's realm and
+ * natively, and how long both checks take for a right store at stage 5.
+ */
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import type * as distlab from "distlab";
+import type * as bundle from "../lib/grade/compiler/bundle";
+import type * as judge from "../lib/grade/processes/judge";
+import type * as realm from "../lib/grade/realm/realm";
+import type * as judgeStage from "../lib/labs/store/judge-stage";
+import type * as system from "../lib/labs/store/system";
+import * as store from "../solutions/24-build-a-store/store.stage-5";
+import { row } from "./rows";
+import type { BenchmarkRow } from "./rows";
+
+/** This runs from app/dist/bench/. */
+const root = fileURLToPath(new URL("../../..", import.meta.url));
+/** The built library, which the exercise's checks load too. */
+const built = (name: string): unknown => createRequire(import.meta.url)(join(root, "lib/dist", name));
+const { grading } = built("index.js") as typeof distlab;
+const { bundleAnswer } = built("grade/compiler/bundle.js") as typeof bundle;
+const { judgeScript } = built("grade/processes/judge.js") as typeof judge;
+const { realmAnswer, withTimeLimit } = built("grade/realm/realm.js") as typeof realm;
+const { attempt, seedsOf } = built("labs/store/judge-stage.js") as typeof judgeStage;
+const { preparedSystems, systemOf } = built("labs/store/system.js") as typeof system;
+
+const id = "24-build-a-store/store";
+const exercise = grading.loadExercise(root, id);
+const stage = 5;
+const hour = 3_600_000;
+
+export async function run(): Promise<BenchmarkRow[]> {
+  const source = readFileSync(grading.stageSolution(root, id, stage), "utf8");
+  const bundled = await bundleAnswer({ source, name: "store.ts", root, exports: exercise.exports });
+  if (bundled.kind === "refused") throw new Error(bundled.problems.join("; "));
+  const answer = realmAnswer(bundled.script);
+  const inRealm = preparedSystems((config) =>
+    grading.systemFrom(answer, "server", [config], { view: "view", peers: config.servers }),
+  );
+  const native = preparedSystems((config) => systemOf(store, config));
+  // The first rounds warm up.
+  const [own, baseline] = withTimeLimit(hour, () => [1, 2, 3, 4].map(() => perSecond([inRealm, native]))).at(-1)!;
+  return [
+    row("seeds in the realm, with the view", own!, "per s", baseline!),
+    row("the quick check, to stage 5", checkSeconds(bundled.script, true), "s", 5),
+    row("the thorough check, to stage 5", checkSeconds(bundled.script, false), "s", 60),
+  ];
+}
+
+/** Of the processor. */
+function secondsOf(work: () => void): number {
+  const before = process.cpuUsage();
+  work();
+  const { user, system } = process.cpuUsage(before);
+  return (user + system) / 1e6;
+}
+
+/** By turns of a few seeds each, so that all meet the same machine. */
+function perSecond(all: readonly system.StoreSystems[]): readonly number[] {
+  const seeds = [3, 4, 5].flatMap((number) => seedsOf(number, {}));
+  const seconds = all.map(() => 0);
+  for (let at = 0; at < seeds.length; at += 25) {
+    for (const [which, systems] of all.entries()) {
+      seconds[which]! += secondsOf(() => {
+        const failing = seeds.slice(at, at + 25).find((seed) => attempt(systems, seed).finding !== undefined);
+        if (failing !== undefined) throw new Error(`the store fails with seed ${failing}`);
+      });
+    }
+  }
+  return seconds.map((sum) => seeds.length / sum);
+}
+
+function checkSeconds(script: string, isQuick: boolean): number {
+  const judgement = { script, seedOffset: 0, drawings: "none", checkMsMax: hour, stage, isQuick } as const;
+  return secondsOf(() =>
+    judgeScript(exercise, judgement, (told) => {
+      const isWrong =
+        told.kind === "result" ? !told.result.passed : told.kind === "problem" || told.kind === "unfinished";
+      if (isWrong) throw new Error(`the store does not pass: ${JSON.stringify(told)}`);
+    }),
+  );
+}

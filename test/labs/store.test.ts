@@ -1,9 +1,11 @@
 /** The judge of chapter 24 catches each kind of wrong store, and says why. Its wrong answers are in test/mutants. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { judgeStore, judgeStoreStage, replayStoreFailure, simulate, storeClient } from "distlab";
 import type { AnyProtocol, Store, StoreConfig, StoreRequest } from "distlab";
 import { systemOf } from "../../lib/labs/store/system";
-import { solutionText, storeFrom } from "./stores";
+import { id, root, solutionText, storeFrom } from "./stores";
 
 const solution = solutionText();
 const systemsOf = (store: Store) => (config: StoreConfig) => systemOf(store, config);
@@ -94,6 +96,11 @@ test("redirects to a silent server do not keep the client from the one that answ
     answering({ kind: "Reply", value: "v" }),
   ];
   expect(simulate({ protocol: { A, B, C, ann } }).history).toMatchObject([{ result: "v" }]);
+});
+
+test("a server that sends and then saves as it starts is not crashed for ever, and blamed for the flood", () => {
+  const text = readFileSync(join(root, "test/variants", id, "viewstamped.ts"), "utf8");
+  expect(judgeStoreStage(systemsOf(storeFrom(text)), 5, { seed: 77_504, shrink: false }).passed).toBe(true);
 });
 
 test("wrong options are refused before anything runs", () => {

@@ -14,6 +14,7 @@ export interface StoreSystem {
   sizeOf(saved: Data): number;
 }
 
+/** Makes the servers of each configuration that the judge asks for. */
 export type StoreSystems = (config: StoreConfig) => StoreSystem;
 
 /** Asks for the view once per step, inside the step: a view that throws is then reported like a handler that throws. */

@@ -51,15 +51,18 @@ export function* lostReply(director: Director): Steps {
  * something. That is harmless only if nothing depended on the save.
  */
 export function tearSteps(director: Director, chance: number): () => void {
-  let isOn = true;
+  // A server may do the same again when it starts, and must not be kept in that loop.
+  let left = 10;
   director.run.beforeEffect(({ effects }, effect) => {
-    if (!isOn || effect.kind !== "save") return undefined;
+    if (left === 0 || effect.kind !== "save") return undefined;
     const hasActed = effects.some(
       (each) => each.kind === "save" || (each.kind === "send" && kindOf(each.message) !== "Redirect"),
     );
-    return hasActed && director.random.chance(chance) ? { restartAfterMs: 0.1 } : undefined;
+    if (!hasActed || !director.random.chance(chance)) return undefined;
+    left -= 1;
+    return { restartAfterMs: 0.1 };
   });
-  return () => void (isOn = false);
+  return () => void (left = 0);
 }
 
 /** Servers crash in the middle of their steps, while a bare majority works. Then the leader is lost. */

@@ -3,6 +3,7 @@ import { ownField, sameData } from "../model/data";
 import type { Data, NodeId, NodeView } from "../protocol";
 import { kindOf } from "../step";
 import { briefData, briefMessage, differences } from "../trace/brief";
+import { ownFields } from "../sequential/own-fields";
 import { viewOf } from "../trace/replay";
 import { dataText } from "../trace/text";
 import type { TraceEvent } from "../trace/trace";
@@ -117,7 +118,8 @@ export class Teller {
     if (!protocol || !replay.isUp(node) || replay.wrong?.kind === "fail") return [];
     const [viewBefore, stateBefore] = [views.get(node), states.get(node)];
     const view = copyOf(() => viewOf(protocol, replay.world.state(node)));
-    const state = this.detail === "states" && protocol.view ? copyOf(() => replay.world.state(node)) : undefined;
+    const state =
+      this.detail === "states" && protocol.view ? copyOf(() => ownFields(replay.world.state(node))) : undefined;
     if (view) views.set(node, view);
     if (state !== undefined) states.set(node, state);
     const inView = view && viewBefore ? viewChanges(viewBefore, view) : [];

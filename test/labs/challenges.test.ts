@@ -110,6 +110,20 @@ describe("any challenge", () => {
     expect(String(judgeChallenge("unique-ids", answering(7), { seed: report.failure!.seed! }))).toBe(String(report));
   });
 
+  test("a report shows the fields of sequential code, and not what it keeps for itself", () => {
+    const counting = sequential({
+      state: () => ({ last: 0 }),
+      requests: {
+        *generate(_request: {}, node) {
+          yield* node.sleep(1);
+          return yield* node.local((state) => ++state.last);
+        },
+      },
+    });
+    const text = String(judgeChallenge("unique-ids", () => counting));
+    expect([text.includes("last 0 → 1"), text.includes("running")]).toEqual([true, false]);
+  });
+
   test("servers that are silent, throw or never rest get a verdict", () => {
     let last = 0;
     const sentenceOf = (options: Parameters<typeof sequential>[0]) =>

@@ -25,7 +25,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   // It stands beside the layers: those with renamed names import it, and it names what they stand for today.
   aliases: ["model", "seeds", "grade"],
   verify: [...bottom, "trace", "aliases"],
-  seeds: [...bottom, "trace", "sim", "verify"],
+  seeds: [...bottom, "sequential", "trace", "sim", "verify"],
   draw: [...bottom, "bundler", "trace"],
   "what-if": [...bottom, "trace", "sim", "verify", "seeds", "draw", "lines"],
   labs: [...bottom, "sequential", "trace", "sim", "adversary", "verify", "seeds"],

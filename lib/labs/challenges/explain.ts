@@ -1,9 +1,11 @@
 /** From a run that fails to the run that is shown: as short as it gets, and with the servers' own states. */
-import type { AnyProtocol, Data, NodeView } from "../../protocol";
+import type { AnyProtocol } from "../../protocol";
 import { shrinkRun } from "../../seeds";
 import type { ShrinkOptions, ShrunkFailure } from "../../seeds";
+import { ownFields } from "../../sequential/own-fields";
 import { simulate } from "../../sim";
 import type { SimulateOptions } from "../../sim";
+import { viewOf } from "../../trace/replay";
 import type { Traced } from "../../trace/replay";
 import { auditOf } from "./audit";
 import { afterTheDeadline, settleMs } from "./challenge";
@@ -37,7 +39,7 @@ export function explain(
     untilMs: (finding?.atMs ?? run.endedAtMs) + 0.001,
     ...(finding?.kind === "flood" ? { maxEvents: floodEventsShown } : {}),
   });
-  const shown = again({ view, ...servers.withStates });
+  const shown = again({ view: (state) => viewOf(servers.withStates, ownFields(state)), ...servers.withStates });
   if (finding?.kind === "wrong" || finding?.kind === "stall") {
     const { property, isSettled } = auditOf(scene.challenge, scene.cast);
     const stall = { afterMs: scene.trial.calmAtMs, withinMs: settleMs, until: isSettled };
@@ -76,10 +78,4 @@ function toldRun(
       wrongAt: wrongEvent,
     },
   };
-}
-
-/** A state without what `sequential` keeps for itself. */
-function view(state: Data): NodeView {
-  if (typeof state !== "object" || state === null || Array.isArray(state)) return { fields: { state } };
-  return { fields: Object.fromEntries(Object.entries(state).filter(([name]) => name !== "running")) };
 }

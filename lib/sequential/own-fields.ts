@@ -1,0 +1,12 @@
+/** A state as its author wrote it, for reports. */
+import type { Data } from "../model/data";
+
+const has = (value: Data, field: string): boolean => typeof value === "object" && value !== null && field in value;
+
+/** Leaves out what `sequential` and `service` keep for themselves. It goes by shape, since an answer's protocol is opaque. */
+export function ownFields(state: Data): Data {
+  if (typeof state !== "object" || state === null || Array.isArray(state)) return state;
+  const isAdded = ([name, value]: [string, Data]): boolean =>
+    (name === "running" && has(value, "waits")) || (name === "serving" && has(value, "held"));
+  return Object.fromEntries(Object.entries(state).filter((field) => !isAdded(field)));
+}

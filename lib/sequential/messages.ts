@@ -49,12 +49,13 @@ const partsOf = (id: Data): readonly number[] | undefined =>
 const slotOf = (from: NodeId, id: Data): string => `${from} ${partsOf(id)?.[2] ?? 0}`;
 
 /**
- * What to do with a request that may take effect only once. A `new` one is noted. It is `ignored` if it is still being
- * worked on, or if its caller has gone on to a later call. One that was answered gets the same reply again.
+ * What to do with a request that may take effect only once, and that the server is not working on. It is `ignored` if
+ * its caller has gone on to a later call. One that was answered gets the same reply again. Any other is `new` and is
+ * noted, also one that was left unfinished by a crash.
  */
 export function admit(answered: Answered, from: NodeId, id: Data): "new" | "ignored" | CallReply {
   const latest = answered[slotOf(from, id)];
-  if (latest?.id === id) return latest.result === undefined ? "ignored" : replyTo(id, latest.result);
+  if (latest?.id === id && latest.result !== undefined) return replyTo(id, latest.result);
   const [mine, known] = [partsOf(id), latest && partsOf(latest.id)];
   if (mine && known && (mine[0]! - known[0]! || mine[1]! - known[1]!) < 0) return "ignored";
   answered[slotOf(from, id)] = { id };

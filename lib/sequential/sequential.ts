@@ -115,8 +115,8 @@ type Main = NonNullable<Options["main"]>;
 
 function verdictOn({ tasks, answered }: Running, from: NodeId, id: Data | undefined): ReturnType<typeof admit> {
   if (id === undefined) return "new";
-  if (answered) return admit(answered, from, id);
-  return tasks.some((task) => task?.from === from && sameData(task.request?.["id"] ?? null, id)) ? "ignored" : "new";
+  if (tasks.some((task) => task?.from === from && sameData(task.request?.["id"] ?? null, id))) return "ignored";
+  return answered ? admit(answered, from, id) : "new";
 }
 
 function view({ running, ...own }: StateFields & { running: Running }): NodeView {

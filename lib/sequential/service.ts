@@ -87,11 +87,8 @@ export function service<State extends StateFields, Requests>(
   return {
     name,
     isService: true,
-    start(_self, saved) {
-      const state = thawedCopy(saved ?? { ...first, serving: { held: [], answered: once ? {} : null } }) as Whole;
-      forgetUnfinished(state.serving.answered ?? {});
-      return state;
-    },
+    start: (_self, saved) =>
+      thawedCopy(saved ?? { ...first, serving: { held: [], answered: once ? {} : null } }) as Whole,
     onMessage(state, message, from, out) {
       const { serving } = state;
       const arrived = { from, request: withKind(message) };
@@ -107,11 +104,6 @@ export function service<State extends StateFields, Requests>(
     view: ({ serving: _serving, ...fields }) => ({ fields: fields as StateFields }),
     at: (node) => callsTo(node, requests),
   };
-}
-
-/** Held requests are lost in a crash, so their repeats must count as new. */
-function forgetUnfinished(answered: Answered): void {
-  for (const [slot, { result }] of Object.entries(answered)) if (result === undefined) delete answered[slot];
 }
 
 function checked<Options extends object>(options: Options): Options {

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { abdRegister, chainReplication, crash, duplicate, multiLeader, multiPaxos, partition } from "distlab";
 import { primaryBackup, quorumStore, raft, raftClient, simulate, withClients } from "distlab";
+import { notYet, sequential, service } from "distlab";
 import type { Fault, RaftClientOptions, RaftState, SimulateOptions } from "distlab";
 
 const write = (value: string) => ({ kind: "write", value }) as const;
@@ -83,5 +84,40 @@ describe("Raft's changes of members", () => {
     const Ann = { servers: ["A"], operations: [change("ABCDE")], pauseMs: [2000, 2000] as const };
     const { answers } = cluster({ Ann, Bob }, [partition([["A", "Ann"]], { atMs: 100 })]);
     expect(answers).toEqual([true, undefined]);
+  });
+});
+
+describe("a service with `once` crashes while it holds the caller's next request", () => {
+  const door = service({
+    once: true,
+    state: { knocks: 0, isOpen: false as boolean, entered: 0 },
+    requests: {
+      knock: (state) => (state.knocks += 1),
+      enter: (state) => (state.isOpen ? (state.entered += 1) : notYet),
+      look: (state) => state.isOpen,
+      open: (state) => (state.isOpen = true),
+    },
+  });
+  const calls = door.at("door");
+  const ann = sequential(function* () {
+    yield* calls.knock();
+    yield* calls.enter();
+  });
+  // Bob's first call makes the service save while it holds Ann's.
+  const bob = sequential(function* (node) {
+    yield* node.sleep(30);
+    yield* calls.look();
+    yield* node.sleep(1500);
+    yield* calls.open();
+  });
+
+  test.each([
+    ["before", 200],
+    ["after", 1200],
+  ])("a copy of the first request arrives %s the retry of the held one: each takes effect once", (_when, afterMs) => {
+    const copy = duplicate({ from: "ann", to: "door", nth: 1, afterMs });
+    const faults = [copy, crash("door", { atMs: 100, restartAtMs: 110 })];
+    const { states } = simulate({ protocol: { ann, bob, door }, network, faults, untilMs: 3000 });
+    expect(states.door).toMatchObject({ knocks: 1, entered: 1 });
   });
 });

@@ -183,3 +183,8 @@ test("options are checked", () => {
   expect(() => gossip({ news: {}, compareMs: 0 })).toThrow("compareMs is 0; it must be a time above 0");
   expect(() => gossip({ news: {}, tombstoneMs: 0 })).toThrow("tombstoneMs is 0; it must be a time above 0");
 });
+
+test("a node that is alone calls nobody", () => {
+  const run = simulate({ protocol: gossip({ members: 1, news: { A: lamp(1, "on") } }), untilMs: 1000 });
+  expect([knowing(run, 1), run.counts.sent]).toEqual([1, 0]);
+});

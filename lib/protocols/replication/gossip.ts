@@ -20,7 +20,9 @@
  *
  * Source: Demers and others, "Epidemic algorithms for replicated database maintenance", PODC 1987, sections 1.3 and
  * 1.4; tombstones, there called death certificates: section 2. Simplified: entries are written before the run begins,
- * each at one node; anti-entropy sends all entries, or the versions of all, and not a checksum first.
+ * each at one node; anti-entropy sends all entries, or the versions of all, and not a checksum first. Each piece of
+ * news restarts the wait for the next call, so a node that heard news more often than every `rumourMs` would pass on no
+ * rumour. That is harmless only because the news comes to an end.
  */
 import { ownField } from "../../model/data";
 import { always, canAlwaysReach, sometimes } from "../../protocol";
@@ -107,6 +109,7 @@ export function gossip(given: GossipOptions): Gossip {
       const entries = saved?.entries ?? { ...ownField(config.news, self) };
       if (saved === null) out.save({ entries });
       const state: GossipState = { self, entries, hot: {} };
+      if (config.members.length === 1) return state;
       // After a crash nobody remembers what was hot: anti-entropy has to find what was missed.
       for (const key of saved === null ? Object.keys(entries) : []) heat(state, key, out, config);
       if (config.ways !== "rumours") out.setTimer("compare", [config.compareMs, config.compareMs]);

@@ -79,4 +79,8 @@ describe("Chang and Roberts 1979", () => {
   test("numbers that are not all different are refused", () => {
     expect(() => ring([1, 1])).toThrow("numbers has one twice");
   });
+
+  test("numbers that lack just one node are refused", () => {
+    expect(() => changRoberts({ members: 3, numbers: { A: 1, B: 2 } })).toThrow("or lacks a node");
+  });
 });

@@ -110,3 +110,7 @@ describe("a remote call (Birrell and Nelson 1984)", () => {
     expect(() => remoteCall({ ...pay, attempts: 0 })).toThrow("attempts is 0; it must be a whole number, 1 or more");
   });
 });
+
+test("a misspelt place to remember is refused, and not taken for the memory", () => {
+  expect(() => remoteCall({ ...pay, remember: "disk" as "on disk" })).toThrow(/remember is .*disk.*on disk/);
+});

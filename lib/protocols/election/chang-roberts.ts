@@ -43,7 +43,7 @@ export interface ChangRobertsOptions extends OptionsOf<typeof options> {}
 /** The protocol for these members. Throws a RangeError where a number is missing or there twice. */
 export function changRoberts(given: ChangRobertsOptions = {}): ChangRoberts {
   const { members, numbers } = readOptions(options, given);
-  if (new Set(members.map((node) => ownField(numbers, node))).size < members.length) {
+  if (new Set(members.flatMap((node) => ownField(numbers, node) ?? [])).size < members.length) {
     throw new RangeError("numbers has one twice, or lacks a node; each node needs a different number");
   }
   return {

@@ -13,7 +13,7 @@
  * Simplified: one call at a time, and answers are remembered for ever (a real server forgets those that the client
  * has acknowledged).
  */
-import { optionNames, refuseUnknown } from "../../options/errors";
+import { checkOneOf, optionNames, refuseUnknown } from "../../options/errors";
 import { always, canAlwaysReach } from "../../protocol";
 import type { Data, Millis, NodeId, Out, Property, Protocol, World } from "../../protocol";
 
@@ -107,6 +107,7 @@ export function remoteCall(options: RemoteCallOptions): {
   readonly [node: NodeId]: RemoteCallClient | RemoteCallServer;
 } {
   refuseUnknown("", options, knownOptions);
+  checkOneOf("remember", options.remember ?? "nowhere", ["nowhere", "in memory", "on disk"]);
   const { client = "client", server = "server", attempts = 10 } = options;
   if (!Number.isInteger(attempts) || attempts < 1) {
     throw new RangeError(`attempts is ${attempts}; it must be a whole number, 1 or more`);

@@ -12,6 +12,7 @@
  * Source: Gray and Lamport, "Consensus on transaction commit", ACM TODS 31(1), 2006, sections 4 and 5. As there, votes
  * go to F + 1 acceptors first, and an acceptor reports all of them in one message. Simplified: one transaction, begun by
  * the first resource manager when it boots; leaders are nodes of their own, and there are as many as `leaders` says.
+ * An acceptor ignores a low ballot without a word, so a leader that is far behind needs many time-outs to catch up.
  */
 import { ownField } from "../../model/data";
 import { always, canAlwaysReach, sometimes } from "../../protocol";

@@ -9,7 +9,8 @@
  *
  * Source: Garcia-Molina and Salem, "Sagas", SIGMOD 1987, section 2; Richardson, "Microservices patterns", 2018,
  * section 4.2.1. Simplified: orders are known at the first boot of `create`; events go to one neighbour, not to a
- * broker.
+ * broker. After each event a service sends its whole outbox again, which suits only a few orders: one order takes 6
+ * messages, and ten at once take 810.
  */
 import { ownField } from "../../model/data";
 import { canAlwaysReach, sometimes } from "../../protocol";

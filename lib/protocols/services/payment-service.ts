@@ -10,7 +10,7 @@
  * Source: Leach, "Implementing Stripe-like idempotency keys in Postgres", 2017; the answer "in progress" is the status
  * 409 of the Internet-Draft "The Idempotency-Key HTTP header field".
  * Simplified: one client and one payment; a reserved key never expires; the shop asks the bank again only after a
- * restart, so the line between them must not lose messages.
+ * restart, so the line between them must not lose messages, and the bank must not crash.
  */
 import { always, canAlwaysReach } from "../../protocol";
 import type { Contract, Data, NodeId, Out, Property, Protocol, World } from "../../protocol";
@@ -111,7 +111,7 @@ function paymentsOf(world: PaymentWorld): ServerState["performed"] {
   return state?.role === "server" ? state.performed : [];
 }
 
-/** Needs a reserved key; if the shop resumes after a crash, it needs a bank that recognises keys. */
+/** Needs a reserved key; if the shop resumes or the network copies its request, also a bank that recognises keys. */
 export const paidAtMostOnce: Property = always<
   ClientState | PaymentServiceState | ServerState,
   PaymentServiceMessage,

@@ -14,7 +14,8 @@
  *
  * Source: Kreps, Narkhede and Rao, "Kafka: a distributed messaging system for log processing", NetDB 2011, sections
  * 3.1 and 3.3 (offsets that consumers keep; offsets saved together with the data). Simplified: one partition, whose
- * orders are there from the beginning; the log and the mail service lose nothing when they crash.
+ * orders are there from the beginning; the log and the mail service keep what they have when they crash. A request for
+ * a mail is not acknowledged, so it is lost if it arrives while the mail service is down.
  */
 import { ownField } from "../../model/data";
 import { checkCount, checkOneOf, checkPositive } from "../../options/errors";

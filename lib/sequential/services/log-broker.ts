@@ -11,6 +11,7 @@ export interface LogBrokerCalls {
   append(record: string): Steps<number>;
   /** The next records from this offset on. At the end of the log it waits for one. */
   poll(offset: number): Steps<string[]>;
+  /** A late retry can set the offset back. */
   commit(offset: number): Steps;
   /** The offset that was committed last; 0 at first. */
   committed(): Steps<number>;

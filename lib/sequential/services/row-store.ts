@@ -9,7 +9,7 @@ import type { StateFields, Steps } from "../steps";
 /** The calls to a row store. */
 export interface RowStoreCalls<Row> {
   load(): Steps<Row>;
-  /** Writes these columns in one transaction: all of them or none. */
+  /** Writes these columns in one transaction: all of them or none. A late retry can overwrite a later save. */
   save(columns: Partial<Row>): Steps;
 }
 

@@ -290,7 +290,7 @@ export interface Findable {
   readonly cell: string | null;
   /** A section's address in its chapter. */
   readonly section?: string;
-  /** The words in bold that introduce a term. */
+  /** The words in bold that introduce a term; of a question with its answer, the answer. */
   readonly text?: string;
 }
 

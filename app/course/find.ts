@@ -28,12 +28,19 @@ const paragraphsOf = (source: string): readonly string[] =>
     )
     .filter((part) => plainText(part) !== "");
 
-/** The sentence with a term in it. One that only names the term ("This is redundancy.") comes with the one before it. */
+/** A sentence of fewer words only names its term. */
+const shortestDefinition = 12;
+
+/**
+ * The sentence with a term in it. One that only names the term comes with the one that explains it: the one before
+ * ("This is redundancy.") or the one after ("The solution is a lease.").
+ */
 function definitionOf(bold: string, paragraph: string): string {
   const sentences = paragraph.split(/(?<=[.?!]\**) (?=[\p{Lu}*(])/u);
   const at = sentences.findIndex((sentence) => sentence.includes(bold));
   const pointsBack = /^(?:This|That|These|Such|It|They)\b/.test(sentences[at] ?? "");
-  return plainText(sentences.slice(Math.max(0, pointsBack ? at - 1 : at), at + 1).join(" "));
+  const pointsOn = !pointsBack && (sentences[at] ?? "").split(" ").length < shortestDefinition;
+  return plainText(sentences.slice(Math.max(0, pointsBack ? at - 1 : at), at + (pointsOn ? 2 : 1)).join(" "));
 }
 
 function termsIn({ cells }: Notebook): Place[] {
@@ -47,13 +54,21 @@ function termsIn({ cells }: Notebook): Place[] {
   );
 }
 
+/** A question whose answer is folded away below it. The two are found as one, and lead to the answer. */
+const isQuestion = (paragraph: string): boolean => /\?[^<]*<\/summary>$/.test(paragraph);
+
 function textsIn(notebook: Notebook): Place[] {
   const headings = new Map(outline(notebook).map(({ cellId, text }) => [cellId, text]));
   let name = "";
   return notebook.cells.flatMap(({ id: cell, kind, source }) => {
     name = headings.get(cell) ?? name;
     const paragraphs = kind === "markdown" ? paragraphsOf(source) : [];
-    return paragraphs.map((paragraph): Place => ({ kind: "text", name, detail: plainText(paragraph), cell }));
+    return paragraphs.flatMap((paragraph, at): Place[] => {
+      if (isQuestion(paragraph) && at + 1 < paragraphs.length) return [];
+      const [before = "", text] = [paragraphs[at - 1], plainText(paragraph)];
+      if (!isQuestion(before)) return [{ kind: "text", name, detail: text, cell }];
+      return [{ kind: "text", name, detail: `${plainText(before)} ${text}`, cell, text }];
+    });
   });
 }
 
@@ -125,7 +140,7 @@ interface SearchedChapter {
   readonly places: readonly Place[];
 }
 
-/** Everything that can be found, in the course's order; a term or a function only where it comes first. */
+/** Everything that can be found, in the course's order; a function only where it comes first, a term once in a chapter. */
 export async function findables(chapters: readonly SearchedChapter[], library: string): Promise<Findable[]> {
   const says = await (known[library] ??= summaries(library));
   const seen = new Set<string>();
@@ -134,7 +149,7 @@ export async function findables(chapters: readonly SearchedChapter[], library: s
     ...places.flatMap((place): Findable[] => {
       const { kind, name } = place;
       if (kind === "section" || kind === "text") return [{ ...place, chapter }];
-      const key = `${kind} ${name.toLowerCase()}`;
+      const key = `${kind === "term" ? chapter : kind} ${name.toLowerCase()}`;
       if (seen.has(key)) return [];
       seen.add(key);
       if (kind === "function") return [{ ...place, chapter, detail: says.get(name) ?? "" }];

@@ -1,105 +1,182 @@
-/** Finds what was typed among the names of chapters, sections, exercises, terms and functions, and in the text. */
+/**
+ * Finds what was typed among the names of chapters, sections, exercises, terms and functions, and in the text.
+ * MiniSearch weighs the words (BM25); this file says what a word is, and which kinds of places come first.
+ */
+import MiniSearch from "minisearch";
+import { stemmer } from "stemmer";
 import { nearest } from "../../../lib/options/nearest";
 import type { Findable } from "../../course/contract";
 
-/**
- * Lower case, without accents, words parted by single spaces: "Two-phase" is found as "two phase". And "serialisable"
- * finds "serializable".
- */
-export function folded(text: string): string {
-  return text
-    .normalize("NFKD")
-    .replace(/\p{Mark}/gu, "")
-    .toLowerCase()
-    .replaceAll("z", "s")
-    .replace(/[^\p{Letter}\p{Number}]+/gu, " ")
-    .trim();
-}
-
-const startsWord = (text: string, word: string): boolean => ` ${text}`.includes(` ${word}`);
-
-const foldedTexts = new WeakMap<Findable, readonly [title: string, more: string]>();
-
-function foldedOf(entry: Findable): readonly [title: string, more: string] {
-  const texts = foldedTexts.get(entry) ?? [folded(entry.name), folded(entry.detail)];
-  foldedTexts.set(entry, texts);
-  return texts;
+/** Lower case and without accents. "Two-phase" is two words, and "serialisable" is "serializable". */
+function wordsOf(text: string): readonly string[] {
+  return (
+    text
+      .normalize("NFKD")
+      .replaceAll(/\p{Mark}|['’]s?/gu, "")
+      .toLowerCase()
+      .replaceAll(/(?<=\w{3})is(?=(?:e[sdr]?|ing|ations?|able|ability)\b)/g, "iz")
+      .match(/[\p{Letter}\p{Number}]+/gu) ?? []
+  );
 }
 
 /** Words of a question that say nothing about its subject. */
 const fillers = new Set(
-  "a an and are be can do does for how i in is it my of on or should the to what when where which why with".split(" "),
+  wordsOf(`a about an and are as at be between by can could did difference do does explain for from how i if in is it
+    its me mean means my of on or should so that the their there this to versus vs was we what when where which who why
+    will with would you your`),
 );
 
-/** What to look for in sentences: the words that matter, without their endings, so that "safely" finds "safe". */
-function stemsOf(query: string): readonly string[] {
-  const words = query.split(" ");
-  const telling = words.filter((word) => !fillers.has(word));
-  return (telling.length > 0 ? telling : words).map((word) =>
-    word.replace(/(?<=\w{4})(?:ies|ied|ing|ly|ed|es|s|y|e)$/, ""),
-  );
+/** Stems that readers and chapters use for the same thing. */
+const synonyms = new Map([
+  ["server", "node"],
+  ["machin", "node"],
+]);
+
+const stems = new Map<string, string>();
+
+/** A word without its ending, so that "safely" finds "safe". */
+function stemOf(word: string): string {
+  let stem = stems.get(word);
+  if (stem === undefined) {
+    stem = stemmer(word);
+    stem = synonyms.get(stem) ?? stem;
+    stems.set(word, stem);
+  }
+  return stem;
 }
 
-/**
- * How well a paragraph fits: the very words before single ones, and a paragraph that repeats them before others. A
- * question is seldom answered in its own words, so there half of them are enough.
- */
-function rankOfText(entry: Findable, query: string, stems: readonly string[]): number | null {
-  const [heading, text] = foldedOf(entry);
-  const missing = stems.filter((stem) => !startsWord(text, stem)).length;
-  const isQuestion = query.split(" ").length > stems.length;
-  if (missing > (isQuestion ? stems.length / 2 : 0)) return null;
-  const mentions = stems.reduce((sum, stem) => sum + ` ${heading} ${text}`.split(` ${stem}`).length - 1, 0);
-  return (startsWord(text, query) ? 5 : 6) + missing + 1 / (1 + mentions);
+/** The words that matter; all of them where there are only fillers. */
+function telling(words: readonly string[]): readonly string[] {
+  const kept = words.filter((word) => !fillers.has(word));
+  return kept.length > 0 ? kept : words;
 }
 
-/** How well an entry fits, the lower the better; null when a word of the query is missing. */
-function rankOf(entry: Findable, query: string, stems: readonly string[]): number | null {
-  const { kind } = entry;
-  if (kind === "text") return rankOfText(entry, query, stems);
-  const [title, more] = foldedOf(entry);
-  if (title === query) return 0;
-  if (title.startsWith(query)) return 1;
-  const words = query.split(" ");
-  if (words.every((word) => startsWord(title, word))) return 2;
-  // The middle of a word: "shared" in "sharedFate", "balance" in "rebalance".
-  if (words.every((word) => word.length > 2 && title.includes(word))) return 3;
-  // "What is a quorum?" asks for the term.
-  if (stems.every((stem) => startsWord(title, stem))) return title.split(" ").length === stems.length ? 2 : 4;
-  // The sentence around a term is found as text.
-  if (kind === "term") return null;
-  const all = `${title} ${more}`;
-  return words.every((word) => startsWord(all, word)) ? (kind === "chapter" ? 3 : 4) : null;
+/** A text as it is compared: the stems of the words that matter, between spaces. */
+const phraseOf = (words: readonly string[]): string => ` ${telling(words).map(stemOf).join(" ")} `;
+
+/** An entry's fields, each as a phrase. A paragraph has a heading instead of a name. */
+interface Indexed {
+  readonly id: number;
+  readonly name: string;
+  readonly heading: string;
+  readonly detail: string;
+  readonly chapter: string;
 }
 
-const order = ["chapter", "exercise", "term", "function", "section", "protocol", "text"] as const;
+interface Index {
+  readonly engine: MiniSearch<Indexed>;
+  readonly documents: readonly Indexed[];
+  /** The course's words, the most frequent first. */
+  readonly words: readonly string[];
+  readonly stems: ReadonlySet<string>;
+}
+
+function indexOf(entries: readonly Findable[]): Index {
+  const counts = new Map<string, number>();
+  const read = (text: string): string => {
+    const words = wordsOf(text);
+    for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
+    return phraseOf(words);
+  };
+  const documents = entries.map(({ kind, name, detail, chapter }, id): Indexed => {
+    // "checkLinearizable" is also found by each of its words.
+    const parts = kind === "function" ? name.replaceAll(/(?=\p{Lu})/gu, " ") : "";
+    const title = read(name.replace(/ · \d+ points?$/, ""));
+    const [own, heading] = kind === "text" ? ["", title] : [title, read(parts)];
+    return { id, name: own, heading, detail: read(detail), chapter: read(chapter.replace(/^\d+/, "")) };
+  });
+  const engine = new MiniSearch<Indexed>({
+    fields: ["name", "heading", "detail", "chapter"],
+    tokenize: (phrase) => phrase.split(" ").filter((stem) => stem !== ""),
+    searchOptions: { boost: { name: 1, heading: 0.6, chapter: 0.4 }, bm25: { k: 1.2, b: 0.4, d: 0.5 } },
+  });
+  engine.addAll(documents);
+  const words = [...counts].toSorted(([, one], [, other]) => other - one).map(([word]) => word);
+  return { engine, documents, words, stems: new Set(words.map(stemOf)) };
+}
+
+const indexes = new WeakMap<readonly Findable[], Index>();
+
+/** Shorter words are too like each other for a guess at what was meant. */
+const shortestTypo = 5;
+/** Words after so many are not looked at: somebody has pasted a text. */
+const mostWords = 20;
+
+/** The course's word for one that was typed: itself, the word that it begins, or the one that it is a typo of. */
+function understood(word: string, index: Index): string | undefined {
+  if (index.stems.has(stemOf(word))) return word;
+  const whole = index.words.find((known) => known.startsWith(word));
+  if (whole !== undefined || word.length < shortestTypo) return whole;
+  const alike = index.words.filter((known) => Math.abs(known.length - word.length) <= 2);
+  return nearest(word, alike);
+}
+
+/** Code is seldom what a question asks for, and neither is the title of a paper. */
+const weights: Record<Findable["kind"], number> = {
+  chapter: 1.2,
+  term: 1,
+  section: 1.2,
+  text: 1,
+  exercise: 0.7,
+  function: 0.5,
+  protocol: 0.5,
+};
+
+/** The entries that have any of the words: first those that are called so, then by their scores. */
+function ranked(entries: readonly Findable[], { engine, documents }: Index, phrase: string): readonly Findable[] {
+  const asked = phrase.trim().split(" ");
+  const pairs = asked.slice(1).map((stem, at) => ` ${asked[at]} ${stem} `);
+  const hits = engine.search([...new Set(asked)].join(" ")).flatMap(({ id, score, match }) => {
+    const [entry, { name, heading, detail }] = [entries[id as number]!, documents[id as number]!];
+    // A chapter's name only helps to choose among places that have a word themselves.
+    if (Object.values(match).every((fields) => fields.join() === "chapter")) return [];
+    const together = pairs.filter((pair) => `${name}|${heading}|${detail}`.includes(pair)).length;
+    const naming = name === phrase ? (entry.kind === "term" ? 2 : 1) : 0;
+    const weight = entry.name === "Further reading" ? weights.function : weights[entry.kind];
+    return [{ entry, naming, score: score * weight * (1 + together / Math.max(1, pairs.length)) }];
+  });
+  return hits.toSorted((a, b) => b.naming - a.naming || b.score - a.score).map(({ entry }) => entry);
+}
 
 export interface Found {
   readonly entries: readonly Findable[];
-  /** What was probably meant, where nothing has what was typed. */
-  readonly meant: string | null;
+  /** The words that were looked for. */
+  readonly words: readonly string[];
+  /** Those of them that stand in for a typo. */
+  readonly meant: readonly string[];
+  /** Typed words that the course does not have. */
+  readonly missing: readonly string[];
 }
 
 export function search(entries: readonly Findable[], typed: string, most = 30): Found {
-  const query = folded(typed);
-  if (query === "") return { entries: entries.filter(({ kind }) => kind === "chapter"), meant: null };
-  const stems = stemsOf(query);
-  const ranked = entries.flatMap((entry) => {
-    const rank = rankOf(entry, query, stems);
-    return rank === null ? [] : [{ entry, rank }];
-  });
-  if (ranked.length === 0) {
-    const meant = nearest(typed.trim(), [
-      ...new Set(entries.flatMap(({ kind, name }) => (kind === "text" || kind === "protocol" ? [] : [name]))),
-    ]);
-    return meant === undefined ? { entries: [], meant: null } : { ...search(entries, meant, most), meant };
+  // Also while nothing is typed: the index is then there for the first key.
+  const index = indexes.get(entries) ?? indexOf(entries);
+  indexes.set(entries, index);
+  const asked = telling(wordsOf(typed)).slice(0, mostWords);
+  if (asked.length === 0) {
+    return { entries: entries.filter(({ kind }) => kind === "chapter"), words: [], meant: [], missing: [] };
   }
-  // The sort is stable: equals stay in the course's order.
-  ranked.sort((a, b) => a.rank - b.rank || order.indexOf(a.entry.kind) - order.indexOf(b.entry.kind));
-  return { entries: onceEach(ranked.map(({ entry }) => entry)).slice(0, most), meant: null };
+  const known = asked.map((word) => understood(word, index));
+  const words = known.filter((word) => word !== undefined);
+  return {
+    entries: onceEach(ranked(entries, index, phraseOf(words))).slice(0, most),
+    words,
+    meant: words.filter((word) => !asked.some((begun) => word.startsWith(begun))),
+    missing: asked.filter((_, at) => known[at] === undefined),
+  };
 }
 
-/** Of the paragraphs below one heading the first, and none where its cell or its heading was found already. */
+/** What the reader has to know about the results: which words were replaced, and which were left out. */
+export function noteOf({ entries, meant, missing }: Found): string {
+  const quoted = (words: readonly string[], joint: string): string => words.map((word) => `“${word}”`).join(joint);
+  const rest = entries.length > 0 ? " These results are for the other words." : "";
+  return [
+    ...(missing.length > 0 ? [`The search does not know ${quoted(missing, " or ")}.${rest}`] : []),
+    ...(meant.length > 0 ? [`Showing results for ${quoted(meant, " and ")}.`] : []),
+  ].join(" ");
+}
+
+/** Of the paragraphs below one heading the best, and none where its cell or its heading was found already. */
 function onceEach(entries: readonly Findable[]): readonly Findable[] {
   const seen = new Set<string>();
   return entries.filter(({ kind, chapter, name, cell }) => {
@@ -118,15 +195,19 @@ export interface Piece {
 /** So many words stand before the first one that was found, and so many are shown in all. */
 const snippetWords = { before: 7, all: 28 };
 
-/** The part of a paragraph around what was typed, word by word. */
-export function snippetOf(paragraph: string, typed: string): readonly Piece[] {
-  const stems = stemsOf(folded(typed));
-  const words = paragraph
-    .split(" ")
-    .map((text) => ({ text, isFound: stems.some((stem) => startsWord(folded(text), stem)) }));
-  const first = words.findIndex(({ isFound }) => isFound);
-  const from = Math.max(0, Math.min(first - snippetWords.before, words.length - snippetWords.all));
+/** The part of a paragraph that has the most of the words that were looked for, word by word. */
+export function snippetOf(paragraph: string, wanted: Found["words"]): readonly Piece[] {
+  const asked = new Set(wanted.map(stemOf));
+  const texts = paragraph.split(" ");
+  const found = texts.map((text) => wordsOf(text).flatMap((word) => (asked.has(stemOf(word)) ? [stemOf(word)] : [])));
+  const last = texts.length - snippetWords.all;
+  const starts = found.flatMap((own, at) =>
+    own.length > 0 ? [Math.max(0, Math.min(at - snippetWords.before, last))] : [],
+  );
+  const worth = (start: number): number => new Set(found.slice(start, start + snippetWords.all).flat()).size;
+  const [from = 0] = starts.toSorted((one, other) => worth(other) - worth(one));
   const to = from + snippetWords.all;
+  const pieces = texts.map((text, at) => ({ text, isFound: found[at]!.length > 0 }));
   const dots = { text: "…", isFound: false };
-  return [...(from > 0 ? [dots] : []), ...words.slice(from, to), ...(to < words.length ? [dots] : [])];
+  return [...(from > 0 ? [dots] : []), ...pieces.slice(from, to), ...(to < texts.length ? [dots] : [])];
 }

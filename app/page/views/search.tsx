@@ -3,7 +3,7 @@ import summaries from "built:protocol-summaries";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { findables, numberOf, type Findable } from "../client/course";
-import { search, snippetOf, type Found } from "../model/search";
+import { noteOf, search, snippetOf, type Found } from "../model/search";
 import { chapterOf, theCourse } from "../state/course";
 import { addressOf, go } from "../state/route";
 
@@ -36,15 +36,16 @@ function entries(): Promise<readonly Findable[]> {
 
 function addressOfEntry({ kind, detail, chapter, cell, section, text }: Findable): string {
   // A paragraph is known by its first words.
-  if (kind === "text" && cell !== null) return addressOf(chapter, { cell, text: detail.split(" ", 6).join(" ") });
+  if (kind === "text" && cell !== null)
+    return addressOf(chapter, { cell, text: (text ?? detail).split(" ", 6).join(" ") });
   if (section !== undefined) return addressOf(chapter, { section });
   return addressOf(chapter, cell === null ? null : { cell, text });
 }
 
-function Snippet({ paragraph, typed }: { paragraph: string; typed: string }): JSX.Element {
+function Snippet({ paragraph, words }: { paragraph: string; words: Found["words"] }): JSX.Element {
   return (
     <>
-      {snippetOf(paragraph, typed).flatMap(({ text, isFound }, at) => [
+      {snippetOf(paragraph, words).flatMap(({ text, isFound }, at) => [
         isFound ? <mark key={at}>{text}</mark> : text,
         " ",
       ])}
@@ -54,12 +55,12 @@ function Snippet({ paragraph, typed }: { paragraph: string; typed: string }): JS
 
 function Entry({
   entry,
-  typed,
+  words,
   id,
   chosen,
 }: {
   entry: Findable;
-  typed: string;
+  words: Found["words"];
   id: string;
   chosen: boolean;
 }): JSX.Element {
@@ -75,7 +76,7 @@ function Entry({
       <span class="found-place">{kind === "protocol" ? "code" : place}</span>
       {detail === "" ? null : (
         <span class="found-detail">
-          {kind === "text" ? <Snippet paragraph={detail} typed={typed} /> : detail.replaceAll("`", "")}
+          {kind === "text" ? <Snippet paragraph={detail} words={words} /> : detail.replaceAll("`", "")}
         </span>
       )}
     </li>
@@ -119,7 +120,12 @@ function Box({ typed, found, at, onType, onMove, onChoose }: BoxProperties): JSX
   );
 }
 
-function List({ typed, found, at, onChoose }: Pick<BoxProperties, "typed" | "found" | "at" | "onChoose">): JSX.Element {
+function List({
+  words,
+  found,
+  at,
+  onChoose,
+}: Pick<BoxProperties, "found" | "at" | "onChoose"> & Pick<Found, "words">): JSX.Element {
   return (
     <ul
       id="search-found"
@@ -134,18 +140,13 @@ function List({ typed, found, at, onChoose }: Pick<BoxProperties, "typed" | "fou
         <Entry
           key={`${entry.kind} ${entry.chapter} ${entry.cell} ${entry.name}`}
           entry={entry}
-          typed={typed}
+          words={words}
           id={`found-${index}`}
           chosen={index === at}
         />
       ))}
     </ul>
   );
-}
-
-function noteOf(typed: string, { entries: found, meant }: Found): string {
-  if (meant !== null) return `“${typed.trim()}” is not in the course. Did you mean ${meant}?`;
-  return found.length === 0 && typed.trim() !== "" ? `“${typed.trim()}” is not in the course.` : "";
 }
 
 export function Search({ onClose }: { onClose: () => void }): JSX.Element {
@@ -186,9 +187,9 @@ export function Search({ onClose }: { onClose: () => void }): JSX.Element {
         </button>
       </div>
       <p class="search-note" role="status">
-        {all === null ? "" : noteOf(typed, result)}
+        {all === null ? "" : noteOf(result)}
       </p>
-      <List typed={typed} found={found} at={at} onChoose={choose} />
+      <List words={result.words} found={found} at={at} onChoose={choose} />
     </dialog>
   );
 }

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { findables, placesIn } from "../../../app/course/find";
 import { CourseReader } from "../../../app/course/map";
 import type { Cell } from "../../../app/notebook/notebook";
-import { search, snippetOf } from "../../../app/page/model/search";
+import { noteOf, search, snippetOf } from "../../../app/page/model/search";
 import type { Findable } from "../../../app/course/contract";
 
 const entry = (kind: Findable["kind"], name: string, detail = ""): Findable => ({
@@ -25,7 +25,7 @@ const all = [
 const names = (typed: string): string[] => search(all, typed).entries.map(({ name }) => name);
 
 test("the best name comes first", () => {
-  expect(names("quorum")).toEqual(["quorum", "quorumStore", "What a quorum costs"]);
+  expect(names("quorum")).toEqual(["quorum", "What a quorum costs", "quorumStore"]);
   expect(names("QUOR")[0]).toBe("quorum");
 });
 
@@ -36,8 +36,15 @@ test("words in any order, also with hyphens, in either spelling, and from the mi
 });
 
 test("a typo is forgiven, and nothing is found for nonsense", () => {
-  expect(search(all, "qourum")).toMatchObject({ meant: "quorum" });
-  expect(search(all, "zzzzzzzz")).toEqual({ entries: [], meant: null });
+  expect(names("qourum")[0]).toBe("quorum");
+  expect(noteOf(search(all, "qourum"))).toBe("Showing results for “quorum”.");
+  expect(names("zzzzzzzz")).toEqual([]);
+  expect(noteOf(search(all, "zzzzzzzz"))).toBe("The search does not know “zzzzzzzz”.");
+});
+
+test("an unknown word is named, and the others are found", () => {
+  expect(names("quorum giraffe")).toEqual(names("quorum"));
+  expect(noteOf(search(all, "quorum giraffe"))).toMatch(/“giraffe”\. These results are for the other words\.$/);
 });
 
 test("with nothing typed yet one sees the chapters", () => {
@@ -67,7 +74,7 @@ test("a notebook gives its sections, exercises, terms and the functions that it 
     ["function", "simulate", "run"],
     ["text", "How a lease ends", "text"],
   ]);
-  expect(found.find(({ kind }) => kind === "term")?.detail).toBe("A lease is 42 ms long.");
+  expect(found.find(({ kind }) => kind === "term")?.detail).toBe("A lease is 42 ms long. It ends by itself.");
 });
 
 describe("in the course itself", async () => {
@@ -78,7 +85,7 @@ describe("in the course itself", async () => {
 
   test("a word that only the text has is found, with the words around it", () => {
     const { detail } = found("kubernetes").find(({ chapter }) => chapter === "01-why-distribute")!;
-    const snippet = snippetOf(detail, "kubernetes");
+    const snippet = snippetOf(detail, search(course, "kubernetes").words);
     expect(snippet.filter(({ isFound }) => isFound).map(({ text }) => text)).toEqual(["Kubernetes"]);
     expect(snippet.length).toBeGreaterThan(10);
   });
@@ -88,6 +95,26 @@ describe("in the course itself", async () => {
     expect(first!.detail).toMatch(/retr.*safe|safe.*retr/i);
     expect(others.slice(0, 5).filter(({ detail }) => /retr/i.test(detail))).not.toEqual([]);
     expect(found("what is a quorum?")[0]).toMatchObject({ kind: "term", name: "quorum" });
+  });
+
+  test.each([
+    ["linearizable vs serializable", 1, /between linearizable and serializable\?.* single operations/],
+    ["kafka consumer lag", 3, /^22-logs-and-streams .*Kafka consumer/],
+    ["why odd number of nodes", 1, /^14-raft-election How many servers\? .*odd number/],
+    ["exactly once", 1, /^05-two-generals exactly once /],
+    ["power strip", 1, /plugged into the same power strip/],
+  ])("“%s” has its answer among the first %i", (typed, count, answer) => {
+    const first = found(typed).slice(0, count);
+    expect(first.map(({ chapter, name, detail }) => `${chapter} ${name} ${detail}`)).toContainEqual(
+      expect.stringMatching(answer),
+    );
+  });
+
+  test("“lease” leads to its definitions, and not to “least”", () => {
+    const leases = found("lease");
+    expect(leases.slice(0, 3).map(({ kind, name }) => `${kind} ${name}`)).toEqual(Array(3).fill("term lease"));
+    expect(leases.find(({ chapter }) => chapter === "03-building-blocks")!.detail).toMatch(/is a lease\. .*token/);
+    expect(leases.filter(({ name, detail }) => !/leas(?:e|ing)/i.test(`${name} ${detail}`))).toEqual([]);
   });
 
   test("each term comes with its sentence, and with the one before if it only gives the name", () => {

@@ -36,7 +36,7 @@ const computing = folders(
 
 /** Files that replace modules or globals (`vi.mock`, `vi.stubGlobal`). The others of `npm test` share their modules. */
 const mocking = [
-  ...folders("app/site/reader", "app/work"),
+  ...folders("app/page/state", "app/site/reader", "app/work"),
   ...files("app/site/line-ends", "app/site/packed", "app/course/same-place"),
 ];
 

@@ -142,7 +142,12 @@ export class OpenExercise {
   save(): Promise<void> {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
-    this.#work = this.#work.then(() => this.#save());
+    return this.#inTurn(() => this.#save());
+  }
+
+  /** One request about the file at a time: a slow reply must not arrive after a newer one. */
+  #inTurn(request: () => Promise<void>): Promise<void> {
+    this.#work = this.#work.then(request);
     return this.#work;
   }
 
@@ -183,7 +188,11 @@ export class OpenExercise {
   }
 
   /** Takes the file as it is now if it was changed elsewhere; where there is unsaved text here, it stands beside it. */
-  async pull(): Promise<void> {
+  pull(): Promise<void> {
+    return this.#inTurn(() => this.#pull());
+  }
+
+  async #pull(): Promise<void> {
     const settled = (): boolean => ["saved", "newer"].includes(this.state.peek().kind);
     if (!settled()) return;
     const file = await course.loadExercise(this.id).catch(() => null);
@@ -231,11 +240,18 @@ export class OpenExercise {
   /** Back to the stub. The server keeps the old text aside, and `takeBack` brings it back at once. */
   async reset(): Promise<void> {
     await this.save();
+    await this.#inTurn(() => this.#reset());
+  }
+
+  async #reset(): Promise<void> {
     const before = this.text.peek();
     if (before !== this.file.peek()?.content && !(await this.#keepAside(before))) return;
     try {
-      this.#accept(await course.resetExercise(this.id));
-      this.beforeReset.value = before;
+      const stub = await course.resetExercise(this.id);
+      // With what was typed meanwhile. A second reset leaves what the first has replaced.
+      const replaced = this.text.peek();
+      if (replaced !== stub.content || this.beforeReset.peek() === null) this.beforeReset.value = replaced;
+      this.#accept(stub);
       this.#drafts.clear();
     } catch (error) {
       this.state.value = { kind: "failed", reason: reasonOf(error) };

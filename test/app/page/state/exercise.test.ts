@@ -1,0 +1,94 @@
+/** An exercise's editor against a server whose replies come in any order: saved text never goes back. */
+import * as fc from "fast-check";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { OpenExercise } from "../../../../app/page/state/exercise";
+
+const server = vi.hoisted(() => ({
+  /** Every text that the file has had; a text's position is its version. */
+  texts: [""],
+  /** Delays a request or a reply. */
+  travel: (): Promise<unknown> => Promise.resolve(),
+}));
+
+vi.mock("../../../../app/page/client/course", () => {
+  const file = () => ({ content: server.texts.at(-1), version: String(server.texts.length - 1) });
+  const write = (text: string) => (server.texts.push(text), file());
+  const served = async <Reply>(act: () => Reply): Promise<Reply> => {
+    await server.travel();
+    const reply = act();
+    await server.travel();
+    return reply;
+  };
+  return {
+    loadExercise: () => served(file),
+    saveExercise: (_id: string, text: string, base: string) =>
+      served(() => (base === file().version ? { kind: "saved", file: write(text) } : { kind: "newer", file: file() })),
+    resetExercise: () => served(() => write(`stub ${server.texts.length}`)),
+    keepText: () => served(() => []),
+  };
+});
+vi.mock("../../../../app/page/state/own-key", () => ({ ownKey: (key: string) => key }));
+vi.mock("../../../../app/page/state/drafts", () => ({
+  DraftStore: class {
+    write = () => true;
+    left = async () => [];
+    clear() {}
+    release() {}
+  },
+}));
+
+beforeAll(() => {
+  vi.useFakeTimers();
+  vi.stubGlobal("localStorage", { getItem: () => null, removeItem() {} });
+  // The test itself says when a tab looks at the file again.
+  vi.stubGlobal(
+    "BroadcastChannel",
+    class extends EventTarget {
+      postMessage() {}
+      close() {}
+    },
+  );
+});
+afterAll(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+const step = fc.record({
+  tab: fc.constantFrom(0, 0, 0, 1),
+  act: fc.constantFrom("write", "pull", "reset"),
+  /** So many requests and replies arrive before the next step. */
+  arrivals: fc.nat(5),
+});
+
+test("saved text never goes back, in two tabs and whatever the order of replies", async () => {
+  const property = fc.asyncProperty(fc.scheduler(), fc.array(step, { maxLength: 10 }), async (scheduler, steps) => {
+    server.texts = ["first"];
+    server.travel = () => Promise.resolve();
+    const tabs = [new OpenExercise("05/x"), new OpenExercise("05/x")];
+    await Promise.all(tabs.map((tab) => tab.open()));
+    server.travel = () => scheduler.schedule(Promise.resolve());
+    const shown = tabs.map((): number[] => []);
+    const arrive = async (most: number): Promise<void> => {
+      await vi.advanceTimersByTimeAsync(0);
+      for (const [at, { state, text }] of tabs.entries()) {
+        if (state.peek().kind === "saved") shown[at]!.push(server.texts.lastIndexOf(text.peek()));
+      }
+      if (most === 0 || scheduler.count() === 0) return;
+      await scheduler.waitNext(1);
+      await arrive(most - 1);
+    };
+    for (const [at, { tab, act, arrivals }] of steps.entries()) {
+      if (act === "write") tabs[tab]!.edit(`text ${at}`);
+      void tabs[tab]![act === "write" ? "save" : act]();
+      await arrive(arrivals);
+    }
+    await arrive(Infinity);
+    vi.clearAllTimers();
+    for (const versions of shown) {
+      expect(versions).not.toContain(-1);
+      expect(versions).toEqual(versions.toSorted((one, other) => one - other));
+    }
+  });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
+});

@@ -72,8 +72,6 @@ export class OpenChapter {
   readonly loading = signal<"loading" | "ready" | { readonly failed: string }>("loading");
   readonly keySheetShown = signal(false);
   readonly reported = signal<Reported | null>(null);
-  /** Cells that waited for one that was ended because a control has moved. */
-  readonly #interrupted: string[] = [];
   readonly #stops: (() => void)[] = [];
   #loaded: Promise<void> | null = null;
 
@@ -89,7 +87,7 @@ export class OpenChapter {
     this.redraw = new Redraw(this.document, {
       run: (cells) => this.#redraw(cells),
       rest: () => void this.freshness.endRedraw(),
-      end: () => void this.#supersede(),
+      end: (moved) => this.runner.supersede(this.freshness.reachedBy(moved)),
     });
     this.saver = new Saver(path, this.document, (sentence) => this.notify(sentence));
     this.progress = new Progress(id, isCourse);
@@ -137,7 +135,7 @@ export class OpenChapter {
     this.#stops.push(
       effect(() => {
         const generation = this.kernel.generation.value;
-        if (generation > known && known > 0) {
+        if (generation > known && known > 0 && !this.runner.isSuperseding) {
           this.runner.cancelQueued();
           this.notify("Kernel restarted; variables were cleared.", {
             label: "Run all above",
@@ -262,17 +260,11 @@ export class OpenChapter {
     return ask(nameNow() ?? request.player);
   }
 
-  async #supersede(): Promise<void> {
-    this.#interrupted.push(...(await this.runner.supersede()));
-  }
-
   /** Runs cells whose controls have moved, and what depends on them. */
   async #redraw(moved: readonly string[]): Promise<void> {
-    const { current } = this.runner;
-    const cells = await this.freshness.beginRedraw(moved, current);
-    // It would end with the value that the control had before.
-    if (current !== null && cells.includes(current)) await this.#supersede();
-    await this.#runWithNeeds([...cells, ...this.#interrupted.splice(0)], true);
+    const cells = await this.freshness.beginRedraw(moved, this.runner.pending);
+    this.runner.supersede(cells);
+    await this.#runWithNeeds(cells, true);
   }
 
   /** Runs what is out of date, in page order. */

@@ -215,9 +215,9 @@ export class Freshness {
 
   /**
    * The cells whose controls have moved, and those whose results are out of date for that reason.
-   * @param running the cell that runs, whose result will be
+   * @param pending the cells that run or wait, whose results will be
    */
-  async beginRedraw(moved: readonly string[], running: string | null): Promise<readonly string[]> {
+  async beginRedraw(moved: readonly string[], pending: readonly string[]): Promise<readonly string[]> {
     const { dependents, outdated, snapshots } = await this.#ready();
     const cells = this.#cells;
     const right = snapshots(cells);
@@ -225,10 +225,16 @@ export class Freshness {
     for (const id of moved.flatMap((one) => dependents(cells, one))) {
       const seen = this.#seen.peek().get(id);
       const isOld = seen !== undefined && this.hasResult(id) && outdated(seen, right.get(id)!) !== null;
-      if (isOld || id === running) old.add(id);
+      if (isOld || pending.includes(id)) old.add(id);
     }
     this.#redrawn.value = old;
     return [...old];
+  }
+
+  /** The cells whose controls have moved, and all that depend on them. */
+  reachedBy(moved: readonly string[]): readonly string[] {
+    const cells = this.#cells;
+    return [...moved, ...moved.flatMap((id) => this.#analysis?.dependents(cells, id) ?? [])];
   }
 
   /** The control has come to rest. */

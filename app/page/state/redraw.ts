@@ -6,7 +6,7 @@ import { change } from "../model/operations";
 import { controlAt, withValue, type Control } from "../model/control";
 import type { ChapterDocument } from "./document";
 
-/** A round that takes longer is ended when there is a newer value: it may wait for something that never comes. */
+/** After this time a run with an old value begins again with the new one: it may wait for something that never comes. */
 const patienceMs = 2000;
 
 export interface Redrawing {
@@ -14,8 +14,8 @@ export interface Redrawing {
   readonly run: (ids: readonly string[]) => Promise<void>;
   /** Called when no control has moved since the last run began. */
   readonly rest: () => void;
-  /** Ends that run early, because its result would be old. */
-  readonly end: () => void;
+  /** Ends the cell that runs if it depends on the controls of these cells. False if it does not. */
+  readonly end: (ids: readonly string[]) => boolean;
 }
 
 export class Redraw {
@@ -61,6 +61,14 @@ export class Redraw {
   }
 
   #hurry(since: number): void {
-    this.#patience ??= setTimeout(() => this.redrawing.end(), since + patienceMs - performance.now());
+    this.#patience ??= setTimeout(
+      () => {
+        this.#patience = null;
+        this.#since = performance.now();
+        // Where another cell runs, the turn of a dependent one may still come.
+        if (!this.redrawing.end([...this.#moved])) this.#hurry(this.#since);
+      },
+      since + patienceMs - performance.now(),
+    );
   }
 }

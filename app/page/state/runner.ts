@@ -4,7 +4,7 @@
  */
 import { signal, type ReadonlySignal } from "@preact/signals";
 import { forgetTarget } from "../../kernel/asked";
-import type { ChapterKernel, Message, RunOutcome } from "../client/kernel";
+import type { ChapterKernel, Given, Message, RunOutcome } from "../client/kernel";
 import { controlsIn, redrawn } from "../model/control";
 import { type Cell, type Output } from "../../notebook/notebook";
 import { change } from "../model/operations";
@@ -39,6 +39,16 @@ export interface Beforehand {
 
 const nothing: Beforehand = { imports: "", gone: [] };
 
+/** One run of one cell, from the queue to its end. */
+interface Job {
+  readonly id: string;
+  /** It runs because a control has moved, and not because the reader has asked for it. */
+  readonly isRedraw: boolean;
+  readonly beforehand: Beforehand;
+  /** Aborted when its result would be of no use any more. */
+  readonly stop: AbortController;
+}
+
 /** Runs that were asked for together: how many, and which of them have ended. */
 export interface Batch {
   readonly ids: readonly string[];
@@ -58,24 +68,14 @@ export class Runner {
   readonly #given = new Map<string, readonly Output[]>();
   readonly #waiting = new Map<string, Message[]>();
   #timer: ReturnType<typeof setTimeout> | null = null;
-  #queue: string[] = [];
-  /** What the kernel has to be told before a queued cell runs. */
-  readonly #first = new Map<string, Beforehand>();
+  #queue: Job[] = [];
   readonly #batch = signal<Batch | null>(null);
   /** What runs now and what is to follow; null when nothing runs. */
   readonly batch: ReadonlySignal<Batch | null> = this.#batch;
   #working: Promise<void> | null = null;
-  #current: string | null = null;
+  #current: Job | null = null;
   /** Cells that this kernel has run for another page, or before a reload. */
   readonly #adopted = new Set<string>();
-  /** Queued cells that run again because a control has moved. */
-  readonly #redraws = new Set<string>();
-  /** The cell that runs for that reason. */
-  #redrawing: string | null = null;
-  /** A running cell whose result is of no use any more. */
-  #superseded: string | null = null;
-  /** An interrupt that is under way must not strike the next cell. */
-  #interrupting: Promise<void> = Promise.resolve();
   #closed = false;
 
   /** @param freshness notes what the kernel holds; code from a link begins anew each time, and has none */
@@ -95,14 +95,20 @@ export class Runner {
 
   /** The cell that runs now, or null. */
   get current(): string | null {
-    if (this.#current !== null) return this.#current;
+    if (this.#current !== null) return this.#current.id;
     for (const [id, run] of this.#runs.value) if (run.kind === "running") return id;
     return null;
   }
 
   /** The cell that runs and those that wait, in their order. */
   get pending(): readonly string[] {
-    return this.current === null ? this.#queue : [this.current, ...this.#queue];
+    const queued = this.#queue.map(({ id }) => id);
+    return this.current === null ? queued : [this.current, ...queued];
+  }
+
+  /** Whether a run is being ended for a control's newer value. If that costs the kernel, the runner makes up for it. */
+  get isSuperseding(): boolean {
+    return this.#current?.stop.signal.aborted === true;
   }
 
   /**
@@ -111,34 +117,53 @@ export class Runner {
    * @param isRedraw they run again because a control has moved
    */
   async run(ids: readonly string[], beforehand = nothing, isRedraw = false): Promise<void> {
-    const first = ids.find((id) => this.document.cell(id)?.source.trim() !== "");
-    const isNothing = beforehand.imports === "" && beforehand.gone.length === 0;
-    if (first !== undefined && !isNothing) this.#first.set(first, beforehand);
-    for (const id of ids) {
-      const cell = this.document.cell(id);
-      if (cell?.kind !== "code" || this.#queue.includes(id)) continue;
-      if (cell.source.trim() === "") {
-        this.document.change((notebook) => change(notebook, id, { outputs: [], executionCount: null }));
-        continue;
-      }
-      this.#queue.push(id);
-      if (isRedraw) {
-        this.#redraws.add(id);
-        continue;
-      }
-      const batch = this.#batch.peek();
-      this.#batch.value = { ids: [...(batch?.ids ?? []), id], ended: batch?.ended ?? 0 };
-      if (this.#runs.peek().get(id)?.kind !== "running") this.#setRun(id, { kind: "queued" });
-    }
+    this.#enqueue(ids, beforehand, isRedraw);
     if (this.#queue.length > 0) this.#working ??= this.#work();
     await this.#working;
   }
 
+  #enqueue(ids: readonly string[], beforehand: Beforehand, isRedraw: boolean): void {
+    const waiting = this.#queue.length;
+    for (const id of ids) {
+      const cell = this.document.cell(id);
+      if (cell?.kind !== "code") continue;
+      const isFirst = this.#queue.length === waiting;
+      const waits = this.#queue.some((job) => job.id === id && job.isRedraw === isRedraw);
+      // Asking twice adds nothing, but a redraw has to come after its control's cell.
+      if (waits && (isFirst || !isRedraw)) continue;
+      if (cell.source.trim() === "") {
+        this.document.change((notebook) => change(notebook, id, { outputs: [], executionCount: null }));
+        continue;
+      }
+      this.#queue.push({ id, isRedraw, beforehand: isFirst ? beforehand : nothing, stop: new AbortController() });
+      if (isRedraw) continue;
+      const batch = this.#batch.peek();
+      this.#batch.value = { ids: [...(batch?.ids ?? []), id], ended: batch?.ended ?? 0 };
+      if (this.#runs.peek().get(id)?.kind !== "running") this.#setRun(id, { kind: "queued" });
+    }
+  }
+
+  /** What waits was planned for a kernel in which the run before it had ended well. */
+  #planAgain(): void {
+    const jobs = this.#queue;
+    this.cancelQueued();
+    const batch = this.#batch.peek();
+    if (batch !== null) this.#batch.value = { ...batch, ids: batch.ids.slice(0, batch.ended) };
+    // The reader's own cells first: each kind is stopped by its own errors only.
+    for (const isRedraw of [false, true]) {
+      const wanted = jobs.filter((job) => job.isRedraw === isRedraw && !this.pending.includes(job.id));
+      const cells = [...new Set(wanted.map(({ id }) => id))];
+      if (cells.length === 0) continue;
+      const plan = this.freshness?.plan(cells, this.pending) ?? { ...nothing, cells };
+      this.#enqueue(plan.cells, plan, isRedraw);
+    }
+  }
+
   async #work(): Promise<void> {
     try {
-      for (let id = this.#queue.shift(); id !== undefined; id = this.#queue.shift()) {
+      for (let job = this.#queue.shift(); job !== undefined; job = this.#queue.shift()) {
         // eslint-disable-next-line no-await-in-loop -- one cell after the other is the point
-        await this.#runOne(id);
+        await this.#runOne(job);
       }
     } finally {
       this.#working = null;
@@ -147,47 +172,66 @@ export class Runner {
     }
   }
 
-  async #runOne(id: string): Promise<void> {
+  async #runOne(job: Job): Promise<void> {
+    const { id, isRedraw } = job;
     const cell = this.document.cell(id);
-    const isRedraw = this.#redraws.delete(id);
     if (cell === undefined) return this.#setRun(id, null);
     const since = performance.now();
     const before = this.#runs.peek().get(id);
     const repeats = isRedraw && before?.kind === "done" ? cell.executionCount : null;
     const given = { controls: controlsIn(cell.outputs), repeats };
     this.#given.set(id, cell.outputs);
-    this.#current = id;
-    this.#redrawing = isRedraw ? id : null;
+    this.#current = job;
     const tell = (): void => this.#setRun(id, { kind: "running", since });
     const quiet = isRedraw ? setTimeout(tell, quietMs) : undefined;
     if (!isRedraw) tell();
     // The old outputs stay until the first new one comes, so that the page does not jump.
     this.#states.set(id, isRedraw ? noOutputs : { outputs: cell.outputs, clearBeforeNext: true });
     this.#waiting.delete(id);
-    await this.#tell(id);
-    this.freshness?.noteBegin(id);
-    const take = (message: Message): void => this.#receive(id, message);
-    const { outcome, executionCount } = await this.kernel.execute(cell.source, id, take, given);
-    this.#current = null;
+    await this.#tell(job.beforehand);
+    const { outcome, executionCount } = await this.#execute(job, cell.source, given);
     clearTimeout(quiet);
-    await this.#interrupting;
     if (this.#closed) return;
     this.#flush();
-    const isOld = this.#superseded === id;
-    if (!isOld) this.#settle(id, executionCount);
-    this.#superseded = null;
-    this.#redrawing = null;
+    this.#current = null;
+    if (job.stop.signal.aborted) {
+      // Nobody has to know of a run that was ended because there is a newer value.
+      this.#setRun(id, before?.kind === "done" ? before : null);
+      await this.#noteEnd(id, outcome === "lost" ? outcome : "aborted");
+      return this.#planAgain();
+    }
+    this.#settle(id, executionCount);
     const done = { kind: "done", outcome, milliseconds: performance.now() - since } as const;
     const now = this.#runs.peek().get(id);
-    // Nobody has to know of a run that was ended because there is a newer value.
-    if (isOld) this.#setRun(id, before?.kind === "done" ? before : null);
-    else if (!isRedraw || now?.kind !== "done" || now.outcome !== outcome) this.#setRun(id, done);
-    // What was queued since is to run in any case.
-    const notRun = outcome === "ok" || isOld ? [] : this.#queue;
-    if (outcome !== "ok" && !isOld) this.cancelQueued();
+    if (!isRedraw || now?.kind !== "done" || now.outcome !== outcome) this.#setRun(id, done);
+    const notRun = outcome === "ok" ? [] : this.#drop((other) => outcome !== "error" || other.isRedraw === isRedraw);
     const batch = this.#batch.peek();
     if (batch !== null && !isRedraw) this.#batch.value = { ...batch, ended: batch.ended + 1 };
     await Promise.all([this.#noteEnd(id, outcome), this.onEnd({ id, run: done, isRedraw, notRun })]);
+    if (outcome !== "ok") this.#planAgain();
+  }
+
+  /** Ends only after the job's own interrupt, which therefore cannot strike the next cell. */
+  async #execute(
+    { id, stop: { signal: stopped } }: Job,
+    code: string,
+    given: Given,
+  ): ReturnType<ChapterKernel["execute"]> {
+    if (stopped.aborted) return { outcome: "aborted", executionCount: null };
+    let interrupting: Promise<void> | undefined;
+    const interrupt = (): void => {
+      this.#waiting.delete(id);
+      interrupting = this.kernel.interrupt().catch(() => undefined);
+    };
+    const take = (message: Message): void => {
+      if (!stopped.aborted) this.#receive(id, message);
+    };
+    stopped.addEventListener("abort", interrupt);
+    this.freshness?.noteBegin(id);
+    const result = await this.kernel.execute(code, id, take, given);
+    stopped.removeEventListener("abort", interrupt);
+    await interrupting;
+    return result;
   }
 
   /** Freshness gets what the run itself has put out: the reader may have moved the cell's controls since. */
@@ -201,9 +245,7 @@ export class Runner {
     void this.#noteEnd(id, hasFailed ? "error" : "ok");
   }
 
-  async #tell(id: string): Promise<void> {
-    const { imports, gone } = this.#first.get(id) ?? nothing;
-    this.#first.delete(id);
+  async #tell({ imports, gone }: Beforehand): Promise<void> {
     if (gone.length > 0) {
       await this.kernel.ask(forgetTarget, { names: gone });
       this.freshness?.noteForgotten(gone);
@@ -214,7 +256,7 @@ export class Runner {
   /** Shows what a run has put out so far. A control keeps the value that the reader has given it meanwhile. */
   #show(id: string, outputs: readonly Output[], executionCount?: number | null): void {
     const shown = redrawn(this.document.cell(id)?.outputs ?? [], outputs, this.#given.get(id) ?? outputs);
-    const isWhole = this.#redrawing !== id || executionCount !== undefined;
+    const isWhole = this.#current?.id !== id || !this.#current.isRedraw || executionCount !== undefined;
     const next = { outputs: isWhole ? shown.slice(0, outputs.length) : shown };
     this.document.change((notebook) =>
       change(notebook, id, executionCount === undefined ? next : { ...next, executionCount }),
@@ -230,7 +272,6 @@ export class Runner {
   }
 
   #receive(id: string, message: Message): void {
-    if (id === this.#superseded) return;
     if (message.type === "update_display_data") {
       this.#flush();
       const update = (cells: readonly Cell[]): readonly Cell[] =>
@@ -263,18 +304,15 @@ export class Runner {
   }
 
   /**
-   * Ends the cell that runs, because its result would be old, and empties the queue.
-   * @returns the cells that waited there, less those that were to be redrawn
+   * Begins the cell that runs again, if it is one of these: it would end with the value that a control had before.
+   * @returns whether it is one of them
    */
-  async supersede(): Promise<readonly string[]> {
-    if (this.#current === null) return [];
-    const left = this.#queue.filter((id) => !this.#redraws.has(id));
-    this.cancelQueued();
-    this.#superseded = this.#current;
-    this.#waiting.delete(this.#current);
-    this.#interrupting = this.kernel.interrupt().catch(() => undefined);
-    await this.#interrupting;
-    return left;
+  supersede(ids: readonly string[]): boolean {
+    const job = this.#current;
+    if (job === null || !ids.includes(job.id)) return false;
+    if (!job.stop.signal.aborted) this.#queue.unshift({ ...job, stop: new AbortController() });
+    job.stop.abort();
+    return true;
   }
 
   /** Whether a cell's number is of this kernel. Saved results come from others: two cells would have the same one. */
@@ -284,14 +322,20 @@ export class Runner {
 
   /** Whether this page has run a cell, or will. */
   knows(id: string): boolean {
-    return this.#runs.peek().has(id) || this.#given.has(id) || this.#queue.includes(id);
+    return this.#runs.peek().has(id) || this.#given.has(id) || this.pending.includes(id);
   }
 
   cancelQueued(): void {
-    this.#queue = [];
-    this.#redraws.clear();
-    this.#first.clear();
-    this.#runs.value = new Map([...this.#runs.peek()].filter(([, run]) => run.kind !== "queued"));
+    this.#drop(() => true);
+  }
+
+  /** Takes jobs out of the queue, and returns their cells. */
+  #drop(isDropped: (job: Job) => boolean): readonly string[] {
+    const dropped = this.#queue.filter((job) => isDropped(job)).map(({ id }) => id);
+    this.#queue = this.#queue.filter((job) => !isDropped(job));
+    const waits = (id: string): boolean => this.#queue.some((job) => job.id === id);
+    this.#runs.value = new Map([...this.#runs.peek()].filter(([id, run]) => run.kind !== "queued" || waits(id)));
+    return dropped;
   }
 
   async interrupt(): Promise<void> {

@@ -67,7 +67,7 @@ describe("redraws", () => {
       seen.push(controlsIn(document.cell("k")!.outputs)[0]!["value"]);
       return new Promise((resolve) => void ends.push(resolve));
     };
-    const end = vi.fn<() => void>(() => ends.at(-1)!());
+    const end = vi.fn<() => boolean>(() => (ends.at(-1)!(), true));
     const next = async (): Promise<void> => {
       ends.at(-1)!();
       await new Promise((resolve) => setTimeout(resolve));

@@ -11,10 +11,10 @@
  * server must list every acknowledged value. Servers do not crash.
  *
  * Level 1: up to five servers, no faults.
- * Level 2: up to 25 servers. Messages between them are lost, copied and delayed, and for up to 20 s none arrives.
+ * Level 2: up to 25 servers. Messages between them are lost, duplicated and delayed, or blocked for up to 20 s.
  * Level 3: 25 servers, 100 ms apart, get 100 requests a second, half of them reads. They may send each other 20
- *   messages per request. A value must be everywhere after 1 s in the median, and after 2 s at most.
- * Level 4: the same, with a par of 400 ms in the median and 600 ms at most.
+ *   messages per request. A value must reach all servers in a median of 1 s, and in 2 s at most.
+ * Level 4: the same, with a par of 400 ms (median) and 600 ms (maximum).
  *
  * You may add fields, messages and timers. Instead of handlers, you may use `sequential` from "distlab".
  */

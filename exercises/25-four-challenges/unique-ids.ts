@@ -6,7 +6,7 @@
  * id: a whole number from 0 to 2^53 − 1 that no server has handed out before.
  *
  * Level 1: up to twelve servers, no faults.
- * Level 2: messages between servers are lost, copied and delayed. For a time, none arrives.
+ * Level 2: messages between servers are lost, duplicated, delayed, or blocked for a time.
  * Level 3: servers also pause and crash, even in the middle of a handler, and restart with what they gave to
  *   `out.save`. Their clocks may be set back. A server that is paused or down need not answer.
  * Level 4: three servers hand out about 500 ids each, and each crashes twice. Par is 3 saves per 100 ids, with a

@@ -7,13 +7,13 @@
  * cluster, a follower copies the round into *every* reply, even when it refuses a request from an earlier term.
  *
  * Write a schedule of moves in which Ben is told that he has the seat, and Sam then asks and is told that it is free.
- * In a correct cluster, the same moves must do no harm; there they end at the first move that is impossible. The last
+ * In a correct cluster, the same moves must do no harm; that run stops at the first impossible move. The last
  * check allows at most 33 moves.
  *
  * At the beginning A leads term 1 and has written one entry. These messages are on their way, each the first on its link:
  * - from A to B and from A to C, with that entry;
- * - from Ann to A, who asks whose seat it is;
- * - from Ben to B, who books the seat.
+ * - from Ann to A, asking whose seat it is;
+ * - from Ben to B, booking the seat.
  *
  * Sam asks A whose seat it is when his timer `next` fires. No client asks twice. A leader sends an AppendEntries to both
  * other servers when it is elected, and for each read or booking. After a refusal it sends the missing entries at once.

@@ -2,7 +2,7 @@
  * A partitioned log.
  *
  * Every server runs the protocol that `server` returns, and any server may be asked about any partition. Without
- * faults, it answers within 500 ms. What a handler below returns is the result.
+ * faults, it answers within 500 ms. Each handler below returns the result.
  *
  *   append { partition, record }   result: the record's offset. Offsets count from 0 in each partition, without gaps.
  *   poll { partition, offset }     result: the records from that offset on. You may stop early, but if a client has
@@ -10,8 +10,8 @@
  *   commit { partition, offset }   needs no result. An offset below the committed one changes nothing.
  *   committed { partition }        result: the highest offset that was committed, or 0.
  *
- * Each record is a different text. It keeps its offset for ever, and is in the log once; if its append got no answer,
- * once or not at all. The node "kv" is a linearizable key-value service that never crashes. A call to it takes effect
+ * Each record is a unique string and keeps its offset. It is in the log exactly once or, if its append got no answer,
+ * at most once. The node "kv" is a linearizable key-value service that never crashes. A call to it takes effect
  * once, however often `sequential` retries it.
  *
  * Level 1: one server, no faults.

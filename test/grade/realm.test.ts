@@ -129,6 +129,39 @@ describe("an answer's steps", () => {
   });
 });
 
+describe("structuredClone", () => {
+  it.each([
+    [
+      "a frozen value can be changed in its copy",
+      "const a = Object.freeze({ log: Object.freeze([Object.freeze({ n: 1 }), null]) }); const b: any = structuredClone(a); b.log[0].n = 2; b.log.push('x'); return [a, b];",
+      [{ log: [{ n: 1 }, null] }, { log: [{ n: 2 }, null, "x"] }],
+    ],
+    [
+      "what is shared stays shared",
+      "const a: any = {}; a.self = a; const b = structuredClone(a); return [b.self === b, b === a];",
+      [true, false],
+    ],
+    [
+      "a Map, a Set and a Date",
+      "const [m, s, d]: any = structuredClone([new Map([[1, [2]]]), new Set([3]), new Date(4)]); return [m.get(1), [...s], d.getTime()];",
+      [[2], [3], 4],
+    ],
+    [
+      "a field __proto__ stays a field",
+      `return Object.keys(structuredClone(JSON.parse('{"__proto__":{"a":1}}')));`,
+      ["__proto__"],
+    ],
+    [
+      "it and its copies belong to the realm",
+      "return [structuredClone instanceof Function, structuredClone({}) instanceof Object, structuredClone([]) instanceof Array];",
+      [true, true, true],
+    ],
+    ["an answer may bring its own", "(globalThis as any).structuredClone = () => 7; return structuredClone(1);", 7],
+  ])("%s", async (_claim, body, expected) => {
+    expect((await answer(`export function f(): any { ${body} }`)).call("f")).toEqual(expected);
+  });
+});
+
 describe("what is refused, and why", () => {
   const cases: readonly (readonly [claim: string, body: string, message: RegExp])[] = [
     ["an endless recursion", "const dive = (): number => dive() + 1; return dive();", /threw RangeError/],
@@ -140,6 +173,8 @@ describe("what is refused, and why", () => {
     ["the machine's clock", "return Date.now();", /machine's clock/],
     ["new Date()", "return new Date().getTime();", /machine's clock/],
     ["toJSON", "return { toJSON: () => 1 };", /toJSON is a function/],
+    ["a copy of a function", "return structuredClone({ f() {} });", /cannot copy a function/],
+    ["a copy of a pattern", "return structuredClone(/a/);", /copies only plain data/],
     ["a Map", "return new Map();", /a Map or the like/],
     ["a proxy that throws", "return new Proxy({ a: 1 }, { ownKeys() { throw 'no'; } });", /threw/],
     ["a value in itself", "const ring: any = {}; ring.ring = ring; return ring;", /contains itself/],

@@ -14,6 +14,10 @@ test("an answer that prints is not told that there is no console", { timeout: 60
   expect(await said('console.log("so far", 1);\nconsole.table([1]);\nexport {};\n')).toEqual([]);
 });
 
+test("an answer may copy with structuredClone", { timeout: 60_000 }, async () => {
+  expect(await said("export const n: number = structuredClone({ n: 1 }).n;\n")).toEqual([]);
+});
+
 test("what a learner's editor accepts is no error", { timeout: 60_000 }, async () => {
   const text = `export const found = (given: readonly (number | undefined)[]): readonly number[] =>
   given.filter((one) => one !== undefined).toSorted();\n`;

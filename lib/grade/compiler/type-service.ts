@@ -43,10 +43,11 @@ function serviceOf(root: string, typescript: Compiler): Service {
   return made;
 }
 
-/** Answers have no types of Node's, yet may print: guest.ts gives them this much of a console. No such file exists. */
+/** Answers have no types of Node's, yet may print (guest.ts) and copy (clone.ts). No such file exists. */
 const printing = {
   name: "what-answers-may-print-with.d.ts",
-  text: `declare const console: { readonly [way in "log" | "info" | "warn" | "error" | "debug" | "table" | "trace"]: (...given: unknown[]) => void };`,
+  text: `declare const console: { readonly [way in "log" | "info" | "warn" | "error" | "debug" | "table" | "trace"]: (...given: unknown[]) => void };
+declare function structuredClone<Value>(value: Value): Value;`,
 };
 
 /** The library as the answers see it that have been looked at so far. No such file exists. */

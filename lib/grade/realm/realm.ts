@@ -15,6 +15,7 @@ import { createContext, Script } from "node:vm";
 import type { Context } from "node:vm";
 import { AnswerError } from "./answer";
 import { reasons, unsteadyFunctions, watchFormats } from "./clocks";
+import { plainClone } from "./clone";
 import { guestSource } from "./guest";
 import { guestAnswer } from "./guest-answer";
 import type { JudgedAnswer, Place } from "./guest-answer";
@@ -49,6 +50,7 @@ const lockSource = `"use strict"; (() => {
   delete Array.fromAsync;
   for (const one of (${unsteadyFunctions.toString()})()) fix(one.owner, one.name, refuse(one.what, why[one.why]));
   (${watchFormats.toString()})((what) => refuse(what, time)());
+  globalThis.structuredClone = (${plainClone.toString()})();
   const RealDate = Date;
   const LockedDate = function (...given) {
     if (given.length === 0) throw new TypeError("new Date() is not there for an answer: " + time);

@@ -39,31 +39,80 @@ const oneClient = grading.example({
   },
 });
 
-function outcomeOf({ passed, sentence, rule, situation, seed, run, kept }: StageReport): grading.Outcome {
+/** Where to look, by the rule that is broken. */
+type Hints = { readonly [rule: string]: string };
+
+const linearizable = "the answers are linearizable";
+const progress = "the store makes progress within the deadline";
+const throwing =
+  "Read the error, and find the line of your code that caused it. Which value is not what that line expects?";
+const retryOrCrash =
+  "Find the request that arrives twice, or the last crash. What does the server know at that moment?";
+
+const lastSnapshot =
+  "If the run has a snapshot, look at the last one. What did the server know before it, and what does it know afterwards?";
+const unsaved = "If a server crashes in the run, compare what it sent before its crash with what it had saved.";
+
+const hintsByRule: Hints = {
+  "no handler fails": throwing,
+  [progress]: "Look at the end of the run. What is each server waiting for, and which timer or message would bring it?",
+  [linearizable]: "Find the step in which the wrong answer was sent. Which writes had that server applied by then?",
+  "the view is true": "Compare what `view` returns in the last step with that server's state. Positions count from 1.",
+  "one leader per epoch":
+    "List the votes that each of the two leaders counted. Was a vote counted twice, left from an earlier epoch, or given to both?",
+  "only a majority elects a leader":
+    "List the votes that the leader counted. How many different servers gave them in this epoch?",
+  "a leader stays while there is no fault":
+    "Find the timer that began the new election. Which message should have set it again in time?",
+  "one command per position":
+    "Find the step in which the position was first committed. Which servers had the entry then, and did they keep it?",
+  "what is committed stays committed":
+    "Look at the server's last step. Which line shortens its log, or lowers its commit index?",
+  "what is saved fits on the disk":
+    "Look at the value that is saved. Which part of it keeps growing, and when does a snapshot replace that part?",
+  "reads write nothing": "Follow one `get` through your handlers. Where does it reach `out.save` or the log?",
+  "the servers keep to the budget of messages":
+    "Count the messages that one command causes, and those that timers send in one second.",
+  "the servers do not flood the network":
+    "Look for two messages that keep answering each other, or a timer that is set to almost no time.",
+};
+
+/** @param own the hints of a stage that knows the likely cause better */
+function outcomeOf(report: StageReport, own: Hints): grading.Outcome {
+  const { passed, sentence, rule = "", seed, run, kept } = report;
+  const hint = own[rule] ?? hintsByRule[rule];
   return {
     passed,
     message: passed ? "as expected" : sentence,
-    ...(passed ? { coverage: sentence } : { note: `Broken rule: ${rule}. Found by: ${situation}.` }),
+    ...(passed ? { coverage: sentence } : { note: `Broken rule: ${rule}. Found by: ${foundBy(report)}.` }),
+    ...(hint !== undefined && { hint }),
     ...(run && { run: { ...run, isLaidOut: true } }),
     ...(seed !== undefined && { seed }),
     ...(kept && { keep: kept as unknown as Data }),
   };
 }
 
-function judged(stage: number, points: number, name: string, hint: string): grading.Check {
+/** Shrinking can remove the very faults after which a situation is named. */
+function foundBy({ situation, kept }: StageReport): string | undefined {
+  if (kept === undefined || situation === "no faults") return situation;
+  return `${situation}. The run was shrunk from that situation, and may have fewer faults`;
+}
+
+function judged(stage: number, points: number, name: string, own: Hints = {}): grading.Check {
   return {
     name,
     kind: "seeds",
     points,
-    hint,
+    // A failure without a broken rule is an error that the answer threw.
+    hint: throwing,
     run(answer, { isQuick = false, isBrief = false, seedOffset, seed, onProgress }) {
       const options = { thorough: !isQuick, shrink: !isBrief, seedFrom: seedOffset };
       const given = { ...options, ...(seed !== undefined && { seed }), ...(onProgress && { onProgress }) };
-      return outcomeOf(judgeStoreStage(systemsOf(answer), stage, given));
+      return outcomeOf(judgeStoreStage(systemsOf(answer), stage, given), own);
     },
     again(answer, kept) {
       const report = replayStoreFailure(systemsOf(answer), kept as unknown as KeptFailure);
-      return report && outcomeOf(report);
+      return report && outcomeOf(report, own);
     },
   };
 }
@@ -84,29 +133,20 @@ export default grading.staged({
       ],
       checks: [
         oneClient,
-        judged(
-          1,
-          8,
-          "each command takes effect exactly once, through retries and crashes",
-          "Find the request that arrives twice, or the last crash. What does the server know at that moment?",
-        ),
+        judged(1, 8, "each command takes effect exactly once, through retries and crashes", {
+          [linearizable]: retryOrCrash,
+          [progress]: retryOrCrash,
+        }),
       ],
     },
     {
       title: "Electing a leader",
       hints: [
-        "Chapter 14 has all that this stage needs. Leave the commands as they are: clients come only to a cluster of one server.",
+        "Chapter 14 has all that this stage needs. This stage has no clients. Keep your code for commands as it is, because stage 1 is checked again, with one server.",
         "Put the epoch into every message. A higher epoch makes any server a follower, and a message from a lower one is ignored. Count voters, not votes, because a message can arrive twice.",
         "When its timer of 150 to 300 ms fires, a server increases its term, votes for itself and asks the others. It grants one vote per term. With a majority it leads, and sends a heartbeat every 50 ms. Reset the timer only for a heartbeat or a granted vote, and set it again when a leader steps down.",
       ],
-      checks: [
-        judged(
-          2,
-          15,
-          "each epoch has one leader at most, and a majority always gets one",
-          "For each message in the run, compare its epoch with that of its receiver. Which timers are set at the end?",
-        ),
-      ],
+      checks: [judged(2, 15, "each epoch has one leader at most, and a majority always gets one")],
     },
     {
       title: "Replication",
@@ -115,14 +155,7 @@ export default grading.staged({
         "Any message can be old. An answer should say up to which position the follower's log matches, and a follower should cut its log only at an entry that conflicts.",
         "Vote only for a candidate whose log is at least as up to date as yours. Commit a position only if a majority has it and its entry is from the current term. A follower commits no further than the last entry of the message that it has just accepted. Put reads into the log too.",
       ],
-      checks: [
-        judged(
-          3,
-          25,
-          "the cluster answers like one server, and all logs agree",
-          "Find the step in which the position was first committed, or the answer was sent. Which servers had the entry then?",
-        ),
-      ],
+      checks: [judged(3, 25, "the cluster answers like one server, and all logs agree")],
     },
     {
       title: "Crashes and restarts",
@@ -132,12 +165,11 @@ export default grading.staged({
         "Save the term, the vote and the log together, whenever one of them changes, before anything is sent. Do not save the data any more: after a restart, it is rebuilt as the log is committed again.",
       ],
       checks: [
-        judged(
-          4,
-          20,
-          "nothing is lost when servers crash and restart",
-          "Compare what the server sent before its crash with what it had saved.",
-        ),
+        judged(4, 20, "nothing is lost when servers crash and restart", {
+          [linearizable]: unsaved,
+          "one leader per epoch": unsaved,
+          "one command per position": unsaved,
+        }),
       ],
     },
     {
@@ -148,12 +180,10 @@ export default grading.staged({
         "A snapshot is the data, the clients' table, an index and that entry's term. Send it to a follower that needs a discarded entry. The follower ignores it unless it is beyond its commit index, keeps the later entries only if its log has the snapshot's last entry, and saves before it answers.",
       ],
       checks: [
-        judged(
-          5,
-          20,
-          "snapshots keep the disk small, and lose nothing",
-          "Look at the last snapshot in the run. What did the server know before it, and what does it know afterwards?",
-        ),
+        judged(5, 20, "snapshots keep the disk small, and lose nothing", {
+          [linearizable]: lastSnapshot,
+          "one command per position": lastSnapshot,
+        }),
       ],
     },
     {
@@ -164,12 +194,9 @@ export default grading.staged({
         "Count the reads, put the count into every append, and let followers repeat it. Answer a read once a majority has repeated its number, and an entry of the current term is committed. A new leader gets such an entry by appending a no-op.",
       ],
       checks: [
-        judged(
-          6,
-          10,
-          "reads are linearizable without a write, within the budget of messages",
-          "What did the server that answered know about the others, and how old was that knowledge?",
-        ),
+        judged(6, 10, "reads are linearizable without a write, within the budget of messages", {
+          [linearizable]: "What did the server that answered know about the others, and how old was that knowledge?",
+        }),
       ],
     },
   ],

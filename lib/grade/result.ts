@@ -49,6 +49,8 @@ export interface CheckProgress {
   readonly share: number;
   /** The name of the check that runs. */
   readonly check: string;
+  /** Its stage, counted from 1. */
+  readonly stage?: number;
 }
 
 /** What came of one check. */

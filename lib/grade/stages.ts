@@ -1,5 +1,6 @@
 /** What follows from the stages of an exercise, for all who show, keep or grade a result. It needs nothing of Node. */
-import type { CheckResult, ExerciseResult } from "./result";
+import { wasStopped } from "./processes/messages";
+import type { CheckProgress, CheckResult, ExerciseResult } from "./result";
 
 /** One part of an exercise with stages. Its checks have its number. */
 export interface Stage {
@@ -12,8 +13,8 @@ export interface StageResult {
   /** From 1. */
   readonly number: number;
   readonly title: string;
-  /** `ahead`: it was not checked, because an earlier one has not passed. */
-  readonly state: "passed" | "failed" | "ahead";
+  /** `ahead`: it was not checked, because an earlier one has not passed. `stopped`: nothing in it had failed by then. */
+  readonly state: "passed" | "failed" | "stopped" | "ahead";
   readonly checks: readonly CheckResult[];
   readonly points: number;
   readonly maxPoints: number;
@@ -24,13 +25,21 @@ export function stageReached({ stages = [] }: Pick<ExerciseResult, "stages">): n
   return stages.findIndex(({ passed }) => !passed) + 1 || stages.length;
 }
 
+/** Whether the learner stopped the checking before this check had a verdict. */
+export const isStopped = ({ passed, message }: CheckResult): boolean => !passed && message === wasStopped;
+
+/** What stands beside a bar of progress. */
+export const progressText = ({ stage, check }: CheckProgress): string =>
+  stage === undefined ? check : `Stage ${stage}: ${check}`;
+
 /** Empty for an exercise without stages. */
 export function stageResults(result: Pick<ExerciseResult, "stages" | "checks">): readonly StageResult[] {
   const reached = stageReached(result);
   return (result.stages ?? []).map(({ title, passed }, at) => {
     const checks = result.checks.filter(({ stage }) => stage === at + 1);
     const sum = (field: "points" | "maxPoints"): number => checks.reduce((all, check) => all + check[field], 0);
-    const state = passed ? "passed" : at < reached ? "failed" : "ahead";
+    const hasFailed = checks.some((check) => !check.passed && !isStopped(check));
+    const state = passed ? "passed" : at >= reached ? "ahead" : hasFailed ? "failed" : "stopped";
     return { number: at + 1, title, state, checks, points: sum("points"), maxPoints: sum("maxPoints") };
   });
 }

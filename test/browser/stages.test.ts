@@ -74,10 +74,15 @@ test.runIf(hasServer)(
     // This one does not come to an end after a crash, and takes no steps meanwhile.
     await write(page, solution.replace("saved) => (", "saved) => (saved && /(a+)+b/.test('a'.repeat(60)), "));
     await press(page, "Check thoroughly");
-    await poll(() => exerciseOf(page).locator(".check-progress").textContent()).toBe("the sum survives a rare crash");
+    await poll(() => exerciseOf(page).locator(".check-progress").textContent()).toBe(
+      "Stage 2: the sum survives a rare crash",
+    );
     await picture(page, "stages-progress");
     await press(page, "Stop");
     await says(page, "the check was stopped before its end");
+    expect(await exerciseOf(page).locator(".stages > .is-stopped summary").textContent()).toBe(
+      "Stage 2: Crash stopped",
+    );
 
     await write(page, wasteful);
     await press(page, "Check");

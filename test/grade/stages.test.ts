@@ -4,6 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { grading as types } from "distlab";
+import { explainResult } from "../../lib/grade/feedback/explain";
+import { progressText, stageResults } from "../../lib/grade/stages";
 import { fromCell, grading, root as course } from "./both-ways";
 import { addTally, forgetful, id, solution, stub } from "./tally";
 
@@ -27,6 +29,7 @@ test("stages are checked in order, as far as they pass", async () => {
     score: 2,
     stages: [{ title: "Count", passed: true }, { passed: false }, { passed: false }],
   });
+  expect(stageResults(found).map(({ state }) => state)).toEqual(["passed", "failed", "ahead"]);
   expect(await check(forgetful, { stage: 1 })).toMatchObject({ score: 2, maxScore: 2, passed: true });
   expect(fromCell(grading.loadExercise(root, id), forgetful).score).toBe(2);
 });
@@ -38,7 +41,14 @@ test("the quick check tries less and says so, and the thorough one tells its pro
     checks: [{}, { passed: true, coverage: "3 seeds" }, { passed: false }],
   });
   const shares: number[] = [];
-  const thorough = await check(solution, { onProgress: ({ share }) => shares.push(share) });
+  const texts = new Set<string>();
+  const thorough = await check(solution, {
+    onProgress(progress) {
+      shares.push(progress.share);
+      texts.add(progressText(progress));
+    },
+  });
+  expect([...texts][1]).toBe(`Stage 2: ${rare}`);
   expect([thorough.score, thorough.isQuick]).toEqual([10, undefined]);
   expect([...new Set(shares)]).toEqual(Array.from({ length: 101 }, (_, at) => at / 100));
 });
@@ -54,6 +64,9 @@ test("a check that is stopped keeps the stages that it has finished", async () =
     onProgress: ({ check: name }) => name === rare && stop.abort(),
   });
   expect(found).toMatchObject({ score: 2, problems: ["the check was stopped before its end"] });
+  expect(stageResults(found).map(({ state }) => state)).toEqual(["passed", "stopped", "ahead"]);
+  expect(explainResult(found)).toContain(`– ${rare}  stopped`);
+  expect(explainResult(found)).not.toContain("✗");
 });
 
 test("a kept run is tried first by the quick check, and changes no grade", async () => {

@@ -1,6 +1,7 @@
 /** Below an exercise's editor, in view for as long as one works on it: Check, the points, and the next exercise. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
+import { progressText } from "../../../lib/grade/stages";
 import { exerciseOf } from "../../notebook/exercise";
 import { outline } from "../../notebook/outline";
 import type { OpenChapter } from "../state/chapter";
@@ -57,7 +58,7 @@ function Thorough({ grading, onCheck }: { grading: ExerciseGrading; onCheck: () 
   const phase = grading.phase.value;
   const stopper = phase.kind === "checking" ? phase.stopper : undefined;
   if (grading.state.value?.stage === undefined) return null;
-  const { share = 0, check = "" } = grading.progress.value ?? {};
+  const progress = grading.progress.value ?? { share: 0, check: "" };
   return (
     <>
       <button
@@ -70,8 +71,8 @@ function Thorough({ grading, onCheck }: { grading: ExerciseGrading; onCheck: () 
       </button>
       {stopper === undefined ? null : (
         <span class="check-progress">
-          <progress value={share} aria-label="Checking thoroughly" />
-          <span class="soft">{check}</span>
+          <progress value={progress.share} aria-label="Checking thoroughly" />
+          <span class="soft">{progressText(progress)}</span>
         </span>
       )}
     </>

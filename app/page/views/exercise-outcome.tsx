@@ -8,7 +8,8 @@ import {
   shortened,
   tellingFailures,
 } from "../../../lib/grade/feedback/explain";
-import { stageResults, standing, startedFromText } from "../../../lib/grade/stages";
+import { wasStopped } from "../../../lib/grade/processes/messages";
+import { isStopped, stageResults, standing, startedFromText } from "../../../lib/grade/stages";
 import { openingComment } from "../../course/task";
 import type { ExerciseResult, LastCheck } from "../client/course";
 import { when } from "../model/dates";
@@ -148,6 +149,7 @@ function CheckRow({
   ...place
 }: Place & { readonly check: Check; readonly result: ExerciseResult }): JSX.Element {
   const { name, passed, points, maxPoints, coverage, note } = check;
+  if (isStopped(check)) return <li class="check soft">{name} · stopped</li>;
   const open = tellingFailures(result.checks).includes(check) && !result.problems.includes(check.message);
   return (
     <li class={passed ? "check is-right" : "check is-wrong"}>
@@ -185,7 +187,7 @@ function Checks({ result, ...place }: Place & { readonly result: ExerciseResult 
     <ol class="stages" aria-label="Stages">
       {stageResults(result).map(({ number, title, state, checks, points, maxPoints }) => {
         const name = `Stage ${number}: ${title}`;
-        const facts = result.isQuick === true ? state : `${state} · ${points}/${maxPoints}`;
+        const facts = result.isQuick === true || state === "stopped" ? state : `${state} · ${points}/${maxPoints}`;
         return (
           <li key={number} class={`is-${state}`}>
             {state === "ahead" ? (
@@ -243,7 +245,13 @@ function Result({ result, ...place }: Place & { readonly result: ExerciseResult 
       <p class={passed ? "verdict is-right" : "verdict"}>
         <strong>{standing(result)}</strong>
         {" · "}
-        {stages !== undefined ? ofStages : passed ? "everything holds" : counted}
+        {problems.includes(wasStopped)
+          ? "stopped"
+          : stages !== undefined
+            ? ofStages
+            : passed
+              ? "everything holds"
+              : counted}
       </p>
       {startedFromText(result).map((line) => (
         <p key={line} class="soft">
@@ -251,7 +259,7 @@ function Result({ result, ...place }: Place & { readonly result: ExerciseResult 
         </p>
       ))}
       {problems.map((problem) => (
-        <p key={problem} class="bad">
+        <p key={problem} class={problem === wasStopped ? "soft" : "bad"}>
           {problem}
         </p>
       ))}
@@ -388,11 +396,15 @@ function Last({
   changed,
   ...place
 }: Place & { readonly last: LastCheck; readonly changed: boolean }): JSX.Element {
+  const { checks, problems, stages, isQuick } = last.result;
+  const hasFailure = problems.length === 0 && checks.some(({ passed, kind }) => !passed && kind !== "prediction");
+  const button = stages === undefined || isQuick === true ? "Check" : "Check thoroughly";
   return (
     <section aria-label="The last check">
       <p class="soft">
         Last checked on {when(last.at)}.{changed ? " Your answer has changed since." : ""}
       </p>
+      {hasFailure ? <p class="soft">Failing runs are not kept here. Press “{button}” to see them again.</p> : null}
       <Result result={last.result} {...place} />
     </section>
   );

@@ -114,7 +114,7 @@ function wantedChecks({ checks, stages }: Exercise, { only, verdictOf }: RunOpti
 
 /** Tells that a check begins. @returns what takes its progress */
 function progressOf(
-  { name }: Check,
+  { name, stage }: Check,
   at: number,
   count: number,
   options: RunOptions,
@@ -124,7 +124,7 @@ function progressOf(
     const hundredths = Math.floor((100 * (at + (total > 0 ? Math.min(1, done / total) : 0))) / count);
     if (hundredths <= told) return;
     told = hundredths;
-    options.onProgress?.({ share: hundredths / 100, check: name });
+    options.onProgress?.({ share: hundredths / 100, check: name, ...(stage === undefined ? {} : { stage }) });
   };
   tell(0, 1);
   return tell;

@@ -1,7 +1,7 @@
 /** A result in words, for a terminal and for whoever has no pictures. */
 import type { CheckResult, ExerciseResult, ShownRun } from "../result";
 import { counted } from "../../text/plural";
-import { stageResults, standing, startedFromText } from "../stages";
+import { isStopped, stageResults, standing, startedFromText } from "../stages";
 import { measureHistories, measureText } from "./measures";
 
 /** How words are set off; plain by default. */
@@ -56,7 +56,9 @@ function stageLines(result: ExerciseResult, emphasis: Emphasis): readonly string
     const head = `  Stage ${number}: ${title}`;
     if (state === "ahead") return [emphasis.quiet(`${head} · not checked yet`)];
     const told = checks.flatMap((check) => [
-      `  ${checkLine(check, emphasis, result.isQuick !== true)}`,
+      isStopped(check)
+        ? emphasis.quiet(`    – ${check.name}  stopped`)
+        : `  ${checkLine(check, emphasis, result.isQuick !== true)}`,
       ...(check.passed && check.note !== undefined ? [`      ${check.note}`] : []),
     ]);
     return [emphasis.strong(head), ...told];

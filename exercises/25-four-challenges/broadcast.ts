@@ -16,7 +16,7 @@
  *   messages per request. A value must reach all servers in a median of 1 s, and in 2 s at most.
  * Level 4: the same, with a par of 400 ms (median) and 600 ms (maximum).
  *
- * You may add fields, messages and timers. Instead of handlers, you may use `sequential` from "distlab".
+ * You may add fields, messages and timers. Instead of handlers, you may import and use `sequential`.
  */
 import type { ChallengeConfig, Protocol } from "distlab";
 

@@ -18,7 +18,7 @@
  * Level 4: ten servers, 100 ms apart, get 100 requests a second, half of them reads. Par is 0.7 messages between
  *   servers per request, 300 characters of JSON in the longest one, and no total that is more than 1 s out of date.
  *
- * You may add fields, messages and timers. Instead of handlers, you may use `sequential` from "distlab".
+ * You may add fields, messages and timers. Instead of handlers, you may import and use `sequential`.
  */
 import type { ChallengeConfig, Protocol } from "distlab";
 

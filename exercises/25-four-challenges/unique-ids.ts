@@ -12,7 +12,7 @@
  * Level 4: three servers hand out about 500 ids each, and each crashes twice. Par is 3 saves per 100 ids, with a
  *   largest id of at most 1.5 times the number of ids.
  *
- * You may add fields, messages and timers. Instead of handlers, you may use `sequential` from "distlab".
+ * You may add fields, messages and timers. Instead of handlers, you may import and use `sequential`.
  */
 import type { ChallengeConfig, Protocol } from "distlab";
 

@@ -76,14 +76,9 @@ export class Option<Given, Value = Given, IsNeeded extends boolean = true> {
   }
 }
 
-/** @throws OptionError that names the option, its value and what is allowed */
+/** @throws RangeError that names the option, its value and what is allowed. Programs compare its name, so it is no OptionError */
 export function refuse(name: string, value: unknown, allowed: string): never {
-  throw new OptionError(
-    name,
-    value,
-    allowed,
-    `${name} is ${Array.isArray(value) ? `[${value.join(", ")}]` : value}; it must be ${allowed}`,
-  );
+  throw new RangeError(`${name} is ${Array.isArray(value) ? `[${value.join(", ")}]` : value}; it must be ${allowed}`);
 }
 
 const given = <Value>(): Option<Value> =>

@@ -43,7 +43,8 @@ export function watchForGood(): void {
   const watch = (owner: object | undefined, name: string, what: string, advice: string): void => {
     watchFunction(owner, name, what, advice);
     const watched: unknown = owner && Reflect.get(owner, name);
-    if (typeof watched === "function") watchedForGood.add(watched as Callable);
+    if (typeof watched !== "function") return;
+    watchedForGood.add(Object.defineProperty(watched as Callable, "name", { value: name }));
   };
   watch(Math, "random", "Math.random()", chance);
   watch(Date, "now", "Date.now()", time);

@@ -20,7 +20,7 @@ const callsMaxDefault = 5_000_000;
  * @param callsMax how often its functions may be called in all. Default 5,000,000
  */
 export function directAnswer(implementation: object, callsMax: number = callsMaxDefault): JudgedAnswer {
-  return lent(guestAnswer(new Here({ ...uncounted, run: () => implementation }, callsMax)));
+  return lent(guestAnswer(new Here(uncounted(implementation), callsMax)));
 }
 
 /**
@@ -40,7 +40,16 @@ function lent(answer: JudgedAnswer): JudgedAnswer {
 const answering: { guest: Guest | undefined } = { guest: undefined };
 
 /** Cells were compiled by the kernel, so their steps are not counted: who loops for ever is stopped by an interrupt. */
-const uncounted: Omit<Program, "run"> = { grant: () => undefined, spend: () => undefined, left: () => 1 };
+function uncounted(implementation: object): Program {
+  // All that was granted is left: a whole system reckons from this what a node has spent.
+  let left = 1;
+  return {
+    run: () => implementation,
+    grant: (steps) => void (left = Math.max(1, steps)),
+    spend: () => undefined,
+    left: () => left,
+  };
+}
 
 class Here implements Place {
   private readonly codes: unknown[] = [];

@@ -51,7 +51,7 @@ function cellIn(text: string): string {
   return cell.join("\n");
 }
 
-const last = /3\. ann receives Reply id=0 result=1 from replica/;
+const last = /3\. bob receives Reply id=0 result=1 from replica/;
 
 describe("the cell that is printed", () => {
   test("for an answer in its file shows the same run, whole, with its diagram", async () => {

@@ -83,14 +83,14 @@ test("a figure stands beside its par and the earlier attempts", async () => {
 });
 
 test("the mutants runner judges the solution of each stage by the stages up to it", async () => {
-  const { root, write } = learner();
-  write(forgetful, `solutions/${id}.stage-2.ts`);
+  const { root, write, read } = learner();
+  write(read(`test/exercises/${id}.ts`), `solutions/${id}.stage-2.ts`);
   const { right, stub } = await examine(root, id);
   expect([stub, ...right].map(({ fault }) => fault?.slice(0, 13))).toEqual([
     undefined,
     undefined,
     undefined,
-    "scores 2 of 5",
+    "scores 0 of 5",
   ]);
 });
 

@@ -1,4 +1,4 @@
-/** The code beside a player, and a plain count to compare it with, which shares nothing with lib/lines. */
+/** The code beside a player, and a plain count to compare it with, which shares only the files' names with lib/lines. */
 import { readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, relative } from "node:path";
@@ -10,6 +10,7 @@ import type * as Library from "distlab";
 import { chaptersOfTheCourse, copyOfTheCourse, type CourseFolder } from "./course";
 import { scrollTo } from "./harness";
 import { buttonOf } from "./player-parts";
+import { protocolName } from "../../lib/lines/names";
 
 const library = join(import.meta.dirname, "../../lib");
 
@@ -28,6 +29,10 @@ export interface PlainCount {
   /** By the index of an event. */
   readonly ran: ReadonlyMap<number, readonly string[]>;
 }
+
+/** As the page calls a file. */
+const nameOf = (path: string): string =>
+  `${protocolName(relative(join(library, "protocols"), path).replaceAll("\\", "/"))}.ts`;
 
 function withNotes(name: string, text: string, counted: Set<string>): string {
   const tree = ts.createSourceFile(name, text, ts.ScriptTarget.ES2022, true);
@@ -64,7 +69,7 @@ export async function plainCount(
             path.endsWith("define.ts")
               ? undefined
               : {
-                  contents: withNotes(relative(join(library, "protocols"), path), readFileSync(path, "utf8"), counted),
+                  contents: withNotes(nameOf(path), readFileSync(path, "utf8"), counted),
                   loader: "ts",
                 },
           ),

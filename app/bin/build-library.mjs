@@ -36,7 +36,16 @@ async function buildForBrowsers() {
   const withoutNode = at("app/bin/without-node.mjs");
   rmSync(outdir, { recursive: true, force: true, maxRetries: 5 });
   await build({
-    entryPoints: { core: at("lib/core.ts"), protocols: at("lib/protocols/index.ts") },
+    entryPoints: {
+      core: at("lib/core.ts"),
+      protocols: at("lib/protocols/index.ts"),
+      // These only cut the core into parts, so that a bundler can leave out a whole part.
+      "parts/seeds": at("lib/seeds/index.ts"),
+      "parts/adversary": at("lib/adversary/index.ts"),
+      "parts/history": at("lib/verify/history/index.ts"),
+      "parts/space-time": at("lib/draw/space-time.ts"),
+      "parts/timeline": at("lib/draw/timeline.ts"),
+    },
     outdir,
     outExtension: { ".js": ".mjs" },
     absWorkingDir: root,

@@ -1,4 +1,5 @@
 /** The faults that the adversary can inject now. Each keeps to the limits, and does nothing where it is not allowed. */
+import { exp, log } from "../math";
 import type { Millis, NodeId } from "../protocol";
 import { crash, createRandom, cutLinks, holdLinks, pause } from "../sim";
 import type { LiveRun, Random } from "../sim";
@@ -26,7 +27,7 @@ export class Attacks {
 
   /** A time between two shares of the adversary's whole time. Short ones are as likely as long ones. */
   duration(least: number, most: number): Millis {
-    const share = least * Math.exp(this.random.next() * Math.log(most / least));
+    const share = least * exp(this.random.next() * log(most / least));
     return Math.ceil(share * this.limits.spanMs * 10) / 10;
   }
 

@@ -2,6 +2,7 @@
  * Swarm testing: faults and a network drawn from a seed, for those who want to look for trouble rather than plan it.
  * Mild seeds and rough ones alternate, because different mistakes show under different faults (Groce and others 2012).
  */
+import { exp } from "../math";
 import type { Millis, NodeId } from "../protocol";
 import { OptionError, optionNames, refuseUnknown } from "../options/errors";
 import { crash, createRandom, partition, pause } from "../sim";
@@ -85,7 +86,7 @@ function networkOf(random: Random, options: SwarmOptions): NetworkOptions {
   const chances = { loss: random.next() * loss, duplication: random.next() * duplication };
   if (typeof latencyMs !== "number") return { ...chances, latencyMs };
   const calm = random.next();
-  const mean = (): Millis => latencyMs * Math.exp(-7 * random.next() * calm);
+  const mean = (): Millis => latencyMs * exp(-7 * random.next() * calm);
   const links: { [link: string]: LinkOptions } = {};
   for (const from of nodes) {
     for (const to of nodes) {
@@ -100,8 +101,8 @@ function faultsOf(random: Random, options: SwarmOptions): readonly Fault[] {
   const { nodes, crashes = 0, partitions = 0, pauses = 0, untilMs = 1500 } = options;
   const window = (): Window => {
     // Early and late, short and long are as likely.
-    const atMs = Math.round(untilMs * Math.exp(-4 * random.next()));
-    return { atMs, untilMs: atMs + 1 + Math.round(untilMs * Math.exp(-7 * random.next())) };
+    const atMs = Math.round(untilMs * exp(-4 * random.next()));
+    return { atMs, untilMs: atMs + 1 + Math.round(untilMs * exp(-7 * random.next())) };
   };
   const faults: Fault[] = [];
   for (let left = howMany(random, crashes); left > 0; left--) {

@@ -1,4 +1,5 @@
 /** Faults within bounds: so many of each, as for `explore`, at moments that the seed draws. Early ones are as likely as late ones. */
+import { exp } from "../math";
 import type { Bound, FaultBounds } from "../options/fault-bounds";
 import type { Millis, NodeId } from "../protocol";
 import { crash, drop, duplicate } from "./faults";
@@ -74,7 +75,7 @@ function messageFaults(random: Random, bounds: FaultBounds, { nodes, clients }: 
 
 /** A time up to `mostMs`: a tenth of it is as likely to be passed as a hundredth. */
 function soon(random: Random, mostMs: Millis): Millis {
-  return mostMs * Math.exp(-7 * random.next());
+  return mostMs * exp(-7 * random.next());
 }
 
 /** What is left of a bound. */

@@ -1,4 +1,5 @@
 /** How long messages take: distributions as plain data, and how they are drawn. All in milliseconds. */
+import { exp, log, standardNormal } from "../math";
 import { checkList, checkPositive, checkTime, OptionError } from "../options/errors";
 import type { Random } from "./random";
 
@@ -115,7 +116,6 @@ export function sampler(of: Latency, random: Random): () => number {
   return samplerOf(distributionOf(of), random);
 }
 
-/** `Math.pow` differs between Node versions, so powers go through `exp` and `log`. */
 export function samplerOf(of: Distribution, random: Random): () => number {
   switch (of.kind) {
     case "fixed":
@@ -126,13 +126,13 @@ export function samplerOf(of: Distribution, random: Random): () => number {
       return () => minMs + random.next() * width;
     }
     case "exponential":
-      return () => of.minMs - Math.log(1 - random.next()) * of.meanMs;
+      return () => of.minMs - log(1 - random.next()) * of.meanMs;
     case "normal":
-      return () => Math.max(0, of.meanMs + of.stdDevMs * standardNormal(random));
+      return () => Math.max(0, of.meanMs + of.stdDevMs * standardNormal(random.next(), random.next()));
     case "logNormal":
-      return () => of.medianMs * Math.exp(of.sigma * standardNormal(random));
+      return () => of.medianMs * exp(of.sigma * standardNormal(random.next(), random.next()));
     case "pareto":
-      return () => of.minMs * Math.exp(-Math.log(1 - random.next()) / of.shape);
+      return () => of.minMs * exp(-log(1 - random.next()) / of.shape);
     case "empirical":
       return () => of.valuesMs[random.index(of.valuesMs.length)]!;
     case "mixture":
@@ -154,9 +154,4 @@ function mixtureSampler(
     }
     return samplers.at(-1)!();
   };
-}
-
-/** Box and Muller; the second of the pair is not kept, so that each draw takes as many numbers from the stream. */
-function standardNormal(random: Random): number {
-  return Math.sqrt(-2 * Math.log(1 - random.next())) * Math.cos(2 * Math.PI * random.next());
 }

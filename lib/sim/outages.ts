@@ -1,4 +1,5 @@
 /** One machine, one year: when it fails, and how long each repair takes. */
+import { log } from "../math";
 import { checkPositive, optionNames, refuseUnknown } from "../options/errors";
 import { createRandom } from "./random";
 
@@ -35,7 +36,7 @@ export function outagesInAYear(options: OutagesOptions): Outage[] {
   checkPositive("daysBetweenFailures", daysBetweenFailures);
   checkPositive("repairHours", repairHours);
   const random = createRandom(seed, "failures");
-  const draw = (average: number): number => -average * Math.log(1 - random.next());
+  const draw = (average: number): number => -average * log(1 - random.next());
   const outages: Outage[] = [];
   let day = draw(daysBetweenFailures);
   while (day < 365) {

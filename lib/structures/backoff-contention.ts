@@ -8,6 +8,7 @@
  * Source: Brooker, "Exponential backoff and jitter", AWS Architecture Blog, 2015, and the simulator published with it:
  * base 5 ms, cap 2000 ms, each way over the network |N(10, 2)| ms, the first retry counted as attempt 1.
  */
+import { standardNormal } from "../math";
 import { optionNames, refuseUnknown, checkCount } from "../options/errors";
 import { backoffMs } from "./flow";
 import type { Backoff } from "./flow";
@@ -63,7 +64,7 @@ export function simulateContention(options: ContentionOptions): ContentionResult
   refuseUnknown("", options, knownOptions);
   const { clients, backoff, random, baseMs = 5, capMs = 2000, networkMs = [10, 2], serverMs = 0 } = options;
   checkCount("clients", clients, 1);
-  const wayMs = (): number => Math.abs(networkMs[0] + networkMs[1] * drawNormal(random));
+  const wayMs = (): number => Math.abs(networkMs[0] + networkMs[1] * standardNormal(random(), random()));
   const waits = Array.from({ length: clients }, () => ({ attempt: 0, previousMs: baseMs }));
   const calls = createCalls();
   for (let client = 0; client < clients; client++) calls.push({ atMs: wayMs(), client, kind: "read", version: 0 });
@@ -119,9 +120,4 @@ function createCalls(): { push(call: Call): void; pop(): Call | undefined } {
       }
     },
   };
-}
-
-/** A standard normal variable, by Box and Muller. */
-function drawNormal(random: () => number): number {
-  return Math.sqrt(-2 * Math.log(1 - random())) * Math.cos(2 * Math.PI * random());
 }

@@ -7,6 +7,7 @@
  * Left out are entries without a duration (racks that lose packets, slow disks, bad memory), planned maintenance,
  * interruptions of half a minute, and disks, of which thousands fail: redundancy inside a machine hides them.
  */
+import { exp } from "../math";
 import { hoursAYear } from "./capacity";
 
 /** One thing that fails. */
@@ -49,5 +50,5 @@ export function wholeHoursAYear(failures: readonly FailureKind[]): number {
     if (perYear >= 0 && repairHours >= 0) return sum + (perYear * repairHours) / hoursAYear;
     throw new RangeError(`${name}: perYear is ${perYear}, repairHours ${repairHours}; both must be 0 or more`);
   }, 0);
-  return hoursAYear * Math.exp(-broken);
+  return hoursAYear * exp(-broken);
 }

@@ -9,6 +9,7 @@
  * Source: Bailis, Venkataraman, Franklin, Hellerstein and Stoica, "Probabilistically bounded staleness for practical
  * partial quorums", PVLDB 5(8), 2012, section 5 and the fits of table 3.
  */
+import { exp, log } from "../math";
 import { optionNames, refuseUnknown, checkWhole } from "../options/errors";
 /** A Pareto distribution with this chance, an exponential one otherwise: the shape of the paper's fits. */
 export interface PbsLeg {
@@ -107,6 +108,6 @@ function leastWait(options: PbsOptions, replicas: number, draw: (leg: PbsLeg) =>
 function drawLeg({ paretoChance, leastMs, alpha, rate }: PbsLeg, next: () => number): number {
   const isPareto = next() < paretoChance;
   // 1 - next() is never 0; the root is taken by logarithms, which every version of Node computes alike.
-  const logarithm = Math.log(1 - next());
-  return isPareto ? leastMs * Math.exp(-logarithm / alpha) : -logarithm / rate;
+  const logarithm = log(1 - next());
+  return isPareto ? leastMs * exp(-logarithm / alpha) : -logarithm / rate;
 }

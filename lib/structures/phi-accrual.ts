@@ -8,6 +8,7 @@
  * Source: Hayashibara, Défago, Yared and Katayama, "The phi accrual failure detector", SRDS 2004, section 4. Akka's
  * detector replaces the normal distribution's tail by a logistic approximation; both are here, named as such.
  */
+import { exp, log, log1p } from "../math";
 import { refuseUnknown, checkCount, OptionError } from "../options/errors";
 
 /** The last intervals between heartbeats, oldest first, and when the last heartbeat came (null before the first). */
@@ -64,7 +65,7 @@ export function phiLogistic(detector: PhiDetector, nowMs: number): number {
   if (y === undefined) return 0;
   const exponent = y * (1.5976 + 0.070566 * y * y);
   // The chance of a longer silence is 1 / (1 + e^exponent); its logarithm is taken without forming it.
-  return (exponent > 0 ? exponent + Math.log1p(Math.exp(-exponent)) : Math.log1p(Math.exp(exponent))) / Math.LN10;
+  return (exponent > 0 ? exponent + log1p(exp(-exponent)) : log1p(exp(exponent))) / Math.LN10;
 }
 
 /** How many standard deviations the present silence lies above the mean interval. */
@@ -79,8 +80,8 @@ function standardisedSilence(detector: PhiDetector, nowMs: number): number | und
 
 /** The natural logarithm of the chance that a standard normal variable exceeds `z`; right to 12 digits, however small. */
 export function logNormalTail(z: number): number {
-  const logDensity = -0.5 * z * z - 0.5 * Math.log(2 * Math.PI);
-  if (z < -3) return Math.log1p(-Math.exp(logNormalTail(-z)));
+  const logDensity = -0.5 * z * z - 0.5 * log(2 * Math.PI);
+  if (z < -3) return log1p(-exp(logNormalTail(-z)));
   if (z < 3) {
     // The distribution function's series about 0: 1/2 + density · (z + z³/3 + z⁵/15 + …).
     let term = z;
@@ -89,10 +90,10 @@ export function logNormalTail(z: number): number {
       term *= (z * z) / odd;
       sum += term;
     }
-    return Math.log(0.5 - Math.exp(logDensity) * sum);
+    return log(0.5 - exp(logDensity) * sum);
   }
   // Laplace's continued fraction: density / (z + 1/(z + 2/(z + 3/(z + …)))).
   let fraction = z;
   for (let level = 60; level >= 1; level--) fraction = z + level / fraction;
-  return logDensity - Math.log(fraction);
+  return logDensity - log(fraction);
 }

@@ -6,6 +6,7 @@
  * (rendezvous); Lamping and Veach, "A fast, minimal memory, consistent hash algorithm", 2014, figure 1 (jump);
  * Cidon et al., "Copysets: reducing the frequency of data loss in cloud storage", USENIX ATC 2013, section 3.
  */
+import { expm1, log1p } from "../math";
 import { optionNames, refuseUnknown, checkCount, OptionError } from "../options/errors";
 import { hash32, hash53 } from "./hash";
 
@@ -141,7 +142,7 @@ export function chanceOfDataLoss(options: {
   if (!(sets >= 0)) throw new OptionError("sets", sets, "0 or more");
   let dies = 1;
   for (let copy = 0; copy < replicas; copy++) dies *= Math.max(0, down - copy) / (nodes - copy);
-  return dies === 1 && sets > 0 ? 1 : -Math.expm1(sets * Math.log1p(-dies)) + 0;
+  return dies === 1 && sets > 0 ? 1 : -expm1(sets * log1p(-dies)) + 0;
 }
 
 /** Fisher and Yates. */

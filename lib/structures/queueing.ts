@@ -5,6 +5,7 @@
  * Sources: Kleinrock, "Queueing systems", volume 1, 1975, section 3.2 (M/M/1); Dean and Barroso, "The tail at scale",
  * CACM 56(2), 2013; Mitzenmacher, "The power of two choices in randomized load balancing", IEEE TPDS 12(10), 2001.
  */
+import { expm1, log1p } from "../math";
 import { optionNames, refuseUnknown, checkCount, OptionError } from "../options/errors";
 import type { LoadBalancer } from "./load-balancers";
 
@@ -50,7 +51,7 @@ export function chanceOfAny(chanceEach: number, calls: number): number {
   if (!(chanceEach >= 0 && chanceEach <= 1)) throw new OptionError("chanceEach", chanceEach, "from 0 to 1");
   checkCount("calls", calls, 0);
   // By logarithms: 1 − (1 − p)^n loses all its digits where p is small.
-  return -Math.expm1(calls * Math.log1p(-chanceEach)) + 0;
+  return -expm1(calls * log1p(-chanceEach)) + 0;
 }
 
 /** The servers, their load and who spreads it. */

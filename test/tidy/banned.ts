@@ -26,6 +26,12 @@ export const exceptions: readonly Exception[] = [
     why: "it watches them, to refuse a handler that uses them",
   },
   { path: "lib/grade/realm/clocks.ts", names: ["Math"], why: "keeps answers from the machine's chance" },
+  {
+    path: "lib/draw/",
+    names: ["Math.exp", "Math.log", "Math.log10", "Math.sin", "Math.cos", "Math.atan2"],
+    why: "positions in a drawing are rounded",
+  },
+  { path: "lib/structures/hmac.ts", names: ["Math.cbrt"], why: "it takes the first 32 bits of each root" },
   { path: "lib/sim/sweep.ts", names: ["performance"], why: "a line on a terminal says how long a sweep will take" },
   {
     path: "lib/verify/explore/explore.ts",
@@ -48,6 +54,9 @@ const members: Readonly<Record<string, string>> = {
   localeCompare: "depends on the machine's language: compare with <",
   hrtime: "depends on when it runs",
 };
+
+/** JavaScript leaves the last digit of these to the engine. */
+const inexact = /^(?:exp(?:m1)?|log(?:1p|2|10)?|a?(?:sin|cos|tan)h?|atan2|cbrt|hypot)$/;
 
 const mathMembers: Readonly<Record<string, string>> = {
   pow: "gives other digits on other versions of Node: multiply, or exp(log())",
@@ -110,6 +119,9 @@ function mathUse(node: ts.Identifier): Found | undefined {
     return { node, name: "Math", why: "write Math.name, so that one can see which" };
   }
   const member = access.name.text;
+  if (inexact.test(member)) {
+    return { node, name: `Math.${member}`, why: "gives another last digit in a browser: use lib/math.ts" };
+  }
   const why = Object.hasOwn(mathMembers, member) ? mathMembers[member] : undefined;
   return why === undefined ? undefined : { node, name: `Math.${member}`, why };
 }

@@ -3,18 +3,19 @@ import { posix } from "node:path";
 import { importsOf, problemAt } from "./source";
 import type { Problem, TextFile } from "./source";
 
-/** What every layer stands on: what a protocol is, plain data, one step of a node, options, and words. */
-const bottom = ["protocol", "model", "step", "options", "text"];
+/** What every layer stands on: what a protocol is, plain data, one step of a node, options, words and numbers. */
+const bottom = ["protocol", "model", "step", "options", "text", "math"];
 
 /** Each layer of lib/ and the layers below it that it may import; its own files always. */
 const layers: Readonly<Record<string, readonly string[]>> = {
   bundler: ["step"],
   text: [],
+  math: [],
   protocol: ["model"],
   model: ["protocol", "options"],
   options: ["protocol", "model"],
   step: ["protocol", "model"],
-  structures: ["model", "options"],
+  structures: ["model", "options", "math"],
   protocols: [...bottom, "structures"],
   sequential: bottom,
   experiments: [...bottom, "sequential", "trace", "sim", "verify", "draw"],

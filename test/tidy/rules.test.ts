@@ -118,6 +118,9 @@ describe("banned calls", () => {
   test.each([
     "Math.pow(2, 3)",
     "Math.random()",
+    "Math.exp(x)",
+    "Math.log1p(x)",
+    "Math.cos(x)",
     "const { pow } = Math;",
     'Math["random"]()',
     "x ** 0.5",
@@ -141,7 +144,7 @@ describe("banned calls", () => {
   });
 
   test.each([
-    "Math.floor(x) + Math.exp(y)",
+    "Math.floor(x) + Math.sqrt(y)",
     "2 ** 32",
     "const words = 'Math.random() and Date.now()'; // Math.pow",
     "type T = { Date: number; performance: string }; const t = { Date: 1 };",

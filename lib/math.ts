@@ -1,0 +1,130 @@
+/**
+ * The exponential function, the logarithm and a normal draw, with the same last digit everywhere.
+ *
+ * JavaScript leaves the last digit of `Math.exp`, `Math.log` and `Math.cos` to the engine, and browsers differ from
+ * Node. These use only +, −, × and ÷, which are the same everywhere. They follow the method and the coefficients of
+ * Sun's fdlibm, as Node 20 to 26 do, so the order of the operations matters: it decides the last digit.
+ */
+
+const bits = new DataView(new ArrayBuffer(8));
+
+/** The sign, the exponent and the first 20 bits of the fraction. */
+function highWord(x: number): number {
+  bits.setFloat64(0, x);
+  return bits.getInt32(0);
+}
+
+/** The number that has this high word, and zeros after it. */
+function ofHighWord(word: number): number {
+  bits.setInt32(0, word);
+  bits.setInt32(4, 0);
+  return bits.getFloat64(0);
+}
+
+/** For an exponent from −1022 to 1023. */
+const twoTo = (exponent: number): number => ofHighWord((exponent + 1023) << 20);
+
+/** ln 2 in two parts. The first ends in zeros, so that its multiples are exact. */
+const ln2High = 0.6931471803691238;
+const ln2Low = 1.9082149292705877e-10;
+
+/** e to the power of x. */
+export function exp(x: number): number {
+  if (x > 709.782712893384) return Infinity;
+  if (x < -745.1332191019411) return 0;
+  if (x === 1) return Math.E;
+  const size = highWord(Math.abs(x));
+  if (size < 0x3e30_0000) return 1 + x;
+  // x = doublings × ln 2 + rest, where the rest is at most half of ln 2.
+  const doublings = size <= 0x3fd6_2e42 ? 0 : Math.trunc(Math.LOG2E * x + Math.sign(x) / 2);
+  const high = x - doublings * ln2High;
+  const low = doublings * ln2Low;
+  const rest = high - low;
+  const z = rest * rest;
+  const tail = 6.613756321437934e-5 + z * (-1.6533902205465252e-6 + z * 4.1381367970572385e-8);
+  const ratio = rest - z * (0.16666666666666602 + z * (-0.0027777777777015593 + z * tail));
+  const ofRest = 1 - (low - (rest * ratio) / (2 - ratio) - high);
+  // In two halves, because the whole power of two may be out of range where the result is not.
+  const half = doublings >> 1;
+  return ofRest * twoTo(half) * twoTo(doublings - half);
+}
+
+/** The natural logarithm. */
+export function log(x: number): number {
+  if (!(x > 0 && x < Infinity)) return x === 0 ? -Infinity : x > 0 ? x : NaN;
+  // x = 2^doublings × (1 + f), where 1 + f lies between √½ and √2.
+  const raised = x < 2.2250738585072014e-308 ? 54 : 0;
+  const word = highWord(raised === 0 ? x : x * twoTo(raised));
+  const fraction = word & 0xf_ffff;
+  const halved = fraction >= 0x6_a09c ? 1 : 0;
+  bits.setInt32(0, fraction | ((1023 - halved) << 20));
+  const f = bits.getFloat64(0) - 1;
+  const doublings = (word >> 20) - 1023 + halved - raised;
+  const high = doublings * ln2High;
+  const low = doublings * ln2Low;
+  if (fraction === 0 || fraction >= 0xf_fffe) return high - (f * f * (0.5 - f * (1 / 3)) - low - f);
+  const s = f / (2 + f);
+  const z = s * s;
+  const w = z * z;
+  const even = w * (0.3999999999940942 + w * (0.22222198432149784 + w * 0.15313837699209373));
+  const odd = z * (0.6666666666666735 + w * (0.2857142874366239 + w * (0.1818357216161805 + w * 0.14798198605116586)));
+  if (fraction < 0x6_147a || fraction > 0x6_b851) return high - (s * (f - (odd + even)) - low - f);
+  const halfSquare = 0.5 * f * f;
+  return high - (halfSquare - (s * (halfSquare + (odd + even)) + low) - f);
+}
+
+/** ln(1 + x), also where x is so small that 1 + x is rounded. The quotient takes that rounding out again. */
+export function log1p(x: number): number {
+  const sum = 1 + x;
+  return sum === 1 || sum === Infinity ? x : log(sum) * (x / (sum - 1));
+}
+
+/** e to the power of x, minus 1, also where that is nearly 0. */
+export function expm1(x: number): number {
+  const power = exp(x);
+  if (power === 1) return x;
+  return Math.abs(x) > 1 ? power - 1 : (power - 1) * (x / log(power));
+}
+
+/** The sine of x + low, where x is at most π/4 from 0 and `low` is what was rounded off it. */
+function sineNearZero(x: number, low: number): number {
+  const z = x * x;
+  const cube = z * x;
+  const tail = 2.7557313707070068e-6 + z * (-2.5050760253406863e-8 + z * 1.58969099521155e-10);
+  const series = 0.00833333333332249 + z * (-0.0001984126982985795 + z * tail);
+  return x - (z * (0.5 * low - cube * series) - low + cube * 0.16666666666666632);
+}
+
+/** The cosine, as `sineNearZero`. */
+function cosineNearZero(x: number, low: number): number {
+  const z = x * x;
+  const tail = -2.7557314351390663e-7 + z * (2.087572321298175e-9 + z * -1.1359647557788195e-11);
+  const series = z * (0.0416666666666666 + z * (-0.001388888888887411 + z * (2.480158728947673e-5 + z * tail)));
+  // A part of x²/2 that can be taken from 1 without rounding.
+  const size = highWord(Math.abs(x));
+  const part = size < 0x3fd3_3333 ? 0 : size > 0x3fe9_0000 ? 0.28125 : ofHighWord(size - 0x20_0000);
+  return 1 - part - (0.5 * z - part - (z * series - x * low));
+}
+
+/** For an angle from 0 to 2π. */
+function cosine(angle: number): number {
+  if (highWord(angle) <= 0x3fe9_21fb) return cosineNearZero(angle, 0);
+  // The angle less some right angles. π/2 comes in parts, and in one part more where little is left of the angle.
+  const quarters = Math.trunc(angle * (2 / Math.PI) + 0.5);
+  const isClose = highWord(angle) === highWord((quarters * Math.PI) / 2);
+  const first = angle - quarters * 1.5707963267341256;
+  const left = isClose ? first - quarters * 6.077100506303966e-11 : first;
+  const last = quarters * (isClose ? 2.0222662487959506e-21 : 6.077100506506192e-11);
+  const rest = left - last;
+  const low = left - rest - last;
+  const value = quarters % 2 === 0 ? cosineNearZero(rest, low) : sineNearZero(rest, low);
+  return quarters === 1 || quarters === 2 ? -value : value;
+}
+
+/**
+ * A normally distributed number from two that lie in [0, 1), after Box and Muller. The second of their pair is not
+ * kept, so that each draw takes as many numbers from a stream.
+ */
+export function standardNormal(one: number, other: number): number {
+  return Math.sqrt(-2 * log(1 - one)) * cosine(2 * Math.PI * other);
+}

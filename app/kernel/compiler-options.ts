@@ -8,6 +8,7 @@ import { join, sep } from "node:path";
 import type ts from "@tslab/typescript-for-tslab";
 import { besideChapters, PolledFiles } from "./polled-files";
 import type { Emitted } from "./prepared";
+import { leanPrograms } from "./programs";
 import { spellOutShorthands } from "./shorthand";
 import type { CompilerParts, Overrides, TypeScript } from "./tslab";
 
@@ -115,7 +116,7 @@ export class CompilerOverrides implements Overrides {
   }
 
   createWatchCompilerHost(real: TypeScript, args: unknown[]): unknown {
-    const [rootFiles, options, system, ...rest] = args as [string[], ts.CompilerOptions, ts.System, ...never[]];
+    const [rootFiles, options, system, , ...rest] = args as [string[], ts.CompilerOptions, ts.System, ...never[]];
     this.#tame(system);
     // Cells are strict as the exercises are. `alwaysStrict` stays off, because it contradicts tslab's
     // `noImplicitUseStrict`; the kernel itself runs cells in strict mode.
@@ -125,7 +126,8 @@ export class CompilerOverrides implements Overrides {
     const folders = { rootDirs: [root, besideChapters(root).replaceAll("\\", "/")] };
     // Only Node's types are global: those of every other package below @types would only be read for nothing.
     const types = { types: ["node"], typeRoots: [this.parts.nodeTypesFolder] };
-    const host = real.createWatchCompilerHost(rootFiles, { ...strict, ...folders, ...types }, system, ...rest);
+    const all = { ...strict, ...folders, ...types };
+    const host = real.createWatchCompilerHost(rootFiles, all, system, leanPrograms(real), ...rest);
     spellOutShorthands(real, host);
     return host;
   }

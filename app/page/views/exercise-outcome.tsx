@@ -417,8 +417,8 @@ function useInView(element: { readonly current: HTMLElement | null }, phase: Exe
     if (element.current === null || !wanted) return;
     const { top } = element.current.getBoundingClientRect();
     if (top > 0 && top < innerHeight * 0.6) return;
-    const calm = matchMedia("(prefers-reduced-motion: reduce)").matches;
-    scrollBy({ top: top - innerHeight * 0.35, behavior: calm ? "instant" : "smooth" });
+    // A smooth scroll would end at the wrong place if cells above grow meanwhile.
+    scrollBy({ top: top - innerHeight * 0.35, behavior: "instant" });
   }, [phase]);
 }
 

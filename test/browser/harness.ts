@@ -142,7 +142,7 @@ export async function serve(course: CourseFolder, graded = false): Promise<Cours
 const browsers = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"];
 
 export async function launch(): Promise<Browser> {
-  return await chromium.launch({
+  const browser = await chromium.launch({
     executablePath: process.env["CHROMIUM"] ?? browsers.find((path) => existsSync(path)) ?? "chromium",
     args: [
       "--no-sandbox",
@@ -154,6 +154,24 @@ export async function launch(): Promise<Browser> {
       "--disable-sync",
     ],
   });
+  const rate = Number(process.env["DISTLAB_SLOWER"] ?? 1);
+  if (rate > 1) slowDown(browser, rate);
+  return browser;
+}
+
+/** Makes each page's processor so many times slower, to find tests and code that count on a fast one. */
+function slowDown(browser: Browser, rate: number): void {
+  const make = browser.newContext.bind(browser);
+  browser.newContext = async (options) => {
+    const context = await make(options);
+    const makePage = context.newPage.bind(context);
+    context.newPage = async () => {
+      const page = await makePage();
+      await (await context.newCDPSession(page)).send("Emulation.setCPUThrottlingRate", { rate });
+      return page;
+    };
+    return context;
+  };
 }
 
 /** A page that is logged in, and what went wrong in it. */

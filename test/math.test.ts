@@ -22,13 +22,13 @@ test.each([
   expect(wrong).toEqual([]);
 });
 
-const digest = (values) => createHash("sha256").update(values.join()).digest("hex").slice(0, 16);
+const digest = (values: readonly number[]) => createHash("sha256").update(values.join()).digest("hex").slice(0, 16);
 
 // The digests are those of Node 20's Math.exp, Math.log and Math.cos, with which earlier releases drew their times.
 test("a seed keeps its times, to the last digit", () => {
   expect({
     exp: digest(inputs.map((x) => exp(x))),
     log: digest(shares.map((x) => log(x))),
-    normal: digest(shares.map((x, at) => standardNormal(shares.at(at - 1), x))),
+    normal: digest(shares.map((x, at) => standardNormal(shares.at(at - 1)!, x))),
   }).toEqual({ exp: "7b15f0e1fd2238b4", log: "d6e9ad9fac8b412d", normal: "18636429fd35847e" });
 });

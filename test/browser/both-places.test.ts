@@ -31,7 +31,9 @@ test("a seed draws the same times in a tab as in Node, to the last digit", async
   const kernel = await openTab();
   try {
     const { outputs } = await kernel.execute(drawing);
-    expect(JSON.parse(outputs.flatMap(({ text }) => text).join(""))).toEqual(JSON.parse(inNode));
+    expect(JSON.parse(outputs.flatMap((output) => (output as { text: string }).text).join(""))).toEqual(
+      JSON.parse(inNode),
+    );
   } finally {
     await kernel.shutdown();
   }

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { chart } from "../../lib/draw/chart";
 import { player } from "../../lib/draw/player";
 import { spaceTime } from "../../lib/draw/space-time";
@@ -17,6 +17,7 @@ beforeAll(async () => {
   browser = await launch();
 });
 afterAll(async () => browser.close());
+afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
 
 /** A page with some markup in it, that may not load anything and may not complain. */
 async function pageOf(body: string, options: BrowserContextOptions = {}): Promise<{ page: Page; faults: string[] }> {

@@ -40,6 +40,8 @@ async function openExercise(context: BrowserContext): Promise<Page> {
   await page.addInitScript("if (self === top) localStorage.setItem('distlab:outcomes', 'shown')");
   await page.goto(`${server.address}#/05-two-generals`);
   await exerciseOn(page).waitFor();
+  // From then on nothing moves by itself.
+  await page.locator(".is-far").first().waitFor({ state: "detached" });
   return page;
 }
 

@@ -1,9 +1,9 @@
 /**
- * The exponential function, the logarithm and a normal draw, with the same last digit everywhere.
+ * The exponential function, the logarithm and normally distributed numbers, with the same last digit everywhere.
  *
  * JavaScript leaves the last digit of `Math.exp`, `Math.log` and `Math.cos` to the engine, and browsers differ from
- * Node. These use only +, −, × and ÷, which are the same everywhere. They follow the method and the coefficients of
- * Sun's fdlibm, as Node 20 to 26 do, so the order of the operations matters: it decides the last digit.
+ * Node. The functions here use only +, −, ×, ÷ and the square root, which are the same everywhere. They follow the
+ * methods and the coefficients of Sun's fdlibm, as Node 20 to 26 do. The order of the operations decides the last digit.
  */
 
 const bits = new DataView(new ArrayBuffer(8));
@@ -28,15 +28,17 @@ const twoTo = (exponent: number): number => ofHighWord((exponent + 1023) << 20);
 const ln2High = 0.6931471803691238;
 const ln2Low = 1.9082149292705877e-10;
 
+/** So that x = doublings × ln 2 + rest, where the rest is at most half of ln 2. */
+const doublingsIn = (x: number): number =>
+  highWord(Math.abs(x)) <= 0x3fd6_2e42 ? 0 : Math.trunc(Math.LOG2E * x + Math.sign(x) / 2);
+
 /** e to the power of x. */
 export function exp(x: number): number {
   if (x > 709.782712893384) return Infinity;
   if (x < -745.1332191019411) return 0;
   if (x === 1) return Math.E;
-  const size = highWord(Math.abs(x));
-  if (size < 0x3e30_0000) return 1 + x;
-  // x = doublings × ln 2 + rest, where the rest is at most half of ln 2.
-  const doublings = size <= 0x3fd6_2e42 ? 0 : Math.trunc(Math.LOG2E * x + Math.sign(x) / 2);
+  if (Math.abs(x) < 1 / 2 ** 28) return 1 + x;
+  const doublings = doublingsIn(x);
   const high = x - doublings * ln2High;
   const low = doublings * ln2Low;
   const rest = high - low;
@@ -44,7 +46,7 @@ export function exp(x: number): number {
   const tail = 6.613756321437934e-5 + z * (-1.6533902205465252e-6 + z * 4.1381367970572385e-8);
   const ratio = rest - z * (0.16666666666666602 + z * (-0.0027777777777015593 + z * tail));
   const ofRest = 1 - (low - (rest * ratio) / (2 - ratio) - high);
-  // In two halves, because the whole power of two may be out of range where the result is not.
+  // Multiply in two steps: 2^doublings may be out of range even if the result is not.
   const half = doublings >> 1;
   return ofRest * twoTo(half) * twoTo(doublings - half);
 }
@@ -73,20 +75,49 @@ export function log(x: number): number {
   return high - (halfSquare - (s * (halfSquare + (odd + even)) + low) - f);
 }
 
-/** ln(1 + x), also where x is so small that 1 + x is rounded. The quotient takes that rounding out again. */
+/** ln(1 + x), accurate also for very small x. */
 export function log1p(x: number): number {
+  if (!(x > -1 && x < 2 ** 53)) return log(1 + x);
+  if (Math.abs(x) < 1 / 2 ** 29) return x - x * x * 0.5;
+  // As in `log`. If 1 + x lies between √½ and √2, then f is x itself; otherwise 1 + x has a rounding error.
+  const isNearOne = x > 0 ? highWord(x) < 0x3fda_827a : highWord(-x) <= 0x3fd2_bec4;
   const sum = 1 + x;
-  return sum === 1 || sum === Infinity ? x : log(sum) * (x / (sum - 1));
+  const word = highWord(sum);
+  const fraction = word & 0xf_ffff;
+  const doublings = isNearOne ? 0 : (word >> 20) - 1023 + (fraction >= 0x6_a09e ? 1 : 0);
+  const f = isNearOne ? x : sum * twoTo(-doublings) - 1;
+  const error = sum >= 2 ? 1 - (sum - x) : x - (sum - 1);
+  const high = doublings * ln2High;
+  const low = doublings === 0 ? 0 : doublings * ln2Low + error / sum;
+  const halfSquare = 0.5 * f * f;
+  if (!isNearOne && (fraction === 0 || fraction > 0xf_fffc)) return high - (halfSquare * (1 - (2 / 3) * f) - low - f);
+  const s = f / (2 + f);
+  const z = s * s;
+  const tail = 0.22222198432149784 + z * (0.1818357216161805 + z * (0.15313837699209373 + z * 0.14798198605116586));
+  const series = z * (0.6666666666666735 + z * (0.3999999999940942 + z * (0.2857142874366239 + z * tail)));
+  return high - (halfSquare - (s * (halfSquare + series) + low) - f);
 }
 
-/** e to the power of x, minus 1, also where that is nearly 0. */
+/** e to the power of x, minus 1, accurate also for very small x. Only for x ≤ 0 does it have Node's last digit. */
 export function expm1(x: number): number {
-  const power = exp(x);
-  if (power === 1) return x;
-  return Math.abs(x) > 1 ? power - 1 : (power - 1) * (x / log(power));
+  if (Math.abs(x) < 1 / 2 ** 54) return x;
+  if (!(x > -40 && x < 1)) return exp(x) - 1;
+  const doublings = doublingsIn(x);
+  const high = x - doublings * ln2High;
+  const low = doublings * ln2Low;
+  const rest = high - low;
+  const z = rest * (0.5 * rest);
+  const tail = -7.93650757867488e-5 + z * (4.008217827329362e-6 + z * -2.0109921818362437e-7);
+  const series = 1 + z * (-0.03333333333333313 + z * (0.0015873015872548146 + z * tail));
+  const divisor = 3 - series * (0.5 * rest);
+  const ratio = z * ((series - divisor) / (6 - rest * divisor));
+  const error = high - rest - low;
+  const ofRest = rest - (rest * (ratio - error) - error - z);
+  if (doublings === 0) return ofRest;
+  return doublings === -1 ? 0.5 * ofRest - 0.5 : (1 + ofRest) * twoTo(doublings) - 1;
 }
 
-/** The sine of x + low, where x is at most π/4 from 0 and `low` is what was rounded off it. */
+/** The sine of x + low, where x is at most π/4 from 0 and `low` is the rounding error of x. */
 function sineNearZero(x: number, low: number): number {
   const z = x * x;
   const cube = z * x;
@@ -95,12 +126,12 @@ function sineNearZero(x: number, low: number): number {
   return x - (z * (0.5 * low - cube * series) - low + cube * 0.16666666666666632);
 }
 
-/** The cosine, as `sineNearZero`. */
+/** The cosine of x + low, with the same limits as `sineNearZero`. */
 function cosineNearZero(x: number, low: number): number {
   const z = x * x;
   const tail = -2.7557314351390663e-7 + z * (2.087572321298175e-9 + z * -1.1359647557788195e-11);
   const series = z * (0.0416666666666666 + z * (-0.001388888888887411 + z * (2.480158728947673e-5 + z * tail)));
-  // A part of x²/2 that can be taken from 1 without rounding.
+  // A part of x²/2 that can be subtracted from 1 without rounding.
   const size = highWord(Math.abs(x));
   const part = size < 0x3fd3_3333 ? 0 : size > 0x3fe9_0000 ? 0.28125 : ofHighWord(size - 0x20_0000);
   return 1 - part - (0.5 * z - part - (z * series - x * low));
@@ -109,7 +140,7 @@ function cosineNearZero(x: number, low: number): number {
 /** For an angle from 0 to 2π. */
 function cosine(angle: number): number {
   if (highWord(angle) <= 0x3fe9_21fb) return cosineNearZero(angle, 0);
-  // The angle less some right angles. π/2 comes in parts, and in one part more where little is left of the angle.
+  // Subtract a multiple of π/2, which is split into two parts for precision, or three if the angle is close to it.
   const quarters = Math.trunc(angle * (2 / Math.PI) + 0.5);
   const isClose = highWord(angle) === highWord((quarters * Math.PI) / 2);
   const first = angle - quarters * 1.5707963267341256;
@@ -122,8 +153,8 @@ function cosine(angle: number): number {
 }
 
 /**
- * A normally distributed number from two that lie in [0, 1), after Box and Muller. The second of their pair is not
- * kept, so that each draw takes as many numbers from a stream.
+ * Makes a normally distributed number from two uniform numbers in [0, 1) (Box–Muller). The method gives two results.
+ * Only one is used, so every draw takes exactly two random numbers.
  */
 export function standardNormal(one: number, other: number): number {
   return Math.sqrt(-2 * log(1 - one)) * cosine(2 * Math.PI * other);

@@ -15,7 +15,7 @@ test.each([
   ["log", log, Math.log],
   ["log1p", log1p, Math.log1p],
   ["expm1", expm1, Math.expm1],
-])("%s differs from the engine's in the last digit at most", (_name, own, engines) => {
+])("%s agrees with the engine's to 15 digits", (_name, own, engines) => {
   const wrong = [...edges, ...inputs].filter(
     (x) => !Object.is(own(x), engines(x)) && !(Math.abs(own(x) / engines(x) - 1) < 1e-15),
   );
@@ -24,11 +24,19 @@ test.each([
 
 const digest = (values: readonly number[]) => createHash("sha256").update(values.join()).digest("hex").slice(0, 16);
 
-// The digests are those of Node 20's Math.exp, Math.log and Math.cos, with which earlier releases drew their times.
+// The digests are those of Node 20's own functions, with which earlier releases drew their times.
 test("a seed keeps its times, to the last digit", () => {
   expect({
     exp: digest(inputs.map((x) => exp(x))),
     log: digest(shares.map((x) => log(x))),
+    log1p: digest(inputs.map((x) => log1p(x))),
+    expm1: digest(inputs.map((x) => expm1(-Math.abs(x)))),
     normal: digest(shares.map((x, at) => standardNormal(shares.at(at - 1)!, x))),
-  }).toEqual({ exp: "7b15f0e1fd2238b4", log: "d6e9ad9fac8b412d", normal: "18636429fd35847e" });
+  }).toEqual({
+    exp: "7b15f0e1fd2238b4",
+    log: "d6e9ad9fac8b412d",
+    log1p: "c7464c6ac779a892",
+    expm1: "ae39e8d7e736c658",
+    normal: "18636429fd35847e",
+  });
 });

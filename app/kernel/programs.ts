@@ -1,6 +1,6 @@
 /**
- * The programs that tslab compiles: two for each cell, of some 500 files. TypeScript's usual builder works out which
- * file depends on which for each of them, to compile only what has changed; tslab says itself what to compile.
+ * tslab makes two programs for each cell, each with about 500 files. For every program, TypeScript's usual builder
+ * finds all dependencies between files. tslab does not need that: it names the files to compile.
  */
 import type ts from "@tslab/typescript-for-tslab";
 import type { TypeScript } from "./tslab";
@@ -10,12 +10,12 @@ interface Binder {
   bindSourceFile(file: ts.SourceFile, options: ts.CompilerOptions): void;
 }
 
-/** A host that watches files forgets those that a new program has no use for. The compiler does not declare this either. */
+/** A watching host forgets the files that a new program does not use. This method is not declared either. */
 interface Forgetful {
   onReleaseOldSourceFile(file: ts.SourceFile, ...rest: unknown[]): void;
 }
 
-/** One cell that does not need the library's types must not make the next one read them all again. */
+/** Keeps the library's types when a cell does not use them, so that the next cell need not read them again. */
 function keepLibrary(host: Forgetful): void {
   const release = host.onReleaseOldSourceFile.bind(host);
   host.onReleaseOldSourceFile = (file, ...rest) => {
@@ -29,13 +29,13 @@ export function leanPrograms(typescript: TypeScript): ts.CreateProgram<ts.Builde
     if (earlier === undefined) keepLibrary(host as unknown as Forgetful);
     const builder = typescript.createAbstractBuilder(rootNames, options, host, earlier, ...rest);
     const program = builder.getProgram();
-    // tslab reads a file's names. A type checker would find them too, but takes much longer to make.
+    // tslab reads the names that a file declares, and binding finds them. A type checker also binds, but takes longer.
     builder.getSourceFile = (name) => {
       const file = program.getSourceFile(name);
       if (file !== undefined) (typescript as unknown as Binder).bindSourceFile(file, program.getCompilerOptions());
       return file;
     };
-    // tslab only wants those with code, and mostly the cell is the only one.
+    // tslab needs only the dependencies that contain code. Usually that is only the cell.
     builder.getAllDependencies = (file) =>
       program.getSourceFiles().every((other) => other === file || other.isDeclarationFile)
         ? [file.fileName]

@@ -107,7 +107,7 @@ function leastWait(options: PbsOptions, replicas: number, draw: (leg: PbsLeg) =>
 
 function drawLeg({ paretoChance, leastMs, alpha, rate }: PbsLeg, next: () => number): number {
   const isPareto = next() < paretoChance;
-  // 1 - next() is never 0; the root is taken by logarithms, which every version of Node computes alike.
+  // 1 - next() is never 0; the root is taken by logarithms, which lib/math.ts computes alike everywhere.
   const logarithm = log(1 - next());
   return isPareto ? leastMs * exp(-logarithm / alpha) : -logarithm / rate;
 }

@@ -142,7 +142,7 @@ export function chanceOfDataLoss(options: {
   if (!(sets >= 0)) throw new OptionError("sets", sets, "0 or more");
   let dies = 1;
   for (let copy = 0; copy < replicas; copy++) dies *= Math.max(0, down - copy) / (nodes - copy);
-  return dies === 1 && sets > 0 ? 1 : -expm1(sets * log1p(-dies)) + 0;
+  return sets === 0 || dies === 0 ? 0 : -expm1(sets * log1p(-dies));
 }
 
 /** Fisher and Yates. */

@@ -51,7 +51,7 @@ export function chanceOfAny(chanceEach: number, calls: number): number {
   if (!(chanceEach >= 0 && chanceEach <= 1)) throw new OptionError("chanceEach", chanceEach, "from 0 to 1");
   checkCount("calls", calls, 0);
   // By logarithms: 1 − (1 − p)^n loses all its digits where p is small.
-  return -expm1(calls * log1p(-chanceEach)) + 0;
+  return calls === 0 ? 0 : -expm1(calls * log1p(-chanceEach)) + 0;
 }
 
 /** The servers, their load and who spreads it. */

@@ -1,4 +1,4 @@
-/** Seeds and some answers to exercises get the same in a browser's tab as in the terminal; test/full has many more. */
+/** Seeds and some answers to exercises give the same results in a browser's tab as in the terminal; test/full has many more. */
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { answersOf, inTab, inTerminal, openTab, root } from "./both-places";

@@ -159,7 +159,7 @@ export async function launch(): Promise<Browser> {
   return browser;
 }
 
-/** Makes each page's processor so many times slower, to find tests and code that count on a fast one. */
+/** Slows each page down by this factor, to find tests and code that depend on a fast processor. */
 function slowDown(browser: Browser, rate: number): void {
   const make = browser.newContext.bind(browser);
   browser.newContext = async (options) => {

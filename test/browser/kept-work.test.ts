@@ -40,7 +40,7 @@ async function openExercise(context: BrowserContext): Promise<Page> {
   await page.addInitScript("if (self === top) localStorage.setItem('distlab:outcomes', 'shown')");
   await page.goto(`${server.address}#/05-two-generals`);
   await exerciseOn(page).waitFor();
-  // From then on nothing moves by itself.
+  // Wait until all cells are laid out, so that nothing moves later.
   await page.locator(".is-far").first().waitFor({ state: "detached" });
   return page;
 }

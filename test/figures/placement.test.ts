@@ -1,6 +1,6 @@
 /** Published figures of placement: how uneven a ring is, and how likely copysets lose data. */
 import { describe, expect, test } from "vitest";
-import { chanceOfDataLoss, createHashRing, nodeNames, ringShares, ringStandardError } from "distlab";
+import { chanceOfAny, chanceOfDataLoss, createHashRing, nodeNames, ringShares, ringStandardError } from "distlab";
 
 describe("Lamping and Veach 2014, section 5: standard error of a ring's load, 1000 nodes", () => {
   test.each([
@@ -49,4 +49,10 @@ describe("Cidon et al. 2013: 5,000 nodes, R = 3, 1% of them down", () => {
     expect(chanceOfDataLoss({ ...failure, down: 0, sets: 1e9 })).toBe(0);
     expect(chanceOfDataLoss({ nodes: 3, replicas: 3, down: 3, sets: 1 })).toBe(1);
   });
+});
+
+test("nothing fails if nothing is tried, even where each try would fail", () => {
+  expect(chanceOfAny(1, 0)).toBe(0);
+  expect(chanceOfDataLoss({ nodes: 3, replicas: 3, down: 3, sets: 0 })).toBe(0);
+  expect(chanceOfDataLoss({ nodes: 3, replicas: 3, down: 3, sets: 1 })).toBe(1);
 });

@@ -120,7 +120,7 @@ function mathUse(node: ts.Identifier): Found | undefined {
   }
   const member = access.name.text;
   if (inexact.test(member)) {
-    return { node, name: `Math.${member}`, why: "gives another last digit in a browser: use lib/math.ts" };
+    return { node, name: `Math.${member}`, why: "gives a different last digit in a browser: use lib/math.ts" };
   }
   const why = Object.hasOwn(mathMembers, member) ? mathMembers[member] : undefined;
   return why === undefined ? undefined : { node, name: `Math.${member}`, why };

@@ -84,6 +84,21 @@ describe("the connection drops", () => {
   });
 });
 
+test.each(["05-two-generals", "06-failure-detection"])("%s keeps the room that its player will take", async (id) => {
+  const held: Route[] = [];
+  await page.route(/\/parts\/page-player-\w+\.js/, (route) => void held.push(route));
+  await page.goto(`${server.address}${id}.html`, { waitUntil: "domcontentloaded" });
+  await isLive();
+  const player = page.locator(".player-output").first();
+  await player.scrollIntoViewIfNeeded();
+  await poll(() => held.length).toBe(1);
+  const height = async (): Promise<number> => (await player.boundingBox())!.height;
+  const kept = await height();
+  await held[0]!.continue();
+  await player.locator(".dlp").waitFor();
+  await poll(async () => Math.abs((await height()) - kept)).toBeLessThan(4);
+});
+
 const stops = (route: Route): Promise<void> => route.abort("blockedbyclient");
 
 describe("an extension stops a part of the page", () => {

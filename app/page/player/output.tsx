@@ -26,9 +26,10 @@ const loadCode = (): Promise<typeof import("../lines/beside")> => import("../lin
 const loadCodeAhead = (): void => void loadCode().catch(() => undefined);
 const CodeBeside = later(async () => (await loadCode()).CodeBeside);
 
+const opensWithMachines = (model: unknown): boolean => isObject(model) && model["picture"] === "machines";
+
 /** How high a run's diagram is, in pixels. */
 function heightOf(model: unknown): number {
-  if (isObject(model) && model["picture"] === "machines") return 260;
   const { bottom } = isObject(model) && isObject(model["layout"]) ? model["layout"] : {};
   return typeof bottom === "number" ? bottom + 14 : 400;
 }
@@ -292,7 +293,11 @@ export function PlayerOutput({ value, run, lines, actions, children }: Propertie
         {code.beside(player)}
       </div>
       {shown === "waiting" ? (
-        <div class="player-room" style={{ "--tall": `${heightOf(value)}px` }}>
+        <div
+          class="player-room"
+          data-machines={opensWithMachines(value) || undefined}
+          style={{ "--tall": `${heightOf(value)}px` }}
+        >
           {children}
         </div>
       ) : null}

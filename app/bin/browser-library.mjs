@@ -1,5 +1,5 @@
-// The library for a browser's tab, in two scripts: what most cells use, and what is sent when a cell first uses it. The
-// files stay as they were compiled, one function each: a bundler would write their functions anew.
+// The library for a browser's tab: what most cells use, and parts that are sent when a cell first names them. The files
+// stay as they were compiled, one function each: a bundler would write their functions anew.
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, relative } from "node:path";
@@ -19,7 +19,7 @@ const hasSource = (name) => [".ts", "/index.ts"].some((end) => existsSync(join(r
 
 /** Their exports come later, and so does everything that only these need. */
 const isLater = (name) =>
-  /^(?:aliases|experiments|grade|labs|real|seeds|verify|what-if)\//.test(name) && name !== "grade/predict.js";
+  /^(?:aliases|experiments|grade|labs|protocols|real|seeds|verify|what-if)\//.test(name) && name !== "grade/predict.js";
 
 /** Cells print functions of these, so they keep their lines. */
 const isPrinted = (name) => /^(?:protocols|structures)\//.test(name);
@@ -69,15 +69,21 @@ async function compact(name, text) {
     : (await transform(bare, { minifyWhitespace: true, minifySyntax: true, target: "es2022" })).code;
 }
 
-async function scriptOf(variable, texts, names, more = "") {
+async function scriptOf(variable, texts, names) {
   const files = [...names].map(async (name) => {
     const text = await compact(name, texts.get(name));
     return `${JSON.stringify(`${place}/${name}`)}: function (exports, require, module, __filename, __dirname) {${text}\n}`;
   });
-  return `const ${variable} = {${(await Promise.all(files)).join(",\n")}};\n${more}`;
+  return `const ${variable} = {${(await Promise.all(files)).join(",\n")}};\n`;
 }
 
-/** @returns the two scripts */
+/** The protocols of one folder are a part of their own. The part "library" has all that comes later, those too. */
+function partOf(file = "") {
+  const subject = /^protocols\/([\w-]+)\//.exec(file)?.[1];
+  return subject === undefined ? "library" : `protocols-${subject}`;
+}
+
+/** @returns the first script, and each part's name, exports and script */
 export async function libraryScripts() {
   const names = readdirSync(library, { recursive: true })
     .map(String)
@@ -93,18 +99,13 @@ export async function libraryScripts() {
   );
   texts.set("index.js", lazyIndex(exports));
   first.add("index.js");
-  const laterExports = exports.filter(({ file }) => !first.has(file)).map(({ name }) => name);
-  return {
-    first: await scriptOf(
-      "distlabLibrary",
-      texts,
-      first,
-      `const distlabLaterExports = ${JSON.stringify(laterExports)};\n`,
-    ),
-    later: await scriptOf(
-      "distlabLaterFiles",
-      texts,
-      [...texts.keys()].filter((name) => !first.has(name)),
-    ),
-  };
+  const later = exports.filter(({ file }) => !first.has(file));
+  const parts = [...new Set(later.map(({ file }) => partOf(file)))].map(async (part) => {
+    const own = later.filter(({ file }) => partOf(file) === part);
+    const ownFiles = own.map(({ file }) => file);
+    const needed = part === "library" ? texts.keys() : withNeeds(texts, ownFiles);
+    const files = [...needed].filter((name) => !first.has(name));
+    return { part, names: own.map(({ name }) => name), script: await scriptOf("distlabLaterFiles", texts, files) };
+  });
+  return { first: await scriptOf("distlabLibrary", texts, first), parts: await Promise.all(parts) };
 }

@@ -227,7 +227,9 @@ async function buildBrowserKernel() {
   await writeExercises();
   writeSolutions();
   const library = await libraryScripts();
-  writeFileSync(join(output, "library.js"), library.later);
+  for (const { part: name, script } of library.parts) writeFileSync(join(output, `${name}.js`), script);
+  const exportsByPart = Object.fromEntries(library.parts.map(({ part: name, names }) => [name, names]));
+  writeFileSync(join(output, "library-parts.json"), JSON.stringify(exportsByPart));
   const results = await Promise.all([
     worker("cells", "cells-worker.ts", {
       define: { PLAYER_VIEW: JSON.stringify(playerView()) },

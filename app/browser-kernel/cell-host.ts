@@ -48,8 +48,7 @@ export class CellHost {
     scope.addEventListener("unhandledrejection", (event) => this.#uncaught(event.reason, "rejection", event));
   }
 
-  /** @param obstacle why the cell cannot run, as an error that it shows */
-  run({ run, code, executionCount, cell: prepared, silent, controls }: RunMessage, obstacle?: unknown): void {
+  run({ run, code, executionCount, cell: prepared, silent, controls }: RunMessage): void {
     const publish = (_: Header, type: string, content: object): void =>
       this.#tell({ kind: "said", run, type, content: JSON.stringify(content) });
     const print = (parent: Header, name: string, text: string): void => publish(parent, "stream", { name, text });
@@ -67,8 +66,7 @@ export class CellHost {
     };
     this.#running = { cell, settle };
     runAs(cell, () => {
-      const progress =
-        obstacle === undefined ? this.#runner.run(code, executionCount, prepared) : this.#runner.failed(obstacle);
+      const progress = this.#runner.run(code, executionCount, prepared);
       if (progress.kind !== "waiting") return settle(() => progress);
       progress.promise.then(
         () => settle(progress.succeed),

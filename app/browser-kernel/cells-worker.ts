@@ -5,8 +5,8 @@ import { CellHost } from "./cell-host";
 import { evaluate } from "./evaluate";
 import { prepareGlobals } from "./globals";
 import { addExercises, judge, writeAnswer } from "./grade";
-import { addLaterFiles, completeLibrary, loadLibrary, needsLaterFiles, provideLibrary } from "./library";
-import type { AskMessage, FromCells, PartMessage, PublishedExercises, RunMessage, ToCells } from "./messages";
+import { addLibraryPart, loadLibrary, provideLibrary } from "./library";
+import type { AskMessage, FromCells, PartMessage, PublishedExercises, ToCells } from "./messages";
 import { provideNode } from "./node/provided";
 import { provide } from "./node/require";
 import { takeReply } from "./page";
@@ -19,10 +19,10 @@ function refusePostgres(): never {
   throw Object.assign(new Error(words), { code: "NO_WEBASSEMBLY" });
 }
 
-/** What is sent only when a cell needs it: charts as pictures, PostgreSQL, and the exercises. */
+/** What is sent only when a cell needs it: charts as pictures, PostgreSQL, the exercises, and most of the library. */
 function addPart({ name, script, files }: PartMessage): void {
-  if (name === "library") return addLaterFiles(script);
   if (name === "exercises") return addExercises(JSON.parse(script) as PublishedExercises);
+  if (name !== "pglite" && name !== "vega") return addLibraryPart(name, script);
   if (name === "pglite" && !hasWebAssembly()) return provide("@electric-sql/pglite", refusePostgres);
   const part = evaluate(`${script};part`, `${name}.js`);
   if (name === "vega") {
@@ -41,10 +41,10 @@ provide("seedrandom", () => seedrandom);
 provideLibrary();
 const host = new CellHost(tell);
 
-async function answered({ number, target, question }: AskMessage): Promise<FromCells> {
+function answered({ number, target, question }: AskMessage): FromCells {
   let answer: unknown = null;
   try {
-    await loadLibrary();
+    loadLibrary();
     answer = answerTo(target, question) ?? null;
   } catch {
     // Whoever asks is told as if nobody knew.
@@ -52,23 +52,15 @@ async function answered({ number, target, question }: AskMessage): Promise<FromC
   return { kind: "answered", number, answer };
 }
 
-function run(message: RunMessage): void {
-  if (!needsLaterFiles(message)) return host.run(message);
-  completeLibrary().then(
-    () => host.run(message),
-    (error: unknown) => host.run(message, error),
-  );
-}
-
 hear((data) => {
   const message = data as ToCells;
   switch (message.kind) {
     case "run":
-      return run(message);
+      return host.run(message);
     case "part":
       return addPart(message);
     case "ask":
-      return void answered(message).then(tell);
+      return tell(answered(message));
     case "file":
       return writeAnswer(message.path, message.content);
     case "judge":

@@ -6,8 +6,11 @@ import type { Found, JudgeLimits, Task, Told } from "../../lib/grade/processes/m
 import type { Draft } from "../kernel/asked";
 import type { PreparedCell } from "../kernel/prepared";
 
+/** Files of the library that come later: all of them, or the protocols of one subject. */
+export type LibraryPart = "library" | `protocols-${string}`;
+
 /** A part that is large and rarely needed, and therefore sent when a cell asks for it. */
-export type PartName = "library" | "vega" | "pglite" | "exercises";
+export type PartName = LibraryPart | "vega" | "pglite" | "exercises";
 
 /** A run of a cell. */
 export interface RunMessage {
@@ -64,14 +67,13 @@ export type ToCells =
   /** The page could not do what it was asked for. */
   | { readonly kind: "reply"; readonly number: number; readonly failure: string };
 
-/** What only the page can do: it has the compiler, starts workers and loads files. */
+/** What only the page can do: it has the compiler, and starts workers. */
 export type PageRequest =
   | { readonly compile: BundleOptions }
   | { readonly types: TypedFile }
-  | { readonly judge: Task; readonly limits: JudgeLimits }
-  | { readonly part: PartName };
+  | { readonly judge: Task; readonly limits: JudgeLimits };
 
-export type PageReply = Bundled | readonly TypeFault[] | Found | null;
+export type PageReply = Bundled | readonly TypeFault[] | Found;
 
 export type FromCells =
   /** A message as Jupyter's kernels publish it; the content is JSON. */

@@ -68,7 +68,10 @@ export async function oneFile({ source, chapter, opens = "", notebook }: OneFile
   const findables = JSON.parse(await source.text("findables.json")) as SiteFindables;
   const exercises = Object.entries(JSON.parse(await source.text("exercises.json")) as object);
   const own = exercises.filter(([id]) => id.startsWith(`${chapter}/`));
+  // The file has the whole library, so it needs no smaller parts of it.
+  const later = Object.values(JSON.parse(await source.text("library-parts.json")) as object).flat();
   const made = new Map([
+    ["library-parts.json", JSON.stringify({ library: later })],
     ["exercises.json", JSON.stringify(Object.fromEntries(own))],
     ["course.json", JSON.stringify(course)],
     ["findables.json", JSON.stringify(findables.filter((one) => one.chapter === chapter))],

@@ -33,7 +33,7 @@ function untouched(
 /** What a chapter needs for its first result: the page loads all at once, not each part when it comes to it. */
 function firstLinks(path: string, files: SiteList["files"]): string {
   const own = path.replace(/\.ipynb$/, "");
-  const wanted = ["list.json", "course.json", path, `${own}.cells.json`, "cells.js"];
+  const wanted = ["list.json", "course.json", path, `${own}.cells.json`, "cells.js", "library-parts.json"];
   return wanted.map((name) => `<link rel="preload" href="${files[name]!}" as="fetch" crossorigin />`).join("\n      ");
 }
 

@@ -4,6 +4,7 @@ import type { ChapterKernel } from "./kernel";
 import { theServer } from "./settings";
 import { chapterCompiler } from "./site/compiler";
 import { compiledCells, isSite, siteFiles } from "./site/site";
+import { whenIdleAfterRun } from "../near";
 import { early } from "../state/early-events";
 import { TabKernel } from "./tab-kernel";
 import { type KernelFiles } from "./worker";
@@ -33,6 +34,8 @@ function tabKernel(path: string): TabKernel {
   const answers = async () => (await import("./site/readers-work")).answerFiles();
   newest = new TabKernel(siteFiles, { published: compiledCells(path), answers, compiler: chapterCompiler });
   for (const event of early) expectEdits(event);
+  // Whoever has run a cell may soon edit one. The compiler must not hold up what that run still has to load.
+  whenIdleAfterRun(() => newest?.expectEdits());
   return newest;
 }
 

@@ -12,22 +12,21 @@ import type { PublishedCells, RecordedOutput } from "../../site/contents";
 import { TabCompiler } from "./compiler";
 import type { ChapterKernel, Completions, Given, KernelState, Message, RunOutcome, Said } from "./kernel";
 import { checkParts } from "./grader";
+import { partsNamedIn, type LibraryParts } from "./library-parts";
 import { startWorker, type KernelFiles, type RunningWorker } from "./worker";
 
 /** Words by which a cell asks for the reader's answers, and the call that also needs the solutions. */
 const [usesAnswers, usesSolutions] = [/\b(?:capstone|check|replay)\b/, /\bcapstone\s*\(/];
 
-/** Large parts of the library, the word by which a cell asks for one, and the files that belong to it. */
-const parts: { readonly [Name in PartName]: { readonly word?: RegExp; readonly files: readonly string[] } } = {
-  // The worker itself asks for it.
-  library: { files: [] },
-  exercises: { word: /\b(?:capstone|check|grading|hint|replay)\b/, files: [] },
-  vega: { word: /\bchart\b/, files: [] },
-  pglite: { word: /\bopenPostgres\b|electric-sql\/pglite/, files: ["pglite.wasm", "initdb.wasm", "pglite.data"] },
-};
+/** Large parts beside the library, and the word by which a cell asks for each. */
+const parts: readonly (readonly [name: PartName, word: RegExp])[] = [
+  ["exercises", /\b(?:capstone|check|grading|hint|replay)\b/],
+  ["vega", /\bchart\b/],
+  ["pglite", /\bopenPostgres\b|electric-sql\/pglite/],
+];
+const postgresFiles = ["pglite.wasm", "initdb.wasm", "pglite.data"];
 /** What a cell only imports is sent when a cell uses it, by the same name. */
 const plainImport = /\bimport\s*\{(?:(?!\bas\b)[^}])*\}\s*from\s*["']distlab["']/g;
-const partNames = Object.keys(parts) as PartName[];
 
 /** Texts by their paths in the course. */
 interface Files {
@@ -145,20 +144,18 @@ export class TabKernel implements ChapterKernel {
     const { number } = request;
     let message: ToCells;
     try {
-      message = { kind: "reply", number, reply: await this.#replyTo(request, worker) };
+      message = { kind: "reply", number, reply: await this.#replyTo(request) };
     } catch (error) {
       message = { kind: "reply", number, failure: error instanceof Error ? error.message : String(error) };
     }
     worker?.send(message);
   }
 
-  async #replyTo(request: PageRequest, worker: RunningWorker | null): Promise<PageReply> {
+  async #replyTo(request: PageRequest): Promise<PageReply> {
     const grader = checkParts(this.#files, this.#compiler);
     if ("compile" in request) return grader.compile(request.compile);
     if ("types" in request) return grader.typeFaults(request.types);
-    if ("judge" in request) return grader.judge(request.judge, request.limits, courseRoot);
-    if (worker !== null) await this.#sendPart(worker, request.part);
-    return null;
+    return grader.judge(request.judge, request.limits, courseRoot);
   }
 
   #fail(why: string): void {
@@ -191,8 +188,6 @@ export class TabKernel implements ChapterKernel {
     const executionCount = given.repeats ?? this.#executionCount;
     const wanted = { code, executionCount, silent: false, controls: given.controls };
     const outcome = await this.#queue(wanted, onMessage, given.repeats !== null, cellId);
-    // Whoever has run a cell may soon edit one.
-    this.expectEdits();
     return { outcome, executionCount };
   }
 
@@ -251,7 +246,9 @@ export class TabKernel implements ChapterKernel {
       const [cell] = await Promise.all([
         published?.cell ?? this.#compiled(code, declarations, repeats),
         this.#sendParts(worker, code),
+        this.#sendLibrary(worker, code),
       ]);
+      if (cell.kind === "code") await Promise.all(cell.sideOutputs.map(({ data }) => this.#sendLibrary(worker, data)));
       // An interrupt may have come meanwhile.
       if (this.#current !== run) return;
       if (cell.kind === "code") run.declarations = cell.declarations;
@@ -282,17 +279,25 @@ export class TabKernel implements ChapterKernel {
     const code = text.replaceAll(plainImport, "");
     if (usesAnswers.test(code)) sendFiles(worker, (await this.#options.answers?.()) ?? {});
     const solutions = async () => sendFiles(worker, JSON.parse(await this.#files.text("solutions.json")) as Files);
-    if (usesSolutions.test(code)) await this.#sendOnce("solutions", solutions);
-    const wanted = partNames.filter((name) => parts[name].word?.test(code) === true);
-    await Promise.all(wanted.map((name) => this.#sendPart(worker, name)));
+    if (usesSolutions.test(code)) await this.#sendOnce(worker, "solutions", solutions);
+    const wanted = parts.filter(([, word]) => word.test(code));
+    await Promise.all(wanted.map(([name]) => this.#sendPart(worker, name)));
+  }
+
+  async #sendLibrary(worker: RunningWorker, code: string): Promise<void> {
+    const named = partsNamedIn(code, JSON.parse(await this.#files.text("library-parts.json")) as LibraryParts);
+    // "library" holds every other part.
+    await Promise.all(named.map((name) => this.#sendPart(worker, this.#sent.has("library") ? "library" : name)));
   }
 
   #sendPart(worker: RunningWorker, name: PartName): Promise<void> {
-    return this.#sendOnce(name, () => this.#loadPart(worker, name));
+    return this.#sendOnce(worker, name, () => this.#loadPart(worker, name));
   }
 
   /** After a failure it is sent when it is wanted again. */
-  #sendOnce(name: PartName | "solutions", send: () => Promise<void>): Promise<void> {
+  #sendOnce(worker: RunningWorker, name: PartName | "solutions", send: () => Promise<void>): Promise<void> {
+    // What an ended worker was to get must not count for the next one.
+    if (worker !== this.#worker) return Promise.resolve();
     const known = this.#sent.get(name);
     if (known !== undefined) return known;
     const sent = send().catch((error: unknown) => {
@@ -307,7 +312,7 @@ export class TabKernel implements ChapterKernel {
     const load = async (file: string) => [file, await this.#files.bytes(file)] as const;
     const [script, ...loaded] = await Promise.all([
       this.#files.text(name === "exercises" ? "exercises.json" : `${name}.js`),
-      ...parts[name].files.map(load),
+      ...(name === "pglite" ? postgresFiles : []).map(load),
     ]);
     const part: ToCells = { kind: "part", name, script, files: Object.fromEntries(loaded) };
     worker.send(part);
@@ -371,9 +376,12 @@ export class TabKernel implements ChapterKernel {
       this.#hasForgotten = true;
       return null;
     }
-    if (target === "distlab.begin-exercise" && this.#worker !== null) await this.#sendPart(this.#worker, "exercises");
     const worker = this.#worker;
     if (worker === null) return null;
+    if (target === "distlab.begin-exercise") await this.#sendPart(worker, "exercises");
+    // Without the library, the worker answers as if nobody knew.
+    await this.#sendPart(worker, "library").catch(() => undefined);
+    if (worker !== this.#worker) return null;
     this.#questionCount += 1;
     const number = this.#questionCount;
     return new Promise((resolve) => {

@@ -1,25 +1,35 @@
-/** The library in a browser's tab: it comes in two files, and every export can be used in every cell. */
+/** The library in a browser's tab: it comes in parts, and every export can be used in every cell. */
 import * as distlab from "distlab";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterAll, afterEach, beforeEach, expect, test } from "vitest";
+import { TabCompiler } from "../../../app/page/client/compiler";
 import type { Message } from "../../../app/page/client/kernel";
 import { TabKernel } from "../../../app/page/client/tab-kernel";
 import { builtFiles } from "./workers";
 
+const compiler = new TabCompiler(builtFiles);
+afterAll(() => compiler.close());
+
 let asked: string[];
 let isOnline: boolean;
+let arrival: Promise<void> | undefined;
 let kernel: TabKernel;
 
 beforeEach(() => {
   asked = [];
   isOnline = true;
-  kernel = new TabKernel({
-    ...builtFiles,
-    text: async (name) => {
-      asked.push(name);
-      if (name === "library.js" && !isOnline) throw new Error("there is no connection");
-      return builtFiles.text(name);
+  arrival = undefined;
+  kernel = new TabKernel(
+    {
+      ...builtFiles,
+      text: async (name) => {
+        asked.push(name);
+        if (name === "library.js" && !isOnline) throw new Error("there is no connection");
+        if (name.startsWith("protocols-")) await arrival;
+        return builtFiles.text(name);
+      },
     },
-  });
+    { compiler },
+  );
 });
 afterEach(() => kernel.close());
 
@@ -31,11 +41,29 @@ async function lastOf(code: string): Promise<unknown> {
 
 const shown = (text: string): object => ({ data: { "text/plain": text } });
 
-test("a cell that simulates and draws does without the later files", async () => {
+test("a cell that simulates and draws gets only the protocols that it names", async () => {
   const code = `import { simulate, table, twoGenerals } from "distlab";
 [typeof simulate({ protocol: twoGenerals({ acknowledgements: 1 }) }), typeof table([{ a: 1 }])].join()`;
   expect(await lastOf(code)).toMatchObject(shown("object,object"));
+  expect(asked.filter((name) => /^(?:library|protocols-.*)\.js$/.test(name))).toEqual(["protocols-messaging.js"]);
+});
+
+const parts = Object.entries<string[]>(JSON.parse(await builtFiles.text("library-parts.json")));
+
+test.each(parts.filter(([part]) => part !== "library"))("%s has all that its exports need", async (_, names) => {
+  const code = `import { ${names} } from "distlab";\n[${names}].filter((value) => value !== undefined).length`;
+  expect(await lastOf(code)).toMatchObject(shown(String(names.length)));
   expect(asked).not.toContain("library.js");
+});
+
+test("a cell that is stopped while it waits for a part leaves the variables as they are", async () => {
+  await lastOf("const kept = 7;");
+  arrival = new Promise(() => undefined);
+  const waiting = lastOf('import { raft } from "distlab";\ntypeof raft');
+  await expect.poll(() => asked).toContain("protocols-raft.js");
+  await kernel.interrupt();
+  expect(await waiting).toMatchObject({ evalue: "the cell was stopped." });
+  expect(await lastOf("kept")).toMatchObject(shown("7"));
 });
 
 test("a cell that searches gets them, and so does one that names no export", async () => {

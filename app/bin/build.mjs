@@ -83,14 +83,21 @@ async function buildBrowserKernel() {
   return metafiles;
 }
 
+/** A server can start with these. `setUpToServe` waits for the message. */
+async function buildWhatServes() {
+  const metafiles = await Promise.all([buildPage(), buildApp(), buildPrerender(at("app/dist/prerender/main.js"))]);
+  if (process.connected) process.send("serves");
+  return metafiles;
+}
+
 addMissing();
 try {
   mkdirSync(at("app/dist"), { recursive: true });
   rmSync(at("app/dist/.built"), { force: true });
   await buildLibrary();
   countProtocols();
-  const builds = [buildBrowserKernel(), buildPage(), buildApp(), buildPrerender(at("app/dist/prerender/main.js"))];
-  writeLicences((await Promise.all(builds)).flat(), at("app/dist/licences.txt"));
+  const builds = await Promise.all([buildBrowserKernel(), buildWhatServes()]);
+  writeLicences(builds.flat(), at("app/dist/licences.txt"));
   writeFileSync(at("app/dist/.built"), "");
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);

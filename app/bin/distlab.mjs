@@ -4,12 +4,13 @@
 import { existsSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { join } from "node:path";
-import { root, setUp } from "./setup.mjs";
+import { root, setUp, setUpToServe } from "./setup.mjs";
 
 // Files that a cut-off update has left half new could not be built: what was built before it puts them right.
 const journal = join(root, ".distlab/update/journal.json");
 const repair = join(root, "app/dist/course/unfinished-update.js");
 if (existsSync(journal) && existsSync(repair)) await (await import(pathToFileURL(repair).href)).repair(root);
 
-setUp();
+if (process.argv[2] === "start") await setUpToServe();
+else setUp();
 await import(pathToFileURL(join(root, "app/dist/cli/main.js")).href);

@@ -1,6 +1,7 @@
 // Makes a checkout ready to run: installs what is missing and builds what is stale. Plain JavaScript without
 // dependencies, because it runs before anything is installed. An installed package is ready: it ships built.
-import { spawnSync } from "node:child_process";
+import { fork, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import {
   accessSync,
   constants,
@@ -175,7 +176,7 @@ export function addMissing() {
 
 /** A course that somebody else has set up, or on a read-only disk: what is there is used as it is. */
 function requireBuild() {
-  if (existsSync(at("app/dist/cli/main.js")) && existsSync(at("node_modules"))) return;
+  if (existsSync(at("app/dist/.built")) && existsSync(at("node_modules"))) return;
   console.error(
     `distlab: the course in ${root} has not been set up yet, and you cannot write there.\n` +
       "Ask its owner to run `npm start` in it once, or clone the course into a folder of your own.",
@@ -197,14 +198,36 @@ function requireBuiltPackage() {
 }
 
 /** Installs and builds if needed; says what it is doing, since both take a while. */
-export function setUp() {
+function setUpWith(build) {
   endQuietly();
   requireNode();
   if (!isCheckout) return requireBuiltPackage();
   if (!isWritable(root)) return requireBuild();
   if (!installed()) install();
-  if (built()) return;
+  if (built()) return undefined;
   if (!canBuild()) install();
   console.error("distlab: building …");
-  run(process.execPath, [at("app/bin/build.mjs")], "The build");
+  return build(at("app/bin/build.mjs"));
+}
+
+export function setUp() {
+  setUpWith((script) => run(process.execPath, [script], "The build"));
+}
+
+/**
+ * As `setUp`, but it ends as soon as a server can start. The kernel for tabs is still being built then; the routes that
+ * need it wait for the promise that is left here (app/server/link-routes.ts).
+ */
+export async function setUpToServe() {
+  await setUpWith(async (script) => {
+    const build = fork(script, { cwd: root, stdio: ["ignore", 2, 2, "ipc"], env: npmEnvironment(), execArgv: [] });
+    const ended = once(build, "exit").then(([status, signal]) => {
+      // A signal, such as Ctrl-C, needs no comment.
+      if (status !== 0 && signal === null) console.error(`The build failed: ${process.execPath} ${script}`);
+      return status ?? 1;
+    });
+    globalThis[Symbol.for("distlab.building")] = ended;
+    const status = await Promise.race([once(build, "message").then(() => 0), ended]);
+    if (status !== 0) process.exit(status);
+  });
 }

@@ -16,6 +16,9 @@ interface LinkServices {
   readonly places: Places;
 }
 
+/** After a first start, the kernel for tabs is ready some seconds later than the server: see app/bin/setup.mjs. */
+const untilBuilt = (): Promise<unknown> | undefined => Reflect.get(globalThis, Symbol.for("distlab.building"));
+
 export function linkRoutes(app: FastifyInstance, { reader, places }: LinkServices): void {
   const chapterOf = async (request: FastifyRequest): Promise<string> => {
     const id = parameter(request, "id");
@@ -34,6 +37,7 @@ export function linkRoutes(app: FastifyInstance, { reader, places }: LinkService
     const { opens = "", notebook } = body(request);
     if (typeof opens !== "string") throw badRequest("opens must be a string.");
     if (notebook !== undefined && typeof notebook !== "string") throw badRequest("notebook must be a notebook's text.");
+    await untilBuilt();
     const { makeOneFile } = await import("../site/make-one-file");
     const text = await makeOneFile(courseRoot(), { chapter, opens, notebook });
     // As text: nothing in it is meant to run at this address.
@@ -43,6 +47,7 @@ export function linkRoutes(app: FastifyInstance, { reader, places }: LinkService
     const file = parameter(request, "file");
     // Code from links has no answers to check; what the checks know stays here.
     const isName = /^(?!exercises|solutions)[\w-]+\.(?:js|json|wasm|data)$/.test(file);
+    await untilBuilt();
     const content = isName
       ? await readFile(join(courseRoot(), "app/dist/browser-kernel", file)).catch(() => null)
       : null;

@@ -72,3 +72,50 @@ test("the first start tells npm where packages are, and leaves linked ones alone
     "https://packages.example/npm/@b/c/-/c-1.0.0.tgz https://packages.example/npm/real/-/real-2.0.0.tgz lib\n",
   );
 });
+
+/** Runs a command in a checkout whose build is this script, and whose command line says what is built so far. */
+function afterBuild(build: string, command: string) {
+  const root = mkdtempSync(join(tmpdir(), "distlab-setup-"));
+  onTestFinished(() => rmSync(root, { recursive: true, force: true }));
+  const files = {
+    "package.json": '{ "type": "module", "devDependencies": {} }',
+    "node_modules/.yarn-integrity": "",
+    "lib/index.ts": "",
+    "app/bin/build.mjs": `import { existsSync, writeFileSync } from "node:fs";\n${build}`,
+    "app/dist/cli/main.js": `import { existsSync, writeFileSync } from "node:fs";
+      console.log("at first", existsSync("rest"));
+      writeFileSync("running", "");
+      await globalThis[Symbol.for("distlab.building")];
+      console.log("later", existsSync("rest"));`,
+  };
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(root, name)), { recursive: true });
+    writeFileSync(join(root, name), text);
+  }
+  for (const name of ["distlab.mjs", "setup.mjs"]) {
+    copyFileSync(join(import.meta.dirname, "../../../app/bin", name), join(root, "app/bin", name));
+  }
+  return spawnSync(process.execPath, ["app/bin/distlab.mjs", command], {
+    cwd: root,
+    encoding: "utf8",
+    timeout: 30_000,
+  });
+}
+
+/** Where somebody waits for its message, it ends only after the command line has begun. */
+const inTwoParts = `process.send?.("serves");
+  const until = Date.now() + 20_000;
+  while (process.send && !existsSync("running") && Date.now() < until) await new Promise((go) => setTimeout(go, 10));
+  writeFileSync("rest", "");`;
+
+test.each([
+  ["start", "at first false\nlater true\n"],
+  ["site", "at first true\nlater true\n"],
+])("only start begins before the build has ended: %s", (command, stdout) => {
+  expect(afterBuild(inTwoParts, command)).toMatchObject({ status: 0, stdout });
+});
+
+test("does not start after a build that fails before a server could start", () => {
+  const stderr = expect.stringContaining("The build failed");
+  expect(afterBuild("process.exit(3);", "start")).toMatchObject({ status: 3, stdout: "", stderr });
+});

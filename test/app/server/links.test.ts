@@ -1,5 +1,5 @@
 // What the page needs for code from links: the course's own text, and a place where such code can run.
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { formatNotebook } from "../../../app/notebook/nbformat";
 import type { CourseServer } from "../../../app/server/main";
 import { ask, chapter, makeCourse, serve } from "./sample-course";
@@ -44,4 +44,22 @@ it("hands out the kernel for tabs, and nothing about the exercises", async () =>
     // oxlint-disable-next-line no-await-in-loop -- one after the other is enough
     expect([name, (await ask(server, "GET", `/course/tab-kernel/${name}`)).status]).toEqual([name, 404]);
   }
+});
+
+it("keeps a request for the kernel for tabs waiting while that is being built", async () => {
+  const key = Symbol.for("distlab.building");
+  const order: string[] = [];
+  let finish = (): void => undefined;
+  const building = new Promise<void>((resolve) => (finish = resolve));
+  const asked = new Promise<void>((resolve) => {
+    Object.defineProperty(globalThis, key, { configurable: true, get: () => (resolve(), building) });
+  });
+  onTestFinished(() => void Reflect.deleteProperty(globalThis, key));
+  const kernel = ask(server, "GET", "/course/tab-kernel/none.js").then(() => order.push("kernel"));
+  await asked;
+  await ask(server, "GET", `/course/chapters/${id}/text`);
+  order.push("text");
+  finish();
+  await kernel;
+  expect(order).toEqual(["text", "kernel"]);
 });

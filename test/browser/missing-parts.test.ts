@@ -90,8 +90,11 @@ test.each(["05-two-generals", "06-failure-detection"])("%s keeps the room that i
   await page.goto(`${server.address}${id}.html`, { waitUntil: "domcontentloaded" });
   await isLive();
   const player = page.locator(".player-output").first();
-  await player.scrollIntoViewIfNeeded();
-  await poll(() => held.length).toBe(1);
+  // The live chapter may still take the place of the one that came with the page.
+  await poll(async () => {
+    await player.evaluate((element) => element.scrollIntoView({ block: "center" }));
+    return held.length;
+  }).toBe(1);
   const height = async (): Promise<number> => (await player.boundingBox())!.height;
   const kept = await height();
   await held[0]!.continue();

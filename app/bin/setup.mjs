@@ -222,8 +222,8 @@ export async function setUpToServe() {
   await setUpWith(async (script) => {
     const build = fork(script, { cwd: root, stdio: ["ignore", 2, 2, "ipc"], env: npmEnvironment(), execArgv: [] });
     const ended = once(build, "exit").then(([status, signal]) => {
-      // A signal, such as Ctrl-C, needs no comment.
-      if (status !== 0 && signal === null) console.error(`The build failed: ${process.execPath} ${script}`);
+      // Ctrl-C needs no comment.
+      if (status !== 0 && signal !== "SIGINT") console.error(`The build failed: ${process.execPath} ${script}`);
       return status ?? 1;
     });
     globalThis[Symbol.for("distlab.building")] = ended;

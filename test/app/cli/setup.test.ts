@@ -119,3 +119,8 @@ test("does not start after a build that fails before a server could start", () =
   const stderr = expect.stringContaining("The build failed");
   expect(afterBuild("process.exit(3);", "start")).toMatchObject({ status: 3, stdout: "", stderr });
 });
+
+test("says so when the build is killed, as for lack of memory", () => {
+  const stderr = expect.stringContaining("The build failed");
+  expect(afterBuild('process.kill(process.pid, "SIGKILL");', "start")).toMatchObject({ status: 1, stdout: "", stderr });
+});

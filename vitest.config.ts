@@ -1,9 +1,8 @@
 /**
- * The sets of tests; `.ci/sets` says when each runs. `library`, `unit` and `isolated` are `npm test`; `processes` starts
- * kernels, servers, sandboxes and commands; `browser` needs Chromium, `jupyter` Debian's nbclient and notebook,
- * `packages` the npm registry, `windows` Wine; `seeds` runs each protocol and the page's state under 10,000 schedules;
- * `full` is what takes too long for every change; `pictures` writes those of the README.
+ * The sets of tests. A file's folder says which set it belongs to, and each folder in test/full/ is a set of its own.
+ * `.ci/sets` says when each runs, and docs/testing.md what each needs.
  */
+import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import type { TestUserConfig } from "vitest/config";
@@ -47,54 +46,8 @@ const starting = [
   ...files("grade/replay"),
 ];
 
-/** Tests of the page that take about a minute or more, and run with `full`. */
-const longInBrowser = [
-  "access",
-  "answer-lines",
-  "any-cell",
-  "both-places",
-  "chapter",
-  "controls",
-  "cost",
-  "first-evening",
-  "hosts",
-  "links",
-  "missing-parts",
-  "needs",
-  "newer-site",
-  "one-file",
-  "opening",
-  "phone",
-  "presenting",
-  "readers",
-  "real-chapters",
-  "run-links",
-  "search-and-restore",
-  "site",
-  "site-places",
-  "solving",
-  "two-places",
-  "what-if",
-].map((name) => `test/browser/${name}.test.ts`);
-
-/** The same among those that start programs. */
-const longStarting = [
-  "cli/loop",
-  "cli/real",
-  "cli/update",
-  "cluster/nemesis",
-  "grade/killed",
-  "grade/load",
-  "grade/nbgrader",
-  "grade/survival",
-  "kernel/process",
-  "kernel/stock",
-  "server/kernels",
-  "server/lifecycle",
-].map((name) => `test/app/${name}.test.ts`);
-
 const elsewhere = [
-  ...folders("browser", "jupyter", "packages", "windows", "full"),
+  ...folders("browser", "jupyter", "packages", "windows", "full", "soak", "pictures"),
   ...computing,
   ...mocking,
   ...starting,
@@ -110,23 +63,29 @@ const onSources: TestSet[] = [
   { name: "library", include: computing, isolate: false, ...quick },
   { name: "unit", include: ["test/**/*.test.ts"], exclude: elsewhere, isolate: false, ...quick },
   { name: "isolated", include: mocking, ...quick },
-  { name: "processes", include: starting, exclude: longStarting, ...quick },
-  { name: "browser", include: folders("browser"), exclude: longInBrowser, globalSetup, ...slow },
+  { name: "processes", include: starting, ...quick },
+  { name: "browser", include: folders("browser"), globalSetup, ...slow },
   { name: "jupyter", include: folders("jupyter"), ...slow },
   {
     name: "seeds",
-    include: [...files("protocols/under-attack", "protocols/raft-hour"), ...folders("app/page/state")],
-    env: { DISTLAB_SEEDS: "10000" },
-    testTimeout: 900_000,
+    include: [
+      ...files("protocols/under-attack", "protocols/raft-hour"),
+      ...files("app/page/state/exercise", "app/page/state/runs", "app/page/state/tabs"),
+    ],
+    env: { DISTLAB_SOAK: "1" },
+    testTimeout: 600_000,
   },
 ];
+
+const fullSets = readdirSync(new URL("test/full", import.meta.url));
 
 /** These use the built library, as a site does. */
 const onBuild: TestSet[] = [
   { name: "packages", include: folders("packages"), ...installing },
   { name: "windows", include: folders("windows"), ...installing },
-  { name: "pictures", include: files("full/pictures"), env: { DISTLAB_PICTURES: "write" }, ...installing },
-  { name: "full", include: [...folders("full"), ...longInBrowser, ...longStarting], globalSetup, ...installing },
+  { name: "pictures", include: folders("pictures"), ...installing },
+  { name: "soak", include: folders("soak"), globalSetup, ...installing },
+  ...fullSets.map((name) => ({ name: `full/${name}`, include: folders(`full/${name}`), globalSetup, ...installing })),
 ];
 
 export const testSets: readonly TestSet[] = [...onSources, ...onBuild];

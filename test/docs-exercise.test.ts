@@ -35,8 +35,8 @@ type Range = { readonly from: string; readonly server: string };
 
 const guides = [{ release: "today", files: ofToday }, ...ofEarlier.filter(({ files }) => files.length > 0)];
 
-test("today's guide has two exercises, and so had two earlier ones", () => {
-  expect(guides.map(({ files }) => files.length)).toEqual([2, 2, 2]);
+test("today's guide has two exercises, and so had three earlier ones", () => {
+  expect(guides.map(({ files }) => files.length)).toEqual([2, 2, 2, 2]);
 });
 
 test.each(guides)("a function, as $release", ({ files: [file = ""] }) => {

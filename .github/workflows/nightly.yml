@@ -1,4 +1,5 @@
-# Runs every test on Linux, with each supported version of Node. .ci/sets lists what each group runs.
+# Runs every test on Linux with Node 20, and the quick tests and those of the kernel with the newer versions.
+# .ci/sets lists what each group runs.
 name: Nightly
 
 on:
@@ -14,10 +15,14 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 22, 24, 26]
-        group: [change, nightly, full]
+        node: [20]
+        group: [change, nightly, full, soak]
+        include:
+          - { node: 22, group: test processes }
+          - { node: 24, group: test processes }
+          - { node: 26, group: test processes }
     runs-on: ubuntu-latest
-    timeout-minutes: 355
+    timeout-minutes: 90
     # .ci/run installs Debian's packages. The grader's sandbox makes namespaces, which a plain container forbids.
     container:
       image: node:${{ matrix.node }}-bookworm

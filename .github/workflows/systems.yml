@@ -32,5 +32,7 @@ jobs:
           cp solutions/09-sharding/hash-ring.ts exercises/09-sharding/
           npx --no distlab check 09-sharding/hash-ring
           git checkout exercises
+      - name: Three notebooks show what they show on Linux
+        run: npx --no distlab run 01 05 14 --check
       - run: npx --no distlab site --out site
       - run: npm test

@@ -8,9 +8,14 @@ import { root, setUp } from "./setup.mjs";
 
 setUp();
 const given = process.argv.slice(2);
-const args = given.flatMap((word) => (word === "--long" ? ["--tagsFilter=long", ...filesWithLongTests()] : [word]));
-// Who names a file wants that file, whichever set it belongs to.
-const named = given.some((word) => word.endsWith(".test.ts")) ? ["processes", "browser", "full"] : ["processes"];
+const expanded = (word) => (word === "--long" ? ["--tagsFilter=long", ...filesWithLongTests()] : [word]);
+// The project "full" stands for all sets in test/full/.
+const args = given.flatMap((word, at) =>
+  word === "full" && given[at - 1] === "--project" ? "full/*" : expanded(word),
+);
+// A file that is named runs whichever set it belongs to.
+const slow = ["processes", "browser", "jupyter", "packages", "windows", "full/*", "soak"];
+const named = given.some((word) => word.endsWith(".test.ts")) ? slow : ["processes"];
 const quick = ["library", "unit", "isolated"];
 const sets = args.length === 0 || given.includes("--long") ? quick : [...quick, ...named];
 const filter = args.length === 0 ? ["--tagsFilter=!long"] : [];

@@ -4,15 +4,10 @@ import { relative } from "node:path";
 import { parseArgs } from "node:util";
 import { grading } from "distlab";
 import pLimit from "p-limit";
-import { choose } from "./mutants/choose";
-import { examine, isKilled, solutionFault } from "./mutants/examine";
+import { examine, isKilled } from "./mutants/examine";
 import type { Examined, Judged } from "./mutants/examine";
 import { follow } from "./mutants/follow";
 import { typeFaults } from "./mutants/types";
-import type { Choice } from "./mutants/choose";
-
-/** After so long, `--changed` begins no further changed exercise. The nightly run examines them all. */
-const changedSecondsMax = 60;
 
 const help = `Usage: npm run mutants -- [options] [chapter or exercise …]
 
@@ -26,14 +21,15 @@ the title and points in the chapter's metadata.
 
   --show     for each wrong answer: its mistake, and what a learner who makes it reads: the first check that fails,
              its message and its hint
-  --changed  what CI does: three exercises drawn by the newest commit, then for ${changedSecondsMax} seconds those that the last
-             day's commits changed; of all other exercises only the solution
+  --only     "labs" for those that have stages, or "exercises" for all others
   --json     print the totals only, as JSON
 
 Exit codes: 0 no problems · 1 problems found · 2 wrong usage`;
 
 const options = {
   show: { type: "boolean", default: false },
+  only: { type: "string" },
+  // Accepted for existing scripts. The changed exercises are examined with all the others.
   changed: { type: "boolean", default: false },
   json: { type: "boolean", default: false },
   help: { type: "boolean", short: "h", default: false },
@@ -61,50 +57,36 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     else console.error(`No exercise's id begins with "${unknown}". The exercises are: ${all.join(", ")}`);
     return 2;
   }
-  const ids = all.filter((id) => positionals.length === 0 || positionals.some((word) => id.startsWith(word)));
-  const { sample, changed } = values.changed ? announced(root, ids, values.json) : { sample: ids, changed: [] };
-  const examined = await examineAll(root, sample, values, Infinity);
-  examined.push(...(await examineAll(root, changed, values, changedSecondsMax)));
-  const rest = ids.filter((id) => !examined.some((one) => one.id === id));
-  const solutions = await twoLanes.map(rest, (id) => solutionFault(root, id));
-  const total = totals(examined, solutions);
-  if (values.json) console.log(JSON.stringify(total));
-  else {
-    for (const fault of solutions) if (fault !== undefined) console.log(`✗ ${fault}`);
-    console.log(`${total.killed} of ${total.total} wrong answers caught, ${total.falseAlarms} false alarms`);
+  if (values.only !== undefined && !["labs", "exercises"].includes(values.only)) {
+    console.error(`--only is "${values.only}"; it must be "labs" or "exercises"`);
+    return 2;
   }
-  const skipped = changed.filter((id) => rest.includes(id)).map((id) => `the wrong answers to ${id}: no time was left`);
-  return report(examined, solutions, skipped) > 0 ? 1 : 0;
+  const groupOf = (id: string): string => (grading.loadExercise(root, id).stages ? "labs" : "exercises");
+  const ids = all
+    .filter((id) => positionals.length === 0 || positionals.some((word) => id.startsWith(word)))
+    .filter((id) => values.only === undefined || values.only === groupOf(id));
+  const examined = await examineAll(root, ids, values);
+  const total = totals(examined);
+  if (values.json) console.log(JSON.stringify(total));
+  else console.log(`${total.killed} of ${total.total} wrong answers caught, ${total.falseAlarms} false alarms`);
+  return report(examined) > 0 ? 1 : 0;
 }
 
-function announced(root: string, ids: readonly string[], isQuiet: boolean): Choice {
-  const choice = choose(root, ids);
-  const { sample, changed, seed } = choice;
-  if (!isQuiet) console.log(`${changed.length} changed; drawn with seed ${seed.slice(0, 8)}: ${sample.join(", ")}`);
-  return choice;
-}
-
-/** Examines the exercises in their order, and leaves out those whose turn comes after `secondsMax`. */
 async function examineAll(
   root: string,
   ids: readonly string[],
   { json, show }: { readonly json: boolean; readonly show: boolean },
-  secondsMax: number,
 ): Promise<Examined[]> {
-  if (ids.length === 0) return [];
-  const endMs = performance.now() + secondsMax * 1000;
   for (const id of ids) {
     for (const news of await follow(root, id)) if (!json) console.log(news);
   }
   const uncompiled = await typeFaults(root, ids);
-  const examined = await twoLanes.map(ids, async (id) => {
-    if (performance.now() > endMs) return [];
+  return twoLanes.map(ids, async (id) => {
     const judged = await examine(root, id, show);
     const one = { ...judged, missing: [...judged.missing, ...(uncompiled.get(id) ?? [])] };
     if (!json) console.log(show ? shown(one) : told(one));
-    return [one];
+    return one;
   });
-  return examined.flat();
 }
 
 /** Two exercises at a time. */
@@ -140,13 +122,10 @@ const indented = (text: string): string =>
     .map((line) => `  ${line}`)
     .join("\n");
 
-/** For each solution that was judged alone, what is wrong with it. */
-type Solutions = readonly (string | undefined)[];
-
-function totals(examined: readonly Examined[], solutions: Solutions) {
+function totals(examined: readonly Examined[]) {
   const wrong = examined.flatMap((one) => one.wrong);
   const unread = examined.flatMap((one) => one.unread);
-  const right = [...examined.flatMap((one) => one.right).map(({ fault }) => fault), ...solutions];
+  const right = examined.flatMap((one) => one.right).map(({ fault }) => fault);
   const falseAlarms = right.filter((fault) => fault !== undefined).length;
   return {
     killed: wrong.filter(isKilled).length,
@@ -156,11 +135,11 @@ function totals(examined: readonly Examined[], solutions: Solutions) {
 }
 
 /** Written as the tests write theirs: each answer that is judged as it should be has passed. @returns the faults */
-function report(examined: readonly Examined[], solutions: Solutions, skipped: readonly string[]): number {
-  const numFailedTests = examined.flatMap(faultsOf).length + solutions.filter((fault) => fault !== undefined).length;
-  const judged = [...examined.flatMap(answers).map(({ fault }) => fault), ...solutions];
+function report(examined: readonly Examined[]): number {
+  const numFailedTests = examined.flatMap(faultsOf).length;
+  const judged = examined.flatMap(answers).map(({ fault }) => fault);
   const numPassedTests = judged.filter((fault) => fault === undefined).length;
   const path = process.env["DISTLAB_TEST_REPORT"];
-  if (path) writeFileSync(path, JSON.stringify({ numPassedTests, numFailedTests, skipped, testResults: [] }));
+  if (path) writeFileSync(path, JSON.stringify({ numPassedTests, numFailedTests, testResults: [] }));
   return numFailedTests;
 }

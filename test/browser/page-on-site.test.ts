@@ -1,5 +1,5 @@
 /**
- * What a reader can do in the page, once each on a site of static files. `npm run test:full` runs the page's other tests
+ * What a reader can do in the page, once each on a site of static files. `npm run test:full` runs more of the page's tests
  * there, too.
  */
 import type { Browser, BrowserContext } from "playwright-core";

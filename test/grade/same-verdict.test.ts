@@ -66,7 +66,7 @@ const firstOfEach = grading
   .exerciseIds(root)
   .filter((id, index, ids) => index === 0 || chapterOf(id) !== chapterOf(ids[index - 1]!));
 
-/** Of all other exercises, and of all their answers, test/full/verdicts.test.ts says the same. */
+/** test/full/grading/verdicts.test.ts tries two answers to every exercise. */
 test.each(firstOfEach)("a wrong answer to %s", { tags: "long" }, async (id) => {
   const exercise = grading.loadExercise(root, id);
   let compared = 0;

@@ -1,4 +1,4 @@
-/** The course as a package that pnpm installs. test/full/pnpm.test.ts has what takes longer. */
+/** The course as a package that pnpm installs. test/full/installers/pnpm.test.ts has what takes longer. */
 import { installed, pnpm, testCommands } from "./installed";
 
 testCommands(installed(pnpm));

@@ -1,2 +1,13 @@
-/** How many seeds each protocol must stand: 25 in `npm test`, and 10,000 in `npm run test:seeds`. */
-export const manySeeds = Number(process.env["DISTLAB_SEEDS"] ?? 25);
+/** The seeds with which each protocol runs under the adversary. */
+import { isSoak, seedsFor } from "../soak/search";
+
+const count = Number(process.env["DISTLAB_SEEDS"] ?? 25);
+
+/** Seeds that have found a bug, by subject. Add each one that the soak run reports. */
+export const regressionSeeds: Record<string, readonly number[]> = {};
+
+export function* seedsOf(subject: string): Generator<number> {
+  for (let seed = 1; seed <= count; seed++) yield seed;
+  yield* regressionSeeds[subject] ?? [];
+  if (isSoak) yield* seedsFor(3);
+}

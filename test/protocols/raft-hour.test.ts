@@ -2,10 +2,10 @@
 import { expect, test } from "vitest";
 import { checkLinearizable, models } from "distlab";
 import { raftHour } from "../../bench/protocols/raft-hour";
-import { manySeeds } from "./many-seeds";
+import { isSoak } from "../soak/search";
 
 /** The whole hour takes as long as many seeds. */
-const minutes = manySeeds < 1000 ? 10 : 60;
+const minutes = isSoak ? 60 : 10;
 
 test(
   `${minutes} minutes with a fault every ten seconds: 100 operations a second, over 95% answered, all linearizable`,

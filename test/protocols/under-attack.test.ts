@@ -3,15 +3,16 @@ import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import * as distlab from "distlab";
 import { describe, expect, test } from "vitest";
-import { manySeeds } from "./many-seeds";
+import { seedsOf } from "./many-seeds";
 import { subjects } from "./subjects";
 import { firstFailure, judge, trialOf } from "./subjects/subject";
 import { twins } from "./subjects/twins";
 
-test.each(Object.keys(subjects))(`%s: ${manySeeds} seeds`, (name) => {
+test.each(Object.keys(subjects))("%s withstands the adversary", (name) => {
   const failures: string[] = [];
   let neverHeld: readonly string[] | undefined;
-  for (let seed = 1; seed <= manySeeds && failures.length < 5; seed++) {
+  for (const seed of seedsOf(name)) {
+    if (failures.length === 5) break;
     const { run, wrong } = judge(subjects[name]!, seed);
     if (wrong !== undefined) failures.push(`seed ${seed}: ${wrong}`);
     neverHeld = (neverHeld ?? run.neverHeld).filter((claim) => run.neverHeld.includes(claim));

@@ -1,4 +1,4 @@
-/** One cell and one check on Windows, in Wine. `test/full/windows.test.ts` tries the whole course. */
+/** One cell and one check on Windows, in Wine. The workflow "Windows and macOS" runs chapters on real Windows. */
 import { test } from "vitest";
 import { expectCellAndCheck } from "./cell-and-check";
 import { useWindows } from "./course";

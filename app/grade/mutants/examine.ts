@@ -76,23 +76,6 @@ export async function examine(root: string, id: string, isExplained = false): Pr
   return { id, wrong, right, stub, unread, missing: [...missing(id, plausible, variants.length), ...missingWords] };
 }
 
-/** Judges the solution alone. */
-export async function solutionFault(root: string, id: string): Promise<string | undefined> {
-  const { solution } = grading.exerciseFiles(root, id);
-  const source = readFileSync(solution, "utf8");
-  const result = await grading.checkFile({
-    root,
-    id,
-    source,
-    isQuick: true,
-    types: false,
-    drawings: "none",
-    timeMsMax,
-  });
-  const fault = rightFault(result);
-  return fault && `${relative(root, solution)} ${fault}`;
-}
-
 const faultOf = (fault: string | undefined): { readonly fault?: string } => (fault === undefined ? {} : { fault });
 
 function missing(id: string, plausible: number, variants: number): readonly string[] {

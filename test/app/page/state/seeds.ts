@@ -1,5 +1,6 @@
-/** These tests are checked with the page's types, which do not know Node. */
-declare const process: { readonly env: Readonly<Record<string, string | undefined>> };
+/** How fast-check tries a property of the page: with a fixed seed, or in the soak run for twenty seconds. */
+import { firstSeed, isSoak } from "../../../soak/search";
 
-/** The seeds that a property of the page is tried with: `npm run test:seeds` asks for many. */
-export const seeds = { seed: 1, numRuns: Number(process.env["DISTLAB_SEEDS"] ?? 100) };
+export const seeds = isSoak
+  ? { seed: firstSeed, numRuns: Infinity, interruptAfterTimeLimit: 20_000 }
+  : { seed: 1, numRuns: 100 };

@@ -1,0 +1,92 @@
+/** The ninety-minute lesson of docs/instructor.md, step by step on the wall. */
+import type { Browser, BrowserContext, Locator } from "playwright-core";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { linksIn, planOf } from "../../app/page/plans";
+import { copyOfTheCourse, type CourseFolder } from "../../browser/course";
+import { cellOf, launch, newContext, poll, scrollTo, TestServer } from "../../browser/harness";
+
+let course: CourseFolder;
+let server: TestServer;
+let browser: Browser;
+let context: BrowserContext;
+
+beforeAll(async () => {
+  course = copyOfTheCourse("committed");
+  server = new TestServer(course, true);
+  [browser] = await Promise.all([launch(), server.start()]);
+  context = await newContext(browser, server, { viewport: { width: 1280, height: 720 } });
+});
+afterAll(async () => {
+  await browser?.close();
+  await server?.close();
+  course?.remove();
+});
+
+/** What a room must not see yet, and what it cannot read. */
+const faultsOnTheWall = `(() => {
+  const cells = [...document.querySelectorAll(".cells [data-cell]")].filter((cell) => cell.offsetHeight > 0);
+  const within = (root) => [...root.querySelectorAll("*")].flatMap((one) => (one.shadowRoot ? within(one.shadowRoot) : [one]));
+  const letters = cells
+    .flatMap(within)
+    .filter((one) => [...one.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim() !== ""))
+    .filter((one) => one.checkVisibility({ visibilityProperty: true }) && one.getBoundingClientRect().height > 2)
+    .map((one) => Math.round(parseFloat(getComputedStyle(one).fontSize) * (one.getScreenCTM?.().a ?? one.currentCSSZoom)));
+  const answers = [...document.querySelectorAll(".predict .is-right, .predict-answered")];
+  return {
+    answers: answers.filter((answer) => answer.getBoundingClientRect().bottom > 0).length,
+    smallest: Math.min(...letters),
+    tooWide: cells.filter((cell) => cell.getBoundingClientRect().right > innerWidth).length,
+  };
+})()`;
+
+test("the ninety minutes: each link opens its step, in large letters, without answers", async () => {
+  const page = await context.newPage();
+  const faults: string[] = [];
+  page.on("pageerror", (error) => faults.push(error.message));
+  const links = linksIn(planOf("Ninety minutes"));
+  const linkTo = (words: string): string => links.find((link) => link.words === words)!.address;
+  const follow = async (address: string): Promise<void> => {
+    // Two places of one chapter are one page: each link is followed as from a plan.
+    await page.goto("about:blank");
+    await page.goto(`${server.origin}/${address}`);
+    await page.locator("html[data-live]").waitFor({ state: "attached" });
+    await page.getByRole("toolbar", { name: "Presentation" }).waitFor();
+  };
+  for (const { words, address } of links) {
+    await follow(address);
+    const place = address.split("#cell-")[1];
+    if (place !== undefined)
+      await poll(async () => [words, await isInView(cellOf(page, place))]).toEqual([words, true]);
+    // Until a player is made, a small picture stands in for it.
+    await poll(() => page.locator(".player-room:visible").count()).toBe(0);
+    const { answers, smallest, tooWide } = (await page.evaluate(faultsOnTheWall)) as Record<string, number>;
+    expect([words, answers, Math.min(smallest!, 18), tooWide]).toEqual([words, 0, 18, 0]);
+  }
+
+  // The room chooses the steps: first with servers that save their votes, then with some that forget them.
+  await follow(linkTo("Two leaders"));
+  const cell = cellOf(page, "by-hand");
+  await scrollTo(cell);
+  await cell.getByRole("button", { name: "What next …" }).click();
+  await cell.getByText("What happens after step 0?").waitFor({ timeout: 60_000 });
+  await follow(linkTo("`two-leaders`"));
+  const exercise = page.locator('[data-exercise="14-raft-election/two-leaders"]');
+  await exercise.getByRole("button", { name: "Play it step by step" }).click();
+  await exercise.getByText("What happens after step 0?").waitFor({ timeout: 60_000 });
+
+  // With a clicker alone: the question, its result, and on.
+  await follow(linkTo("Sam's booking"));
+  const question = page.locator(".cells .predict:visible");
+  const result = cellOf(page, "sam-and-ben");
+  const reveal = question.getByRole("button", { name: "Show the result" });
+  for (let press = 0; press < 10 && !(await isInView(reveal)); press++) await page.keyboard.press("PageDown");
+  expect(await result.count()).toBe(0);
+  await page.keyboard.press("PageDown");
+  await result.waitFor();
+  expect(faults).toEqual([]);
+}, 300_000);
+
+async function isInView(place: Locator): Promise<boolean> {
+  const box = await place.boundingBox();
+  return box !== null && box.y + box.height > 0 && box.y < 600;
+}

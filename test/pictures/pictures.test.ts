@@ -1,0 +1,71 @@
+/** The README's pictures, taken from the page as it is. `npm run pictures` writes them into docs/pictures. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { readMutant } from "../../app/grade/mutants/read";
+import { copyOfTheCourse, type CourseFolder } from "../browser/course";
+import { cellOf, launch, newContext, open, scrollTo, TestServer } from "../browser/harness";
+import { touchPlayer } from "../browser/player-parts";
+
+const root = join(import.meta.dirname, "../..");
+let course: CourseFolder;
+let server: TestServer;
+let browser: Browser;
+let context: BrowserContext;
+
+beforeAll(async () => {
+  course = copyOfTheCourse("committed");
+  server = new TestServer(course, true);
+  [browser] = await Promise.all([launch(), server.start()]);
+  context = await newContext(browser, server, { viewport: { width: 1280, height: 860 }, reducedMotion: "reduce" });
+  context.setDefaultTimeout(60_000);
+});
+afterAll(async () => {
+  await browser?.close();
+  await server?.close();
+  course?.remove();
+});
+
+/** @param top what stands at the top of the picture, below the page's bar */
+async function take(page: Page, name: string, top?: Locator): Promise<void> {
+  expect(readFileSync(join(root, "README.md"), "utf8")).toContain(`(docs/pictures/${name})`);
+  if (top !== undefined) {
+    await scrollTo(top);
+    await page.mouse.move(0, 0);
+    await top.evaluate((element) => element.scrollIntoView());
+  }
+  await page.evaluate("document.fonts.ready");
+  const picture = await page.screenshot({ animations: "disabled" });
+  writeFileSync(join(root, "docs/pictures", name), picture);
+  await page.close();
+}
+
+test("the home page", async () => {
+  const { page } = await open(context, server, "");
+  await take(page, "home.png");
+});
+
+test("a run in the player", async () => {
+  const { page } = await open(context, server, "14-raft-election");
+  const player = page.locator(".cells .player-output").first();
+  await scrollTo(player);
+  await touchPlayer(player);
+  await player.getByRole("button", { name: "To the end" }).click();
+  await player.getByRole("button", { name: /^What if/ }).waitFor();
+  await page.locator('[data-kernel="idle"]').waitFor();
+  await take(page, "player.png", player);
+});
+
+test("an exercise with a wrong answer", async () => {
+  const id = "05-two-generals/idempotent-receiver";
+  writeFileSync(course.exercise(id), readMutant(root, id, "id-alone").source);
+  const { page } = await open(context, server, "05-two-generals");
+  const exercise = cellOf(page, "check-idempotent-receiver");
+  await scrollTo(exercise);
+  await exercise.getByRole("button", { name: "Check", exact: true }).click();
+  await exercise.locator(".failing-run .player-host").waitFor();
+  await page.setViewportSize({ width: 1280, height: 1240 });
+  await page.locator('[data-kernel="idle"]').waitFor();
+  await take(page, "exercise.png", exercise.locator(".check-bar"));
+});

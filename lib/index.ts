@@ -46,6 +46,7 @@ export type { TimelineOptions } from "./draw/timeline";
 export type { TableCell, TableColumn, TableOptions, TableRow } from "./draw/table";
 export * from "./verify/explore";
 export * from "./seeds";
+export type * from "./labs/evidence";
 export * from "./labs/store";
 export * from "./labs/challenges";
 export { despiteCrashes, judgeRescue } from "./what-if/rescue";

@@ -2,6 +2,7 @@
  * What an exercise is, for those who write and those who judge one. A file `test/exercises/NN-slug/<name>.checks.ts`
  * exports one by default: `export default grading.exercise({ … })`.
  */
+import type { LabEvidence } from "../labs/evidence";
 import type { Data } from "../model/data";
 import type { SimulateOptions } from "../sim/options";
 import type { Traced } from "../trace/replay";
@@ -94,6 +95,7 @@ export interface Outcome {
   readonly happened?: string;
   readonly coverage?: string;
   readonly run?: FailingRun;
+  readonly evidence?: LabEvidence;
   /** The calls that lead to the failure, as lines. Default: those that the check has made. */
   readonly calls?: readonly string[];
   /** What else is needed to understand the case. */

@@ -3,6 +3,7 @@
  * drawing, the page, JSON, and the formats of others.
  */
 import type { MimeBundle } from "../draw/drawing";
+import type { LabEvidence } from "../labs/evidence";
 import type { Data } from "../model/data";
 import type { SteppedCase } from "./feedback/stepped-case";
 
@@ -70,6 +71,8 @@ export interface CheckResult {
   /** How much was looked at: "997 of 1000 seeds passed", "held in all 474 states". */
   readonly coverage?: string;
   readonly run?: ShownRun;
+  /** Of a failed stage of a lab: the broken rule and the storyboard. `run` is then the whole run. */
+  readonly evidence?: LabEvidence;
   /** The case that fails, as lines: the state at the start, then each call with what came of it. */
   readonly calls?: readonly string[];
   /** The case with the answer's lines that ran in each step. Only where they were asked for. */

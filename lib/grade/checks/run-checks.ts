@@ -250,6 +250,7 @@ function resultOf(check: Check, outcome: Outcome, replay: string, drawnOf?: Answ
     ...(happened === undefined ? {} : { happened }),
     ...(coverage === undefined ? {} : { coverage }),
     ...(run === undefined ? {} : { run: shownRun(run, drawnOf) }),
+    ...(outcome.evidence && { evidence: outcome.evidence }),
     ...(calls === undefined || calls.length === 0 ? {} : { calls }),
     ...(note === undefined ? {} : { note }),
     ...(run === undefined || passed ? {} : { replay }),

@@ -1,17 +1,19 @@
 // Builds the kernel that runs in a browser's tab into app/dist/browser-kernel: one script for each of its two workers,
 // the types that cells are checked with, and the parts that few cells need.
-import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { dirname, join, relative } from "node:path";
-import { parentPort } from "node:worker_threads";
 import { build } from "esbuild";
-import ts from "typescript";
 import { libraryScripts } from "./browser-library.mjs";
+import { replaceFile } from "./replace-files.mjs";
 import { root } from "./setup.mjs";
 
 const require = createRequire(import.meta.url);
 const source = join(root, "app/browser-kernel");
 const output = join(root, "app/dist/browser-kernel");
+const vendorTypesFile = join(root, "app/dist/vendor/types.json");
+
+const write = (name, contents) => replaceFile(join(output, name), contents);
 
 /** What tslab loads of itself and of its compiler, by the file that asks. */
 const insideTslab = { "./jupyter": "display-writer.cjs", "@tslab/typescript-for-tslab": "seen-compiler.cjs" };
@@ -73,6 +75,7 @@ const common = {
   logOverride: { "empty-import-meta": "silent" },
   logLevel: "warning",
   metafile: true,
+  write: false,
 };
 
 /** A clone on Windows may have other line ends; the build is the same everywhere. */
@@ -86,6 +89,7 @@ function filesBelow(folder, ending) {
 
 /** A declaration file without its comments, which are most of it; who it refers to stays. */
 function withoutComments(path) {
+  const ts = require("typescript");
   const file = ts.createSourceFile(path, readFileSync(path, "utf8"), ts.ScriptTarget.Latest);
   const references = file.text.match(/^\/\/\/ <reference .*$/gm) ?? [];
   const printer = ts.createPrinter({ removeComments: true });
@@ -103,14 +107,14 @@ const onlyNamed = (types) => types.match(/^declare module "[^"]+"/gm).join(";\n"
 /** The library's declarations, as far as `distlab` leads to them. */
 function libraryTypes() {
   const entries = ["index", "core"].map((name) => join(root, `lib/dist/${name}.d.ts`));
-  const program = ts.createProgram(entries, { noLib: true, types: [] });
+  const program = require("typescript").createProgram(entries, { noLib: true, types: [] });
   const library = join(root, "lib/dist");
   const own = program.getSourceFiles().filter(({ fileName }) => !relative(library, fileName).startsWith(".."));
   return own.map(({ fileName, text }) => [relative(library, fileName).replaceAll("\\", "/"), text]);
 }
 
-/** What the compiler reads: the language's own types, Node's, and those of the library with what they say. */
-function writeTypes() {
+/** The declarations of the language, of Node and of tslab, by their paths in a tab. */
+function vendorTypes() {
   const files = {};
   const compiler = join(dirname(require.resolve("@tslab/typescript-for-tslab/package.json")), "lib");
   for (const path of filesBelow(compiler, ".d.ts")) {
@@ -130,10 +134,16 @@ function writeTypes() {
   // What cells import from "tslab", at the place where tslab itself is in the worker.
   files["/tslab/dist/public.d.ts"] = withoutComments(require.resolve("tslab/dist/public.d.ts"));
   files["/tslab/package.json"] = JSON.stringify({ name: "tslab", types: "dist/public.d.ts" });
+  return files;
+}
+
+/** All declarations that a tab's compiler reads. Those of the library keep their comments, for the editor. */
+function writeTypes() {
+  const files = JSON.parse(readFileSync(vendorTypesFile, "utf8"));
   for (const [name, types] of libraryTypes()) files[`/course/lib/dist/${name}`] = types;
   const { name, types, typesVersions } = require(join(root, "lib/package.json"));
   files["/course/lib/package.json"] = JSON.stringify({ name, types, typesVersions });
-  writeFileSync(join(output, "types.json"), JSON.stringify(files));
+  return write("types.json", JSON.stringify(files));
 }
 
 /** All exercises' modules at once, as the library makes each of them: by their ids. */
@@ -153,7 +163,7 @@ async function exerciseModules(loader) {
     },
   };
   const outdir = join(output, "exercises");
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     entryPoints: loader.exerciseIds(root).map((id) => ({ in: id, out: id })),
     plugins: [exercises],
     outdir,
@@ -164,17 +174,17 @@ async function exerciseModules(loader) {
     target: "node20.19",
     external: ["distlab"],
     tsconfigRaw: {},
+    metafile: true,
     logLevel: "warning",
   });
   const idOf = (path) => relative(outdir, path).replaceAll("\\", "/").replace(/\.js$/, "");
-  return outputFiles.map(({ path, text }) => ({ id: idOf(path), text }));
+  return { metafile, modules: outputFiles.map(({ path, text }) => ({ id: idOf(path), text })) };
 }
 
 /** What a tab needs of the exercises: their checks as modules, their stubs, their outlines, and what answers may import. */
-async function writeExercises() {
-  const loader = require(join(root, "lib/dist/grade/loader.js"));
+async function writeExercises(loader, modules) {
   const { libraryValues } = require(join(root, "lib/dist/grade/compiler/bundle.js"));
-  const entries = (await exerciseModules(loader)).map(async ({ id, text }) => {
+  const entries = modules.map(async ({ id, text }) => {
     const { checks: path, stub } = loader.exerciseFiles(root, id);
     const { hints: _hints, checks, ...about } = loader.exerciseOf({ id, path, text });
     const outline = {
@@ -185,7 +195,7 @@ async function writeExercises() {
     const values = imports.length === 0 ? null : await libraryValues(root, imports);
     return [id, { checks: text, stub: textOf(stub), outline, values }];
   });
-  writeFileSync(join(output, "exercises.json"), JSON.stringify(Object.fromEntries(await Promise.all(entries))));
+  return write("exercises.json", JSON.stringify(Object.fromEntries(await Promise.all(entries))));
 }
 
 /** By their paths. The capstone is built from them; a site that was published without solutions has none. */
@@ -193,7 +203,7 @@ function writeSolutions() {
   const { exerciseFiles, exerciseIds } = require(join(root, "lib/dist/grade/loader.js"));
   const paths = exerciseIds(root).map((id) => [`solutions/${id}.ts`, exerciseFiles(root, id).solution]);
   const texts = paths.filter(([, path]) => existsSync(path)).map(([name, path]) => [name, textOf(path)]);
-  writeFileSync(join(output, "solutions.json"), JSON.stringify(Object.fromEntries(texts)));
+  return write("solutions.json", JSON.stringify(Object.fromEntries(texts)));
 }
 
 /** The player's view, which the library bundles with esbuild where it has it. */
@@ -212,38 +222,50 @@ const part = (name, contents) =>
     outfile: join(output, `${name}.js`),
   });
 
-/** PostgreSQL is there only where its package is: the course works without it. */
-async function buildPostgres() {
-  const folder = dirname(require.resolve("@electric-sql/pglite"));
-  for (const name of ["pglite.wasm", "initdb.wasm", "pglite.data"])
-    copyFileSync(join(folder, name), join(output, name));
-  return part("pglite", `export { PGlite } from ${JSON.stringify(join(folder, "index.js"))};`);
+/** Writes esbuild's results. @param {string[]} others the step's other outputs */
+const stepResult = (results, others = []) => ({
+  metafiles: results.map(({ metafile }) => metafile),
+  outputs: [...results.map(({ outputFiles: [{ path, contents }] }) => replaceFile(path, contents)), ...others],
+});
+
+/** Third-party code and declarations: no edit of the library changes them. */
+export async function buildPackages() {
+  const postgres = dirname(require.resolve("@electric-sql/pglite"));
+  const results = await Promise.all([
+    part("vega", 'export * as vega from "vega"; export * as vegaLite from "vega-lite";'),
+    part("pglite", `export { PGlite } from ${JSON.stringify(join(postgres, "index.js"))};`),
+  ]);
+  return stepResult(results, [
+    ...["pglite.wasm", "initdb.wasm", "pglite.data"].map((name) => write(name, readFileSync(join(postgres, name)))),
+    replaceFile(vendorTypesFile, JSON.stringify(vendorTypes())),
+  ]);
 }
 
-/** @returns what esbuild says of each of its builds */
-async function buildBrowserKernel() {
-  mkdirSync(output, { recursive: true });
-  writeTypes();
-  await writeExercises();
-  writeSolutions();
+export async function buildCompiler() {
+  const define = { __filename: '"/ts/typescript.js"', __dirname: '"/tslab/dist"' };
+  return stepResult([await worker("compile", "compile-worker.ts", { define })]);
+}
+
+export async function buildExercises() {
+  const loader = require(join(root, "lib/dist/grade/loader.js"));
+  const { metafile, modules } = await exerciseModules(loader);
+  return { metafiles: [metafile], outputs: [await writeExercises(loader, modules), writeSolutions()] };
+}
+
+/** The worker that runs cells, with the library's code and declarations. */
+export async function buildCellsWorker() {
   const library = await libraryScripts();
-  for (const { part: name, script } of library.parts) writeFileSync(join(output, `${name}.js`), script);
-  const exportsByPart = Object.fromEntries(library.parts.map(({ part: name, names }) => [name, names]));
-  writeFileSync(join(output, "library-parts.json"), JSON.stringify(exportsByPart));
   const results = await Promise.all([
     worker("cells", "cells-worker.ts", {
       define: { PLAYER_VIEW: JSON.stringify(playerView()) },
       banner: { js: library.first },
     }),
-    worker("compile", "compile-worker.ts", {
-      define: { __filename: '"/ts/typescript.js"', __dirname: '"/tslab/dist"' },
-    }),
-    part("vega", 'export * as vega from "vega"; export * as vegaLite from "vega-lite";'),
-    buildPostgres(),
     build({ ...common, entryPoints: [join(root, "app/page/client/headless.ts")], outfile: join(output, "tab.js") }),
   ]);
-  return results.map(({ metafile }) => metafile);
+  const parts = library.parts.map(({ part: name, script }) => write(`${name}.js`, script));
+  for (const name of readdirSync(output)) {
+    if (name.startsWith("protocols-") && !parts.includes(join(output, name))) rmSync(join(output, name));
+  }
+  const exportsByPart = Object.fromEntries(library.parts.map(({ part: name, names }) => [name, names]));
+  return stepResult(results, [...parts, write("library-parts.json", JSON.stringify(exportsByPart)), writeTypes()]);
 }
-
-// oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread's port has no origin
-parentPort.postMessage(await buildBrowserKernel());

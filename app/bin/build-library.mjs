@@ -1,41 +1,46 @@
 // Builds the library: CommonJS with declarations for Node and notebooks, and ES modules of its two narrow entries for browsers.
-import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, readdirSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, posix } from "node:path";
 import { build } from "esbuild";
+import { replaceFile } from "./replace-files.mjs";
 import { root } from "./setup.mjs";
 
 const at = (path) => join(root, path);
 
-function compile() {
+async function compile() {
   const compiler = join(dirname(createRequire(import.meta.url).resolve("typescript-native/package.json")), "bin/tsc");
-  const tsc = spawnSync(process.execPath, [compiler, "-p", at("lib/tsconfig.json")], { stdio: "inherit" });
-  if (tsc.status !== 0) throw new Error("the library does not compile");
-  // The compiler leaves what it once made of files that are gone.
+  const tsc = spawn(process.execPath, [compiler, "-p", at("lib/tsconfig.json")], { stdio: "inherit" });
+  const [status] = await once(tsc, "exit");
+  if (status !== 0) throw new Error("the library does not compile");
+}
+
+/** The compiler leaves the output of source files that were deleted. */
+function removeOrphans(movedFiles) {
   for (const built of readdirSync(at("lib/dist"), { recursive: true })) {
     const source = built.replace(/\.(?:d\.ts|js)(?:\.map)?$/, ".ts");
+    if (Object.hasOwn(movedFiles, source.slice(0, -3).replaceAll("\\", "/"))) continue;
     if (source !== built && !existsSync(at(`lib/${source}`))) rmSync(at(`lib/dist/${built}`));
   }
 }
 
 /** Programs that import a file of the library by its path find it where an earlier release had it. */
-function forwardMovedFiles() {
-  const { movedFiles } = createRequire(import.meta.url)(at("lib/dist/aliases/files.js"));
+function forwardMovedFiles(movedFiles) {
   for (const [former, present] of Object.entries(movedFiles)) {
     const path = JSON.stringify(`./${posix.relative(posix.dirname(former), present)}`);
-    mkdirSync(dirname(at(`lib/dist/${former}`)), { recursive: true });
-    writeFileSync(at(`lib/dist/${former}.js`), `module.exports = require(${path});\n`);
-    writeFileSync(at(`lib/dist/${former}.d.ts`), `export * from ${path};\n`);
+    replaceFile(at(`lib/dist/${former}.js`), `module.exports = require(${path});\n`);
+    replaceFile(at(`lib/dist/${former}.d.ts`), `export * from ${path};\n`);
   }
 }
 
 /** One module for each entry, and the code that both share: a bundler takes from them only what a program uses. */
-async function buildForBrowsers() {
+export async function buildForBrowsers() {
   const outdir = at("lib/dist/browser");
   const withoutNode = at("app/bin/without-node.mjs");
   rmSync(outdir, { recursive: true, force: true, maxRetries: 5 });
-  await build({
+  const { metafile } = await build({
     entryPoints: {
       core: at("lib/core.ts"),
       protocols: at("lib/protocols/index.ts"),
@@ -56,12 +61,18 @@ async function buildForBrowsers() {
     alias: { "node:module": withoutNode, "node:os": withoutNode, "node:v8": withoutNode },
     inject: [withoutNode],
     define: { __filename: '""' },
+    metafile: true,
     logLevel: "warning",
   });
+  return { metafiles: [metafile], outputs: [outdir] };
 }
 
-export async function buildLibrary() {
-  compile();
-  forwardMovedFiles();
-  await buildForBrowsers();
+export async function buildLibrary({ lostOutput }) {
+  // The incremental compiler does not notice that a file which it wrote is gone.
+  if (lostOutput) rmSync(at("lib/dist/.tsbuildinfo"), { force: true });
+  await compile();
+  const { movedFiles } = createRequire(import.meta.url)(at("lib/dist/aliases/files.js"));
+  removeOrphans(movedFiles);
+  forwardMovedFiles(movedFiles);
+  return { outputs: [at("lib/dist")] };
 }

@@ -1,18 +1,18 @@
 // Builds the page into app/dist/page: ES modules that are loaded when needed, named by their content so that browsers
 // may keep them for ever, with compressed copies beside them that the server sends as they are.
-import { mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
-import subsetFont from "subset-font";
 import { protocolModules } from "./count-protocols.mjs";
+import { removeOthers, replaceFile } from "./replace-files.mjs";
 import { root } from "./setup.mjs";
 
 const source = join(root, "app/page");
-const finished = join(root, "app/dist/page");
-const output = `${finished}-${process.pid}`;
+const output = join(root, "app/dist/page");
 
 /**
  * Jupyter's kernel client asks its package's index for two things and so draws in terminals, settings and more: half of
@@ -107,16 +107,26 @@ function featuresOf(path) {
 /** Italics have one weight: browsers make the few bold ones themselves. */
 const weightsOf = (path) => (path.includes("italic") ? 400 : { min: 400, max: 700, default: 400 });
 
+/** Compressing a font is slow, so the result is cached by everything that it depends on. */
+async function subset(path) {
+  const font = await readFile(path);
+  const options = { targetFormat: "woff2", variationAxes: { wght: weightsOf(path) }, keepFeatures: featuresOf(path) };
+  const { version } = createRequire(import.meta.url)("subset-font/package.json");
+  const key = createHash("sha256")
+    .update(font)
+    .update(JSON.stringify([characters, options, version]))
+    .digest("hex");
+  const cached = join(root, `app/dist/vendor/${key.slice(0, 16)}.woff2`);
+  if (!existsSync(cached)) replaceFile(cached, await (await import("subset-font")).default(font, characters, options));
+  return readFile(cached);
+}
+
 /** Fonts with the weights and characters that the page uses: half their size. */
 const smallFonts = {
   name: "small-fonts",
   setup({ onLoad }) {
     onLoad({ filter: /\.woff2$/ }, async ({ path }) => ({
-      contents: await subsetFont(await readFile(path), characters, {
-        targetFormat: "woff2",
-        variationAxes: { wght: weightsOf(path) },
-        keepFeatures: featuresOf(path),
-      }),
+      contents: await subset(path),
       loader: "file",
     }));
   },
@@ -141,11 +151,11 @@ const browsers = JSON.parse(readFileSync(join(root, "app/site/browsers.json"), "
 const forBrowsers = {
   ...common,
   outdir: output,
+  write: false,
   target: ["es2023", ...Object.entries(browsers).map(([name, version]) => name + version)],
   entryNames: "[name]-[hash]",
 };
 
-/** @returns what was built, by its path */
 async function bundle() {
   const inPage = (paths) => paths.map((path) => join(source, path));
   const modules = await build({
@@ -167,7 +177,7 @@ async function bundle() {
     format: "iife",
     target: "es2018",
   });
-  return { inputs: modules.metafile.inputs, outputs: { ...modules.metafile.outputs, ...scripts.metafile.outputs } };
+  return [modules, scripts];
 }
 
 /**
@@ -187,10 +197,11 @@ const withoutBrowser = {
   },
 };
 
-/** @returns what esbuild says of the build */
-export async function buildPrerender(outfile) {
-  const { metafile } = await build({
+export async function buildPrerender() {
+  const outfile = join(root, "app/dist/prerender/main.js");
+  const { metafile, outputFiles } = await build({
     ...common,
+    write: false,
     minify: false,
     entryPoints: [join(source, "prerender/main.tsx")],
     outfile,
@@ -199,7 +210,7 @@ export async function buildPrerender(outfile) {
     target: "node20.19",
     plugins: [withoutBrowser],
   });
-  return metafile;
+  return { metafiles: [metafile], outputs: [replaceFile(outfile, outputFiles[0].contents)] };
 }
 
 /** The built file whose source's name begins so. */
@@ -244,7 +255,7 @@ const fontLinks = (outputs) =>
     .map((name) => `<link rel="preload" href="${name}" as="font" type="font/woff2" crossorigin />`)
     .join("\n    ");
 
-function writeIndex(outputs) {
+function indexHtml(outputs) {
   const script = builtFrom(outputs, "main-", ".js");
   const names = {
     script,
@@ -256,31 +267,24 @@ function writeIndex(outputs) {
     scripts: scriptLinks(outputs, script),
   };
   const html = readFileSync(join(source, "index.html"), "utf8");
-  writeFileSync(
-    join(output, "index.html"),
-    html.replaceAll(/\{\{(\w+)\}\}/g, (_, name) => names[name]),
-  );
+  return html.replaceAll(/\{\{(\w+)\}\}/g, (_, name) => names[name]);
 }
 
-/** A `.gz` beside each file that gets smaller by it. */
-function compress() {
-  for (const name of readdirSync(output).filter((one) => /\.(?:js|css|html|svg)$/.test(one))) {
-    writeFileSync(join(output, `${name}.gz`), gzipSync(readFileSync(join(output, name)), { level: 9 }));
-  }
+/** Writes a file, and a `.gz` beside it if it is text. An unchanged file is not compressed again. */
+function writeCompressed({ path, contents }) {
+  if (!/\.(?:js|css|html|svg)$/.test(path)) return [replaceFile(path, contents)];
+  const isUnchanged = [path, `${path}.gz`].every(existsSync) && readFileSync(path).equals(contents);
+  if (!isUnchanged) replaceFile(`${path}.gz`, gzipSync(contents, { level: 9 }));
+  return [replaceFile(path, contents), `${path}.gz`];
 }
 
-/** @returns what esbuild says of the build */
 export async function buildPage() {
-  mkdirSync(output, { recursive: true });
-  try {
-    const metafile = await bundle();
-    writeIndex(metafile.outputs);
-    compress();
-    // In one step, so that a server that runs meanwhile never finds half a page.
-    rmSync(finished, { recursive: true, force: true, maxRetries: 5 });
-    renameSync(output, finished);
-    return metafile;
-  } finally {
-    rmSync(output, { recursive: true, force: true, maxRetries: 5 });
-  }
+  const results = await bundle();
+  const metafiles = results.map(({ metafile }) => metafile);
+  const html = indexHtml(Object.assign({}, ...metafiles.map(({ outputs }) => outputs)));
+  // The index comes last, so that a server that runs meanwhile finds every file that it names.
+  const index = { path: join(output, "index.html"), contents: Buffer.from(html) };
+  const outputs = [...results.flatMap(({ outputFiles }) => outputFiles), index].flatMap(writeCompressed);
+  removeOthers(output, outputs);
+  return { metafiles, outputs };
 }

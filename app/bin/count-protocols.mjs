@@ -1,8 +1,9 @@
 // The library's protocols with counters, which kernels load in place of the plain ones, and their texts for the page.
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { createRequire, SourceMap } from "node:module";
 import { join } from "node:path";
+import { replaceFile } from "./replace-files.mjs";
 import { root } from "./setup.mjs";
 
 const require = createRequire(import.meta.url);
@@ -57,9 +58,7 @@ export function countProtocols() {
     code[name] = counted.code.replace('"use strict";', `$& const __code = ${JSON.stringify(key)};`);
     files[key] = counted.file;
   }
-  mkdirSync(join(root, "app/dist"), { recursive: true });
-  writeFileSync(codePath, JSON.stringify(code));
-  writeFileSync(filesPath, JSON.stringify(files));
+  return { outputs: [replaceFile(codePath, JSON.stringify(code)), replaceFile(filesPath, JSON.stringify(files))] };
 }
 
 /** JavaScript by its path below `protocols/`, without the ending. */

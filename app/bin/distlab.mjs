@@ -11,6 +11,14 @@ const journal = join(root, ".distlab/update/journal.json");
 const repair = join(root, "app/dist/course/unfinished-update.js");
 if (existsSync(journal) && existsSync(repair)) await (await import(pathToFileURL(repair).href)).repair(root);
 
-if (process.argv[2] === "start") await setUpToServe();
-else setUp();
+const [command, ...words] = process.argv.slice(2);
+
+/** The target of build-steps.mjs that the command uses. Most need neither the page nor the kernel for tabs. */
+function target() {
+  if (["site", "doctor", "jupyter"].includes(command) || words.includes("--open")) return "all";
+  return words.some((word) => /^(?:--kernel=)?browser$/.test(word)) ? "tab" : "commands";
+}
+
+if (command === "start") await setUpToServe();
+else setUp([target()]);
 await import(pathToFileURL(join(root, "app/dist/cli/main.js")).href);

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { root, setUp } from "./setup.mjs";
 
-setUp();
+setUp([]);
 const { Application, Comment, CommentTag } = await import("typedoc");
 const out = join(root, "docs/api");
 const application = await Application.bootstrapWithPlugins({

@@ -1,12 +1,7 @@
-// The licences of the packages whose code becomes part of the built course: most ask to be told wherever it goes.
-import { readFileSync, readdirSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
-
-/** The folders of the packages that files come from. @param inputs paths, as esbuild's `metafile` names them */
-function packageFolders(inputs) {
-  const folder = /^(?:.*:)?(.*[\\/]?node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+)[\\/]/;
-  return new Set(inputs.flatMap((path) => folder.exec(path)?.[1] ?? []).map((path) => resolve(path)));
-}
+// Collects the licences of the packages that are bundled into the built course: most require that they go with it.
+import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { replaceFile } from "./replace-files.mjs";
 
 function licenceOf(folder) {
   const { name, version, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
@@ -15,10 +10,10 @@ function licenceOf(folder) {
   return [`${name} ${version} (${license})`, ...texts].join("\n\n");
 }
 
-/** @param metafiles what esbuild says of each build */
-export function writeLicences(metafiles, path) {
-  const inputs = metafiles.flatMap((metafile) => Object.keys(metafile.inputs));
+/** @param {string[]} bundled the bundled files, with a package.json for each package */
+export function writeLicences(bundled, path) {
+  const manifests = [...new Set(bundled)].filter((file) => file.includes("node_modules/") && existsSync(file));
   // A package may be there more than once.
-  const licences = [...new Set([...packageFolders(inputs)].map(licenceOf))].toSorted();
-  writeFileSync(path, `${licences.join(`\n\n${"-".repeat(80)}\n\n`)}\n`);
+  const licences = [...new Set(manifests.map((file) => licenceOf(dirname(file))))].toSorted();
+  replaceFile(path, `${licences.join(`\n\n${"-".repeat(80)}\n\n`)}\n`);
 }

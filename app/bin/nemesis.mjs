@@ -3,6 +3,6 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { root, setUp } from "./setup.mjs";
 
-setUp();
+setUp(["commands"]);
 const { main } = await import(pathToFileURL(join(root, "app/dist/cluster/nemesis-main.js")).href);
 process.exitCode = await main(process.argv.slice(2), root);

@@ -2,17 +2,7 @@
 // dependencies, because it runs before anything is installed. An installed package is ready: it ships built.
 import { fork, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import {
-  accessSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { accessSync, constants, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -43,6 +33,8 @@ export function endQuietly() {
 const at = (path) => join(root, path);
 /** A package has no build in it, and no source of the app. */
 const isCheckout = existsSync(at("app/bin/build.mjs"));
+const { BuildGraph } = isCheckout ? await import("./build-graph.mjs") : {};
+const plan = isCheckout ? await import("./build-steps.mjs") : {};
 
 function isWritable(folder) {
   try {
@@ -93,23 +85,6 @@ function sameLock(marker) {
   return Object.entries(want).every(
     ([path, entry]) => path === "" || entry.optional || entry.dev || have[path]?.version === entry.version,
   );
-}
-
-/** The newest change below the source folders, in milliseconds since the epoch. */
-function newestSource(folder) {
-  let newest = statSync(folder).mtimeMs;
-  for (const entry of readdirSync(folder, { withFileTypes: true })) {
-    if (entry.name === "dist" || entry.name === "node_modules" || entry.name.startsWith(".")) continue;
-    const path = join(folder, entry.name);
-    newest = Math.max(newest, entry.isDirectory() ? newestSource(path) : statSync(path).mtimeMs);
-  }
-  return newest;
-}
-
-function built() {
-  const stamp = at("app/dist/.built");
-  if (!existsSync(stamp)) return false;
-  return statSync(stamp).mtimeMs >= Math.max(newestSource(at("lib")), newestSource(at("app")));
 }
 
 /** False where only those packages are installed that a built course needs, and after an update that brought new ones. */
@@ -175,8 +150,8 @@ export function addMissing() {
 }
 
 /** A course that somebody else has set up, or on a read-only disk: what is there is used as it is. */
-function requireBuild() {
-  if (existsSync(at("app/dist/.built")) && existsSync(at("node_modules"))) return;
+function requireBuild(targets) {
+  if (new BuildGraph(root, plan).wasBuilt(targets) && existsSync(at("node_modules"))) return;
   console.error(
     `distlab: the course in ${root} has not been set up yet, and you cannot write there.\n` +
       "Ask its owner to run `npm start` in it once, or clone the course into a folder of your own.",
@@ -198,20 +173,21 @@ function requireBuiltPackage() {
 }
 
 /** Installs and builds if needed; says what it is doing, since both take a while. */
-function setUpWith(build) {
+function setUpWith(targets, build) {
   endQuietly();
   requireNode();
   if (!isCheckout) return requireBuiltPackage();
-  if (!isWritable(root)) return requireBuild();
+  if (!isWritable(root)) return requireBuild(targets);
   if (!installed()) install();
-  if (built()) return undefined;
+  if (new BuildGraph(root, plan).stale(targets).length === 0) return undefined;
   if (!canBuild()) install();
   console.error("distlab: building …");
   return build(at("app/bin/build.mjs"));
 }
 
-export function setUp() {
-  setUpWith((script) => run(process.execPath, [script], "The build"));
+/** @param {string[]} targets what the caller needs, from build-steps.mjs; with none, packages are only installed */
+export function setUp(targets = ["all"]) {
+  setUpWith(targets, (script) => run(process.execPath, [script, ...targets], "The build"));
 }
 
 /**
@@ -219,7 +195,7 @@ export function setUp() {
  * need it wait for the promise that is left here (app/server/link-routes.ts).
  */
 export async function setUpToServe() {
-  await setUpWith(async (script) => {
+  await setUpWith(["all"], async (script) => {
     const build = fork(script, { cwd: root, stdio: ["ignore", 2, 2, "ipc"], env: npmEnvironment(), execArgv: [] });
     const ended = once(build, "exit").then(([status, signal]) => {
       // Ctrl-C needs no comment.

@@ -1,6 +1,6 @@
 /** The course on Windows: a clone as Git for Windows makes it, in a folder with a space and an umlaut. */
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, rmSync, utimesSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll } from "vitest";
@@ -33,7 +33,6 @@ export class WindowsCourse {
     for (const folder of ["app/dist", "lib/dist"]) {
       cpSync(join(repository, folder), join(this.root, folder), { recursive: true });
     }
-    utimesSync(join(this.root, "app/dist/.built"), new Date(), new Date());
   }
 
   /** Puts the solution of an exercise in the place of its answer. */

@@ -1,6 +1,6 @@
 /** The parts of the machine that the doctor looks at; tests look at another machine. */
 import { spawnSync } from "node:child_process";
-import { accessSync, constants, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { accessSync, constants, existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { delimiter, join } from "node:path";
 import type { Environment } from "../terminal";
@@ -15,9 +15,6 @@ export interface Machine {
   exists(path: string): boolean;
   /** The file's text; undefined when it cannot be read. */
   read(path: string): string | undefined;
-  /** When the newest file of these folders has changed, in milliseconds; builds and packages do not count. */
-  newest(folders: readonly string[]): number;
-  changedAt(path: string): number | undefined;
   /** Why a file cannot be made in the folder; undefined when it can. */
   whyUnwritable(folder: string): string | undefined;
   /** Why nothing can listen on this port of the loopback address; undefined when something can. */
@@ -48,8 +45,6 @@ export function thisMachine(environment: Environment): Machine {
         return undefined;
       }
     },
-    newest: (folders) => Math.max(0, ...folders.map(newestBelow)),
-    changedAt: (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs,
     whyUnwritable,
     whyPortTaken,
   };
@@ -73,16 +68,6 @@ function isExecutable(path: string): boolean {
   } catch {
     return false;
   }
-}
-
-function newestBelow(folder: string): number {
-  let newest = statSync(folder).mtimeMs;
-  for (const entry of readdirSync(folder, { withFileTypes: true })) {
-    if (entry.name === "dist" || entry.name === "node_modules" || entry.name.startsWith(".")) continue;
-    const path = join(folder, entry.name);
-    newest = Math.max(newest, entry.isDirectory() ? newestBelow(path) : statSync(path).mtimeMs);
-  }
-  return newest;
 }
 
 /** By trying: what permissions say is not always what happens. */

@@ -57,10 +57,13 @@ function readLock(text: string | undefined): NonNullable<Lock["packages"]> | und
 }
 
 export function checkBuild(root: string, machine: Machine): Finding {
-  const built = machine.changedAt(join(root, "app/dist/.built"));
-  if (built === undefined) return missing("build", "the course has not been built", "npm run build");
-  const newest = machine.newest([join(root, "lib"), join(root, "app")]);
-  return built < newest ? missing("build", "older than the source", "npm run build") : fine("build", "up to date");
+  if (!machine.exists(join(root, "app/dist/.built")))
+    return missing("build", "the course has not been built", "npm run build");
+  const stale = machine.ask(process.execPath, [join(root, "app/bin/build.mjs"), "--stale"]);
+  if (stale === undefined) return missing("build", "could not be compared with the source", "npm run build");
+  return stale === ""
+    ? fine("build", "up to date")
+    : missing("build", `older than the source: ${stale}`, "npm run build");
 }
 
 const folders = [".", "notebooks", "exercises"];

@@ -31,8 +31,6 @@ const complete: Machine = {
     if (path === join(root, "node_modules/.package-lock.json")) return installed;
     return path === kernelspec ? `{ "metadata": { "distlab": { "root": "${root}" } } }` : undefined;
   },
-  newest: () => 1000,
-  changedAt: () => 2000,
   whyUnwritable: () => undefined,
   whyPortTaken: () => Promise.resolve(undefined),
 };
@@ -94,8 +92,20 @@ describe("what the course needs: a cross, a remedy and exit code 1", () => {
       "npm ci",
     ],
     ["no lock file", { read: without("course/package-lock.json") }, "packages", "missing", "git checkout"],
-    ["no build", { changedAt: () => undefined }, "build", "not been built", "npm run build"],
-    ["a stale build", { newest: () => 3000 }, "build", "older than the source", "npm run build"],
+    [
+      "no build",
+      { exists: (path: string) => !path.endsWith(".built") && complete.exists(path) },
+      "build",
+      "not been built",
+      "npm run build",
+    ],
+    [
+      "a stale build",
+      { ask: (_: string, args: readonly string[]) => (args.includes("--stale") ? "page" : "") },
+      "build",
+      "older than the source",
+      "npm run build",
+    ],
     [
       "a folder that cannot be written",
       { whyUnwritable: (folder) => (folder.endsWith("notebooks") ? "EACCES" : undefined) },
@@ -129,7 +139,6 @@ describe("a course that is installed as a package", () => {
   const without = (...endings: string[]): Partial<Machine> => ({
     exists: (path) => !["app/bin/build.mjs", ...endings].some((ending) => path.endsWith(ending)),
     // What a package manager unpacks is older than its folders.
-    newest: () => 3000,
     read: (path) => (path === join(root, "package.json") ? dependencies : complete.read(path)),
   });
 

@@ -41,7 +41,7 @@ test("a clone of somebody else's that was never set up is told in two sentences"
   });
   mkdirSync(join(root, "app/bin"), { recursive: true });
   writeFileSync(join(root, "package.json"), '{ "name": "distlab-course", "type": "module" }');
-  for (const name of ["distlab.mjs", "setup.mjs", "build.mjs"]) {
+  for (const name of ["distlab.mjs", "setup.mjs", "build.mjs", "build-graph.mjs", "build-steps.mjs"]) {
     copyFileSync(join(import.meta.dirname, "../../../app/bin", name), join(root, "app/bin", name));
   }
   chmodSync(root, 0o555);
@@ -92,7 +92,7 @@ function afterBuild(build: string, command: string) {
     mkdirSync(dirname(join(root, name)), { recursive: true });
     writeFileSync(join(root, name), text);
   }
-  for (const name of ["distlab.mjs", "setup.mjs"]) {
+  for (const name of ["distlab.mjs", "setup.mjs", "build-graph.mjs", "build-steps.mjs"]) {
     copyFileSync(join(import.meta.dirname, "../../../app/bin", name), join(root, "app/bin", name));
   }
   return spawnSync(process.execPath, ["app/bin/distlab.mjs", command], {

@@ -1,0 +1,183 @@
+// Runs the steps of a build whose inputs have changed. app/dist/.built records each step's files and their hash.
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync, readdirSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
+
+/**
+ * @typedef {object} Step
+ * @property {string[]} after the steps that must run first; list those of their outputs that matter in `inputs`
+ * @property {string[]} inputs files and folders, relative to the course
+ * @property {(options: { lostOutput: boolean }) => Promise<StepResult>} run
+ *
+ * @typedef {object} StepResult
+ * @property {string[]} outputs the files and folders that the step wrote
+ * @property {{ inputs: object }[]} [metafiles] esbuild's reports, whose inputs become inputs of the step
+ */
+
+const recordFile = "app/dist/.built";
+
+/** Folders whose files may be bundled. They are watched for edits during a build, like every declared input. */
+const sourceFolders = ["lib", "app"];
+
+/** A folder does not include these: hidden files, packages, and the output of other steps. */
+const excluded = /\/(?:\.[^/]*|node_modules|dist|dist\/browser)$/;
+const isSource = (path) => !/(?:^|\/)(?:dist|node_modules)(?:\/|$)/.test(path);
+
+export class BuildGraph {
+  #root;
+  #steps;
+  #targets;
+  #records;
+  /** File hashes by path, valid until a step finishes. */
+  #hashes = new Map();
+  /** The steps that this object has started, each with its promise. */
+  #started = new Map();
+  /** Each source file's timestamps before the first step ran. */
+  #timestamps;
+
+  /** @param {string} root @param {{ steps: Record<string, Step>, targets: Record<string, string[]> }} plan */
+  constructor(root, { steps, targets }) {
+    [this.#root, this.#steps, this.#targets] = [root, steps, targets];
+    try {
+      this.#records = { ...JSON.parse(readFileSync(join(root, recordFile), "utf8")) };
+    } catch {
+      this.#records = {};
+    }
+  }
+
+  /** The steps of these targets, with all that they depend on. */
+  #stepsOf(targets) {
+    const names = targets.flatMap((name) => {
+      if (Object.hasOwn(this.#targets, name)) return this.#stepsOf(this.#targets[name]);
+      if (Object.hasOwn(this.#steps, name)) return [...this.#stepsOf(this.#steps[name].after), name];
+      const known = Object.keys({ ...this.#targets, ...this.#steps }).join(", ");
+      throw new Error(`The build has no target ${JSON.stringify(name)}. Its targets are: ${known}.`);
+    });
+    return [...new Set(names)];
+  }
+
+  /** Whether every step of these targets has run to its end, even if a source has changed since. */
+  wasBuilt(targets) {
+    return this.#stepsOf(targets).every((name) => this.#records[name] !== undefined);
+  }
+
+  /** The steps of these targets that are out of date. */
+  stale(targets) {
+    return this.#stepsOf(targets).filter((name) => !this.#isFresh(name));
+  }
+
+  /** The files that esbuild has bundled, in all steps. A package is represented by its package.json. */
+  bundled() {
+    return Object.keys(this.#steps).flatMap((name) => this.#records[name]?.bundled ?? []);
+  }
+
+  /** Runs the stale steps of these targets, independent ones at the same time. The caller holds the build's lock. */
+  async build(targets) {
+    const sources = [...sourceFolders, ...Object.values(this.#steps).flatMap(({ inputs }) => inputs)].filter(isSource);
+    this.#timestamps ??= new Map(this.#files(sources).map((path) => [path, this.#timestamp(path)]));
+    // After a failure the other steps still finish, so that none of them writes without the lock.
+    const results = await Promise.allSettled(this.#stepsOf(targets).map((name) => this.#start(name)));
+    const failed = results.find(({ status }) => status === "rejected");
+    if (failed !== undefined) throw failed.reason;
+  }
+
+  #start(name) {
+    if (!this.#started.has(name)) this.#started.set(name, this.#run(name));
+    return this.#started.get(name);
+  }
+
+  async #run(name) {
+    const { after, inputs, run } = this.#steps[name];
+    await Promise.all(after.map((other) => this.#start(other)));
+    if (this.#isFresh(name)) return;
+    const lostOutput = this.#lostOutput(name);
+    const before = this.#files(inputs);
+    // A step that fails or is killed stays stale, even if the edit that caused it is undone.
+    this.#record(name, undefined);
+    const { outputs, metafiles = [] } = await run({ lostOutput });
+    this.#hashes.clear();
+    const bundled = this.#bundledFiles(metafiles);
+    const files = this.#files([...inputs, ...bundled]);
+    const hash = this.#hash(files);
+    const edited = [...before, ...files].some((path) => this.#wasEdited(path, inputs));
+    const written = this.#files(outputs.map((path) => this.#relative(path)));
+    this.#record(name, { hash: edited ? null : hash, bundled, outputs: written });
+  }
+
+  #wasEdited(path, inputs) {
+    const isWatched = [...sourceFolders, ...inputs].some((input) => `${path}/`.startsWith(`${input}/`));
+    return isWatched && isSource(path) && this.#timestamp(path) !== this.#timestamps.get(path);
+  }
+
+  #isFresh(name) {
+    const { hash, bundled = [] } = this.#records[name] ?? {};
+    if (typeof hash !== "string" || this.#lostOutput(name)) return false;
+    return hash === this.#hash(this.#files([...this.#steps[name].inputs, ...bundled]));
+  }
+
+  #lostOutput(name) {
+    return (this.#records[name]?.outputs ?? []).some((path) => !existsSync(`${this.#root}/${path}`));
+  }
+
+  #record(name, record) {
+    this.#records[name] = record;
+    const path = join(this.#root, recordFile);
+    writeFileSync(`${path}.new`, JSON.stringify(this.#records));
+    renameSync(`${path}.new`, path);
+  }
+
+  #relative(path) {
+    return relative(this.#root, resolve(this.#root, path)).replaceAll("\\", "/");
+  }
+
+  #bundledFiles(metafiles) {
+    // Modules that a plugin makes up are called `namespace:name` or `<stdin>`.
+    const paths = metafiles
+      .flatMap(({ inputs }) => Object.keys(inputs))
+      .filter((path) => !/^(?:<|[^/]{2,}:)/.test(path));
+    const files = paths.flatMap((path) => {
+      const inPackage = /^.*node_modules\/(?:@[^/]+\/)?[^/]+\//.exec(path);
+      // A new `x.ts` would be imported in place of `x/index.ts`.
+      return inPackage ? [`${inPackage[0]}package.json`] : [path, path.replace(/\/index(\.tsx?)$/, "$1")];
+    });
+    return [...new Set(files)];
+  }
+
+  /** Replaces each folder by the files below it. A missing file stays in the list. */
+  #files(paths) {
+    const below = (folder) =>
+      readdirSync(join(this.#root, folder), { withFileTypes: true }).flatMap((entry) => {
+        const path = `${folder}/${entry.name}`;
+        if (excluded.test(path)) return [];
+        return entry.isFile() ? [path] : expand(path);
+      });
+    const expand = (path) => (this.#stat(path)?.isDirectory() ? below(path) : [path]);
+    return [...new Set([...new Set(paths)].flatMap(expand))].toSorted();
+  }
+
+  #stat(path) {
+    return statSync(resolve(this.#root, path), { throwIfNoEntry: false });
+  }
+
+  #timestamp(path) {
+    const stat = this.#stat(path);
+    return stat && `${stat.mtimeMs} ${stat.ctimeMs} ${stat.size}`;
+  }
+
+  #hash(files) {
+    for (const path of files) if (!this.#hashes.has(path)) this.#hashes.set(path, this.#hashFile(path));
+    return hashOf(files.map((path) => `${path} ${this.#hashes.get(path)}`).join("\n"));
+  }
+
+  /** Line ends do not count: a clone on Windows may have others, and the build is the same everywhere. */
+  #hashFile(path) {
+    try {
+      return hashOf(readFileSync(resolve(this.#root, path), "utf8").replaceAll("\r\n", "\n"));
+    } catch (error) {
+      if (error.code === "ENOENT") return "missing";
+      throw error;
+    }
+  }
+}
+
+const hashOf = (text) => createHash("sha256").update(text).digest("hex");

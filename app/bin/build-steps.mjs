@@ -1,0 +1,68 @@
+// The steps of the build, and the targets that commands ask for. This file loads no package: every command reads it.
+
+/**
+ * @param {string} file the module beside this one that exports the step's function
+ * @param {string} name that function
+ * @param {{ after?: string[], inputs?: string[] }} needs `inputs` lists only what esbuild does not report itself
+ * @returns {import("./build-graph.mjs").Step}
+ */
+const step = (file, name, { after = [], inputs = [] } = {}) => ({
+  after,
+  inputs: [`app/bin/${file}`, "package-lock.json", "tsconfig.json", ...inputs],
+  run: async (options) => (await import(`./${file}`))[name](options),
+});
+
+const pageSettings = ["package.json", "lib/package.json", "app/page/tsconfig.json"];
+const nodeForTabs = "app/browser-kernel/node";
+
+export const steps = {
+  library: step("build-library.mjs", "buildLibrary", {
+    inputs: ["lib", "node_modules/typescript-native/package.json"],
+  }),
+  "library-modules": step("build-library.mjs", "buildForBrowsers", { inputs: ["lib/package.json"] }),
+  protocols: step("count-protocols.mjs", "countProtocols", {
+    after: ["library"],
+    inputs: ["lib/protocols", "lib/dist/lines"],
+  }),
+  app: step("build-app.mjs", "buildApp", { inputs: ["package.json", "lib/package.json"] }),
+  page: step("build-page.mjs", "buildPage", {
+    after: ["protocols"],
+    inputs: [
+      ...pageSettings,
+      "app/page/index.html",
+      "app/site/browsers.json",
+      "app/dist/protocol-files.json",
+      "lib/dist/lines/names.js",
+    ],
+  }),
+  prerender: step("build-page.mjs", "buildPrerender", { inputs: pageSettings }),
+  "tab-compiler": step("build-browser-kernel.mjs", "buildCompiler", { inputs: [nodeForTabs] }),
+  "tab-packages": step("build-browser-kernel.mjs", "buildPackages", {
+    inputs: [nodeForTabs, "node_modules/@types/node/package.json"],
+  }),
+  "tab-library": step("build-browser-kernel.mjs", "buildCellsWorker", {
+    after: ["protocols", "tab-packages"],
+    inputs: [
+      nodeForTabs,
+      "lib",
+      "lib/dist",
+      "app/bin/browser-library.mjs",
+      "app/dist/counted-protocols.json",
+      "app/dist/vendor/types.json",
+    ],
+  }),
+  "tab-exercises": step("build-browser-kernel.mjs", "buildExercises", {
+    after: ["library"],
+    inputs: ["lib", "lib/dist", "test/exercises", "solutions"],
+  }),
+};
+
+const commands = ["library", "protocols", "app"];
+
+/** Named groups of steps. A step's own name is a target too. */
+export const targets = {
+  commands,
+  server: [...commands, "page", "prerender"],
+  tab: [...commands, "tab-compiler", "tab-library", "tab-exercises"],
+  all: Object.keys(steps),
+};

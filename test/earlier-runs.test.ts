@@ -1,6 +1,6 @@
 /**
- * Schedules and links to runs that format 3 has stored still play, and go as they went. They count messages and effects,
- * so a rule that sends one message more or fewer can break them. The samples were made by that release's code.
+ * Schedules and links to runs that formats 3 and 4 have stored still play, and go as they went. They count messages and effects,
+ * so a rule that sends one message more or fewer can break them. The samples were made by those releases' code.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -12,6 +12,7 @@ import { readNotebook } from "../app/notebook/notebook";
 import { checksumOf } from "../app/page/model/link";
 import { linkIn } from "../app/page/model/link-address";
 import { readLinkTo } from "../app/page/model/link-course";
+import { cellsAlone, receivedIn } from "../app/page/model/sent-cells";
 import { snapshots } from "../lib/trace/replay";
 import { answerRequest } from "../lib/what-if";
 
@@ -65,15 +66,21 @@ function playerOf(sources: readonly string[]): string {
 }
 
 /** `chapter` is null where the link brings code of the sender's own. */
-const links = read("formats/3/links.json") as { name: string; chapter: string | null; link: string }[];
+const links = [3, 4].flatMap((format) => read(`formats/${format}/links.json`)) as {
+  name: string;
+  chapter: string | null;
+  link: string;
+}[];
 
 /** Its copy was written as a second write, which was a fault. It opens, and the page says that the run differs. */
 const repaired = /^multi-leader: Request from Ben to B is duplicated/;
 
 test.each(links)("the link to $name", async ({ name, chapter, link }) => {
   const course = chapter === null ? null : readNotebook(read(`../notebooks/${chapter}.ipynb`));
-  const { cells, run, isWhole } = (await readLinkTo(chapter, course, linkIn(link)!)).linked;
-  const player = playerOf(cells.map(({ source }) => source));
+  const sent = await readLinkTo(chapter, course, linkIn(link)!);
+  const { run, isWhole } = sent.linked;
+  const { notebook, id } = receivedIn(sent.course, sent.linked);
+  const player = playerOf(cellsAlone(notebook, id).map(({ source }) => source));
   const future = answerRequest({ player, event: 0, changes: run!.changes, show: true });
   const isSame = future.kind === "changed" ? checksumOf(future) === run!.checksum : future;
   expect([isWhole, isSame]).toEqual([true, !repaired.test(name)]);

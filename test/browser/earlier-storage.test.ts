@@ -37,7 +37,7 @@ afterAll(async () => {
   course.remove();
 });
 
-test.each([1, 2, 3])("the entries of format version %i open whole", async (version) => {
+test.each([1, 2, 3, 4])("the entries of format version %i open whole", async (version) => {
   course.restore();
   const entries = JSON.parse(readFileSync(`test/formats/${version}/local-storage.json`, "utf8"));
   const localStorage = Object.entries<string>(entries).map(([name, value]) => ({ name, value }));

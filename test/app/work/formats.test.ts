@@ -21,6 +21,7 @@ test.each([
   ["a checkout of format 1", "1/checkout"],
   ["a learner's folder of format 2", "2/learner"],
   ["a learner's folder of format 3", "3/learner"],
+  ["a learner's folder of format 4", "4/learner"],
 ])("%s: answers, earlier versions, points, hints, progress and predictions", async (_what, sample) => {
   const learner = copyOf(sample);
   const { answers, attempts, records } = workIn(new DiskStore({ course: learner, learner }));
@@ -35,11 +36,18 @@ test.each([
   expect(await records.predictions()).toMatchObject([{ id: "05-two-generals/x", answer: "never", confidence: 0.8 }]);
 });
 
-test.each([2, 3])("an edited chapter of format %i is brought to a newer one, with what was edited", async (format) => {
-  const [course, learner] = [copyOf(`${format}/course`), copyOf(`${format}/learner`)];
-  const chapter = join(course, "notebooks/05-two-generals.ipynb");
-  writeFileSync(chapter, readFileSync(chapter, "utf8").replace("2 + 2", "2 + 3"));
-  const copy = await new ChapterCopies({ course, learner }).find("05-two-generals.ipynb");
-  const text = readFileSync(copy!, "utf8");
-  expect([text.includes("1 + 1 // mine"), text.includes("2 + 3"), text.includes("2 + 2")]).toEqual([true, true, false]);
-});
+test.each([2, 3, 4])(
+  "an edited chapter of format %i is brought to a newer one, with what was edited",
+  async (format) => {
+    const [course, learner] = [copyOf(`${format}/course`), copyOf(`${format}/learner`)];
+    const chapter = join(course, "notebooks/05-two-generals.ipynb");
+    writeFileSync(chapter, readFileSync(chapter, "utf8").replace("2 + 2", "2 + 3"));
+    const copy = await new ChapterCopies({ course, learner }).find("05-two-generals.ipynb");
+    const text = readFileSync(copy!, "utf8");
+    expect([text.includes("1 + 1 // mine"), text.includes("2 + 3"), text.includes("2 + 2")]).toEqual([
+      true,
+      true,
+      false,
+    ]);
+  },
+);

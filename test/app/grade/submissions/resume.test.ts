@@ -1,4 +1,4 @@
-/** A batch that an earlier version began is resumed: `stored/Bob.json` is a result as that version wrote it. */
+/** A batch that an earlier version began is resumed: each sample is a result as that version wrote it. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,10 +12,12 @@ import { exerciseFiles } from "../../../../lib/grade/loader";
 import { schemaFaults } from "../formats/schemas";
 import { half, handedIn, id, root } from "./class";
 
-test("its results are taken as they are, and every report can be made of them", async () => {
+const samples = ["stored/Bob.json", "../../../formats/4/graded.json"];
+
+test.each(samples)("%s is taken as it is, and every report can be made of it", async (sample) => {
   const out = mkdtempSync(join(tmpdir(), "distlab-resume-"));
   onTestFinished(() => rmSync(out, { recursive: true, force: true }));
-  const stored = readFileSync(join(import.meta.dirname, "stored/Bob.json"), "utf8");
+  const stored = readFileSync(join(import.meta.dirname, sample), "utf8");
   const { result } = JSON.parse(stored) as { result: { milliseconds: number } };
   // What a result depends on, as the earlier version reckoned it; the checks are today's.
   const judge = await makeJudge(root, exerciseFiles(root, id).checks, out);

@@ -2,6 +2,7 @@
 import { beforeEach, expect, test } from "vitest";
 import second from "../../../formats/2/distlab-work.json";
 import third from "../../../formats/3/distlab-work.json";
+import fourth from "../../../formats/4/distlab-work.json";
 import { newReader, publish } from "./browser";
 import { keepFiles } from "./databases";
 
@@ -27,6 +28,8 @@ test.each([
   ["a file of format 2", () => keepFiles(), second],
   ["a browser of format 3", () => keepFiles({ files: third.files }), null],
   ["a file of format 3", () => keepFiles(), third],
+  ["a browser of format 4", () => keepFiles({ files: fourth.files }), null],
+  ["a file of format 4", () => keepFiles(), fourth],
 ])(
   "%s: answers, earlier versions, points, chapters, notebooks, progress and predictions",
   async (_what, open, work) => {

@@ -58,6 +58,19 @@ test("every npm script of tests is in .ci/sets, and the nightly workflow runs ev
   expect(nightly.on.schedule).toHaveLength(1);
 });
 
+test.each([
+  [[], ["all"]],
+  [["--project", "browser"], ["all"]],
+  [["test/sim/crashes.test.ts", "-t", "restart"], ["library"]],
+  [
+    ["test/app/kernel/cells.test.ts", "player"],
+    ["commands", "all"],
+  ],
+])("npm test with %j builds %j", async (args, targets) => {
+  const { targetsOf } = await import(join(root, "app/bin/test-targets.mjs"));
+  expect(targetsOf(args)).toEqual(targets);
+});
+
 describe("the count of CI", () => {
   function report(tests: Record<string, string>, status = "passed"): object {
     const results = Object.entries(tests).map(([fullName, end]) => ({ fullName, status: end, failureMessages: [] }));

@@ -5,9 +5,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { root, setUp } from "./setup.mjs";
+import { targetsOf } from "./test-targets.mjs";
 
-setUp();
 const given = process.argv.slice(2);
+setUp(targetsOf(given));
 const expanded = (word) => (word === "--long" ? ["--tagsFilter=long", ...filesWithLongTests()] : [word]);
 // The project "full" stands for all sets in test/full/.
 const args = given.flatMap((word, at) =>

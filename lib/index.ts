@@ -57,4 +57,4 @@ export * from "./real";
 export { openPostgres } from "./real/postgres/embedded";
 export type { PostgresDatabase } from "./real/postgres/embedded";
 export { weather } from "./aliases/names";
-export type { WeatherOptions, Wish } from "./aliases/names";
+export type { roles, WeatherOptions, Wish } from "./aliases/names";

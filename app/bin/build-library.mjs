@@ -3,9 +3,9 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
-import { dirname, join, posix } from "node:path";
+import { dirname, join } from "node:path";
 import { build } from "esbuild";
-import { replaceFile } from "./replace-files.mjs";
+import { writePublicPaths } from "./public-paths.mjs";
 import { root } from "./setup.mjs";
 
 const at = (path) => join(root, path);
@@ -18,20 +18,11 @@ async function compile() {
 }
 
 /** The compiler leaves the output of source files that were deleted. */
-function removeOrphans(movedFiles) {
+function removeOrphans(forwarders) {
   for (const built of readdirSync(at("lib/dist"), { recursive: true })) {
     const source = built.replace(/\.(?:d\.ts|js)(?:\.map)?$/, ".ts");
-    if (Object.hasOwn(movedFiles, source.slice(0, -3).replaceAll("\\", "/"))) continue;
+    if (forwarders.has(source.slice(0, -3).replaceAll("\\", "/"))) continue;
     if (source !== built && !existsSync(at(`lib/${source}`))) rmSync(at(`lib/dist/${built}`));
-  }
-}
-
-/** Programs that import a file of the library by its path find it where an earlier release had it. */
-function forwardMovedFiles(movedFiles) {
-  for (const [former, present] of Object.entries(movedFiles)) {
-    const path = JSON.stringify(`./${posix.relative(posix.dirname(former), present)}`);
-    replaceFile(at(`lib/dist/${former}.js`), `module.exports = require(${path});\n`);
-    replaceFile(at(`lib/dist/${former}.d.ts`), `export * from ${path};\n`);
   }
 }
 
@@ -71,8 +62,6 @@ export async function buildLibrary({ lostOutput }) {
   // The incremental compiler does not notice that a file which it wrote is gone.
   if (lostOutput) rmSync(at("lib/dist/.tsbuildinfo"), { force: true });
   await compile();
-  const { movedFiles } = createRequire(import.meta.url)(at("lib/dist/aliases/files.js"));
-  removeOrphans(movedFiles);
-  forwardMovedFiles(movedFiles);
+  removeOrphans(writePublicPaths());
   return { outputs: [at("lib/dist")] };
 }

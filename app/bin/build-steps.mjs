@@ -17,7 +17,7 @@ const nodeForTabs = "app/browser-kernel/node";
 
 export const steps = {
   library: step("build-library.mjs", "buildLibrary", {
-    inputs: ["lib", "node_modules/typescript-native/package.json"],
+    inputs: ["lib", "app/bin/public-paths.mjs", "node_modules/typescript-native/package.json"],
   }),
   "library-modules": step("build-library.mjs", "buildForBrowsers", { inputs: ["lib/package.json"] }),
   protocols: step("count-protocols.mjs", "countProtocols", {

@@ -129,7 +129,9 @@ export function placesIn(notebook: Notebook): Place[] {
 async function summaries(library: string): Promise<ReadonlyMap<string, string>> {
   const files = await readdir(library, { recursive: true }).catch(() => []);
   const texts = await Promise.all(
-    files.filter((name) => name.endsWith(".d.ts")).map((name) => readFile(join(library, name), "utf8")),
+    files
+      .filter((name) => name.endsWith(".d.ts") && !name.startsWith("public"))
+      .map((name) => readFile(join(library, name), "utf8")),
   );
   const found = new Map<string, string>();
   for (const text of texts) {

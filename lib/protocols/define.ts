@@ -6,8 +6,8 @@ import type { Contract, Data, NodeId } from "../protocol";
 import type { Table, OptionsOf, ConfigOf } from "../options/table";
 import { readOptions } from "../options/table";
 
-export { option, readOptions, refuse } from "../options/table";
-export type { ConfigOf, Members, Option, OptionsOf, Range } from "../options/table";
+export { Option, option, readOptions, refuse } from "../options/table";
+export type { ConfigOf, Members, OptionsOf, Range } from "../options/table";
 
 /** A function that makes a protocol. Its options may be left out if each of them may. */
 export type Maker<Options, Made> = {} extends Options ? (options?: Options) => Made : (options: Options) => Made;

@@ -15,7 +15,7 @@ import { checkLink } from "./validate-network";
 import type { LinkOptions } from "./options";
 
 /** The roles that a fault may name instead of a node. */
-const roles: readonly string[] = [
+export const roles: readonly string[] = [
   "leader",
   "candidate",
   "follower",

@@ -20,12 +20,12 @@ import { applyCommand } from "./key-value";
 import type { AnyCommand, Command, Machine } from "./key-value";
 import { WithMembership, withMembership } from "./membership";
 import type { MembersRequest } from "./membership";
-import { preVoteOptions, withPreVote } from "./pre-vote";
+import { preVoteOptions, WithPreVote, withPreVote } from "./pre-vote";
 import type { PreVote, PreVoteReply } from "./pre-vote";
 import { commitIsPossible, raftSafety, somethingIsCommitted } from "./properties";
-import { leaseMsOf, readOptions, withLeases, withReadIndex } from "./reads";
+import { leaseMsOf, readOptions, withLeases, withReadIndex, WithReads } from "./reads";
 import type { ReadRequest, Round } from "./reads";
-import { snapshotOptions, withSnapshots } from "./snapshots";
+import { snapshotOptions, WithSnapshots, withSnapshots } from "./snapshots";
 import type { InstallSnapshot, InstallSnapshotReply, Snapshot } from "./snapshots";
 import { start } from "./start";
 import type { RaftState } from "./types";
@@ -226,6 +226,14 @@ function concernsMembers({ members }: RaftConfig, message?: ToServer, from?: Nod
 
 const changesMembers = ({ command }: figure2.Entry): boolean => command?.operation.kind === "changeMembers";
 
+/** Whether a program has patched a method of an exported class. Only a complete server inherits such a patch. */
+let isPatched = false;
+
+function detectPatches(): void {
+  const classes = [WithPreVote, WithReads, WithSnapshots, WithMembership, CompleteServer];
+  isPatched = classes.some(({ prototype }) => Reflect.ownKeys(prototype).length > 1);
+}
+
 /** By the set of extensions. */
 const prototypes: CompleteServer[] = [];
 
@@ -264,6 +272,7 @@ export function serverFor(
   from?: NodeId,
   needed = 0,
 ): CompleteServer {
+  if (isPatched) return serverOf(state, out, config);
   const set = needed | extensionsUsed(state, config, message, from);
   return serverFrom((prototypes[set] ??= prototypeWith(set)), state, out, config);
 }
@@ -312,6 +321,7 @@ function build({ driftPpmMax, ...given }: ConfigOf<typeof options>, rules: RaftH
     name: "raft",
     members: config.members,
     start(self, saved, out) {
+      detectPatches();
       const state = start(self, saved, config.members, config.reads === "lease" ? out.localTime : 0);
       seal(state.log);
       if (state.log.chunks.some((chunk) => chunk.some(changesMembers))) serverOf(state, out, config).findMembers();

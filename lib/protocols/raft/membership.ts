@@ -24,7 +24,6 @@ import { countOf } from "../../structures/record";
 import type { ClientRequest, Entry } from "./raft";
 import { sessionOf } from "./key-value";
 import type { AnyCommand, ChangeMembers } from "./key-value";
-import { loseLease } from "./reads";
 import { WithSnapshots } from "./snapshots";
 import type { Snapshot } from "./snapshots";
 
@@ -201,7 +200,7 @@ export function withMembership(Base: typeof WithSnapshots) {
       }
       this.state.joining = null;
       // The lease was given by a majority of other members.
-      if (this.config.reads === "lease") loseLease(this.state);
+      if (this.config.reads === "lease") this.loseLease();
       super.propose({ client, serial, operation });
     }
 

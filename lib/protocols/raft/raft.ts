@@ -251,7 +251,7 @@ export class Server extends Election {
   declare readonly config: Config & { readonly entriesPerMessage: number };
 
   save(): void {
-    const { currentTerm, votedFor, log, snapshot } = this.state;
+    const { currentTerm, votedFor, log, snapshot = null } = this.state;
     this.out.save({ currentTerm, votedFor, log, snapshot });
   }
 

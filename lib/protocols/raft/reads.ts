@@ -232,6 +232,10 @@ export function withLeases(Base: typeof WithReadIndex) {
 
     override becomeFollower(): void {
       super.becomeFollower();
+      this.loseLease();
+    }
+
+    loseLease(): void {
       loseLease(this.state);
     }
   };

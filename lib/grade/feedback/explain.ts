@@ -134,7 +134,7 @@ function failureLines(check: CheckResult, manner: Manner): readonly string[] {
       lines.push("", "  To replay it in a notebook cell:", ...replay.split("\n").map((line) => `    ${line}`));
     }
   }
-  if (hint !== undefined) lines.push("", `  ${emphasis.quiet("Where to look:")} ${plainHint(hint)}`);
+  if (hint !== undefined) lines.push("", `  ${emphasis.quiet("Hint:")} ${plainHint(hint)}`);
   return lines;
 }
 

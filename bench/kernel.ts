@@ -12,6 +12,9 @@ const cellsMeasured = 30;
 const kinds = ["course", "stock"] as const;
 type Times = { readonly [kind in KernelKind]: number[] };
 
+/** tslab has no cache of compiled cells, so the comparison is without ours. */
+const env = { DISTLAB_CACHE: "off" };
+
 /** As a chapter's first cell is: it uses the library. */
 const firstCell = 'import { createRandom } from "distlab";\ncreateRandom(1, "bench").next() >= 0';
 
@@ -26,7 +29,7 @@ async function startRows(): Promise<BenchmarkRow[]> {
   for (let turn = 0; turn < startsMeasured; turn += 1) {
     for (const kernel of kinds) {
       const began = performance.now();
-      const client = await KernelClient.start({ kernel });
+      const client = await KernelClient.start({ kernel, env });
       await client.execute(firstCell);
       starts[kernel].push(performance.now() - began);
       await client.shutdown();
@@ -47,7 +50,10 @@ async function inTurns(clients: Clients, times: number, code: (turn: number) => 
 }
 
 async function cellRows(): Promise<BenchmarkRow[]> {
-  const clients: Clients = { course: await KernelClient.start(), stock: await KernelClient.start({ kernel: "stock" }) };
+  const clients: Clients = {
+    course: await KernelClient.start({ env }),
+    stock: await KernelClient.start({ kernel: "stock" }),
+  };
   try {
     await inTurns(clients, 5, (turn) => `const warm${turn} = ${turn};`);
     const value = await inTurns(clients, cellsMeasured, (turn) => `const v${turn} = ${turn};\nv${turn} + 1`);

@@ -30,6 +30,7 @@ const programs = {
   "course/prerender-thread": "course/prerender-thread",
   // After an update that was cut off, a newer distlab.mjs looks for this file in an older build: its name must stay.
   "course/unfinished-update": "work/disk/unfinished-update",
+  "kernel/compiler-thread": "kernel/compiler-thread",
   "kernel/launcher": "kernel/launcher",
   "site/compile-thread": "site/compile-thread",
   "server/main": "server/main",

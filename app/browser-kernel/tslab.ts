@@ -24,8 +24,5 @@ function loadTslab(overrides: Overrides): Tslab {
     isCompleteCode: converter.isCompleteCode,
     getCodeMetadata: metadata.getCodeMetadata,
     printQuickInfo: inspect.printQuickInfo,
-    // Cells run in another worker, which has its own.
-    publicModule: undefined,
-    onDisplay: () => undefined,
   };
 }

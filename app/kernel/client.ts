@@ -128,7 +128,10 @@ export class KernelClient extends EventEmitter<ClientEvents> {
 
   async #boot(): Promise<void> {
     const { kernel, cwd, env, timeoutMs } = this.#options;
-    const started = await RunningKernel.start({ kernel, root: cwd, ...(env === undefined ? {} : { env }) }, timeoutMs);
+    const started = await RunningKernel.start(
+      { kernel, root: cwd, warmUp: false, ...(env === undefined ? {} : { env }) },
+      timeoutMs,
+    );
     await started.ready;
     this.#kernel = started;
     this.#ending = undefined;

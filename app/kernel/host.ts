@@ -11,14 +11,13 @@ import { Cell } from "./cell";
 import type { CellOptions } from "./cell";
 import { CellRunner } from "./cell-runner";
 import type { Outcome, Progress } from "./cell-runner";
-import { Compiler } from "./compiler";
+import type { CompilerClient } from "./compiler-client";
 import { currentCell, leaveCell, runAs } from "./context";
 import { answerTo, namesToForget, objectionsTarget, type Draft } from "./asked";
 import { answerControls, readControls } from "./controls";
 import { Guard } from "./guard";
 import { History } from "./history";
 import { Interrupted } from "./interrupted";
-import { completeReply, inspectReply, isCompleteReply } from "./language";
 import { createMessage } from "./messages";
 import type { Channel, Header, RoutedMessage } from "./messages";
 import { CellModules } from "./modules";
@@ -26,7 +25,7 @@ import { Shell } from "./shell";
 import { prepareSurroundings } from "./surroundings";
 import type { Numbered, ToMain, ToWire } from "./threads";
 import { setImmediate } from "./timers";
-import { installedParts } from "./tslab";
+import { loadTslabDisplay } from "./tslab-display";
 import { courseRoot } from "../course/paths";
 import { uncaughtText } from "../notebook/uncaught";
 import { answerInterrupts, cleanUpTo } from "../../lib/step/interrupt";
@@ -51,6 +50,7 @@ interface Running {
 export interface HostOptions {
   readonly root: string;
   readonly port: MessagePort;
+  readonly compiler: CompilerClient;
   readonly shared: SharedArrayBuffer;
   readonly printedBytesMax: number;
 }
@@ -58,7 +58,7 @@ export interface HostOptions {
 export class Host {
   readonly #port: MessagePort;
   readonly #guard: Guard;
-  readonly #compiler: Compiler;
+  readonly #compiler: CompilerClient;
   readonly #modules: CellModules;
   readonly #runner: CellRunner;
   readonly #printedBytesMax: number;
@@ -81,12 +81,13 @@ export class Host {
    */
   #tellEnd: (() => void) | undefined;
 
-  constructor({ root, port, shared, printedBytesMax }: HostOptions) {
+  constructor({ root, port, compiler, shared, printedBytesMax }: HostOptions) {
     this.#port = port;
     this.#printedBytesMax = printedBytesMax;
     this.#guard = new Guard(shared, () => this.#afterCutOff());
-    this.#compiler = new Compiler(root, installedParts());
-    this.#modules = new CellModules(root, this.#compiler.tslab.publicModule);
+    this.#compiler = compiler;
+    const tslab = loadTslabDisplay((content, update) => (currentCell() ?? this.#newest)?.display(content, update));
+    this.#modules = new CellModules(root, tslab);
     this.#runner = new CellRunner({
       root,
       kernelFolder: join(courseRoot(), "app/dist"),
@@ -96,9 +97,6 @@ export class Host {
       modules: this.#modules,
       newShell: () => new Shell(root),
       textBytesMax: printedBytesMax,
-    });
-    this.#compiler.tslab.onDisplay((content, update) => {
-      (currentCell() ?? this.#newest)?.display(content, update);
     });
     answerControls();
     answerInterrupts(() => this.#noticeInterrupt());
@@ -118,11 +116,10 @@ export class Host {
     this.#later(() => this.#warmUp());
   }
 
-  /** Reads and loads the course's library, before a cell asks for it; nearly every chapter's first cell does. */
+  /** Loads the course's library, before a cell asks for it; nearly every chapter's first cell does. */
   #warmUp(): void {
     if (this.#executionCount > 0) return;
     try {
-      this.#compiler.compile('import * as distlab from "distlab";\ndistlab;', "");
       this.#modules.require("distlab");
     } catch {
       // Where cells run without the library, or it does not load, the cell that imports it will say so.
@@ -146,7 +143,6 @@ export class Host {
       case "answered":
         return this.#stillBusy();
       case "shutdown":
-        this.#compiler.close();
         return this.#tell({ kind: "exit" });
     }
   }
@@ -223,10 +219,10 @@ export class Host {
 
   #asked(target: unknown, question: unknown): unknown {
     if (target === objectionsTarget)
-      return { found: this.#compiler.objections(question as Draft, this.#runner.declarations) };
+      return { found: this.#compiler.call("objections", question as Draft, this.#runner.declarations) };
     const forgotten = namesToForget(target, question);
     if (forgotten === null) return this.#guard.user(() => answerTo(target, question));
-    this.#runner.declarations = this.#compiler.without(forgotten, this.#runner.declarations);
+    this.#runner.declarations = this.#compiler.call("without", forgotten, this.#runner.declarations);
     return undefined;
   }
 
@@ -238,11 +234,11 @@ export class Host {
   #answerTo(type: string, content: Content): Content | undefined {
     switch (type) {
       case "complete_request":
-        return completeReply(this.#compiler, this.#runner.declarations, content);
+        return this.#compiler.call("complete", this.#runner.declarations, content);
       case "inspect_request":
-        return inspectReply(this.#compiler, this.#runner.declarations, content);
+        return this.#compiler.call("inspect", this.#runner.declarations, content);
       case "is_complete_request":
-        return isCompleteReply(this.#compiler, content);
+        return this.#compiler.call("isComplete", content);
       case "history_request":
         return this.#history.reply(content);
       case "comm_info_request":

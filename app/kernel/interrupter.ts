@@ -44,9 +44,12 @@ export class Interrupter {
     this.#tell({ kind: "interrupt" });
     // Asking again does not give the main thread more time.
     if (wasRequested) return;
-    const [computed, asked] = [computedMs(), performance.now()];
+    const asked = performance.now();
+    let computed = computedMs();
     clearInterval(this.#watch);
     this.#watch = setInterval(() => {
+      // The process's time includes that of the compiler's thread, which says nothing about the main thread.
+      if (Atomics.load(this.#shared, slot.warmingUp) === 1) computed = computedMs();
       if (Atomics.load(this.#shared, slot.requested) === 0) clearInterval(this.#watch);
       else if (computedMs() - computed >= patienceMs || performance.now() - asked >= blockedMs) this.#cutOff();
     }, lookEveryMs);

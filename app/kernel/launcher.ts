@@ -3,21 +3,27 @@
  *
  * `--root <folder>` says where cells run (default: as for a notebook in the current folder, where Jupyter starts us),
  * `--parent-pipe <fd>` names a pipe that ends when the parent dies, `--stock` runs unchanged tslab instead.
+ * With `--no-warm-up`, the compiler is loaded only when a cell is not in the cache.
  * The same file is the program of the kernel's second thread.
  */
+import { writeSync } from "node:fs";
+import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { MessageChannel, Worker, isMainThread, workerData } from "node:worker_threads";
 import type { Transferable } from "node:worker_threads";
+import { CompilerClient } from "./compiler-client";
+import { compilerThreadPath } from "./compiler-inputs";
 import { watchParent } from "./parent";
 import { cellsFolder, findPlaces, homeVariable, workingFolder } from "../course/places";
 import { phase, sharedBytes, slot } from "./threads";
-import type { WatchOptions, WireOptions } from "./threads";
+import type { CompilerThreadOptions, WatchOptions, WireOptions } from "./threads";
 
 interface LauncherOptions {
   readonly connectionFile: string;
   readonly root: string;
   readonly parentPipe: number | undefined;
   readonly stock: boolean;
+  readonly warmUp: boolean;
 }
 
 function readArguments(): LauncherOptions {
@@ -27,13 +33,20 @@ function readArguments(): LauncherOptions {
       root: { type: "string" },
       "parent-pipe": { type: "string" },
       stock: { type: "boolean", default: false },
+      "no-warm-up": { type: "boolean", default: false },
     },
   });
   const connectionFile = values["config-path"];
   if (connectionFile === undefined) throw new Error("--config-path is missing: it names Jupyter's connection file");
   const pipe = values["parent-pipe"];
   const parentPipe = pipe === undefined ? undefined : Number(pipe);
-  return { connectionFile, root: values.root ?? chooseRoot(values.stock), parentPipe, stock: values.stock };
+  return {
+    connectionFile: resolve(connectionFile),
+    root: values.root ?? chooseRoot(values.stock),
+    parentPipe,
+    stock: values.stock,
+    warmUp: !values["no-warm-up"],
+  };
 }
 
 /**
@@ -61,7 +74,16 @@ function startThread(options: WireOptions | WatchOptions, transfer: Transferable
   return worker;
 }
 
-async function runKernel({ connectionFile, root, parentPipe }: LauncherOptions): Promise<void> {
+/** Runs in the wire thread: the main thread, blocked in a call, would never notice that the compiler's thread has died. */
+function startCompilerThread(options: CompilerThreadOptions): void {
+  const how = { workerData: options, transferList: [options.port], stdout: true, stderr: true };
+  new Worker(compilerThreadPath(), how).on("error", (error) => {
+    writeSync(2, `distlab kernel: the compiler's thread has failed: ${error.message}\n`);
+    process.kill(process.pid, "SIGKILL");
+  });
+}
+
+async function runKernel({ connectionFile, root, parentPipe, warmUp }: LauncherOptions): Promise<void> {
   // Before the second thread answers that there is a kernel.
   const { outputBytesMax } = await import("./printed");
   const printedBytesMax = outputBytesMax(process.env);
@@ -69,10 +91,14 @@ async function runKernel({ connectionFile, root, parentPipe }: LauncherOptions):
   const shared = new SharedArrayBuffer(sharedBytes);
   // Until the host takes requests, everything here is the kernel's own code.
   Atomics.store(new Int32Array(shared), slot.phase, phase.kernel);
-  startThread({ kind: "wire", connectionFile, port: port2, shared, parentPipe }, [port2]);
+  const calls = new MessageChannel();
+  // Takes its fingerprint before the compiler reads any file.
+  const compiler = new CompilerClient(calls.port1, shared);
   process.chdir(root);
+  const compilerThread = { root, cwd: process.cwd(), port: calls.port2, shared, warmUp };
+  startThread({ kind: "wire", connectionFile, port: port2, shared, parentPipe, compilerThread }, [port2, calls.port2]);
   const { Host } = await import("./host");
-  const host = new Host({ root, port: port1, shared, printedBytesMax });
+  const host = new Host({ root, port: port1, compiler, shared, printedBytesMax });
   host.start();
 }
 
@@ -91,5 +117,8 @@ if (isMainThread) {
 } else {
   const options = workerData as WireOptions | WatchOptions;
   if (options.kind === "watch") watchParent(options.parentPipe);
-  else await (await import("./wire-thread")).runWireThread(options);
+  else {
+    startCompilerThread(options.compilerThread);
+    await (await import("./wire-thread")).runWireThread(options);
+  }
 }

@@ -17,6 +17,8 @@ export interface KernelProcessOptions {
   readonly root: string;
   /** The connection file's path; absolute. */
   readonly connectionFile: string;
+  /** Whether the compiler is loaded before a cell needs it, as it should be where somebody may edit. Default true. */
+  readonly warmUp?: boolean;
   /** Added to this process's environment. */
   readonly env?: { readonly [name: string]: string };
 }
@@ -56,6 +58,7 @@ export class KernelProcess {
       options.connectionFile,
     ];
     if (options.kernel === "stock") args.push("--stock");
+    if (options.warmUp === false) args.push("--no-warm-up");
     this.#child = spawn(process.execPath, [...args, "--parent-pipe", String(parentPipe)], {
       cwd: options.root,
       env: { ...process.env, ...options.env },

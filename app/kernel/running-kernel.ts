@@ -83,16 +83,6 @@ export class RunningKernel extends KernelChannels {
     if (this.alive) super.send(channel, message);
   }
 
-  /**
-   * Loads the library and its types into the compiler by asking for a completion, so that the first cell need not wait
-   * for that. Nothing is run: the kernel's variables and its count of cells stay untouched.
-   */
-  async warmUp(): Promise<void> {
-    await this.ready;
-    const code = 'import * as distlab from "distlab";\ndistlab.';
-    await this.ask("shell", "complete_request", { code, cursor_pos: code.length }, startMsMax);
-  }
-
   async interrupt(): Promise<void> {
     const answered = await this.ask("control", "interrupt_request", {}, farewellMs);
     if (!answered) this.signal();

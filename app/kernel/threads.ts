@@ -1,6 +1,6 @@
 /**
- * What the kernel's two threads say to each other. The wire thread owns the sockets, so that it hears an interrupt, a
- * shutdown or a heartbeat while a cell keeps the main thread busy; the main thread owns the language.
+ * What the kernel's threads say to each other. The wire thread owns the sockets, so that it hears an interrupt, a
+ * shutdown or a heartbeat while a cell keeps the main thread busy; the main thread runs the cells. A third thread compiles.
  */
 import type { MessagePort } from "node:worker_threads";
 import type { Channel, Header, RoutedMessage } from "./messages";
@@ -14,6 +14,19 @@ export interface WireOptions {
   readonly shared: SharedArrayBuffer;
   /** A file descriptor that reads as ended when our parent dies; undefined when the parent gave none. */
   readonly parentPipe: number | undefined;
+  /** The wire thread starts the compiler's thread with these. */
+  readonly compilerThread: CompilerThreadOptions;
+}
+
+export interface CompilerThreadOptions {
+  readonly root: string;
+  /** `root` as `process.cwd()` gives it, with symbolic links resolved. */
+  readonly cwd: string;
+  /** Calls from the main thread arrive here. */
+  readonly port: MessagePort;
+  readonly shared: SharedArrayBuffer;
+  /** Load the compiler and the library's types at once, instead of at the first call. */
+  readonly warmUp: boolean;
 }
 
 /** What the launcher hands to the thread that only watches for the parent's death. */
@@ -59,13 +72,14 @@ export type ToWire =
   | { readonly kind: "exit" };
 
 /**
- * Positions in the memory that both threads share: what the main thread does (see `phase`), whether an interrupt waits
- * to be noticed, and the number of the last message that the main thread has taken.
+ * Positions in the memory that the threads share: what the main thread does (see `phase`), whether an interrupt waits
+ * to be noticed, the number of the last message that the main thread has taken, whether it waits for the compiler, and
+ * whether the compiler is warming up.
  */
-export const slot = { phase: 0, requested: 1, taken: 2 } as const;
+export const slot = { phase: 0, requested: 1, taken: 2, compiling: 3, warmingUp: 4 } as const;
 
 /** The size of that memory. */
-export const sharedBytes = 3 * Int32Array.BYTES_PER_ELEMENT;
+export const sharedBytes = Object.keys(slot).length * Int32Array.BYTES_PER_ELEMENT;
 
 /**
  * What the main thread does, so that the wire thread knows how it may be interrupted.

@@ -29,10 +29,6 @@ export interface Tslab {
   isCompleteCode(code: string): { readonly completed: boolean; readonly indent?: string };
   getCodeMetadata(code: string): CodeMetadata;
   printQuickInfo(info: ts.QuickInfo): string;
-  /** What a cell gets for `require("tslab")`. */
-  readonly publicModule: unknown;
-  /** Says where tslab's `display`, and whoever calls its `lastWriteDisplayData`, write to. */
-  onDisplay(write: (content: DisplayContent, update: boolean) => void): void;
 }
 
 /** What a compiler is made of. A kernel in a browser's tab has its own: app/browser-kernel/tslab.ts. */
@@ -62,7 +58,6 @@ function loadTslab(overrides: Overrides): Tslab {
     const metadata: Pick<Tslab, "getCodeMetadata"> = dist("metadata");
     const inspect: Pick<Tslab, "printQuickInfo"> = dist("inspect");
     const util: { getVersion(): string } = dist("util");
-    const jupyter: { lastWriteDisplayData: unknown } = dist("jupyter");
     return {
       version: util.getVersion(),
       typescript,
@@ -70,10 +65,6 @@ function loadTslab(overrides: Overrides): Tslab {
       isCompleteCode: converter.isCompleteCode,
       getCodeMetadata: metadata.getCodeMetadata,
       printQuickInfo: inspect.printQuickInfo,
-      publicModule: load("tslab"),
-      onDisplay: (write) => {
-        jupyter.lastWriteDisplayData = write;
-      },
     };
   } finally {
     cached.exports = typescript;

@@ -16,8 +16,6 @@ const unusedMax = 3;
 /** A process that can be kept in reserve. */
 export interface SparableKernel extends KernelProcessLink {
   readonly alive: boolean;
-  /** Loads what the first cell will need. */
-  warmUp(): Promise<void>;
   kill(): void;
 }
 
@@ -48,7 +46,6 @@ export class Kernels {
   private async nurse(spare: Promise<SparableKernel>): Promise<void> {
     try {
       const process = await spare;
-      await process.warmUp();
       await process.ended;
     } catch {
       // Whoever needs a kernel starts one then, and hears why that fails.

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { constants, createContext, runInContext } from "node:vm";
 import type { FromCompiler, ToCompiler } from "../browser-kernel/messages";
+import { cacheFolder, CellCache, hashOf } from "../kernel/cell-cache";
 import type { PreparedCell } from "../kernel/prepared";
 import { differenceOf } from "./contents";
 import type { CompiledChapter, RecordedOutput } from "./contents";
@@ -12,9 +13,22 @@ export type Compile = (code: string, declarations: string) => PreparedCell;
 /** What a worker's global scope has that the compiler uses. */
 const scope = { atob, btoa, clearTimeout, performance, queueMicrotask, setTimeout, TextDecoder, TextEncoder, URL };
 
-/** Starts the worker's program in a context of its own. It answers at once. @param folder of the built kernel */
+/** Takes cells from the cache, and starts the compiler at the first miss. @param folder the built kernel for tabs */
 export function openCompiler(folder: string): Compile {
   const read = (name: string): string => readFileSync(join(folder, name), "utf8");
+  const [program, types] = [read("compile.js"), read("types.json")];
+  // This compiler sees no other file, so every result can be cached.
+  const cache = new CellCache(cacheFolder(), hashOf([program, types]));
+  let compile: Compile | undefined;
+  return (code, declarations) =>
+    cache.prepare(code, declarations, () => {
+      compile ??= startCompiler(program, types);
+      return { cell: compile(code, declarations), isCacheable: true };
+    });
+}
+
+/** Runs the worker's program in a context of its own, where it answers synchronously. */
+function startCompiler(program: string, types: string): Compile {
   let told: FromCompiler | undefined;
   // An ordinary global object: in one that is made of ours, each use of a global name is slow.
   const context = Object.assign(createContext(constants.DONT_CONTEXTIFY), {
@@ -24,8 +38,8 @@ export function openCompiler(folder: string): Compile {
       told = message;
     },
   }) as { onmessage?: (event: { readonly data: unknown }) => void };
-  runInContext(read("compile.js"), context, { filename: "compile.js" });
-  context.onmessage!({ data: read("types.json") });
+  runInContext(program, context, { filename: "compile.js" });
+  context.onmessage!({ data: types });
   return (code, declarations) => {
     const question: ToCompiler = { number: 0, question: { kind: "prepare", code, declarations, repeats: false } };
     context.onmessage!({ data: question });

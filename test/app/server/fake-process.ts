@@ -13,7 +13,6 @@ export class FakeProcess implements SparableKernel {
   readonly pid = (nextPid += 1);
   readonly received: Message[] = [];
   stopped = false;
-  warm = false;
   private isAlive = true;
   interrupted = 0;
   becomeReady: () => void = () => {};
@@ -47,10 +46,6 @@ export class FakeProcess implements SparableKernel {
   }
   get alive(): boolean {
     return this.isAlive;
-  }
-  async warmUp(): Promise<void> {
-    await this.ready;
-    this.warm = true;
   }
   async stop(): Promise<void> {
     this.kill();

@@ -24,12 +24,12 @@ const pidOf = (kernels: Kernels, id: string): number | null => kernels.get(id).p
 const outlet = { send: () => {}, close: () => {} };
 
 describe("the spare kernel", () => {
-  it("is warmed up, taken by the first chapter that is opened, and replaced", async () => {
+  it("is started once, taken by the first chapter that is opened, and replaced", async () => {
     const { kernels, processes } = scene();
     kernels.prepare();
     kernels.prepare();
     await settle();
-    expect(processes.map(({ warm }) => warm)).toEqual([true]);
+    expect(processes).toHaveLength(1);
     const { id } = kernels.start();
     await settle();
     expect(pidOf(kernels, id)).toBe(processes[0]?.pid);

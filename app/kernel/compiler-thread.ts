@@ -1,0 +1,60 @@
+/** The kernel's thread for the compiler. It answers the calls of compiler-client.ts, and loads the compiler when needed. */
+import { workerData } from "node:worker_threads";
+import type { Draft } from "./asked";
+import type { Compilation } from "./cell-cache";
+import { Compiler } from "./compiler";
+import { importsOtherFiles } from "./compiler-inputs";
+import { completeReply, inspectReply, isCompleteReply } from "./language";
+import { slot } from "./threads";
+import type { CompilerThreadOptions } from "./threads";
+import { installedParts } from "./tslab";
+
+type Content = { readonly [field: string]: unknown };
+
+const { root, cwd, port, shared, warmUp } = workerData as CompilerThreadOptions;
+const flags = new Int32Array(shared);
+// Imports start from the folder in which the kernel began, even if a cell has left it before the compiler loads.
+process.cwd = () => cwd;
+
+let loaded: Compiler | undefined;
+const compiler = (): Compiler => (loaded ??= new Compiler(root, installedParts()));
+
+const methods = {
+  prepare(code: string, declarations: string, repeats: boolean): Compilation {
+    const cell = compiler().prepare(code, declarations, repeats);
+    // An error message may contain the path of the notebook's folder.
+    if (cell.kind !== "code") return { cell, isCacheable: false };
+    const texts = [code, declarations, cell.declarations];
+    return { cell, isCacheable: !texts.some((text) => importsOtherFiles(compiler().tslab.typescript, text)) };
+  },
+  objections: (draft: Draft, declarations: string) => compiler().objections(draft, declarations),
+  without: (names: readonly string[], declarations: string) => compiler().without(names, declarations),
+  complete: (declarations: string, content: Content) => completeReply(compiler(), declarations, content),
+  inspect: (declarations: string, content: Content) => inspectReply(compiler(), declarations, content),
+  isComplete: (content: Content) => isCompleteReply(compiler(), content),
+};
+
+export type CompilerMethods = typeof methods;
+/** An error loses its name on the way to another thread, so the name is sent with it. */
+export type CompilerReply = { readonly value: unknown } | { readonly error: Error; readonly name: string };
+
+port.on("message", ([method, args]: [keyof CompilerMethods, unknown[]]) => {
+  try {
+    port.postMessage({ value: Reflect.apply(methods[method], undefined, args) } satisfies CompilerReply, []);
+  } catch (thrown) {
+    const error = thrown instanceof Error ? thrown : new Error(String(thrown));
+    port.postMessage({ error, name: error.name } satisfies CompilerReply, []);
+  }
+  Atomics.store(flags, slot.compiling, 0);
+  Atomics.notify(flags, slot.compiling);
+});
+
+if (warmUp) {
+  Atomics.store(flags, slot.warmingUp, 1);
+  try {
+    compiler().compile('import * as distlab from "distlab";\ndistlab;', "");
+  } catch {
+    // The first cell that needs the compiler reports the error.
+  }
+  Atomics.store(flags, slot.warmingUp, 0);
+}

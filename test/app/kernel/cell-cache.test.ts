@@ -1,0 +1,200 @@
+/** The cache of compiled cells: whatever state it is in, it may cost time but never changes a result. */
+import { spawnSync } from "node:child_process";
+import {
+  chmodSync,
+  copyFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  truncateSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import typescript from "@tslab/typescript-for-tslab";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { cacheFolder, CellCache } from "../../../app/kernel/cell-cache";
+import { importsOtherFiles } from "../../../app/kernel/compiler-inputs";
+import type { PreparedCell } from "../../../app/kernel/prepared";
+
+const root = join(import.meta.dirname, "../../..");
+const scratch = mkdtempSync(join(tmpdir(), "distlab-cache-"));
+afterAll(() => rmSync(scratch, { recursive: true }));
+const newFolder = (): string => mkdtempSync(join(scratch, "folder-"));
+const entries = (folder: string): string[] => readdirSync(folder).map((name) => join(folder, name));
+
+/** Asks the cache for a cell, and checks the result. @returns whether the compiler was spared */
+function hits(cache: CellCache, code = "code", declarations = "", isCacheable = true): boolean {
+  const cell: PreparedCell = { kind: "commands", commands: [code, declarations] };
+  let isHit = true;
+  const compile = () => {
+    isHit = false;
+    return { cell, isCacheable };
+  };
+  expect(cache.prepare(code, declarations, compile)).toEqual(cell);
+  return isHit;
+}
+
+describe("an entry", () => {
+  test("is used only for the same code, declarations and fingerprint", () => {
+    const folder = newFolder();
+    expect(hits(new CellCache(folder, "1"), "ab", "c")).toBe(false);
+    const later = new CellCache(folder, "1");
+    expect(hits(later, "ab", "c")).toBe(true);
+    expect([hits(later, "ab", "d"), hits(later, "a", "c"), hits(later, "b", "ca")]).toEqual([false, false, false]);
+    expect(hits(new CellCache(folder, "2"), "ab", "c")).toBe(false);
+  });
+
+  test.each<[string, (path: string, other: string) => void]>([
+    ["empty", (path) => truncateSync(path)],
+    ["cut short", (path) => truncateSync(path, 80)],
+    ["changed, but still JSON", (path) => writeFileSync(path, readFileSync(path, "utf8").replace("code", "coda"))],
+    ["a copy of another one", (path, other) => copyFileSync(other, path)],
+  ])("that is %s is compiled again and repaired", (_, damage) => {
+    const [folder, other] = [newFolder(), newFolder()];
+    const cache = new CellCache(folder, "1");
+    hits(cache);
+    hits(new CellCache(other, "1"), "other");
+    damage(entries(folder)[0]!, entries(other)[0]!);
+    expect([hits(cache), hits(cache)]).toEqual([false, true]);
+  });
+
+  test("is not written for a cell that depends on other files, nor used after a module cell", () => {
+    const cache = new CellCache(newFolder(), "1");
+    expect([hits(cache, "code", "", false), hits(cache), hits(cache)]).toEqual([false, false, true]);
+    expect([hits(cache, "/** @module mine */"), hits(cache)]).toEqual([false, false]);
+  });
+});
+
+describe("the folder", () => {
+  test("may be impossible to create", () => {
+    const cache = new CellCache(join(root, "package.json/cells"), "1");
+    expect([hits(cache), hits(cache)]).toEqual([false, false]);
+  });
+
+  test.skipIf(process.platform === "win32")("may be read-only", () => {
+    // Permissions do not hold for root.
+    if (process.geteuid!() === 0) {
+      process.seteuid!(65_534);
+      onTestFinished(() => process.seteuid!(0));
+    }
+    const folder = mkdtempSync(join(tmpdir(), "distlab-cache-"));
+    onTestFinished(() => {
+      chmodSync(folder, 0o700);
+      rmSync(folder, { recursive: true });
+    });
+    const cache = new CellCache(folder, "1");
+    hits(cache);
+    chmodSync(folder, 0o500);
+    expect([hits(cache), hits(cache, "new"), hits(cache, "new")]).toEqual([true, false, false]);
+  });
+
+  test.skipIf(process.platform === "win32")("is not used if other users can write to it", () => {
+    const folder = newFolder();
+    const cache = new CellCache(folder, "1");
+    hits(cache);
+    chmodSync(folder, 0o777);
+    expect(hits(cache)).toBe(false);
+  });
+
+  test("loses its least recently used entries when it is full, and no other file", () => {
+    const folder = newFolder();
+    const first = new CellCache(folder, "1");
+    for (const code of ["used", "unused"]) hits(first, code);
+    writeFileSync(join(folder, "notes.txt"), "mine");
+    for (const path of entries(folder)) utimesSync(path, 1, 1);
+    const small = new CellCache(folder, "1", 5000);
+    expect(["used", "new", "used", "unused"].map((code) => hits(small, code))).toEqual([true, false, true, false]);
+    expect(readdirSync(folder)).toContain("notes.txt");
+  });
+
+  test("is moved or turned off by DISTLAB_CACHE", () => {
+    expect(cacheFolder({ DISTLAB_CACHE: scratch })).toBe(join(scratch, "cells"));
+    expect(cacheFolder({ DISTLAB_CACHE: "off" })).toBeUndefined();
+  });
+});
+
+test.each([
+  ['import { a } from "distlab/core"; import fs from "node:fs"; import * as tslab from "tslab";', false],
+  ['declare const a: import("distlab/dist/sim/options").A;', false],
+  ["const text = `import a from './mine'`;", false],
+  ['import "./mine";', true],
+  ['import type { A } from "a-package";', true],
+  ['export * from "distlab/dist/../../mine";', true],
+  ['const quote = /"/; await import(`./mine`);', true],
+  ['declare const a: typeof import("./mine");', true],
+  ['import mine = require("./mine");', true],
+  ['declare module "./mine" {}', true],
+  ['/// <reference path="mine.d.ts" />', true],
+])("%s imports other files: %s", (text, expected) => {
+  expect(importsOtherFiles(typescript, text)).toBe(expected);
+});
+
+describe("distlab run", () => {
+  const [cache, copy] = [newFolder(), newFolder()];
+  const first = 'import { createRandom } from "distlab";\nconst seed = 1;';
+  const second = 'createRandom(seed, "test").next();';
+  const failingCompiler = {
+    NODE_OPTIONS: `--require ${JSON.stringify(join(import.meta.dirname, "failing-compiler.cjs"))}`,
+  };
+
+  function run(course: string, sources: readonly string[], cwd = newFolder(), more = {}): string {
+    const cells = sources.map((source, at) => ({
+      cell_type: "code",
+      id: `c${at}`,
+      metadata: {},
+      source,
+      outputs: [],
+      execution_count: null,
+    }));
+    writeFileSync(join(cwd, "a.ipynb"), JSON.stringify({ nbformat: 4, nbformat_minor: 5, metadata: {}, cells }));
+    const env = { ...process.env, DISTLAB_CACHE: cache, NO_COLOR: "1", FORCE_COLOR: undefined, ...more };
+    const args = [join(course, "app/dist/cli/main.js"), "run", "a.ipynb"];
+    const { stdout, stderr } = spawnSync(process.execPath, args, { cwd, env, encoding: "utf8" });
+    return stdout + stderr;
+  }
+
+  beforeAll(() => {
+    const built = ["chunks", "cli", "kernel", "counted-protocols.json"].map((name) => `app/dist/${name}`);
+    for (const path of ["package.json", "lib/package.json", "lib/dist", ...built]) {
+      cpSync(join(root, path), join(copy, path), { recursive: true });
+    }
+    symlinkSync(join(root, "node_modules"), join(copy, "node_modules"), "junction");
+    mkdirSync(join(copy, "notebooks"));
+    run(root, [first, second]);
+  });
+
+  test("compiles nothing again in another folder, with another copy of the course", () => {
+    expect(run(copy, [first, second], newFolder(), failingCompiler)).toMatch(/^✓ .* 2 cells/);
+  });
+
+  test("reports that the compiler's thread has died, instead of waiting for it", () => {
+    expect(run(root, [first, "seed + 1"], newFolder(), failingCompiler)).toContain("the compiler's thread has failed");
+  });
+
+  test("reports the type error in a cached cell after an earlier cell has changed", () => {
+    expect(run(root, [first.replace("1", "true"), second])).toContain("Argument of type 'boolean' is not assignable");
+  });
+
+  test("reports the type error in a cached cell after a type of the library has changed", () => {
+    const path = join(copy, "lib/dist/sim/random.d.ts");
+    const types = readFileSync(path, "utf8");
+    onTestFinished(() => writeFileSync(path, types));
+    writeFileSync(path, types.replace(/function createRandom\([^,]+/, "function createRandom(seed: symbol"));
+    expect(run(copy, [first, second])).toContain("not assignable to parameter of type 'symbol'");
+  });
+
+  test("sees an edit of an imported file, also if a cached cell has left the folder before the compiler loads", () => {
+    const folder = newFolder();
+    const cells = ['process.chdir("..");', 'import { word } from "./mine";', 'throw new Error("word: " + word);'];
+    for (const word of ["old", "new"]) {
+      writeFileSync(join(folder, "mine.ts"), `export const word: string = "${word}";`);
+      expect(run(root, cells, folder)).toContain(`word: ${word}`);
+    }
+  });
+});

@@ -33,6 +33,9 @@ export type { AxisOptions, ChartOptions, ChartRow, CountOptions, PublishedRow } 
 export type { Drawing, MimeBundle, Picture } from "./draw/drawing";
 export { choice, slider } from "./draw/control";
 export type { ChoiceOptions, ControlValue, SliderOptions } from "./draw/control";
+export { figure } from "./draw/figure";
+export type { Figure, Tone as FigureTone } from "./draw/figure/types";
+export type { RunMoment } from "./trace/moments";
 export { player, playerModel } from "./draw/player";
 export type { PlayerOptions } from "./draw/player";
 export { show } from "./draw/show";

@@ -19,7 +19,8 @@ const hasSource = (name) => [".ts", "/index.ts"].some((end) => existsSync(join(r
 
 /** Their exports come later, and so does everything that only these need. */
 const isLater = (name) =>
-  /^(?:aliases|experiments|grade|labs|protocols|real|seeds|verify|what-if)\//.test(name) && name !== "grade/predict.js";
+  /^(?:(?:aliases|experiments|grade|labs|protocols|real|seeds|verify|what-if)\/|draw\/figure)/.test(name) &&
+  name !== "grade/predict.js";
 
 /** Cells print functions of these, so they keep their lines. */
 const isPrinted = (name) => /^(?:protocols|structures)\//.test(name);
@@ -77,8 +78,9 @@ async function scriptOf(variable, texts, names) {
   return `const ${variable} = {${(await Promise.all(files)).join(",\n")}};\n`;
 }
 
-/** The protocols of one folder are a part of their own. The part "library" has all that comes later, those too. */
+/** The figures are a part, and so are the protocols of each folder. The part "library" has all that comes later, those too. */
 function partOf(file = "") {
+  if (file === "draw/figure.js") return "figures";
   const subject = /^protocols\/([\w-]+)\//.exec(file)?.[1];
   return subject === undefined ? "library" : `protocols-${subject}`;
 }

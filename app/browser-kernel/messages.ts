@@ -7,7 +7,7 @@ import type { Draft } from "../kernel/asked";
 import type { PreparedCell } from "../kernel/prepared";
 
 /** Files of the library that come later: all of them, or the protocols of one subject. */
-export type LibraryPart = "library" | `protocols-${string}`;
+export type LibraryPart = "library" | "figures" | `protocols-${string}`;
 
 /** A part that is large and rarely needed, and therefore sent when a cell asks for it. */
 export type PartName = LibraryPart | "vega" | "pglite" | "exercises";

@@ -11,7 +11,7 @@
  * Making a canonical notebook canonical changes nothing.
  */
 import type { Cell, Notebook } from "./nbformat";
-import { foldAnswers, unfolded } from "./folded";
+import { foldAnswers, foldCode, unfolded } from "./folded";
 import type { Json, JsonObject } from "./json";
 import { isObject } from "./json";
 
@@ -49,7 +49,7 @@ export function canonicalNotebook(notebook: Notebook): Notebook {
     return canonicalCell(cell, ids[index]!, executed ? count : null);
   });
   const metadata = { ...without(notebook.metadata, notebookNoise), kernelspec, language_info: languageInfo };
-  return { cells: foldAnswers(cells), metadata, nbformat: 4, nbformat_minor: 5 };
+  return { cells: foldAnswers(cells).map(foldCode), metadata, nbformat: 4, nbformat_minor: 5 };
 }
 
 /** Readable ids stay, the first of two alike keeps it; the others are made from what their cell says. */

@@ -5,6 +5,7 @@ import { isObject } from "./json";
 
 export const playerMime = "application/vnd.distlab.player+json";
 export const runMime = "application/vnd.distlab.run+json";
+export const figureMime = "application/vnd.distlab.figure+json";
 export const tableMime = "application/vnd.distlab.table+json";
 export const predictMime = "application/vnd.distlab.predict+json";
 export const controlMime = "application/vnd.distlab.control+json";

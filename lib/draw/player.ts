@@ -9,6 +9,7 @@ import type { Still } from "./machines/still";
 import { stillOf } from "./machines/still";
 import { modelOf } from "./player/build";
 import { playerHtml, viewScript } from "./player/html";
+import { checkMeaning, withFigures, withFiguresIfPossible } from "./player/meaning";
 import type { PlayerModel } from "./player/model";
 import { playerMimeType } from "./player/model";
 import { rememberRun } from "./player/recent";
@@ -36,6 +37,7 @@ const diagramWidth = 600;
  * const run = simulate({ protocol: changRoberts({ members: 3 }) });
  * player(run, { begin: "start" }).toSvg().startsWith("<svg"); // → true
  */
+export function player<Run extends Traced>(run: Run, options?: PlayerOptions<Run>): Picture;
 export function player(run: Traced, options: PlayerOptions = {}): Picture {
   const { begin, verdict, picture: opening = "diagram", ...diagram } = options;
   checkOneOf("picture", opening, ["diagram", "machines"]);
@@ -44,6 +46,7 @@ export function player(run: Traced, options: PlayerOptions = {}): Picture {
   if (begin !== undefined && begin !== "start" && begin !== "end" && !Number.isFinite(begin))
     throw new RangeError(`begin is ${String(begin)}; it must be start, end or a time`);
   const plan = planOf(run, { ...diagram, ...until(begin, options), maxEvents: options.maxEvents ?? eventsMost });
+  checkMeaning(run, options);
   // Where the picture stands in for the player, it is an image, and images have no tooltips.
   const svg = (): string => markup(withoutTooltips(paint(layoutOf(plan))));
   if (opening === "diagram")
@@ -107,8 +110,15 @@ export function playerModels(one: Traced, other: Traced, options: PlayerOptions)
   const [story, beside] = [drawn(one), drawn(other)];
   const same = other.trace.events.findLastIndex((event) => event.at <= at);
   return [
-    { ...modelOf(one, { ...plan, to, story, beside }, highlight), whole: true },
-    { ...modelOf(other, { ...second, from, to, story: beside, beside: story }, same), whole: true },
+    { ...withFiguresIfPossible(modelOf(one, { ...plan, to, story, beside }, highlight), one, options), whole: true },
+    {
+      ...withFiguresIfPossible(
+        modelOf(other, { ...second, from, to, story: beside, beside: story }, same),
+        other,
+        options,
+      ),
+      whole: true,
+    },
   ];
 }
 
@@ -118,7 +128,7 @@ export function playerModel(run: Traced, options: PlayerOptions = {}): PlayerMod
   const plan = playerPlan(run, options);
   const first = options.highlight ?? firstEvent(run, begin);
   const model = {
-    ...modelOf(run, plan, first),
+    ...withFigures(modelOf(run, plan, first), run, options),
     ...(options.picture === "machines" ? { picture: options.picture } : {}),
   };
   if (options.highlight !== undefined || begin === "start" || begin === "end") return model;

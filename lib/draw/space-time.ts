@@ -5,6 +5,8 @@ import type { Picture } from "./drawing";
 import { picture } from "./drawing";
 import { markup } from "./element";
 import { fingerprint } from "./player/fingerprint";
+import type { RunMeaning } from "./player/meaning";
+import { checkMeaning } from "./player/meaning";
 import { runMimeType } from "./player/model";
 import { rememberRun } from "./player/recent";
 import { paint } from "./space/paint";
@@ -21,7 +23,7 @@ export type { SpaceTimeOptions } from "./space/options";
 
 const eventsMost = 300;
 
-const knownOptions = optionNames<SpaceTimeOptions>({
+const knownOptions = optionNames<SpaceTimeOptions & RunMeaning>({
   window: true,
   nodes: true,
   width: true,
@@ -34,6 +36,8 @@ const knownOptions = optionNames<SpaceTimeOptions>({
   hide: true,
   quiet: true,
   title: true,
+  figure: true,
+  outcome: true,
 });
 
 /**
@@ -43,8 +47,10 @@ const knownOptions = optionNames<SpaceTimeOptions>({
  * const run = simulate({ protocol: changRoberts({ members: 3 }) });
  * spaceTime(run).toSvg().startsWith("<svg"); // → true
  */
-export function spaceTime(run: Traced, options: SpaceTimeOptions = {}): Picture {
+export function spaceTime<Run extends Traced>(run: Run, options?: SpaceTimeOptions & RunMeaning<Run>): Picture;
+export function spaceTime(run: Traced, options: SpaceTimeOptions & RunMeaning = {}): Picture {
   const plan = planOf(run, options);
+  checkMeaning(run, options);
   const drawing: Picture = picture({
     svg: () => markup(paint(layoutOf(plan))),
     text: () => textOf(plan),

@@ -127,6 +127,8 @@ export interface ChangedRun {
   readonly differences: readonly Difference[];
   /** When it first goes another way, for the checksum of a link: these do not depend on what is said. */
   readonly turningPoints: readonly number[];
+  /** What the player's `outcome` says of the original run and of this one. */
+  readonly outcome?: { readonly before: string; readonly after: string };
   /** What the player's `verdict` says of it. */
   readonly verdict?: FutureVerdict;
   /** Of a run that is played by hand: what can happen after its last step. */

@@ -8,6 +8,7 @@ import { stepsOf } from "../draw/player/build";
 import { find } from "../draw/player/find";
 import { fingerprint } from "../draw/player/fingerprint";
 import { playerName } from "../draw/player/html";
+import { outcomeOf } from "../draw/player/meaning";
 import { recentRun, rememberRun } from "../draw/player/recent";
 import type { ShownRun } from "../draw/player/recent";
 import { timeText } from "../draw/words";
@@ -173,10 +174,22 @@ function futureOf(subject: Subject): ChangedRun {
     when: timeText(time, byHand ? run.schedule.moves.length : changes.at(-1)!.at),
     differences: verdict?.good === false && !failureOf(run) ? differences.map(withoutRelief) : differences,
     turningPoints: !byHand ? turningPoints(original, run) : isCompared ? otherStep(subject, was(), partsAt) : [],
+    ...outcomesOf(subject),
     ...(verdict ? { verdict: { text: verdict.text, good: verdict.good } } : {}),
     ...(byHand ? { next: nextAfter(run, events.length - 1) } : {}),
     code: codeOf(run) + guardsOf(changes),
   };
+}
+
+function outcomesOf({ run, original, options }: Subject): Pick<ChangedRun, "outcome"> {
+  const before = outcomeOf(original, options);
+  if (before === undefined) return {};
+  try {
+    return { outcome: { before, after: outcomeOf(run, options)! } };
+  } catch {
+    // The author did not expect this state. The differences still describe the change.
+    return {};
+  }
 }
 
 /** Below a verdict that the run fails in another way, a property that holds must not read like a rescue. */

@@ -52,12 +52,12 @@ describe("a notebook's player", () => {
     const { page, faults } = await pageOf(html());
     expect(await now(page)).toBe("0 ms all nodes start");
     await button(page, "Step forward").click();
-    expect(await now(page)).toBe("120 ms timer boot · A");
+    expect(await now(page)).toBe("120 ms timer “boot” fires at A");
     expect(await page.locator(".dlp-node").first().innerText()).toMatch(/A\s+leader/);
     await page.keyboard.press("ArrowRight");
     expect(await now(page)).toBe("130 ms A sends Heartbeat");
     await button(page, "Step back").click();
-    expect(await now(page)).toBe("120 ms timer boot · A");
+    expect(await now(page)).toBe("120 ms timer “boot” fires at A");
     await page.keyboard.press("End");
     expect(await now(page)).toBe("249 ms two leaders in term 2");
     await page.keyboard.press("Home");
@@ -80,7 +80,7 @@ describe("a notebook's player", () => {
     const { page } = await pageOf(html(), { reducedMotion: "reduce" });
     await page.locator(".dlp").focus();
     await page.keyboard.press("Space");
-    await expect.poll(() => now(page), { timeout: 5000 }).toBe("120 ms timer boot · A");
+    await expect.poll(() => now(page), { timeout: 5000 }).toBe("120 ms timer “boot” fires at A");
     expect(await page.locator(".dlp-main g.dlp-line circle").count()).toBe(0);
     await page.keyboard.press("Space");
     await button(page, "Play").waitFor();

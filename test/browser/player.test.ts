@@ -266,5 +266,5 @@ test("by hand, every ordinary step is offered at once, and steps that are taken 
   expect(await cell.locator(".future-head h3").innerText()).toBe("Your run, 2 choices");
   // The branch that was left is not lost.
   await buttonOf(cell, "Undo").click();
-  await poll(() => momentOf(cell)).toBe("step 2, timer election · E");
+  await poll(() => momentOf(cell)).toBe("step 2, timer “election” fires at E");
 });

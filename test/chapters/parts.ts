@@ -69,7 +69,10 @@ export function chapterOf(notebook: Notebook): Chapter {
   return {
     id: text(id),
     minutes,
-    minutesNeeded: minutesOf(cells),
+    minutesNeeded: minutesOf(
+      cells,
+      textsOf("markdown").some((source) => /^## Summary$/m.test(source)),
+    ),
     prerequisites: isList(prerequisites) ? prerequisites.filter(isText) : [],
     exercises: listed.filter(isText),
     prose: textsOf("markdown"),
@@ -80,10 +83,11 @@ export function chapterOf(notebook: Notebook): Chapter {
 }
 
 const wordsPerMinute = 150;
+const linesPerMinute = 10;
 const minutesToPlay = 2;
 
-/** The time for the text, the cells that show something, the predictions and what can be played with, to five minutes. */
-export function minutesOf(cells: readonly Cell[]): number {
+/** The time for the text, the open code, the cells that show something, the predictions and what can be played with, to five minutes. */
+export function minutesOf(cells: readonly Cell[], countsCode = true): number {
   let minutes = 0;
   let heading = "";
   for (const cell of cells) {
@@ -94,14 +98,15 @@ export function minutesOf(cells: readonly Cell[]): number {
     if (heading === "Exercises") continue;
     if (isProse) minutes += matches(/(\S+)/g, source).length / wordsPerMinute;
     else minutes += minutesToPlay * matches(/\b(slider|choice|player|contractCard)\(/g, source).length;
-    if (isList(cell["outputs"]) && cell["outputs"].length > 0) minutes += 1;
+    if (countsCode && !isProse && !isFolded(cell)) minutes += matches(/(\S.*)/g, source).length / linesPerMinute;
+    if (isList(cell["outputs"]) && cell["outputs"].length > 0) minutes += /\bfigure\.\w+\(/.test(source) ? 0.5 : 1;
   }
   return 5 * Math.round(minutes / 5);
 }
 
 function isFolded({ metadata }: Cell): boolean {
   const own = metadata["distlab"];
-  return isObject(own) && ("fold" in own || "prediction" in own);
+  return isObject(own) && ("fold" in own || "prediction" in own || "answers" in own);
 }
 
 /** A lab is a specification: the reader writes one large answer instead of predicting and dragging. */
@@ -154,7 +159,7 @@ const knowsItsPrerequisites: PartRule = ({ id, prerequisites }) => {
 
 /** Cells that draw, by a word of their own. */
 function draws({ id, code }: Chapter): string[] {
-  const drawn = code.filter((source) => /\b(?:player|spaceTime|timeline|chart\.\w+)\(/.test(source)).length;
+  const drawn = code.filter((source) => /\b(?:player|spaceTime|timeline|(?:chart|figure)\.\w+)\(/.test(source)).length;
   const least = isLab(id) ? 1 : drawingsMin;
   return drawn >= least ? [] : [`${drawn} cells draw a chart or diagram; at least ${least}`];
 }

@@ -58,7 +58,7 @@ describe("states", () => {
 
   test("what a step changed is told from what it was", () => {
     const model = playerModel(election());
-    const at = model.steps.findIndex(({ text }) => text === "timer election · C");
+    const at = model.steps.findIndex(({ text }) => text === "timer “election” fires at C");
     const candidate = statesAt(model, at).find(({ lane }) => lane === 2)!;
     expect(candidate).toMatchObject({ role: "candidate", roleChanged: true, isCurrent: true, condition: "up" });
     expect(candidate.fields[0]).toEqual({ name: "term", value: "2", before: "1", isNew: true });

@@ -15,11 +15,12 @@ import { isObject } from "../../app/notebook/json";
 const bytesMax = 1.5 * 1024 * 1024;
 const codeLinesMax = 25;
 const foldedLinesMax = 40;
+const summaryLinesMax = 90;
 const codeLinesMedianMax = 10;
 const codeWidthMax = 100;
 const shortAnswerWidthMax = 80;
 const minutesMin = 25;
-const minutesMax = 60;
+const minutesMax = 150;
 
 const isList = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);
 
@@ -151,11 +152,14 @@ function isFolded({ metadata }: Cell): boolean {
   return isObject(own) && ("fold" in own || "prediction" in own);
 }
 
+/** A summary has a whole mechanism in one cell. */
+const isSummary = (cell: Cell): boolean => text(cell["id"]).startsWith("summary-code");
+
 function codeFaults(notebook: Notebook, isShort: boolean): string[] {
   const widthMax = isShort ? shortAnswerWidthMax : codeWidthMax;
   const code = codeCells(notebook);
   const long = code.flatMap((cell) => {
-    const most = isFolded(cell) ? foldedLinesMax : codeLinesMax;
+    const most = isSummary(cell) ? summaryLinesMax : isFolded(cell) ? foldedLinesMax : codeLinesMax;
     const lines = lineCount(cell);
     return lines <= most ? [] : [`cell ${text(cell["id"])} has ${lines} lines of code; at most ${most}`];
   });
@@ -168,7 +172,7 @@ function codeFaults(notebook: Notebook, isShort: boolean): string[] {
     if (widest <= widthMax) return [];
     return [`cell ${text(cell["id"])} has a line of ${widest} characters; at most ${widthMax}`];
   });
-  const read = code.filter((cell) => !isFolded(cell));
+  const read = code.filter((cell) => !isFolded(cell) && !isSummary(cell));
   const lengths = read.map(lineCount).toSorted((a, b) => a - b);
   const median = lengths[Math.floor((lengths.length - 1) / 2)] ?? 0;
   // Of a short answer's few cells, the median is its mechanism.

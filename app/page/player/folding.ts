@@ -44,7 +44,7 @@ const stepsLeast = 24;
 const bandHeight = 42;
 
 /** A message arrives or is sent, or a timer fires. */
-const usual = /^(?:timer .* · |\S.* · .* → [^ ]+$|.* sends )/;
+const usual = /^(?:timer |\S.* · .* → [^ ]+$|.* sends )/;
 
 function foldsOf({ steps, layout }: PlayerModel, { opened = new Set(), kept }: Folding): readonly Fold[] {
   const marked = new Set(

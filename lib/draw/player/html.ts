@@ -33,9 +33,9 @@ export function viewScript(): string {
   return bundled;
 }
 
-/** A model as it stands in a script, where `<` could end it or begin a comment. */
+/** A model as it stands in a script, where `<` could end it or begin a comment. Only the page shows its figures. */
 function scripted(model: PlayerModel): string {
-  return JSON.stringify(model)
+  return JSON.stringify({ ...model, figures: undefined })
     .replaceAll("<", "\\u003c")
     .replaceAll("\u2028", "\\u2028")
     .replaceAll("\u2029", "\\u2029");

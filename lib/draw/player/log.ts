@@ -25,7 +25,7 @@ export function headlineOf(event: TraceEvent): string {
     case "lose":
       return `${kindOf(event.message)} · ${event.from} → ${event.to} ${losses[event.why]}`;
     case "timer":
-      return `timer ${event.timer} · ${event.node}`;
+      return `timer “${event.timer}” fires at ${event.node}`;
     case "start":
       return event.saved === null ? `${event.node} starts` : `${event.node} restarts`;
     case "crash":

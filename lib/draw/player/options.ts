@@ -1,10 +1,11 @@
 /** The options of the player, which are remembered with its run. */
 import type { Traced } from "../../trace/replay";
+import type { RunMeaning } from "./meaning";
 import type { FutureVerdict } from "./model";
 import type { SpaceTimeOptions } from "../space/options";
 
 /** The options of a diagram, of which `maxEvents` is 200 unless it is given. */
-export interface PlayerOptions extends SpaceTimeOptions {
+export interface PlayerOptions<Run = Traced> extends SpaceTimeOptions, RunMeaning<Run> {
   /**
    * Where it stands at first: at the `start` or at a time, with what is to come hidden, or at the `end`. Default: at the
    * start, with all of the run in view until the reader plays or steps. Where nothing can be played, the picture ends at

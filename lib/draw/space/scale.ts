@@ -120,7 +120,8 @@ const apart = 44;
 /** Round times, in even distances wherever the scale is even. */
 export function ticksOf(scale: Scale, time: "ms" | "steps"): readonly Tick[] {
   const even = scale.pieces.filter((piece) => !piece.quiet && piece.to > piece.from);
-  const first = even[0];
+  // A very short piece has no height after rounding, so it cannot give the scale.
+  const first = even.find(({ y1, y2 }) => y2 > y1) ?? even[0];
   if (!first) return [{ y: scale.pieces[0]?.y1 ?? 0, text: number(scale.pieces[0]?.from ?? 0) }];
   const unit = (first.y2 - first.y1) / (first.to - first.from);
   const step = roundStep(apart / unit, time);
@@ -134,10 +135,17 @@ export function ticksOf(scale: Scale, time: "ms" | "steps"): readonly Tick[] {
     for (const at of candidates) {
       const y = scale.y(at);
       const last = ticks.at(-1);
-      if (last === undefined || y - last.y >= 18) ticks.push({ y, text: number(Number(at.toPrecision(10)), 8) });
+      const text = tickText(at);
+      if (last === undefined || (y - last.y >= 18 && text !== last.text)) ticks.push({ y, text });
     }
   }
   return ticks;
+}
+
+/** The margin has room for seven characters, so a time loses the decimals that do not fit. */
+function tickText(at: number): string {
+  const decimals = Math.max(0, 6 - String(Math.floor(at)).length);
+  return number(Number(at.toFixed(decimals)), 8);
 }
 
 function roundStep(atLeast: number, time: "ms" | "steps"): number {

@@ -34,7 +34,7 @@ test.each(evening.stops.filter(({ until }) => until !== null))(
     ].map((heading) => notebook.cells.findIndex(({ id }) => id === heading?.cellId));
     expect(from).toBeGreaterThan(0);
     expect(to).toBeGreaterThan(from!);
-    expect(minutesOf(parseNotebook(read(`notebooks/${chapter}.ipynb`)).cells.slice(from, to))).toBe(minutes);
+    expect(minutesOf(parseNotebook(read(`notebooks/${chapter}.ipynb`)).cells.slice(from, to), false)).toBe(minutes);
   },
 );
 

@@ -1,0 +1,104 @@
+/** Points, boxes and cubic Bézier curves. */
+import { tenth } from "../round";
+import type { Box, Segment } from "../space/labels";
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export type Size = Pick<Box, "width" | "height">;
+export type Curve = readonly [Point, Point, Point, Point];
+
+export const point = (x: number, y: number): Point => ({ x, y });
+export const mix = (a: Point, b: Point, t: number): Point => point(a.x + (b.x - a.x) * t, a.y + (b.y - a.y) * t);
+export const distance = (a: Point, b: Point): number =>
+  Math.sqrt((a.x - b.x) * (a.x - b.x) + (a.y - b.y) * (a.y - b.y));
+export const moved = (from: Point, by: Point, times: number): Point =>
+  point(from.x + by.x * times, from.y + by.y * times);
+/** A direction, turned left by a right angle. */
+export const normal = ({ x, y }: Point): Point => point(y, -x);
+export const xy = ({ x, y }: Point): string => `${tenth(x)} ${tenth(y)}`;
+
+/** The unit vector from `a` to `b`. */
+export function direction(a: Point, b: Point): Point {
+  const length = distance(a, b);
+  return length === 0 ? point(1, 0) : point((b.x - a.x) / length, (b.y - a.y) / length);
+}
+
+/** The unit vector at a fraction of a turn, clockwise from the top. It is rounded, since engines differ in a sine's last digit. */
+export function compass(turn: number): Point {
+  const angle = 2 * Math.PI * turn;
+  return point(Math.round(Math.sin(angle) * 1e5) / 1e5, Math.round(-Math.cos(angle) * 1e5) / 1e5);
+}
+
+export const centreOf = ({ x, y, width, height }: Box): Point => point(x + width / 2, y + height / 2);
+export const boxAround = ({ x, y }: Point, { width, height }: Size): Box => ({
+  x: x - width / 2,
+  y: y - height / 2,
+  width,
+  height,
+});
+export const square = (centre: Point, side: number): Box => boxAround(centre, { width: side, height: side });
+export const padded = (box: Box, x: number, y = x): Box =>
+  boxAround(centreOf(box), { width: box.width + 2 * x, height: box.height + 2 * y });
+export const contains = (box: Box, { x, y }: Point): boolean =>
+  x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
+
+/** A box of this size next to a point, in the direction `side`. */
+export function beside(at: Point, side: Point, size: Size, gap: number): Box {
+  const reach = (Math.abs(side.x) * size.width + Math.abs(side.y) * size.height) / 2;
+  return boxAround(moved(at, side, gap + reach), size);
+}
+
+export function union(boxes: readonly Box[]): Box {
+  return boxes.reduce((a, b) => {
+    const [x, y] = [Math.min(a.x, b.x), Math.min(a.y, b.y)];
+    const [right, bottom] = [Math.max(a.x + a.width, b.x + b.width), Math.max(a.y + a.height, b.y + b.height)];
+    return { x, y, width: right - x, height: bottom - y };
+  });
+}
+
+/** A curve from `a` to `b` that bulges to its left by three quarters of `bend`. */
+export function bent(a: Point, b: Point, bend = 0): Curve {
+  const side = normal(direction(a, b));
+  const inset = Math.abs(bend) > 50 ? 0.12 : 1 / 3;
+  return [a, moved(mix(a, b, inset), side, bend), moved(mix(b, a, inset), side, bend), b];
+}
+
+/** De Casteljau's construction with a parameter for each level. */
+function blossom([a, b, c, d]: Curve, r: number, s: number, t: number): Point {
+  const middle = mix(b, c, r);
+  return mix(mix(mix(a, b, r), middle, s), mix(middle, mix(c, d, r), s), t);
+}
+
+export const pointOn = (curve: Curve, t: number): Point => blossom(curve, t, t, t);
+
+export const partOf = (curve: Curve, from: number, to: number): Curve => [
+  pointOn(curve, from),
+  blossom(curve, from, from, to),
+  blossom(curve, from, to, to),
+  pointOn(curve, to),
+];
+
+/** The part of a curve between the shapes in which it starts and ends. */
+export function clipped(curve: Curve, inStart: (at: Point) => boolean, inEnd: (at: Point) => boolean): Curve {
+  const steps = 200;
+  let [from, to] = [0, steps];
+  while (from < steps - 2 && inStart(pointOn(curve, from / steps))) from++;
+  while (to > from + 2 && inEnd(pointOn(curve, to / steps))) to--;
+  return partOf(curve, from / steps, to / steps);
+}
+
+export const pointsOn = (curve: Curve, pieces = 12): readonly Point[] =>
+  Array.from({ length: pieces + 1 }, (_, index) => pointOn(curve, index / pieces));
+
+export const segmentsOf = (points: readonly Point[]): readonly Segment[] =>
+  points.slice(1).map(({ x, y }, index) => ({ x1: points[index]!.x, y1: points[index]!.y, x2: x, y2: y }));
+
+export const cornersOf = ({ x, y, width, height }: Box): readonly Point[] => [
+  point(x, y),
+  point(x + width, y),
+  point(x + width, y + height),
+  point(x, y + height),
+];

@@ -1,0 +1,112 @@
+/** The options of `figure.boxes` and `figure.states`, which both describe a graph. */
+import { OptionError } from "../../options/errors";
+import * as is from "./input";
+import type { Thing } from "./marks";
+import type { ArrowStyle, FigureOptions, Optional, Tone, Words } from "./types";
+
+export type Vertex = Thing &
+  Optional<{
+    /** Shown instead of the name. */
+    text: Words;
+    dashed: boolean;
+    shape: "box" | "round" | "store" | "queue" | "text";
+    /** `[column, row]` in a grid, for all boxes or for none. Without it, boxes follow the arrows from left to right. */
+    at: readonly number[];
+  }>;
+
+export type Edge = { readonly from: string; readonly to: string } & ArrowStyle &
+  Optional<{
+    heads: 0 | 1 | 2;
+    /** How much flows along the arrow. It sets the arrow's width. */
+    amount: number;
+  }>;
+
+/** `[from, to]` and `[from, to, text]` are short for an arrow. */
+type Edges = readonly (Edge | readonly string[])[];
+type Group = { readonly name: string; readonly members: readonly string[] } & Optional<{ tone: Tone }>;
+
+/** The options of `figure.boxes`. */
+export type BoxesOptions = FigureOptions & { readonly boxes: readonly (string | Vertex)[] } & Optional<{
+    arrows: Edges;
+    /** Frames around neighbouring boxes. */
+    groups: readonly Group[];
+  }>;
+
+/** The options of `figure.states`. */
+export type StatesOptions = FigureOptions & {
+  readonly states: readonly (string | Vertex)[];
+  readonly transitions: Edges;
+} & Optional<{ start: string; current: string }>;
+
+export type Graph = FigureOptions & {
+  readonly boxes: readonly Vertex[];
+  readonly arrows: readonly Edge[];
+  readonly groups: readonly Group[];
+  readonly start?: string | undefined;
+};
+
+const boxesMax = 40;
+const checkVertex = is.named({
+  text: is.words,
+  detail: is.words,
+  tone: is.tone,
+  down: is.flag,
+  dashed: is.flag,
+  shape: is.oneOf("box", "round", "store", "queue", "text"),
+  at: is.pair(is.between(0, boxesMax), is.between(0, boxesMax)),
+});
+const edgeRecord = is.record(
+  { from: is.name, to: is.name },
+  { ...is.arrowFields, heads: is.oneOf(0, 1, 2), amount: is.between(0, Number.MAX_SAFE_INTEGER) },
+);
+const checkEdge: is.Check = (value, path) =>
+  edgeRecord(
+    Array.isArray(value) && value.length <= 3 ? { from: value[0], to: value[1], text: value[2] } : value,
+    path,
+  );
+const vertices = is.listOf(checkVertex, 1, boxesMax);
+const edges = is.listOf(checkEdge, 0, 80);
+const groups = is.listOf(
+  is.record({ name: is.name, members: is.listOf(is.name, 1, boxesMax) }, { tone: is.tone }),
+  0,
+  12,
+);
+
+function checkGraph(graph: Graph, boxesName: string, arrowsName: string): Graph {
+  const { boxes } = graph;
+  is.checkUnique(boxesName, boxes);
+  for (const { from, to } of graph.arrows) is.checkKnown(arrowsName, [from, to], boxes);
+  for (const { members } of graph.groups) is.checkKnown("groups", members, boxes);
+  if (boxes.every(({ at }) => at === undefined)) return graph;
+  for (const [index, { at }] of boxes.entries()) {
+    const path = `${boxesName}[${index}].at`;
+    if (at === undefined) throw new OptionError(path, at, `given for all ${boxesName} or for none`);
+    const near = boxes
+      .slice(0, index)
+      .find((other) => at.every((value, axis) => Math.abs(value - other.at![axis]!) < 0.999));
+    if (near) throw new OptionError(path, at, `at least one column or one row away from ${near.name}`);
+  }
+  return graph;
+}
+
+export function readBoxes(options: BoxesOptions): Graph {
+  const given = is.record({ boxes: vertices }, { ...is.figureFields, arrows: edges, groups })(options, "");
+  return checkGraph({ arrows: [], groups: [], ...(given as Pick<Graph, "boxes">) }, "boxes", "arrows");
+}
+
+export function readStates(options: StatesOptions): Graph {
+  const check = is.record(
+    { states: vertices, transitions: edges },
+    { ...is.figureFields, start: is.name, current: is.name },
+  );
+  type Checked = Omit<StatesOptions, "states" | "transitions"> & { states: Vertex[]; transitions: Edge[] };
+  const { states, transitions, current, ...rest } = check(options, "") as Checked;
+  is.checkKnown("start", [rest.start], states);
+  is.checkKnown("current", [current], states);
+  const boxes = states.map((state): Vertex => ({
+    shape: "round",
+    ...state,
+    ...(state.name === current && { tone: "focus" }),
+  }));
+  return checkGraph({ ...rest, boxes, arrows: transitions, groups: [] }, "states", "transitions");
+}

@@ -1,0 +1,119 @@
+/** The curves of a graph's arrows: each is as straight as it can be without crossing a box or lying on another arrow. */
+import type { Box } from "../space/labels";
+import { touches } from "../space/labels";
+import type { Curve, Point } from "./geometry";
+import {
+  bent,
+  centreOf,
+  clipped,
+  compass,
+  direction,
+  distance,
+  moved,
+  normal,
+  padded,
+  point,
+  pointsOn,
+  segmentsOf,
+} from "./geometry";
+import type { Edge, Graph, Vertex } from "./graph-options";
+
+export const cornerRadius = ({ shape }: Vertex, { width, height }: Box): number =>
+  shape === "round" ? Math.min(width / 2, height / 2, 28) : 7;
+
+const bends = [0, 28, 48, 70, 95, 125, 160, 200].flatMap((bend) => (bend === 0 ? [0] : [bend, -bend]));
+
+/** The middle of each side of a box, with the direction that leads away from it: top, right, bottom, left. */
+function sidesOf(box: Box): readonly { readonly at: Point; readonly out: Point }[] {
+  return [0, 0.25, 0.5, 0.75].map(compass).map((out) => ({
+    at: moved(centreOf(box), out, (out.x === 0 ? box.height : box.width) / 2),
+    out,
+  }));
+}
+
+export class Router {
+  /** How many arrows cross a box because they found no way around it. */
+  collisions = 0;
+  private readonly used: Point[] = [];
+
+  constructor(
+    private readonly graph: Graph,
+    private readonly boxes: ReadonlyMap<string, Box>,
+  ) {}
+
+  /** Short arrows choose first, and loops last. */
+  routeAll(): ReadonlyMap<Edge, Curve> {
+    const length = ({ from, to }: Edge): number => (from === to ? 1e9 : distance(this.centre(from), this.centre(to)));
+    return new Map(this.graph.arrows.toSorted((a, b) => length(a) - length(b)).map((edge) => [edge, this.route(edge)]));
+  }
+
+  /** The short arrow that marks a state machine's first state. */
+  routeStart(name: string): Curve {
+    return this.choose(
+      sidesOf(this.boxes.get(name)!).map(({ at, out }) => bent(moved(at, out, 28), at)),
+      undefined,
+      name,
+    );
+  }
+
+  private centre(name: string): Point {
+    return centreOf(this.boxes.get(name)!);
+  }
+
+  private route(edge: Edge): Curve {
+    const { from, to } = edge;
+    if (from === to) {
+      const loops = sidesOf(this.boxes.get(from)!).map(({ at, out }): Curve => {
+        const corner = (across: number, away: number): Point => moved(moved(at, normal(out), across), out, away);
+        return [corner(8, -4), corner(38, 42), corner(-38, 42), corner(-8, -4)];
+      });
+      return this.choose(loops, from, to);
+    }
+    // Arrows between the same two boxes run side by side, each direction on its own left.
+    const same = this.graph.arrows.filter((other) => other.from === from && other.to === to);
+    const hasReply = this.graph.arrows.some((other) => other.from === to && other.to === from);
+    const lane = same.indexOf(edge) + (hasReply ? 0.5 : (1 - same.length) / 2);
+    const left = normal(direction(this.centre(from), this.centre(to)));
+    const [start, end] = [from, to].map((name) => moved(this.centre(name), left, Math.sign(lane) * 5));
+    return this.choose(
+      bends.map((bend) => bent(start!, end!, bend + lane * 24)),
+      from,
+      to,
+    );
+  }
+
+  /** Whether a point is in a box, or so near that an arrow should stop. */
+  private isIn(name: string | undefined): (at: Point) => boolean {
+    if (name === undefined) return () => false;
+    const box = this.boxes.get(name)!;
+    const radius = cornerRadius(
+      this.graph.boxes.find((one) => one.name === name)!,
+      box,
+    );
+    const { x, y, width, height } = padded(box, -radius);
+    return (at) =>
+      distance(at, point(Math.min(Math.max(at.x, x), x + width), Math.min(Math.max(at.y, y), y + height))) <
+      radius + 2.5;
+  }
+
+  private choose(curves: readonly Curve[], from: string | undefined, to: string): Curve {
+    const others = [...this.boxes].filter(([name]) => name !== from && name !== to).map(([, box]) => padded(box, 6));
+    let best = { cost: Infinity, curve: curves[0]!, crossed: 0 };
+    for (const [rank, whole] of curves.entries()) {
+      if (rank >= best.cost) break;
+      const curve = clipped(whole, this.isIn(from), this.isIn(to));
+      const points = pointsOn(curve);
+      const segments = segmentsOf(points);
+      const crossed = others.filter((box) => segments.some((segment) => touches(segment, box))).length;
+      if (100 * crossed >= best.cost) continue;
+      // A straight arrow may cross others. One that bends anyway keeps its distance, and so leaves room for labels.
+      const isDirect = rank === 0 && from !== undefined && from !== to;
+      const near = points.filter((at) => this.used.some((other) => distance(at, other) < (isDirect ? 5 : 24))).length;
+      const cost = rank + 100 * crossed + (isDirect && near < 7 ? 0 : 1.5 * near);
+      if (cost < best.cost) best = { cost, curve, crossed };
+    }
+    this.collisions += best.crossed;
+    this.used.push(...pointsOn(best.curve));
+    return best.curve;
+  }
+}

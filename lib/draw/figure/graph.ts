@@ -1,0 +1,138 @@
+/** `figure.boxes` and `figure.states`: draws a graph with several spacings, and takes the best one that fits. */
+import type { Box } from "../space/labels";
+import { inside } from "../space/labels";
+import { centreOf, cornersOf, padded, point, union, xy } from "./geometry";
+import type { Spacing } from "./graph-grid";
+import { groupHeading, groupPadding, placeBoxes, vertexText } from "./graph-grid";
+import type { Graph, Vertex } from "./graph-options";
+import { cornerRadius, Router } from "./graph-routes";
+import { cardPaint, colourOf, describeArrow, drawArrow, drawDown, hueOfLetter, toneWord } from "./marks";
+import type { Kind } from "./sheet";
+import { Sheet } from "./sheet";
+import { block, largest, sum, withDetails } from "./text";
+
+function drawVertex(sheet: Sheet, vertex: Vertex, box: Box, wrap: number): void {
+  const { shape, name, down, dashed = down } = vertex;
+  const { x, y, width, height } = box;
+  const paint = { ...cardPaint(vertex, colourOf(hueOfLetter(name))), dashed };
+  sheet.reserve(box);
+  if (shape === "store") {
+    const [start, arc] = [`M${xy(point(x, y + 7))}`, `a${width / 2} 7 0 0`];
+    const cylinder = `${start}${arc} 1 ${width} 0v${height - 14}${arc} 1 ${-width} 0z`;
+    sheet.path(cylinder, { fill: "panel" });
+    sheet.path(cylinder, paint);
+    sheet.path(`${start}${arc} 0 ${width} 0`, { ...paint, fill: undefined });
+  } else if (shape !== "text") {
+    sheet.rect(box, cornerRadius(vertex, box), { fill: "panel" });
+    sheet.rect(box, cornerRadius(vertex, box), paint);
+  }
+  for (const slot of shape === "queue" ? [-2, -1, 0, 1] : [])
+    sheet.rect({ x: x + width / 2 + slot * 9 + 1, y: y + height - 20, width: 7, height: 13 }, 1.5, {
+      fill: paint.stroke,
+      tint: 0.45,
+    });
+  sheet.writeIn(vertexText(vertex, wrap), { ...box, y: y + (shape === "store" ? 5 : shape === "queue" ? -8 : 0) });
+  if (down) drawDown(sheet, box);
+}
+
+/** Draws small groups first, so that a group can enclose another. @returns functions that write their names */
+function drawGroups(sheet: Sheet, { groups }: Graph, boxes: ReadonlyMap<string, Box>): (() => void)[] {
+  const drawn: { readonly content: Box; readonly frame: Box }[] = [];
+  return groups
+    .toSorted((a, b) => a.members.length - b.members.length)
+    .map(({ name, members, tone }) => {
+      const content = union(members.map((member) => boxes.get(member)!));
+      const nested = drawn.filter((other) => inside(other.content, content)).map((other) => other.frame);
+      const around = padded(union([content, ...nested]), groupPadding);
+      const colour = colourOf(tone, "soft");
+      const text = block(name, "strong", colour, around.width - 8);
+      const heading = Math.max(groupHeading, text.height);
+      const frame = padded(
+        { ...around, y: around.y - heading, height: around.height + heading },
+        Math.max(0, text.width + 8 - around.width) / 2,
+        0,
+      );
+      drawn.push({ content, frame });
+      sheet.rect(frame, 12, { fill: colour, tint: 0.07 });
+      sheet.rect(frame, 12, { stroke: colour, weight: 1, opacity: 0.5 });
+      sheet.avoid([...cornersOf(frame), frame], 0.3);
+      const places = [0, 1, 0.5].map((share) => ({
+        ...text,
+        x: frame.x + 4 + share * (frame.width - 8 - text.width),
+        y: frame.y + 5,
+      }));
+      return () => sheet.label(text, point(centreOf(frame).x, frame.y), places);
+    });
+}
+
+function drawGraph(
+  sheet: Sheet,
+  spec: Graph,
+  boxes: ReadonlyMap<string, Box>,
+  spacing: Spacing,
+  amountMax: number,
+): Sheet {
+  const labels: ((width: number) => void)[] = drawGroups(sheet, spec, boxes);
+  const router = new Router(spec, boxes);
+  for (const [edge, curve] of router.routeAll()) {
+    const weight = edge.amount === undefined ? undefined : Math.max(1, (16 * edge.amount) / (amountMax || 1));
+    labels.push(drawArrow(sheet, curve, { ...edge, weight }, weight === undefined ? "soft" : "accent"));
+  }
+  if (spec.start !== undefined) {
+    const curve = router.routeStart(spec.start);
+    drawArrow(sheet, curve, {}, "ink");
+    sheet.dot(curve[0], 4, { fill: "ink" });
+  }
+  for (const vertex of spec.boxes) drawVertex(sheet, vertex, boxes.get(vertex.name)!, spacing.boxWidth);
+  for (const write of labels) write(spacing.labelWidth);
+  sheet.crowding += 4 * router.collisions;
+  sheet.isSqueezed = spacing.isTransposed || sheet.crowding >= 2 || (spacing.boxWidth < 80 && sheet.widthMax < 320);
+  return sheet;
+}
+
+const sizes = [
+  { boxWidth: 140, labelWidth: 130, gaps: [40, 24] },
+  { boxWidth: 110, labelWidth: 90, gaps: [28, 24] },
+  { boxWidth: 140, labelWidth: 110, gaps: [90, 76] },
+  { boxWidth: 90, labelWidth: 76, gaps: [20, 24] },
+  { boxWidth: 90, labelWidth: 76, gaps: [56, 84] },
+  { boxWidth: 64, labelWidth: 56, gaps: [12, 24] },
+  { boxWidth: 64, labelWidth: 64, gaps: [16, 84] },
+] as const;
+
+/** Each spacing with what it costs to prefer it, in the unit of `Sheet.crowding`. */
+const spacings = [false, true].flatMap((isTransposed) =>
+  sizes.map((size, rank) => ({ ...size, isTransposed, cost: rank * 0.15 + (isTransposed ? 2.2 : 0) })),
+);
+
+export const graph: Kind<Graph> = {
+  name: "Boxes and arrows",
+  draw(frames, width) {
+    const amountMax = largest(frames.flatMap(({ arrows }) => arrows.map(({ amount = 0 }) => amount)));
+    const excess = (boxes: readonly Box[]): number => Math.max(0, union(boxes).width - width) / 10;
+    const trials = spacings.map((spacing) => {
+      const placed = placeBoxes(frames, spacing);
+      // Only a phone's screen is a good reason to turn the author's grid.
+      const base = spacing.cost + (spacing.isTransposed && width > 480 ? 6 : 0);
+      return { spacing, placed, base, least: base + excess(placed.flatMap((boxes) => [...boxes.values()])) };
+    });
+    let best = { cost: Infinity, sheets: [] as readonly Sheet[] };
+    for (const { spacing, placed, base, least } of trials.toSorted((a, b) => a.least - b.least)) {
+      if (least >= best.cost) break;
+      const sheets = frames.map((spec, index) => drawGraph(new Sheet(width), spec, placed[index]!, spacing, amountMax));
+      const cost =
+        base + excess(sheets.map(({ bounds }) => bounds)) + sum(sheets.map(({ crowding }) => crowding)) / frames.length;
+      if (cost < best.cost) best = { cost, sheets };
+    }
+    return best.sheets;
+  },
+  describe: ({ boxes, arrows, groups, start }) => [
+    boxes
+      .map(({ name, text, detail, down, tone }) =>
+        withDetails(name, text, detail, name === start && "start", down && "down", toneWord(tone)),
+      )
+      .join(", "),
+    ...groups.map(({ name, members }) => withDetails(`${name} = {${members.join(", ")}}`)),
+    ...arrows.map((arrow) => describeArrow(arrow.from, arrow.to, { ...arrow, text: arrow.text ?? arrow.amount })),
+  ],
+};

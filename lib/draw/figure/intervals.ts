@@ -1,0 +1,341 @@
+/** `figure.intervals`: bars, points and arrows on time lines that run to the right. */
+import { OptionError } from "../../options/errors";
+import { extent, roundUp, tidy } from "../round";
+import type { Box } from "../space/labels";
+import type { Colour } from "../theme";
+import { withUnit } from "../units";
+import { number } from "../words";
+import { bent, centreOf, point, square } from "./geometry";
+import * as is from "./input";
+import type { Thing } from "./marks";
+import { colourOf, describeArrow, drawArrow, drawCross, paletteOf, rowHeading, toneWord } from "./marks";
+import type { Kind } from "./sheet";
+import { Sheet } from "./sheet";
+import type { TextBlock } from "./text";
+import { block, largest, sum, withDetails } from "./text";
+import type { ArrowStyle, FigureOptions, Optional, Tone, Words } from "./types";
+
+type Labelled = Optional<{ text: Words; tone: Tone }>;
+type Span = { readonly from: number; readonly to: number } & Labelled;
+type Instant = { readonly at: number } & Labelled;
+type Bar = Span & Optional<{ dashed: boolean }>;
+type Row = Thing &
+  Optional<{ bars: readonly Bar[]; points: readonly (Instant & Optional<{ shape: "dot" | "ring" | "cross" }>)[] }>;
+type End = readonly [row: string, at: number];
+
+/** The options of `figure.intervals`. */
+export type IntervalsOptions = FigureOptions & { readonly rows: readonly Row[] } & Optional<{
+    arrows: readonly ({ readonly from: End; readonly to: End } & ArrowStyle)[];
+    /** Moments that are marked across all rows. */
+    lines: readonly Instant[];
+    /** Periods that are shaded across all rows. */
+    bands: readonly Span[];
+    /** With a unit, the axis has numbers. */
+    unit: string;
+    /** The ends of the axis. What lies outside is cut off. Default: everything is shown. */
+    from: number;
+    to: number;
+  }>;
+
+const labelled = { text: is.words, tone: is.tone };
+const checkSpan =
+  (optional: Parameters<typeof is.record>[1]): is.Check =>
+  (value, path) => {
+    const span = is.record({ from: is.finite, to: is.finite }, optional)(value, path) as Span;
+    if (span.to < span.from) throw new OptionError(`${path}.to`, span.to, `at least \`from\`, which is ${span.from}`);
+    return span;
+  };
+const checkRow = is.record(
+  { name: is.words },
+  {
+    detail: is.words,
+    tone: is.tone,
+    down: is.flag,
+    bars: is.listOf(checkSpan({ ...labelled, dashed: is.flag }), 0, 100),
+    points: is.listOf(is.record({ at: is.finite }, { ...labelled, shape: is.oneOf("dot", "ring", "cross") }), 0, 200),
+  },
+);
+const checkEnd = is.pair(is.name, is.finite);
+const check = is.record(
+  { rows: is.listOf(checkRow, 1, 24) },
+  {
+    ...is.figureFields,
+    arrows: is.listOf(is.record({ from: checkEnd, to: checkEnd }, is.arrowFields), 0, 100),
+    lines: is.listOf(is.record({ at: is.finite }, labelled), 0, 40),
+    bands: is.listOf(checkSpan(labelled), 0, 40),
+    unit: is.words,
+    from: is.finite,
+    to: is.finite,
+  },
+);
+
+const thingsOf = ({ rows, lines = [], bands = [] }: IntervalsOptions): readonly (Span | Instant)[] => [
+  ...rows.flatMap(({ bars = [], points = [] }) => [...bars, ...points]),
+  ...lines,
+  ...bands,
+];
+
+/** Checks the options, and cuts off what lies outside the axis. */
+export function readIntervals(options: IntervalsOptions): IntervalsOptions {
+  const spec = check(options, "") as IntervalsOptions;
+  const { from = -Infinity, to = Infinity, arrows = [] } = spec;
+  if (to <= from) throw new OptionError("to", to, `above \`from\`, which is ${from}`);
+  is.between(0, 100)(thingsOf(spec).filter(({ text }) => text).length, "the number of labels");
+  if (arrows.length > 0) is.checkUnique("rows", spec.rows);
+  for (const arrow of arrows) is.checkKnown("arrows", [arrow.from[0], arrow.to[0]], spec.rows);
+  const isShown = (at: number): boolean => at >= from && at <= to;
+  const cut = (spans: readonly Bar[] = []): readonly Bar[] =>
+    spans
+      .map((one) => ({ ...one, from: Math.max(from, one.from), to: Math.min(to, one.to) }))
+      .filter((one) => one.from <= one.to);
+  return {
+    ...spec,
+    rows: spec.rows.map((row) => ({
+      ...row,
+      bars: cut(row.bars),
+      points: row.points?.filter(({ at }) => isShown(at)),
+    })),
+    arrows: arrows.filter((arrow) => isShown(arrow.from[1]) && isShown(arrow.to[1])),
+    lines: spec.lines?.filter(({ at }) => isShown(at)),
+    bands: cut(spec.bands),
+  };
+}
+
+const timesOf = (spec: IntervalsOptions): readonly number[] => [
+  ...thingsOf(spec).flatMap((one) => ("at" in one ? [one.at] : [one.from, one.to])),
+  ...(spec.arrows ?? []).flatMap(({ from, to }) => [from[1], to[1]]),
+  ...[spec.from, spec.to].filter((one) => one !== undefined),
+];
+
+/** What the frames of a strip share. */
+interface Axis {
+  readonly from: number;
+  readonly to: number;
+  readonly left: number;
+  readonly width: number;
+  /** The widths at which the rows' names and the labels are wrapped. */
+  readonly nameWidth: number;
+  readonly labelWidth: number;
+  readonly palette: (name: string) => Colour;
+}
+
+class IntervalsPainter {
+  private readonly sheet: Sheet;
+  private readonly labels: ((width: number) => void)[] = [];
+  /** The height of each row's time line, and its bars. */
+  private readonly rows = new Map<string, { readonly y: number; readonly boxes: readonly Box[] }>();
+
+  constructor(
+    private readonly spec: IntervalsOptions,
+    private readonly axis: Axis,
+  ) {
+    this.sheet = new Sheet(axis.width);
+  }
+
+  /** @param spacing the room between two rows */
+  draw(spacing: number): Sheet {
+    const { sheet, spec, axis } = this;
+    sheet.isSqueezed = axis.width < 320;
+    let y = spacing / 2;
+    for (const row of spec.rows) y += this.drawRow(row, y) + spacing;
+    const bottom = y - spacing / 2 + 4;
+    this.drawAxis(bottom);
+    for (const mark of [...(spec.bands ?? []), ...(spec.lines ?? [])]) this.drawAcross(mark, bottom);
+    for (const arrow of spec.arrows ?? []) {
+      const sign = Math.sign(this.rows.get(arrow.to[0])!.y - this.rows.get(arrow.from[0])!.y);
+      const [from, to] = [this.endOf(arrow.from, sign || -1), this.endOf(arrow.to, -sign || -1)];
+      const curve = bent(from, to, sign === 0 ? Math.sign(to.x - from.x) * 22 : 0);
+      this.labels.push(drawArrow(sheet, curve, arrow, axis.palette(arrow.from[0])));
+    }
+    for (const write of this.labels) write(axis.labelWidth);
+    return sheet;
+  }
+
+  private x(at: number): number {
+    const { from, to, left, width } = this.axis;
+    return left + 6 + ((at - from) / (to - from)) * (width - left - 24);
+  }
+
+  /** An arrow ends at the edge of a bar, or else at the time line. @param side -1 is the upper side */
+  private endOf([name, at]: End, side: number) {
+    const { y, boxes } = this.rows.get(name)!;
+    const x = this.x(at);
+    const under = boxes.filter((box) => x >= box.x - 1 && x <= box.x + box.width + 1);
+    return point(
+      x,
+      y +
+        side *
+          largest(
+            under.map((box) => side * (centreOf(box).y - y) + box.height / 2),
+            3,
+          ),
+    );
+  }
+
+  /** @returns the row's height */
+  private drawRow(row: Row, top: number): number {
+    const { sheet, axis } = this;
+    const colour = colourOf(row.tone, axis.palette(row.name));
+    const laneEnds: number[] = [];
+    const bars = (row.bars ?? [])
+      .toSorted((a, b) => a.from - b.from)
+      .map((bar) => {
+        const free = laneEnds.findIndex((end) => end <= bar.from);
+        const lane = free < 0 ? laneEnds.length : free;
+        laneEnds[lane] = bar.to;
+        const [x, width] = [this.x(bar.from), Math.max(2, this.x(bar.to) - this.x(bar.from))];
+        const text = block(bar.text, "label", bar.tone === "faded" ? "soft" : "ink", width - 6);
+        const isCovered =
+          lane === 0 && row.points?.some(({ at }) => Math.abs(this.x(at) - x - width / 2) < text.width / 2 + 6);
+        return {
+          bar,
+          lane,
+          x,
+          width,
+          inside: text.width <= width - 4 && text.lines.length <= 2 && !isCovered ? text : undefined,
+        };
+      });
+    const height =
+      largest(
+        bars.map(({ inside }) => inside?.height ?? 0),
+        16,
+      ) + 8;
+    const name = rowHeading(row, colour, axis.nameWidth);
+    const y = top + Math.max(height, name.height) / 2;
+    sheet.write(name, 0, y - name.height / 2, "start");
+    sheet.line(point(axis.left, y), point(axis.width - 2, y), { stroke: "soft", weight: 1, opacity: 0.4 }, 0.3);
+    const boxes = bars.map(({ bar, lane, x, width, inside }) => {
+      const box = { x, y: y - height / 2 + lane * (height + 4), width, height };
+      const [own, isFaint] = [colourOf(bar.tone, colour), bar.dashed || bar.tone === "faded"];
+      sheet.rect(box, 4, { fill: "bg" });
+      sheet.rect(box, 4, {
+        fill: own,
+        tint: isFaint ? 0.06 : 0.2,
+        stroke: own,
+        dashed: bar.dashed,
+        weight: bar.tone === "focus" ? 2.2 : 1.1,
+      });
+      sheet.reserve(box);
+      if (inside) sheet.writeIn(inside, box);
+      else this.labelNear(block(bar.text, "label", own, axis.labelWidth), box);
+      return box;
+    });
+    for (const { at, text, tone, shape } of row.points ?? []) {
+      const [centre, own] = [point(this.x(at), y), colourOf(tone, shape === "cross" ? "bad" : colour)];
+      if (shape === "cross") drawCross(sheet, centre, own);
+      else sheet.dot(centre, 4.5, { fill: shape === "ring" ? "bg" : own, stroke: own });
+      this.labelNear(
+        block(text, tone === "focus" ? "strong" : "label", own, axis.labelWidth),
+        square(centre, 12),
+        height / 2 - 4,
+      );
+    }
+    this.rows.set(row.name, { y, boxes });
+    return Math.max(height, name.height) + Math.max(0, laneEnds.length - 1) * (height + 4);
+  }
+
+  /** Writes a label above, below or beside a box. @param further a second distance to try, which clears the row's bars */
+  private labelNear(text: TextBlock, box: Box, further = 2): void {
+    const centre = centreOf(box);
+    const heights = [2, further].flatMap((gap) => [box.y - gap - text.height, box.y + box.height + gap]);
+    const lefts = [-text.width / 2, -8, 8 - text.width, 4, -4 - text.width].map((by) => centre.x + by);
+    const places = [
+      ...lefts.flatMap((x) => heights.map((y) => ({ ...text, x, y }))),
+      ...[box.x + box.width + 4, box.x - 4 - text.width].map((x) => ({ ...text, x, y: centre.y - text.height / 2 })),
+    ];
+    const within = places.filter(({ x }) => x >= 0 && x + text.width <= this.axis.width + 4);
+    this.labels.push(() => this.sheet.label(text, centre, within));
+  }
+
+  private drawAcross(mark: Span | Instant, bottom: number): void {
+    const { sheet } = this;
+    const colour = colourOf(mark.tone, "soft");
+    const [from, to] = "at" in mark ? [this.x(mark.at), this.x(mark.at)] : [this.x(mark.from), this.x(mark.to)];
+    const top = point((from + to) / 2, -8);
+    if ("at" in mark) sheet.line(top, point(from, bottom), { stroke: colour, dashed: true, weight: 1.1 }, 0.4);
+    else
+      sheet.rect({ x: from, y: top.y, width: Math.max(2, to - from), height: bottom - top.y }, 0, {
+        fill: colour,
+        tint: 0.12,
+      });
+    sheet.sendToBack();
+    const text = block(mark.text, "strong", colour, Math.max(this.axis.labelWidth, to - from));
+    const places = [0.5, 0.7, 0.3, 0.95, 0.05].map((share) => ({
+      ...text,
+      x: top.x - share * text.width,
+      y: top.y - 2 - text.height,
+    }));
+    this.labels.unshift(() => sheet.label(text, top, places));
+  }
+
+  private drawAxis(y: number): void {
+    const { sheet } = this;
+    const { from, to, left, width } = this.axis;
+    const { unit } = this.spec;
+    drawArrow(sheet, bent(point(left, y), point(width - 2, y)), { weight: 1 }, "soft");
+    sheet.reserve({ x: left, y, width: width - left - 2, height: 20 });
+    if (unit === undefined) return sheet.write(block("time", "small", "soft"), width - 18, y + 5);
+    const widest = block(withUnit(number(Math.round(to), 12), unit), "small", "soft").width;
+    const step = roundUp(((to - from) * Math.max(48, widest + 8)) / (width - left - 24));
+    const first = Math.ceil(tidy(from / step));
+    const count = Math.min(20, Math.floor(tidy(to / step)) - first + 1);
+    for (let index = 0; index < count; index++) {
+      const at = tidy((first + index) * step);
+      const text = block(withUnit(number(at, 12), index === count - 1 ? unit : ""), "small", "soft");
+      sheet.line(point(this.x(at), y), point(this.x(at), y + 4), { stroke: "soft", weight: 1 });
+      sheet.write(text, Math.min(this.x(at), width - text.width / 2), y + 6);
+    }
+  }
+}
+
+export const intervals: Kind<IntervalsOptions> = {
+  name: "A time line",
+  draw(frames, room) {
+    const rows = frames.flatMap((frame) => frame.rows);
+    const [nameWidth, labelWidth] = room > 480 ? [120, 150] : [64, 96];
+    const left = largest(rows.map((row) => rowHeading(row, "ink", nameWidth).width)) + 8;
+    const width = Math.max(left + 120, Math.min(room - 4, 660));
+    const [from, to] = extent(frames.flatMap(timesOf));
+    const axis = {
+      from,
+      to: to > from ? to : from + (Math.abs(from) || 1),
+      left,
+      width,
+      nameWidth,
+      labelWidth,
+      palette: paletteOf(rows),
+    };
+    // The rows move apart if that makes room for labels.
+    const hasArrows = frames.some(({ arrows = [] }) => arrows.length > 0);
+    const hasPointLabels = rows.some(({ points = [] }) => points.some(({ text }) => text));
+    let best = { cost: Infinity, sheets: [] as readonly Sheet[] };
+    for (const more of [0, 14, 30, 48]) {
+      if (best.cost <= more / 40) break;
+      const sheets = frames.map((spec) =>
+        new IntervalsPainter(spec, axis).draw(more + (hasArrows ? 38 : hasPointLabels ? 28 : 16)),
+      );
+      const cost = sum(sheets.map(({ crowding }) => crowding)) + more / 40;
+      if (cost < best.cost) best = { cost, sheets };
+    }
+    for (const sheet of best.sheets) sheet.isSqueezed ||= sheet.crowding >= 2;
+    return best.sheets;
+  },
+  describe({ rows, arrows = [], lines = [], bands = [], unit }) {
+    const time = (at: number): string => withUnit(number(at), unit);
+    const said = (one: Span | Instant): string => {
+      const when = "at" in one ? `at ${time(one.at)}` : `from ${number(one.from)} to ${time(one.to)}`;
+      return withDetails(`${one.text ?? ""} ${when}`.trim(), toneWord(one.tone));
+    };
+    return [
+      ...rows.map(({ name, detail, down, bars = [], points = [] }) =>
+        [withDetails(name, detail, down && "down"), [...bars, ...points].map(said).join("; ")]
+          .filter(Boolean)
+          .join(": "),
+      ),
+      ...arrows.map((one) =>
+        describeArrow(`${one.from[0]} at ${time(one.from[1])}`, `${one.to[0]} at ${time(one.to[1])}`, one),
+      ),
+      ...[...bands, ...lines].map(said),
+    ];
+  },
+};

@@ -1,0 +1,352 @@
+/** `figure.logs`: rows of boxes in numbered columns, for logs, queues and slots. */
+import { OptionError } from "../../options/errors";
+import { columns as terminalWidth, padEnd } from "../measure";
+import type { Box } from "../space/labels";
+import type { Colour } from "../theme";
+import type { Curve } from "./geometry";
+import { bent, point, xy } from "./geometry";
+import * as is from "./input";
+import type { Thing } from "./marks";
+import { arrowLabel, colourOf, describeArrow, drawArrow, isColoured, paletteOf, rowHeading, toneWord } from "./marks";
+import type { Kind } from "./sheet";
+import { Sheet } from "./sheet";
+import type { TextBlock } from "./text";
+import { block, largest, stacked, withDetails } from "./text";
+import type { ArrowStyle, FigureOptions, Optional, Tone, Words } from "./types";
+
+type Entry = { readonly text: Words } & Optional<{ detail: Words; tone: Tone; solid: boolean; struck: boolean }>;
+
+type Row<Item> = Thing & {
+  /** Null is an empty slot. */
+  readonly entries: readonly (Item | null | undefined)[];
+} & Optional<{
+    /** The last committed position. A bar runs up to it, and coloured entries up to it are filled. */
+    committed: number;
+    /** Pointers below positions. */
+    marks: readonly ({ readonly at: number; readonly text: Words } & Optional<{ tone: Tone }>)[];
+    note: Words;
+  }>;
+
+type LogArrow = { readonly from: string; readonly to: string; readonly at: number } & ArrowStyle;
+
+/** The options of `figure.logs`. */
+export type LogsOptions<Item = Entry | Words> = FigureOptions & { readonly rows: readonly Row<Item>[] } & Optional<{
+    /** The number of the first position. Default 1. */
+    first: number;
+    /** Headings instead of the positions' numbers, or false for none. */
+    columns: readonly Words[] | false;
+    /** What the columns are. Default "position", if they are numbered. */
+    heading: Words;
+    /** What the bar means. Default "committed". */
+    committedLabel: Words;
+    /** Messages between rows, each at a position. */
+    arrows: readonly LogArrow[];
+  }>;
+
+type Logs = LogsOptions<Entry>;
+
+const positionsMax = 200;
+const entryRecord = is.record({ text: is.words }, { detail: is.words, tone: is.tone, solid: is.flag, struck: is.flag });
+const checkEntry: is.Check = (value, path) =>
+  value === null || value === undefined ? null : entryRecord(typeof value === "object" ? value : { text: value }, path);
+const checkMarks = is.listOf(is.record({ at: is.whole, text: is.words }, { tone: is.tone }), 0, 12);
+const checkRow = is.record(
+  { name: is.words, entries: is.listOf(checkEntry, 0, positionsMax) },
+  { detail: is.words, tone: is.tone, down: is.flag, committed: is.whole, marks: checkMarks, note: is.words },
+);
+const check = is.record(
+  { rows: is.listOf(checkRow, 1, 40) },
+  {
+    ...is.figureFields,
+    first: is.whole,
+    columns: is.orFalse(is.listOf(is.words, 0, positionsMax)),
+    heading: is.words,
+    committedLabel: is.words,
+    arrows: is.listOf(is.record({ from: is.name, to: is.name, at: is.whole }, is.arrowFields), 0, 40),
+  },
+);
+
+export function readLogs(options: LogsOptions): Logs {
+  const spec = check(options, "") as Logs;
+  const { rows, arrows = [], first = 1 } = spec;
+  if (arrows.length > 0) is.checkUnique("rows", rows);
+  for (const [index, { from, to, at }] of arrows.entries()) {
+    is.checkKnown("arrows", [from, to], rows);
+    is.between(first, first + positionsMax)(at, `arrows[${index}].at`);
+    if (from === to) throw new OptionError(`arrows[${index}].to`, to, "another row than `from`");
+  }
+  // A pointer into an empty log stands before the first position.
+  for (const [index, { marks = [] }] of rows.entries())
+    for (const { at } of marks) is.between(first - 1, first + positionsMax)(at, `at in rows[${index}].marks`);
+  return spec;
+}
+
+function columnCount({ rows, arrows = [], first = 1, columns }: Logs): number {
+  const pointed = [...arrows, ...rows.flatMap(({ marks = [] }) => marks)].map(({ at }) => at - first + 1);
+  return largest([...rows.map(({ entries }) => entries.length), ...pointed, columns ? columns.length : 0], 1);
+}
+
+const columnName = ({ columns, first = 1 }: Logs, column: number): Words =>
+  columns === false ? "" : columns === undefined ? first + column : (columns[column] ?? "");
+const headingOf = ({ heading, columns }: Logs): Words => heading ?? (columns === undefined ? "position" : "");
+const rowOf = ({ rows }: Logs, name: string): number => rows.findIndex((row) => row.name === name);
+const skipsRows = (spec: Logs, { from, to }: LogArrow): boolean => Math.abs(rowOf(spec, from) - rowOf(spec, to)) > 1;
+
+function entryText(entry: Entry | null | undefined, wrap: number, isSolid = false): TextBlock {
+  const colour = isSolid ? "bg" : colourOf(entry?.tone);
+  return stacked(
+    block(entry?.text, isColoured(entry?.tone) ? "strong" : "label", colour, wrap),
+    block(entry?.detail, "small", isSolid ? "bg" : "soft", wrap),
+  );
+}
+
+const gap = 3;
+const labelWidth = 120;
+
+/** The sizes that all frames share. */
+interface Grid {
+  readonly frames: readonly Logs[];
+  readonly palette: (name: string) => Colour;
+  /** The width at which texts are wrapped. */
+  readonly wrap: number;
+  readonly left: number;
+  readonly noteWidth: number;
+  readonly boxHeight: number;
+  /** The columns, in as many blocks below each other as the width requires. */
+  readonly blocks: readonly (readonly Column[])[];
+}
+
+type Column = { readonly index: number; readonly x: number; readonly width: number };
+
+function gridOf(frames: readonly Logs[], width: number, wrap: number): Grid {
+  const rows = frames.flatMap((frame) => frame.rows);
+  const names = [
+    ...rows.map((row) => rowHeading(row, "ink", wrap)),
+    ...frames.map((frame) => block(headingOf(frame), "small", "soft", wrap)),
+  ];
+  const left = largest(names.map((text) => text.width)) + 10;
+  const room = width - left - (frames.some((one) => one.arrows?.some((arrow) => skipsRows(one, arrow))) ? 60 : 0);
+  const texts = Array.from({ length: largest(frames.map(columnCount)) }, (_, column) => ({
+    entries: rows.map((row) => entryText(row.entries[column], wrap)),
+    heading: largest(frames.map((frame) => block(columnName(frame, column), "small", "soft", wrap).width)),
+  }));
+  const needed = texts.map(({ entries, heading }) =>
+    largest([...entries.map((one) => one.width + 10), heading + 2], 20),
+  );
+  const even = Math.min(Math.max(largest(needed) + 6, 38), Math.floor(room / needed.length) - gap);
+  const blocks: Column[][] = [[]];
+  let x = 0;
+  for (const [index, own] of needed.entries()) {
+    const boxWidth = even >= largest(needed) ? even : own;
+    if (x > 0 && x + boxWidth > room) {
+      blocks.push([]);
+      x = 0;
+    }
+    blocks.at(-1)!.push({ index, x: left + x, width: boxWidth });
+    x += boxWidth + gap;
+  }
+  const boxHeight =
+    largest(
+      texts.flatMap(({ entries }) => entries.map((one) => one.height)),
+      20,
+    ) + 10;
+  return { frames, palette: paletteOf(rows), wrap, left, noteWidth: Math.min(width - left, 420), boxHeight, blocks };
+}
+
+function drawEntry(sheet: Sheet, box: Box, entry: Entry, isCommitted: boolean, wrap: number): void {
+  const { tone, solid = isCommitted && isColoured(tone), struck } = entry;
+  const colour = colourOf(tone, "soft");
+  if (solid) sheet.rect(box, 4, { fill: colour });
+  else if (isColoured(tone)) sheet.rect(box, 4, { fill: colour, tint: 0.08, stroke: colour });
+  else sheet.rect(box, 4, { fill: "soft", tint: tone === "faded" ? 0.07 : 0.2 });
+  sheet.writeIn(entryText(entry, wrap, solid), box);
+  if (!struck) return;
+  const [from, to] = [point(box.x + 2, box.y + box.height - 2), point(box.x + box.width - 2, box.y + 2)];
+  sheet.line(from, to, { stroke: "bad", opacity: 0.8 });
+}
+
+/** One block of columns in one frame, while it is drawn from top to bottom. */
+class BlockPainter {
+  private readonly labels: ((width: number) => void)[] = [];
+  /** Where arrows meet each row. */
+  private readonly edges: { readonly top: number; readonly bottom: number }[] = [];
+
+  constructor(
+    private readonly sheet: Sheet,
+    private readonly spec: Logs,
+    private readonly grid: Grid,
+    private readonly columns: readonly Column[],
+  ) {}
+
+  draw(top: number): void {
+    const { sheet, spec, grid } = this;
+    const heading = block(headingOf(spec), "small", "soft", grid.wrap);
+    const names = this.columns.map(({ index }) => block(columnName(spec, index), "small", "soft", grid.wrap));
+    let y = top + largest([heading, ...names].map(({ height }) => height));
+    sheet.write(heading, 0, y - heading.height, "start");
+    for (const [at, { x, width }] of this.columns.entries())
+      sheet.write(names[at]!, x + width / 2, y - names[at]!.height);
+    y += 5;
+    for (const [index, row] of spec.rows.entries()) {
+      this.drawRow(row, y);
+      y += largest(grid.frames.map((frame) => this.rowHeight(frame, index)));
+    }
+    for (const arrow of spec.arrows ?? []) {
+      const curve = this.curveOf(arrow);
+      if (curve) this.labels.push(drawArrow(sheet, curve, arrow, grid.palette(arrow.from)));
+    }
+    for (const write of this.labels) write(labelWidth);
+  }
+
+  private columnAt(position: number, { first = 1 } = this.spec): Column | undefined {
+    return this.columns.find(({ index }) => index === Math.max(0, position - first));
+  }
+
+  /** What stands below a row's boxes, with distances from their lower edge. Pointers whose labels would collide are longer. */
+  private footOf(row: Row<Entry>, spec: Logs) {
+    const start = row.committed === undefined ? 2 : 10;
+    const marks: { readonly x: number; readonly y: number; readonly text: TextBlock; readonly colour: Colour }[] = [];
+    for (const { at, text: words, tone } of row.marks ?? []) {
+      const column = this.columnAt(at, spec);
+      if (column === undefined) continue;
+      const x = at < (spec.first ?? 1) ? column.x - gap : column.x + column.width / 2;
+      const text = block(words, "small", colourOf(tone), labelWidth);
+      const near = marks.filter((other) => Math.abs(other.x - x) < (other.text.width + text.width) / 2 + 6);
+      const y = largest(
+        near.map((other) => other.y + other.text.height + 1),
+        start + 9,
+      );
+      marks.push({ x, y, text, colour: colourOf(tone) });
+    }
+    const noteY =
+      largest(
+        marks.map(({ y, text }) => y + text.height),
+        start,
+      ) + 1;
+    const note = block(this.columns === this.grid.blocks.at(-1) ? row.note : "", "small", "soft", this.grid.noteWidth);
+    return { start, marks, note, noteY, height: noteY + note.height };
+  }
+
+  private rowHeight(frame: Logs, index: number): number {
+    const row = frame.rows[index];
+    if (row === undefined) return 0;
+    const arrows = (frame.arrows ?? [])
+      .filter((arrow) => this.columnAt(arrow.at, frame) && !skipsRows(frame, arrow))
+      .filter(({ from, to }) => Math.min(rowOf(frame, from), rowOf(frame, to)) === index)
+      .map((arrow) => Math.max(32, arrowLabel(arrow, "ink", labelWidth).height + 12));
+    const own = this.grid.boxHeight + this.footOf(row, frame).height + largest(arrows, 8);
+    return Math.max(own, rowHeading(row, "ink", this.grid.wrap).height + 6);
+  }
+
+  private drawRow(row: Row<Entry>, y: number): void {
+    const { sheet, grid, spec } = this;
+    const name = rowHeading(row, grid.palette(row.name), grid.wrap);
+    sheet.write(name, 0, y + Math.max(-1, (grid.boxHeight - name.height) / 2), "start");
+    const committed = this.columns.filter(({ index }) => index + (spec.first ?? 1) <= (row.committed ?? -Infinity));
+    for (const column of this.columns) {
+      const box = { x: column.x, y, width: column.width, height: grid.boxHeight };
+      const entry = row.entries[column.index];
+      sheet.reserve(box);
+      if (entry) drawEntry(sheet, box, entry, committed.includes(column), grid.wrap);
+      else sheet.rect(box, 4, { stroke: "soft", weight: 1, dashed: true, opacity: 0.35 });
+    }
+    const bottom = y + grid.boxHeight;
+    const last = committed.at(-1);
+    if (last) drawCommitBar(sheet, grid.left, last.x + last.width - 3, bottom + 5);
+    const foot = this.footOf(row, spec);
+    for (const { x, y: below, text, colour } of foot.marks) {
+      const [tip, end] = [point(x, bottom + foot.start), point(x, bottom + below - 1)];
+      sheet.path(`M${xy(tip)}l5 7h-10z`, { fill: colour });
+      if (!foot.marks.some((other) => other.x === x && other.y < below))
+        sheet.line(tip, end, { stroke: colour, weight: 1 });
+      const places = [0.5, 0.8, 0.2, 1, 0].map((share) => ({ ...text, x: x - share * text.width, y: bottom + below }));
+      this.labels.push(() => sheet.label(text, end, places));
+    }
+    sheet.write(foot.note, grid.left, bottom + foot.noteY, "start");
+    this.edges.push({ top: y, bottom: bottom + foot.height });
+  }
+
+  /** An arrow to the next row is straight. One that skips rows goes around their right end. */
+  private curveOf(arrow: LogArrow): Curve | undefined {
+    const column = this.columnAt(arrow.at);
+    if (column === undefined) return undefined;
+    const [from, to] = [rowOf(this.spec, arrow.from), rowOf(this.spec, arrow.to)];
+    const [start, end] = [this.edges[from]!, this.edges[to]!];
+    const ends = [arrow.from, arrow.to];
+    const parallel = this.spec.arrows!.filter(
+      (one) => one.at === arrow.at && ends.includes(one.from) && ends.includes(one.to),
+    );
+    const shift = 14 * (parallel.indexOf(arrow) - (parallel.length - 1) / 2);
+    if (skipsRows(this.spec, arrow)) {
+      const x = this.columns.at(-1)!.x + this.columns.at(-1)!.width + 3;
+      const far = x + 14 * Math.abs(from - to) + shift;
+      const [y1, y2] = [start.top + this.grid.boxHeight / 2 + shift, end.top + this.grid.boxHeight / 2 + shift];
+      return [point(x, y1), point(far, y1), point(far, y2), point(x, y2)];
+    }
+    const x = column.x + column.width / 2 + shift;
+    return from < to
+      ? bent(point(x, start.bottom), point(x, end.top - 2))
+      : bent(point(x, start.top - 2), point(x, end.bottom));
+  }
+}
+
+function drawCommitBar(sheet: Sheet, from: number, to: number, y: number): void {
+  sheet.line(point(from, y), point(to, y), { stroke: "ink", weight: 2 });
+  sheet.dot(point(to, y), 3, { fill: "ink" });
+}
+
+export const logs: Kind<Logs> = {
+  name: "Rows of boxes",
+  draw(frames, width) {
+    const grids = [140, 90, 64, 48].map((wrap) => gridOf(frames, width, wrap));
+    const grid = grids.find(({ blocks }) => blocks.length === 1) ?? grids[2]!;
+    const sheets = frames.map((spec) => {
+      const sheet = new Sheet(width);
+      sheet.isSqueezed = grid.blocks.length > 1 || grid.wrap < 64;
+      for (const columns of grid.blocks) new BlockPainter(sheet, spec, grid, columns).draw(sheet.bottom + 16);
+      return sheet;
+    });
+    const y = largest(sheets.map(({ bottom }) => bottom)) + 8;
+    return sheets.map((sheet, index) => {
+      const spec = frames[index]!;
+      if (spec.rows.some(({ committed = -Infinity }) => committed >= (spec.first ?? 1))) {
+        drawCommitBar(sheet, grid.left, grid.left + 16, y + 8);
+        sheet.write(
+          block(spec.committedLabel ?? "committed", "small", "ink", grid.noteWidth - 25),
+          grid.left + 25,
+          y,
+          "start",
+        );
+      }
+      return sheet;
+    });
+  },
+  describe(spec) {
+    const indexes = Array.from({ length: columnCount(spec) }, (_, index) => index);
+    const boxed = (entry: Entry | null | undefined): string =>
+      entry ? `[${withDetails(entry.text, entry.detail, entry.struck && "struck out", toneWord(entry.tone))}]` : "·";
+    const table = [
+      [headingOf(spec), ...indexes.map((index) => columnName(spec, index)), ""].map((one) => withDetails(one)),
+      ...spec.rows.map(({ name, detail, down, entries, committed, marks = [], note }) => [
+        withDetails(name, detail, down && "down"),
+        ...indexes.map((index) => boxed(entries[index])),
+        withDetails(
+          "",
+          committed !== undefined && `${spec.committedLabel ?? "committed"}: ${committed}`,
+          ...marks.map(({ at, text }) => `${text} at ${at}`),
+          note,
+        ),
+      ]),
+    ];
+    const widths = table[0]!.map((_, column) => largest(table.map((line) => terminalWidth(line[column]!))));
+    return [
+      ...table.map((line) =>
+        line
+          .map((cell, column) => padEnd(cell, widths[column]!))
+          .join(" ")
+          .trimEnd(),
+      ),
+      ...(spec.arrows ?? []).map((arrow) => describeArrow(arrow.from, `${arrow.to} at ${arrow.at}`, arrow)),
+    ];
+  },
+};

@@ -1,0 +1,115 @@
+/** The marks that all kinds of figure share: the colours of tones and nodes, arrows, crosses and cards. */
+import type { Box } from "../space/labels";
+import type { Colour } from "../theme";
+import { nodeColour, nodeColours } from "../theme";
+import type { Curve, Point } from "./geometry";
+import { beside, boxAround, clipped, direction, distance, moved, normal } from "./geometry";
+import { partOf, point, pointOn, pointsOn, square, xy } from "./geometry";
+import type { Paint, Sheet } from "./sheet";
+import type { TextBlock } from "./text";
+import { block, stacked, withDetails } from "./text";
+import type { ArrowStyle, Optional, Tone, Words } from "./types";
+
+const toneColours = { plain: "ink", focus: "accent", good: "good", bad: "bad", warn: "warn", faded: "soft" } as const;
+
+export function colourOf(tone: Tone | undefined, otherwise: Colour = "ink"): Colour {
+  if (tone === undefined) return otherwise;
+  return typeof tone === "number" ? nodeColour(tone % nodeColours) : toneColours[tone];
+}
+
+export const isColoured = (tone: Tone | undefined): boolean =>
+  tone !== undefined && tone !== "plain" && tone !== "faded";
+
+/** A tone for the text form, if it means something. */
+export const toneWord = (tone: Tone | undefined): string | false =>
+  typeof tone === "string" && tone !== "plain" && (tone === "focus" ? "highlighted" : tone);
+
+/** The hue that a node called A to H has in diagrams. */
+export const hueOfLetter = (name: string): number | undefined =>
+  /^[A-H]$/.test(name) ? "ABCDEFGH".indexOf(name) : undefined;
+
+/** Gives each name a colour: A to H their own, and the others those that are left, in order. */
+export function paletteOf(things: readonly { readonly name: string }[]): (name: string) => Colour {
+  const names = [...new Set(things.map(({ name }) => name))];
+  const used = names.map(hueOfLetter);
+  const free = Array.from({ length: nodeColours + 2 }, (_, hue) => hue).filter((hue) => !used.includes(hue));
+  const others = names.filter((name) => hueOfLetter(name) === undefined);
+  return (name) => nodeColour(hueOfLetter(name) ?? free[others.indexOf(name) % free.length]!);
+}
+
+/** A node, a row or a box. One that is `down` is grey, with a red cross. */
+export type Thing = { readonly name: string } & Optional<{ detail: Words; tone: Tone; down: boolean }>;
+
+/** The name of a row, with its details below it. */
+export function rowHeading({ name, detail, tone, down }: Thing, colour: Colour, width: number): TextBlock {
+  return stacked(
+    block(name, "name", down ? "soft" : colourOf(tone, colour), width),
+    block(detail, "small", "soft", width),
+    block(down ? "× down" : "", "small", "bad"),
+  );
+}
+
+export function drawCross(sheet: Sheet, at: Point, colour: Colour = "bad"): void {
+  sheet.path(`M${xy(point(at.x - 5, at.y - 5))}l10 10m0 -10l-10 10`, { stroke: colour, weight: 2.4 });
+  sheet.reserve(square(at, 12));
+}
+
+/** The outline and fill of a box with a text in it. */
+export function cardPaint({ tone, down }: Pick<Thing, "tone" | "down">, colour: Colour): Paint {
+  if (down || tone === "faded") return { stroke: "soft", dashed: down, opacity: 0.55 };
+  if (!isColoured(tone)) return { stroke: colourOf(tone, colour) };
+  return { stroke: colourOf(tone), fill: colourOf(tone), tint: 0.12, weight: typeof tone === "number" ? 1.4 : 2.4 };
+}
+
+/** Marks a box as down, at its upper right corner. */
+export function drawDown(sheet: Sheet, box: Box): void {
+  const corner = point(box.x + box.width - 2, box.y + 2);
+  sheet.dot(corner, 8, { fill: "bg" });
+  drawCross(sheet, corner);
+}
+
+export type Arrow = ArrowStyle & Optional<{ heads: 0 | 1 | 2; weight: number }>;
+
+export const arrowLabel = ({ text, tone }: ArrowStyle, colour: Colour, width: number): TextBlock =>
+  block(text, tone === "focus" ? "strong" : "label", colourOf(tone, colour), width);
+
+/** Draws an arrow. @returns a function that writes its label: call it when all lines are drawn, so that it can avoid them */
+export function drawArrow(sheet: Sheet, whole: Curve, arrow: Arrow, plain: Colour): (labelWidth: number) => void {
+  const { tone, lost = false, dashed, heads = 1, weight = tone === "focus" ? 2.2 : 1.5 } = arrow;
+  const colour = colourOf(tone, plain);
+  const curve = lost ? partOf(whole, 0, 0.6) : whole;
+  const headLength = 7 + weight * 0.7;
+  const [hasTail, hasHead] = [heads === 2, heads > 0 && !lost];
+  const shaft = clipped(
+    curve,
+    (at) => hasTail && distance(at, curve[0]) < headLength,
+    (at) => hasHead && distance(at, curve[3]) < headLength,
+  );
+  const opacity = tone === "faded" || weight > 4 ? 0.5 : undefined;
+  sheet.path(`M${xy(shaft[0])}C${shaft.slice(1).map(xy).join(" ")}`, { stroke: colour, weight, dashed, opacity });
+  sheet.avoid(pointsOn(curve));
+  const drawHead = (base: Point, tip: Point): void => {
+    const corners = [1, -1].map((sign) => moved(base, normal(direction(base, tip)), sign * (3.2 + weight * 0.6)));
+    sheet.path(`M${[tip, ...corners].map(xy).join("L")}z`, { fill: colour, opacity });
+    sheet.avoid(corners);
+  };
+  if (hasTail) drawHead(shaft[0], curve[0]);
+  if (hasHead) drawHead(shaft[3], curve[3]);
+  if (lost) drawCross(sheet, curve[3]);
+  return (labelWidth) => {
+    const text = arrowLabel(arrow, plain, labelWidth);
+    const gap = (lost ? 8 : 4) + weight / 2;
+    const along = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
+    const places = along.flatMap((t) => {
+      const left = normal(direction(pointOn(whole, t - 0.01), pointOn(whole, t + 0.01)));
+      return [left, point(-left.x, -left.y)].map((side) => beside(pointOn(whole, t), side, text, gap));
+    });
+    const isLong = distance(curve[0], curve[3]) > 60;
+    const onLine = isLong ? along.slice(0, 3).map((t) => boxAround(pointOn(whole, t), text)) : [];
+    sheet.label(text, pointOn(whole, 0.5), [...places, ...onLine]);
+  };
+}
+
+export function describeArrow(from: string, to: string, { text, lost, tone, heads = 1 }: Arrow): string {
+  return withDetails(`${from} ${"—→↔"[heads]} ${to}${text ? `: ${text}` : ""}`, lost && "lost", toneWord(tone));
+}

@@ -1,0 +1,200 @@
+/** `figure.sets`: nodes in a row with outlines around sets of them, for quorums and partitions. */
+import type { Box } from "../space/labels";
+import type { Colour } from "../theme";
+import { list } from "../words";
+import type { Point } from "./geometry";
+import { boxAround, centreOf, direction, distance, moved, point, xy } from "./geometry";
+import * as is from "./input";
+import type { Thing } from "./marks";
+import { cardPaint, colourOf, drawArrow, drawDown, paletteOf, toneWord } from "./marks";
+import type { Kind } from "./sheet";
+import { Sheet } from "./sheet";
+import type { TextBlock } from "./text";
+import { block, largest, stacked, withDetails } from "./text";
+import type { FigureOptions, Optional, Tone, Words } from "./types";
+
+type Member = Thing & Optional<{ text: Words }>;
+type Client = { readonly text: Words; readonly nodes: readonly string[] } & Optional<{ tone: Tone }>;
+
+/** The options of `figure.sets`. */
+export type SetsOptions<Node = string | Member> = FigureOptions & {
+  readonly nodes: readonly Node[];
+  readonly sets: readonly ({ readonly name: string; readonly members: readonly string[] } & Optional<{ tone: Tone }>)[];
+} & Optional<{
+    /** What to say about the nodes that are in several sets. With false, they are not emphasised. */
+    overlap: Words | false;
+    /** A text with arrows into some nodes. */
+    above: Client;
+    /** A text with arrows from some nodes. */
+    below: Client;
+  }>;
+
+type Sets = SetsOptions<Member>;
+
+const nodesMax = 16;
+const names = is.listOf(is.name, 0, nodesMax);
+const checkClient = is.record({ text: is.words, nodes: names }, { tone: is.tone });
+const check = is.record(
+  {
+    nodes: is.listOf(is.named({ text: is.words, detail: is.words, tone: is.tone, down: is.flag }), 1, nodesMax),
+    sets: is.listOf(is.record({ name: is.name, members: names }, { tone: is.tone }), 0, 4),
+  },
+  { ...is.figureFields, overlap: is.orFalse(is.words), above: checkClient, below: checkClient },
+);
+
+export function readSets(options: SetsOptions): Sets {
+  const spec = check(options, "") as Sets;
+  is.checkUnique("nodes", spec.nodes);
+  for (const { members } of spec.sets) is.checkKnown("sets", members, spec.nodes);
+  for (const side of ["above", "below"] as const) is.checkKnown(side, spec[side]?.nodes ?? [], spec.nodes);
+  return spec;
+}
+
+function overlapOf({ nodes, sets, overlap }: Sets): { readonly shared: readonly string[]; readonly text: Words } {
+  if (overlap === false) return { shared: [], text: "" };
+  const shared = nodes
+    .map(({ name }) => name)
+    .filter((name) => sets.filter(({ members }) => members.includes(name)).length > 1);
+  const subject = shared.length === 0 ? "no node is" : `${list(shared)} ${shared.length === 1 ? "is" : "are"}`;
+  const usual = sets.length < 2 ? "" : `${subject} in ${sets.length === 2 ? "both" : "more than one"}`;
+  return { shared, text: overlap ?? usual };
+}
+
+const cardText = ({ name, text, detail, down, tone }: Member, colour: Colour, wrap: number): TextBlock =>
+  stacked(
+    block(name, "name", down || tone === "faded" ? "soft" : colour, wrap),
+    block(text, "label", down ? "soft" : colourOf(tone), wrap),
+    block(detail, "small", "soft", wrap),
+  );
+
+function roundedPath(corners: readonly Point[]): string {
+  const pieces = corners.map((corner, index) => {
+    const [before, after] = [corners.at(index - 1)!, corners[(index + 1) % corners.length]!].map((other) =>
+      xy(moved(corner, direction(corner, other), Math.min(10, distance(corner, other) / 2))),
+    );
+    return `${before}Q${xy(corner)} ${after}`;
+  });
+  return `M${pieces.join("L")}z`;
+}
+
+const setColours: readonly Colour[] = ["accent", "n2", "n4", "n7"];
+
+/**
+ * A set is a comb: a band with its name, alternately below and above the row, and a tooth around each run of neighbouring
+ * members. The row's middle is at y = 0.
+ * @returns functions that write the names
+ */
+function drawOutlines(sheet: Sheet, spec: Sets, cards: readonly Box[], gap: number): readonly (() => void)[] {
+  const half = cards[0]!.height / 2;
+  const reached = [half + 13, half + 13];
+  return spec.sets.map(({ name, members, tone }, index) => {
+    const colour = colourOf(tone, setColours[index]);
+    const sign = index % 2 === 0 ? 1 : -1;
+    const margin = gap / 2 - (index < 2 ? 1.5 : 3.5);
+    const has = (at: number): boolean => members.includes(spec.nodes[at]?.name ?? "");
+    const [tip, root] = [-sign * (half + (index < 2 ? 7 : 10)), sign * reached[index % 2]!];
+    const teeth = cards.flatMap(({ x, width }, at) => [
+      ...(has(at) && !has(at - 1) ? [point(x - margin, root), point(x - margin, tip)] : []),
+      ...(has(at) && !has(at + 1) ? [point(x + width + margin, tip), point(x + width + margin, root)] : []),
+    ]);
+    const [left, right] = [teeth[0]?.x ?? 0, teeth.at(-1)?.x ?? sheet.bounds.width];
+    const text = block(
+      teeth.length === 0 ? `${name} (empty)` : name,
+      "strong",
+      colour,
+      Math.max(110, right - left - 12),
+    );
+    const fits = text.width < right - left - 4;
+    const edge = fits ? root + sign * (text.height + 7) : root;
+    reached[index % 2]! += text.height + 11;
+    if (teeth.length > 0) {
+      const corners = [point(left, edge), ...teeth.slice(1, -1), point(right, edge)];
+      sheet.path(roundedPath(corners), { stroke: colour, fill: colour, tint: 0.09 });
+      sheet.avoid([...corners, corners[0]!]);
+    }
+    const centre = point((left + right) / 2, root + sign * (text.height / 2 + 2));
+    sheet.include(boxAround(centre, { width: 0, height: text.height }));
+    const slack = Math.abs((right - left - text.width) / 2 - 6);
+    const places = [0, -0.5, 0.5, -1, 1].map((by) => boxAround(point(centre.x + by * slack, centre.y), text));
+    return () => sheet.label(text, centre, places);
+  });
+}
+
+function drawClient(sheet: Sheet, spec: Sets, side: "above" | "below", cards: readonly Box[]): void {
+  const client = spec[side];
+  if (client === undefined) return;
+  const own = spec.sets.findIndex(({ members }) => members.toSorted().join() === client.nodes.toSorted().join());
+  const colour = colourOf(client.tone ?? spec.sets[own]?.tone, setColours[own]);
+  const text = block(client.text, "name", colour, Math.min(sheet.widthMax, 320));
+  const targets = cards.filter((_, at) => client.nodes.includes(spec.nodes[at]!.name)).map((card) => centreOf(card).x);
+  const middle = centreOf(sheet.bounds).x;
+  const slack = Math.max(0, (sheet.bounds.width - text.width) / 2);
+  const wanted = ((targets[0] ?? middle) + (targets.at(-1) ?? middle)) / 2;
+  const x = Math.min(Math.max(wanted, middle - slack), middle + slack);
+  const [sign, y] = side === "above" ? [-1, sheet.bounds.y - 26] : [1, sheet.bottom + 26];
+  sheet.writeIn(text, boxAround(point(x, y + sign * (text.height / 2 + 3)), text));
+  for (const target of targets) {
+    const [outer, inner] = [point(x + (target - x) * 0.3, y), point(target, sign * (cards[0]!.height / 2 + 2))];
+    const [near, far] = [point(outer.x + (target - x) * 0.3, y - sign * 16), point(target, y - sign * 14)];
+    drawArrow(sheet, side === "above" ? [outer, near, far, inner] : [inner, far, near, outer], {}, colour);
+  }
+}
+
+function drawOverlapNote(sheet: Sheet, spec: Sets): void {
+  const { shared, text: words } = overlapOf(spec);
+  const text = block(words, "strong", shared.length > 0 ? "good" : "ink", sheet.widthMax - 48);
+  const [x, y] = [centreOf(sheet.bounds).x, sheet.bottom + 10];
+  sheet.write(text, x, y);
+  if (shared.length === 0 || text.height === 0) return;
+  sheet.rect({ x: x - text.width / 2 - 20, y: y + 2, width: 12, height: 12 }, 3, { stroke: "good", weight: 3 });
+}
+
+export const sets: Kind<Sets> = {
+  name: "Sets of nodes",
+  draw(frames, width) {
+    const nodes = frames.flatMap((frame) => frame.nodes);
+    const palette = paletteOf(nodes);
+    const pitch = Math.floor(width / largest(frames.map((frame) => frame.nodes.length)));
+    const gap = pitch > 90 ? 24 : 12;
+    const wrap = Math.min(110, pitch - gap);
+    const texts = nodes.map((node) => cardText(node, "ink", wrap));
+    const needed = largest(texts.map((text) => text.width));
+    const cardWidth = Math.max(needed, Math.min(Math.max(needed + 20, 52), pitch - gap));
+    const height = largest(texts.map((text) => text.height)) + 16;
+    return frames.map((spec) => {
+      const sheet = new Sheet(width);
+      sheet.isSqueezed =
+        pitch < 44 || (width < 320 && height > largest(nodes.map((one) => cardText(one, "ink", 110).height)) + 16);
+      const cards = spec.nodes.map((_, at) => ({
+        x: at * (cardWidth + gap),
+        y: -height / 2,
+        width: cardWidth,
+        height,
+      }));
+      for (const card of cards) sheet.reserve(card);
+      const labels = drawOutlines(sheet, spec, cards, gap);
+      const { shared } = overlapOf(spec);
+      for (const [at, node] of spec.nodes.entries()) {
+        const paint = cardPaint(node, "soft");
+        sheet.rect(cards[at]!, 7, { fill: "panel" });
+        sheet.rect(cards[at]!, 7, shared.includes(node.name) ? { ...paint, stroke: "good", weight: 3.2 } : paint);
+        sheet.writeIn(cardText(node, palette(node.name), wrap), cards[at]!);
+        if (node.down) drawDown(sheet, cards[at]!);
+      }
+      drawClient(sheet, spec, "above", cards);
+      drawClient(sheet, spec, "below", cards);
+      for (const write of labels) write();
+      drawOverlapNote(sheet, spec);
+      return sheet;
+    });
+  },
+  describe: (spec) => [
+    spec.nodes
+      .map(({ name, text, detail, down, tone }) => withDetails(name, text, detail, down && "down", toneWord(tone)))
+      .join(", "),
+    ...spec.sets.map(({ name, members }) => withDetails(`${name} = {${members.join(", ")}}`)),
+    spec.above ? withDetails(`${spec.above.text} → ${spec.above.nodes.join(", ")}`) : "",
+    spec.below ? withDetails(`${spec.below.nodes.join(", ")} → ${spec.below.text}`) : "",
+    withDetails(overlapOf(spec).text),
+  ],
+};

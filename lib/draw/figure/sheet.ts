@@ -1,0 +1,176 @@
+/** The sheet on which a figure is drawn. It knows what room is taken, so that it can place labels where they cover nothing. */
+import type { Shape } from "../element";
+import { element } from "../element";
+import { tenth } from "../round";
+import type { Box, Segment } from "../space/labels";
+import { overlaps, touches } from "../space/labels";
+import type { Colour } from "../theme";
+import { filled, stroked } from "../theme";
+import type { Point } from "./geometry";
+import { beside, centreOf, compass, padded, point, segmentsOf, square, union, xy } from "./geometry";
+import type { TextBlock } from "./text";
+import { leading, sum } from "./text";
+
+export interface Paint {
+  readonly fill?: Colour | undefined;
+  /** The opacity of the fill. */
+  readonly tint?: number | undefined;
+  readonly stroke?: Colour | undefined;
+  readonly weight?: number | undefined;
+  readonly dashed?: boolean | undefined;
+  readonly opacity?: number | undefined;
+}
+
+export class Sheet {
+  readonly colours = new Set<Colour>();
+  /** How many labels lie on a line or far from their subject. Layouts are compared by it. */
+  crowding = 0;
+  /** Whether the figure gave up its natural shape to fit. A strip then prefers fewer frames in a row. */
+  isSqueezed = false;
+  private readonly below: Shape[] = [];
+  private readonly texts: Shape[] = [];
+  private readonly taken: Box[] = [];
+  private readonly lines: Segment[] = [];
+  private extent: Box | undefined;
+
+  /** @param widthMax labels avoid making the figure wider than this */
+  constructor(readonly widthMax: number) {}
+
+  get bounds(): Box {
+    return this.extent ?? square(point(0, 0), 0);
+  }
+
+  get bottom(): number {
+    return this.bounds.y + this.bounds.height;
+  }
+
+  get shapes(): readonly Shape[] {
+    return [...this.below, ...this.texts];
+  }
+
+  /** Makes the figure large enough for a box. */
+  include(box: Box): void {
+    this.extent = union([this.extent ?? box, box]);
+  }
+
+  /** No label may cover this box. */
+  reserve(box: Box): void {
+    this.include(box);
+    this.taken.push(box);
+  }
+
+  /** Labels avoid the line through these points. @param weight what it costs to cover it, from 0 to 1 */
+  avoid(points: readonly Point[], weight = 1): void {
+    for (const one of points) this.include(square(one, 2));
+    this.lines.push(...segmentsOf(points).map((segment) => ({ ...segment, weight })));
+  }
+
+  path(d: string, paint: Paint): void {
+    this.below.push(element("path", { d, ...this.attributes(paint) }));
+  }
+
+  line(from: Point, to: Point, paint: Paint, weight = 1): void {
+    this.path(`M${xy(from)}L${xy(to)}`, paint);
+    this.avoid([from, to], weight);
+  }
+
+  rect(box: Box, rx: number, paint: Paint): void {
+    this.include(box);
+    this.below.push(this.rectangle(box, rx, paint));
+  }
+
+  dot(centre: Point, radius: number, paint: Paint): void {
+    this.rect(square(centre, 2 * radius), radius, paint);
+    this.reserve(square(centre, 2 * radius));
+  }
+
+  /** Moves the shape that was drawn last behind all others. */
+  sendToBack(): void {
+    this.below.unshift(this.below.pop()!);
+  }
+
+  /** Writes a text whose top is at `y`, and whose middle or start is at `x`. */
+  write(text: TextBlock, x: number, y: number, align: "middle" | "start" = "middle"): void {
+    if (text.lines.length === 0) return;
+    this.reserve({ x: align === "middle" ? x - text.width / 2 : x, y, width: text.width, height: text.height });
+    let top = y;
+    for (const { text: line, size, isBold, colour } of text.lines) {
+      const font = { "font-size": size, "font-weight": isBold ? 650 : undefined };
+      const place = { x: tenth(x), y: tenth(top + size - 0.5), "text-anchor": align === "middle" ? align : undefined };
+      this.texts.push(element("text", { ...place, ...font, ...this.attributes({ fill: colour }) }, line));
+      top += size + leading;
+    }
+  }
+
+  writeIn(text: TextBlock, box: Box): void {
+    this.write(text, centreOf(box).x, centreOf(box).y - text.height / 2);
+  }
+
+  /**
+   * Writes a label at the best of some places, of which earlier ones are preferred. If all of them are taken, it goes to
+   * the nearest free place, with a thin line to its subject.
+   */
+  label(text: TextBlock, subject: Point, places: readonly Box[]): void {
+    if (text.lines.length === 0) return;
+    const near = this.bestOf(places);
+    let box = near;
+    for (let gap = 12; box === undefined; gap *= 1.3)
+      box = this.bestOf(Array.from({ length: 12 }, (_, hour) => beside(subject, compass(hour / 12), text, gap)));
+    const covered = this.linesUnder(box);
+    this.crowding += Math.min(1, covered) + (near === undefined ? 2 : 0);
+    if (covered > 0) this.texts.push(this.rectangle(box, 3, { fill: "bg", tint: 0.88 }));
+    if (near === undefined) {
+      const x = Math.min(Math.max(subject.x, box.x), box.x + box.width);
+      const y = Math.min(Math.max(subject.y, box.y), box.y + box.height);
+      this.line(subject, point(x, y), { stroke: text.lines[0]!.colour, weight: 0.7 }, 0.3);
+    }
+    this.writeIn(text, box);
+  }
+
+  /** Copies another sheet onto this one, moved by `x` and `y`. */
+  paste(other: Sheet, x: number, y: number): void {
+    for (const colour of other.colours) this.colours.add(colour);
+    this.include({ ...other.bounds, x: other.bounds.x + x, y: other.bounds.y + y });
+    this.below.push({ tag: "g", attributes: { transform: `translate(${xy(point(x, y))})` }, children: other.shapes });
+  }
+
+  private bestOf(places: readonly Box[]): Box | undefined {
+    let [best, least]: [Box | undefined, number] = [undefined, Infinity];
+    for (const [rank, box] of places.entries()) {
+      const room = padded(box, 2, 0);
+      if (rank >= least || this.taken.some((one) => overlaps(one, room))) continue;
+      const excess = union([this.bounds, box]).width - Math.max(this.widthMax, this.bounds.width);
+      const cost = rank + 40 * this.linesUnder(box) + 4 * Math.max(0, excess);
+      if (cost < least) [best, least] = [box, cost];
+    }
+    return best;
+  }
+
+  private linesUnder(box: Box): number {
+    return sum(this.lines.filter((line) => touches(line, box)).map(({ weight = 1 }) => weight));
+  }
+
+  private rectangle({ x, y, width, height }: Box, rx: number, paint: Paint): Shape {
+    const box = { x: tenth(x), y: tenth(y), width: tenth(width), height: tenth(height) };
+    return element("rect", { ...box, rx, ...this.attributes(paint) });
+  }
+
+  private attributes({ fill, tint, stroke, weight = 1.4, dashed, opacity }: Paint): Shape["attributes"] {
+    for (const colour of [fill, stroke]) if (colour !== undefined) this.colours.add(colour);
+    return {
+      ...(fill === undefined ? { fill: "none" } : { ...filled(fill), "fill-opacity": tint }),
+      ...(stroke && { ...stroked(stroke), "stroke-width": weight, "stroke-dasharray": dashed ? "5 4" : undefined }),
+      opacity,
+    };
+  }
+}
+
+/** One kind of figure. */
+export interface Kind<Spec> {
+  /** What a screen reader calls it. */
+  readonly name: string;
+  /** Draws the frames of a strip, or a single figure, so that the same thing has the same place in each. */
+  draw(frames: readonly Spec[], width: number): readonly Sheet[];
+  /** The lines of the text form. */
+  describe(spec: Spec): readonly string[];
+}

@@ -3,15 +3,31 @@
  * in the learner's repository and which writes `result.json` there. Files beside it come with it, 10 MB at most.
  * Source: Classroom 50, "Advanced Autograding" and runner.py.
  */
+import { transformSync } from "esbuild";
 import type { Packed } from "../zip";
 import { zipOf } from "../zip";
 import { graderFiles } from "./course";
 
 const bytesMost = 10_000_000;
 
+/**
+ * Minifies built code. The sources of the library and the checks stay as they are: the judge is bundled from them.
+ * Our own code keeps its names, for stack traces.
+ */
+function minified(file: Packed): Packed {
+  const isCompiler = file.name.endsWith("/lib/typescript.js");
+  if (!isCompiler && !/^course\/(?:app|lib)\/dist\/.*\.js$/.test(file.name)) return file;
+  // Node finds the named exports of a CommonJS file by its syntax, so only white space and comments may go there.
+  const options = isCompiler ? { minify: true } : { minifyWhitespace: true };
+  return {
+    ...file,
+    bytes: transformSync(file.bytes, { ...options, target: "node20.19", legalComments: "inline" }).code,
+  };
+}
+
 /** @param ids the exercises that count @param stage the last one that counts, where they have stages */
 export function classroom50Files(root: string, ids: readonly string[], stage?: number): readonly Packed[] {
-  const grader = zipOf(graderFiles(root));
+  const grader = zipOf(graderFiles(root).map(minified));
   if (grader.length > bytesMost) {
     throw new Error(`the grader has ${grader.length} bytes; Classroom 50 allows ${bytesMost}`);
   }

@@ -19,7 +19,8 @@ const parts: readonly (readonly [path: string, isWanted: (path: string) => boole
   ["app/dist/chunks", isCode],
   ["app/dist/cli", isCode],
   ["app/dist/licences.txt", () => true],
-  ["lib", (path) => isCode(path) && !path.includes("/node_modules/")],
+  // Without the modules for browsers, and the paths by which other packages import the library.
+  ["lib", (path) => isCode(path) && !/^lib\/dist\/(?:browser|public)\//.test(path)],
   ["test/exercises", isCode],
 ];
 

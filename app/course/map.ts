@@ -1,6 +1,6 @@
 // What the course consists of, read from its own files: chapters from notebooks/ (title from the first heading; minutes,
 // prerequisites, question and exercises from `metadata.distlab`), exercises also from the folders beside them.
-import { readdir, readFile, stat } from "node:fs/promises";
+import { open, readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { readNotebook } from "../notebook/notebook";
 import { copiesFolder } from "./places";
@@ -8,7 +8,7 @@ import { placesIn } from "./find";
 import type { Place } from "./find";
 import { parseNotebook } from "../notebook/nbformat";
 import type { Notebook } from "../notebook/nbformat";
-import { hasPage } from "./numbered";
+import { hasPage, isShortAnswer } from "./numbered";
 import type { Places } from "./places";
 import { questionsIn, withAnswersOf } from "./questions";
 import type { ChapterQuestion } from "./questions";
@@ -47,6 +47,9 @@ export interface ExerciseInfo {
   readonly title: string;
   readonly points: number | null;
 }
+
+/** An overview leaves out the course's short answers and the search index (`places`), which take most of the time. */
+type Scope = "all" | "overview";
 
 /** "find-disagreement" → "Find disagreement". */
 export function titleFromSlug(slug: string): string {
@@ -87,7 +90,7 @@ async function names(folder: string, ending: string): Promise<string[]> {
 /** Chapters say in their metadata which they are; a copy of a chapter under another name is the reader's own. */
 export const isOwn = (id: string, about: Json | undefined): boolean => !isObject(about) || (about["id"] ?? id) !== id;
 
-function chapterFrom(id: string, notebook: Notebook): ChapterInfo {
+function chapterFrom(id: string, notebook: Notebook, scope: Scope): ChapterInfo {
   const metadata = notebook.metadata["distlab"];
   const fields = isObject(metadata) ? metadata : {};
   const read = readNotebook(notebook);
@@ -102,15 +105,15 @@ function chapterFrom(id: string, notebook: Notebook): ChapterInfo {
     exercises: list(fields["exercises"]).flatMap((entry) => exerciseFrom(entry, id) ?? []),
     cells: notebook.cells.flatMap((cell) => (cell.cell_type === "code" ? (text(cell["id"]) ?? []) : [])),
     questions: questionsIn(read),
-    places: placesIn(read),
+    places: scope === "all" ? placesIn(read) : [],
     own: isOwn(id, metadata),
     fault: null,
   };
 }
 
-async function readChapter(path: string, id: string): Promise<ChapterInfo> {
+async function readChapter(path: string, id: string, scope: Scope): Promise<ChapterInfo> {
   try {
-    return chapterFrom(id, parseNotebook(await readFile(path, "utf8")));
+    return chapterFrom(id, parseNotebook(await readFile(path, "utf8")), scope);
   } catch (error) {
     const nothing = {
       question: null,
@@ -126,6 +129,24 @@ async function readChapter(path: string, id: string): Promise<ChapterInfo> {
   }
 }
 
+/** Reads only the metadata at the end of a notebook in canonical form. False for a notebook in any other form. */
+async function isCoursesShortAnswer(folder: string, id: string): Promise<boolean> {
+  if (!isShortAnswer(id)) return false;
+  const file = await open(join(folder, `${id}.ipynb`)).catch(() => undefined);
+  if (file === undefined) return false;
+  try {
+    const buffer = Buffer.alloc(4096);
+    const { bytesRead } = await file.read({ buffer, position: Math.max(0, (await file.stat()).size - buffer.length) });
+    const tail = buffer.toString("utf8", 0, bytesRead);
+    const { metadata } = JSON.parse(`{${tail.slice(tail.lastIndexOf('\n "metadata"'))}`) as Notebook;
+    return !isOwn(id, metadata["distlab"]);
+  } catch {
+    return false;
+  } finally {
+    await file.close();
+  }
+}
+
 /** Reads the chapters and the learner's own notebooks, and again only those that have changed. */
 export class CourseReader {
   private readonly known = new Map<string, { readonly stamp: string; readonly chapter: ChapterInfo }>();
@@ -133,7 +154,10 @@ export class CourseReader {
   private readonly folders: readonly string[];
   private readonly copies: string;
 
-  constructor(private readonly places: Places) {
+  constructor(
+    private readonly places: Places,
+    private readonly scope: Scope = "all",
+  ) {
     const { learner, course } = places;
     this.copies = join(learner, copiesFolder);
     this.folders = [join(learner, "notebooks"), join(course, "notebooks"), this.copies];
@@ -144,9 +168,15 @@ export class CourseReader {
     const found = await Promise.all(this.folders.map((folder) => names(folder, ".ipynb")));
     const ids = inReadingOrder([...new Set(found.flat())]);
     const chapters = await Promise.all(
-      ids.map((id) => this.chapter(id, this.folders[found.findIndex((some) => some.includes(id))]!)),
+      ids.map(async (id) => {
+        const folder = this.folders[found.findIndex((some) => some.includes(id))]!;
+        if (this.scope === "all") return this.chapter(id, folder);
+        if (await isCoursesShortAnswer(folder, id)) return [];
+        const chapter = await this.chapter(id, folder);
+        return chapter.own || !isShortAnswer(id) ? chapter : [];
+      }),
     );
-    return chapters.map((chapter) => ({
+    return chapters.flat().map((chapter) => ({
       ...chapter,
       prerequisites: chapter.prerequisites.map((wanted) => ids.find((id) => id.startsWith(`${wanted}-`)) ?? wanted),
     }));
@@ -166,7 +196,7 @@ export class CourseReader {
     const { mtimeMs, size } = await stat(path).catch(() => ({ mtimeMs: 0, size: 0 }));
     const stamp = `${mtimeMs} ${size}`;
     const known = this.known.get(path);
-    const chapter = known?.stamp === stamp ? known.chapter : await readChapter(path, id);
+    const chapter = known?.stamp === stamp ? known.chapter : await readChapter(path, id, this.scope);
     this.known.set(path, { stamp, chapter });
     return chapter;
   }

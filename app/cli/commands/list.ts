@@ -2,7 +2,6 @@
 import type { Command } from "commander";
 import { CourseReader } from "../../course/map";
 import type { ChapterInfo } from "../../course/map";
-import { isShortAnswer } from "../../course/numbered";
 import { answeredOf } from "../../course/questions";
 import { timeFor } from "../../course/reading-order";
 import { Records } from "../../work/records";
@@ -21,8 +20,7 @@ export function define(command: Command, context: Context): void {
 }
 
 async function list(json: boolean, context: Context): Promise<void> {
-  const notebooks = await new CourseReader(placesOf(context)).chapters();
-  const chapters = notebooks.filter(({ id, own }) => own || !isShortAnswer(id));
+  const chapters = await new CourseReader(placesOf(context), "overview").chapters();
   if (json) {
     const rows = chapters.map(({ id, title, minutes, exercises }) => ({ id, title, minutes, exercises }));
     context.out.line(JSON.stringify(rows, null, 2));

@@ -18,7 +18,7 @@ async function next(context: Context): Promise<void> {
   const places = placesOf(context);
   const [records, chapters] = await Promise.all([
     attemptsIn(new DiskStore(places)),
-    new CourseReader(places).chapters(),
+    new CourseReader(places, "overview").chapters(),
   ]);
   // The points that there are today, as the list has them.
   const points = new Map(chapters.flatMap(({ exercises }) => exercises.map((one) => [one.id, one.points])));

@@ -49,6 +49,16 @@ test("the table shows minutes, exercises and points, in columns, and the ids tha
   ]);
 });
 
+test("the course's short answers are left out, but not a notebook of one's own with such a name", async () => {
+  const notebooks = {
+    "q-short": "---\nid: q-short\n---\n%% ts a\n1\n",
+    "q-long-header": `---\nid: q-long-header\ntitle: ${"long ".repeat(1000)}\n---\n%% ts a\n1\n`,
+    "q-my-copy": "---\nid: q-short\n---\n%% ts a\n1\n",
+  };
+  const { out } = await commandLine({ chapters: notebooks }).type("list", "--json");
+  expect(JSON.parse(out)).toMatchObject([{ id: "q-my-copy" }]);
+});
+
 test("a lab does not look as short as its text", async () => {
   const lab = { "24-build-a-store": "---\ntitle: Build a store\nminutes: 25\n---\n%% ts a\n1\n" };
   expect((await commandLine({ chapters: lab }).type("list")).out).toContain("25 min + several evenings");

@@ -29,6 +29,7 @@ export const steps = {
     after: ["protocols"],
     inputs: [
       ...pageSettings,
+      "app/bin/count-protocols.mjs",
       "app/page/index.html",
       "app/site/browsers.json",
       "app/dist/protocol-files.json",

@@ -99,6 +99,13 @@ export const defaultLimits: JudgeLimits = { timeMsMax: 120_000, memoryMbMax: 512
 export const timeLimitMs = ({ stages }: Pick<Outline, "stages">): number =>
   stages === undefined ? defaultLimits.timeMsMax : 1_800_000;
 
+/** Leaves out a remedy that a failure gives already, for the same line. */
+function otherTypeErrors(faults: readonly TypeFault[], failures: readonly string[]): readonly string[] {
+  const isRepeated = ({ line, message }: TypeFault): boolean =>
+    failures.some((failure) => failure.includes(message) && new RegExp(`:${line}\\b`).test(failure));
+  return faults.filter((fault) => !isRepeated(fault)).map(({ line, message }) => `line ${line}: ${message}`);
+}
+
 /** What the answer does is never thrown; it is in the result. */
 export async function checkAnswer(
   parts: CheckParts,
@@ -146,7 +153,7 @@ export async function checkAnswer(
     const during = exercise.checks.find(({ name }) => !known.has(name) && (only ?? name) === name);
     problems.push(notJudged(unfinished, during?.name));
   }
-  const typeErrors = (await faults).map(({ line, message }) => `line ${line}: ${message}`);
+  const typeErrors = otherTypeErrors(await faults, [...problems, ...results.map(({ message }) => message)]);
   const milliseconds = Math.round(performance.now() - begin);
   const circumstances = { problems, printed: found.printed, typeErrors, milliseconds, ...startedFrom(source) };
   return exerciseResult(exercise, results, isQuick === true ? { ...circumstances, isQuick } : circumstances);

@@ -21,7 +21,7 @@ async function inBoth(expression: string): Promise<readonly unknown[]> {
   });
 }
 
-const refused = /not there for an answer|is not defined/;
+const refused = /not available in an answer|is not defined/;
 
 test.each([
   "Date.now()",

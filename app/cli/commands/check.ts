@@ -1,7 +1,7 @@
 /** `distlab check`: judges answers and says why one is wrong; with `--watch`, again whenever a file is saved. */
-import { existsSync, watch } from "node:fs";
-import { basename, dirname } from "node:path";
-import { InvalidArgumentError } from "commander";
+import { existsSync, statSync, watch } from "node:fs";
+import { basename, dirname, resolve as resolvePath } from "node:path";
+import { InvalidArgumentError, Option } from "commander";
 import type { Command } from "commander";
 import { grading } from "distlab";
 import { answerOrStub, answerPath, prepareAnswers } from "../../work/disk/answers";
@@ -16,6 +16,7 @@ import { emphasis, idsFrom, seedOffset, stageOption } from "./exercise-ids";
 interface Flags {
   readonly watch?: true;
   readonly solutions?: true;
+  readonly file?: string;
   readonly json?: true;
   readonly full?: true;
   readonly seedFrom?: string;
@@ -43,6 +44,9 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .argument("[id...]", "NN-slug/name, or a chapter: 05 (default: every exercise that you have started)")
     .option("-w, --watch", "check again whenever a file is saved, until Ctrl-C")
     .option("--solutions", "check the course's own solutions instead of your files")
+    .addOption(
+      new Option("--file <file>", "check this file instead of your answer; records no points").conflicts("solutions"),
+    )
     .option("--seed-from <text>", "derive the seeds from this text, for example your name")
     .option("--no-types", "skip the type check")
     .option("--full", "print long failing runs in full")
@@ -53,14 +57,33 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .option("--json", "print the results as JSON (docs/schemas/check.schema.json)")
     .addHelpText("after", "\nExit code: 0 if everything passed, 1 otherwise.")
     .action(async (typed: readonly string[], flags: Flags) => {
+      const path = typed.find((one) => one.endsWith(".ts"));
+      if (path !== undefined)
+        throw new UsageError(
+          `${path} is no exercise; to check a file, write for example: distlab check 24 --file ${path}`,
+        );
       const ids = await idsFrom(context, typed, flags.solutions === true);
-      if (flags.solutions !== true) {
+      if (flags.file !== undefined) refuseFile(flags.file, typed.length === 0 ? [] : ids, context);
+      else if (flags.solutions !== true) {
         for (const remark of await prepareAnswers(placesOf(context), ids)) context.error.line(remark);
       }
       if (flags.replay !== undefined) refuseReplay(ids, flags.replay[0], context);
       if (flags.watch === true) return watching(ids, flags, context);
       finish(await checkAll(ids, flags, context));
     });
+}
+
+function refuseFile(file: string, ids: readonly string[], { cwd }: Context): void {
+  if (ids.length === 0) throw new UsageError(`--file needs an exercise, as in: distlab check 24 --file ${file}`);
+  if (ids.length > 1) throw new UsageError(`--file needs one exercise; choose from ${ids.join(", ")}`);
+  if (statSync(resolvePath(cwd, file), { throwIfNoEntry: false })?.isFile() !== true)
+    throw new UsageError(`--file is ${file}, and there is no such file`);
+}
+
+/** The file that is checked instead of the learner's answer, if any. */
+function otherFile(id: string, { file, solutions }: Flags, { root, cwd }: Context): string | undefined {
+  if (file !== undefined) return resolvePath(cwd, file);
+  return solutions === true ? grading.exerciseFiles(root, id).solution : undefined;
 }
 
 function refuseReplay(ids: readonly string[], number: number, { root }: Context): void {
@@ -103,7 +126,7 @@ function explained(result: grading.ExerciseResult, flags: Flags, { out }: Contex
   const replayed = flags.replay && checks[flags.replay[0] - 1];
   if (replayed) return grading.explainCheck(replayed, manner);
   const told = grading.explainResult(result, manner);
-  if (flags.solutions === true) return told;
+  if (flags.solutions === true || flags.file !== undefined) return told;
   const failing = checks.findIndex((check) => !check.passed);
   const seed = checks[failing]?.seed;
   const more = [
@@ -142,8 +165,8 @@ async function checkOne(
 
 function judged(id: string, how: How, flags: Flags, context: Context): Promise<grading.ExerciseResult> {
   const { root, learner } = context;
-  const path =
-    flags.solutions === true ? grading.exerciseFiles(root, id).solution : answerOrStub(placesOf(context), id);
+  const other = otherFile(id, flags, context);
+  const path = other ?? answerOrStub(placesOf(context), id);
   if (flags.replay !== undefined) {
     const only = grading.loadExercise(root, id).checks[flags.replay[0] - 1]!.name;
     return grading.checkFile({
@@ -157,7 +180,7 @@ function judged(id: string, how: How, flags: Flags, context: Context): Promise<g
       drawings: "all",
     });
   }
-  if (flags.solutions === true) return grading.checkFile({ root, id, path, ...how });
+  if (other !== undefined) return grading.checkFile({ root, id, path, ...how });
   if (root === learner && !existsSync(answerPath(placesOf(context), id))) {
     context.error.line(
       `exercises/${id}.ts is missing, so the original file is checked: distlab reset ${id} restores it`,
@@ -172,7 +195,7 @@ async function watching(ids: readonly string[], flags: Flags, context: Context):
     throw new UsageError(
       "--watch needs an exercise: you have not started one yet, and distlab next shows the next one",
     );
-  const answers = new Map(ids.map((id) => [answerPath(placesOf(context), id), id]));
+  const answers = new Map(ids.map((id) => [otherFile(id, flags, context) ?? answerPath(placesOf(context), id), id]));
   const waiting = new Map<string, ReturnType<typeof setTimeout>>();
   let work: Promise<void> = Promise.resolve();
   const stoppers = new Map<string, AbortController>();
@@ -215,7 +238,8 @@ async function checkAgain(
 ): Promise<void> {
   const result = await checkOne(id, flags, context, signal);
   if (signal.aborted) return;
-  const what = ids.length === 1 ? shownPath(context, `exercises/${id}.ts`) : `one of ${ids.length} files`;
+  const what =
+    ids.length === 1 ? (flags.file ?? shownPath(context, `exercises/${id}.ts`)) : `one of ${ids.length} files`;
   if (context.out.isTerminal && ids.length === 1) context.out.write("\u001B[2J\u001B[H");
   context.out.line(explained(result, flags, context));
   context.out.line(`\nchecked in ${duration(result.milliseconds)}; waiting for ${what} to be saved (Ctrl-C ends)`);

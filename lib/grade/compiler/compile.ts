@@ -4,8 +4,11 @@
  */
 import type ts from "@tslab/typescript-for-tslab";
 import type { CodeFile } from "../../lines/model";
+import { reasons } from "../realm/clocks";
+import { errorLinesName, lineName, makeErrorLines, trackingLines } from "./error-lines";
 import { observed, observerName, observerSource } from "./observer";
 import type { Seen, SeenInStep } from "./observer";
+import { oneFileRemedy } from "./remedies";
 import { counterName, countingSteps, stopName } from "./steps";
 import type { Compiler } from "./types";
 
@@ -48,6 +51,8 @@ export interface Program {
   spend(steps: number): void;
   /** Below 0 when it has tried to take more than it may. */
   left(): number;
+  /** Where the answer threw this error, as the end of a sentence. Only a compiled answer has it. */
+  locate?(error: unknown): string;
   /** Only with counters. @param object what the answer exports, or what one of its functions has made */
   look?(object: object): Seen;
   /** Only with counters: what has run since the last look. @param hidden values that are not worth telling */
@@ -107,7 +112,7 @@ function compiled(typescript: Compiler, options: CompileOptions, isObserved = fa
       alwaysStrict: true,
       removeComments: true,
     },
-    transformers: { after: [countingSteps(typescript)] },
+    transformers: { after: [countingSteps(typescript), trackingLines(typescript)] },
   });
   if (diagnostics.length > 0) {
     const told = diagnostics.slice(0, 5).map(({ start = 0, messageText }) => {
@@ -123,7 +128,7 @@ function compiled(typescript: Compiler, options: CompileOptions, isObserved = fa
   ];
   return problems.length > 0
     ? refused(...problems)
-    : { kind: "bundled", script: programText(outputText, library, isObserved) };
+    : { kind: "bundled", script: programText(name, outputText, library, isObserved) };
 }
 
 /** What is read from the answer before its types are gone. */
@@ -157,7 +162,7 @@ function surveyed(typescript: Compiler, file: ts.SourceFile, name: string): Surv
   const walk = (node: ts.Node, isWaiting: boolean): void => {
     if (typescript.isAwaitExpression(node) && !isWaiting) {
       const line = file.getLineAndCharacterOfPosition(node.getStart(file)).line + 1;
-      problems.push(`${name}, line ${line} waits ("await"): everything happens at once, without async`);
+      problems.push(`${name}, line ${line} waits ("await"): ${reasons.once}`);
     }
     if (typescript.isCallExpression(node)) {
       const [argument] = node.arguments;
@@ -206,18 +211,23 @@ export function boundBy(typescript: Compiler, name: ts.BindingName): readonly st
 function loadingFaults(
   typescript: Compiler,
   output: string,
-  { name, imports = [] }: CompileOptions,
+  { name, source, imports = [] }: CompileOptions,
   told: ReadonlySet<string>,
   rule: string,
 ): readonly string[] {
   const file = typescript.createSourceFile("answer.js", output, typescript.ScriptTarget.ES2022);
   const problems: string[] = [];
+  const placeOf = (path: string): string => {
+    const found = typescript.preProcessFile(source).importedFiles.find(({ fileName }) => fileName === path);
+    return found === undefined ? name : `${name}:${source.slice(0, found.pos).split("\n").length}`;
+  };
   const walk = (node: ts.Node): void => {
     if (typescript.isCallExpression(node) && typescript.isIdentifier(node.expression)) {
       const [argument] = node.arguments;
       if (node.expression.text === "require" && argument !== undefined && typescript.isStringLiteral(argument)) {
         const { text } = argument;
-        if (text !== "distlab" && !told.has(text)) problems.push(`${name} imports "${text}"; ${rule}`);
+        const remedy = text.startsWith(".") ? oneFileRemedy : rule;
+        if (text !== "distlab" && !told.has(text)) problems.push(`${placeOf(text)} imports "${text}"; ${remedy}`);
       }
     }
     // This is how the compiler writes the use of an import.
@@ -226,7 +236,7 @@ function loadingFaults(
       if (/^distlab_\d+$/.test(node.expression.text) && !imports.includes(value)) {
         const allowed =
           imports.length === 0 ? "only types may be" : `types may be, and these values: ${imports.join(", ")}`;
-        problems.push(`${name}: the value ${value} may not be imported from "distlab" here; ${allowed}`);
+        problems.push(`${placeOf("distlab")}: the value ${value} may not be imported from "distlab" here; ${allowed}`);
       }
     }
     typescript.forEachChild(node, walk);
@@ -236,22 +246,26 @@ function loadingFaults(
 }
 
 /** A `Program`, as text. The answer's own names are in a function of their own, and may be any. */
-function programText(output: string, library: string, isObserved: boolean): string {
+function programText(name: string, output: string, library: string, isObserved: boolean): string {
   return `(() => {
   let ${counterName} = 0;
   const ${stopName} = () => { throw new RangeError("the answer has no steps left"); };
+  const ${errorLinesName} = (${makeErrorLines.toString()})(${JSON.stringify(name)});
   ${isObserved ? observerSource : ""}
   return {
     ${isObserved ? `look: ${observerName}.look, lookAtStep: ${observerName}.lookAtStep,` : ""}
     grant: (steps) => { ${counterName} = steps; },
     spend: (steps) => { ${counterName} -= steps; },
     left: () => ${counterName},
+    locate: ${errorLinesName}.locate,
     run() {
+      let ${lineName};
       const library = ${library};
       const module = { exports: {} };
-      ((exports, module, require) => { (() => {
+      try { ((exports, module, require) => { (() => {
 ${output}
-      })(); })(module.exports, module, () => library);
+      })(); })(module.exports, module, () => library); }
+      catch (error) { throw ${errorLinesName}.add(error, ${lineName}); }
       return module.exports;
     },
   };

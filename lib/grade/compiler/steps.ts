@@ -40,7 +40,7 @@ class Counting {
       return factory.createParenthesizedExpression(factory.createObjectLiteralExpression());
     }
     if (typescript.isIterationStatement(node, false)) bodies.add(node.statement);
-    const now = this.isAsync(node) ? this.refusing(node) : node;
+    const now = this.isAsync(node) ? typescript.setOriginalNode(this.refusing(node), node) : node;
     const { body } = now as { readonly body?: ts.Node };
     if (body !== undefined && typescript.isFunctionLike(now)) bodies.add(body);
     const visited = typescript.visitEachChild(now, this.visit, this.context);

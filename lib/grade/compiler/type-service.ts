@@ -6,6 +6,7 @@ import { dirname, join } from "node:path";
 import type ts from "@tslab/typescript-for-tslab";
 import type { Compiler } from "./compile";
 import { importedNames, importedTypes, wholeLibrary } from "./imported-types";
+import { withRemedies } from "./remedies";
 import type { TypeFault } from "../check-answer";
 
 /** By the compiler's version and the course's folder. */
@@ -130,9 +131,12 @@ export function faultsBy(compiler: Compiler, root: string, path: string, content
   const { typescript, service, set } = serviceOf(root, compiler);
   set(path, content);
   const found = [...service.getSyntacticDiagnostics(path), ...service.getSemanticDiagnostics(path)];
-  return found.map(({ file, start, length = 0, messageText }) => {
-    const line = file && start !== undefined ? file.getLineAndCharacterOfPosition(start).line + 1 : 0;
-    const message = typescript.flattenDiagnosticMessageText(messageText, " ");
-    return { from: start ?? 0, to: (start ?? 0) + length, line, message };
+  const file = found[0]?.file;
+  if (file === undefined) return [];
+  const errors = found.map(({ start = 0, length = 0, messageText }) => {
+    return { from: start, to: start + length, message: typescript.flattenDiagnosticMessageText(messageText, " ") };
+  });
+  return withRemedies(typescript, file, errors).map(({ from, to, message }) => {
+    return { from, to, line: file.getLineAndCharacterOfPosition(from).line + 1, message };
   });
 }

@@ -2,7 +2,7 @@
  * What an answer in a notebook's cell finds around it while it is judged: what one that is sandboxed finds. The functions
  * of the machine are replaced for as long as a check runs, and refuse only the answer: everybody else has the real ones.
  */
-import { reasons, unsteadyFunctions, watchFormats } from "./clocks";
+import { reasons, timerFunctions, unsteadyFunctions, watchFormats } from "./clocks";
 import type { Unsteady } from "./clocks";
 import type { Guest } from "./guest";
 import { withCleanUp } from "../../step/interrupt";
@@ -13,7 +13,8 @@ type Whose = { guest: Guest | undefined };
 
 /** What Node and browsers have beside the language, by the global object that has it; "" is the global scope. */
 const ofTheMachine: readonly (readonly [owner: string, names: readonly string[], why: keyof typeof reasons])[] = [
-  ["", ["setTimeout", "setInterval", "setImmediate", "queueMicrotask", "fetch"], "once"],
+  ["", timerFunctions, "timer"],
+  ["", ["setImmediate", "queueMicrotask", "fetch"], "once"],
   // Both note when they were made.
   ["", ["Event", "File"], "time"],
   ["performance", ["now", "mark", "measure", "toJSON"], "time"],
@@ -33,7 +34,7 @@ function notForAnswers(): readonly Unsteady[] {
 /** @param whose the guest whose answer runs now, if one does */
 export function lentTo<Result>(whose: Whose, run: () => Result): Result {
   const refuse = (what: string, why: keyof typeof reasons): void => {
-    if (whose.guest !== undefined) throw new TypeError(`${what} is not there for an answer: ${reasons[why]}`);
+    if (whose.guest !== undefined) throw new TypeError(`${what} is not available in an answer: ${reasons[why]}`);
   };
   const restore = [
     ...[...unsteadyFunctions(), ...notForAnswers()].map(({ owner, name, what, why }) =>

@@ -3,12 +3,17 @@
  * functions are set up from their source text, so they need nothing from around them.
  */
 
-/** Why something is not there for an answer. */
+/** Why an answer cannot use something, and what to write instead. */
 export const reasons = {
-  chance: "a run must come out the same each time. If a task needs chance, it says where to get it",
-  time: "a run must not depend on the machine's clock",
-  once: "everything happens at once, without async",
+  chance:
+    "a run must come out the same each time. In a handler, use out.choose([…]), or out.setTimer(name, [minMs, maxMs]) for a random timeout; other tasks say where chance comes from",
+  time: "a run must not depend on the machine's clock. In a handler, read out.localTime",
+  once: "everything happens at once, without async. Remove async and await; in a handler, call out.send and handle the reply in onMessage",
+  timer:
+    "a handler runs to its end, without async. Call out.setTimer(name, [minMs, maxMs]) or out.cancelTimer(name), and do the work in onTimer",
 };
+
+export const timerFunctions = ["setTimeout", "setInterval", "clearTimeout", "clearInterval"];
 
 /** A function that gives something else in each run. */
 export interface Unsteady {

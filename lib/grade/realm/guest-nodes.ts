@@ -451,7 +451,7 @@ function makeNodes(
         if (before !== undefined) lives[slot]!.state = before;
         return `{"asks":${step.asks},"isIntact":${before !== undefined || recipe !== undefined}}`;
       }
-      fields = `,"fault":${stringify(reasonOf(error, limits))}`;
+      fields = `,"fault":${stringify(reasonOf(error, limits) + (program.locate?.(error) ?? ""))}`;
     }
     if (step.hasReadClock) fields += ',"hasReadClock":true';
     if (shown !== undefined) fields += `,"printed":${stringify(shown.printed)},"seen":${stringify(shown.seen)}`;

@@ -127,9 +127,7 @@ function makeWords() {
 
 /** Plain data: what may go out, and what comes in. What is thrown is told apart by its class. */
 function makeData({ describe, shorten }: Words, codes: readonly unknown[]) {
-  const { keys, getPrototypeOf } = Object;
-  const { isArray } = Array;
-  const { isFinite } = Number;
+  const [{ keys, getPrototypeOf }, { isArray }, { isFinite }] = [Object, Array, Number];
   let characters = 0;
   class Fault {
     constructor(
@@ -140,8 +138,9 @@ function makeData({ describe, shorten }: Words, codes: readonly unknown[]) {
   class Asks {
     constructor(readonly asks: readonly unknown[]) {}
   }
-  const wrong = (path: string, what: string): never => {
-    const allowed = "null, a boolean, a finite number, a string, or an array or object of these";
+  const anyData = "null, a boolean, a finite number, a string, or an array or object of these";
+  const noClass = "plain data: use an array for a Set, and an object literal for a Map or a class";
+  const wrong = (path: string, what: string, allowed = anyData): never => {
     throw new Fault("not plain data", `${shorten(path)} is ${what}; it must be ${allowed}`);
   };
   const checkFields = (value: object, path: string, depth: number): void => {
@@ -151,7 +150,8 @@ function makeData({ describe, shorten }: Words, codes: readonly unknown[]) {
     }
     const above = getPrototypeOf(value) as object | null;
     // What every object descends from, of whichever realm, descends from nothing.
-    if (above !== null && getPrototypeOf(above) !== null) wrong(path, "an object of a class, a Map or the like");
+    if (above !== null && getPrototypeOf(above) !== null)
+      wrong(path, "an object of a class, a Map or the like", noClass);
     for (const field of keys(value)) check((value as Fields)[field], `${path}.${field}`, depth + 1);
   };
   const check = (value: unknown, path: string, depth: number): void => {
@@ -297,7 +297,8 @@ function makePerform(
       try {
         objects[0] = program.run();
       } catch (error) {
-        throw new Fault("does not load", `the answer threw ${told(error)} when it was loaded`);
+        const where = program.locate?.(error) ?? "";
+        throw new Fault("does not load", `the answer threw ${told(error)} when it was loaded${where}`);
       }
       return { kind: "names", names: keys(objects[0] as object).filter((name) => name !== "__esModule") };
     },
@@ -333,8 +334,7 @@ function makePerform(
         const message = `${request.name} returned ${describe(value)}; it should return something with methods`;
         throw new Fault("missing", message);
       }
-      objects[objects.length] = value;
-      return { kind: "created", objectId: objects.length - 1 };
+      return { kind: "created", objectId: objects.push(value) - 1 };
     },
     handle,
   };

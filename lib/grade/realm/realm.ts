@@ -14,7 +14,7 @@
 import { createContext, Script } from "node:vm";
 import type { Context } from "node:vm";
 import { AnswerError } from "./answer";
-import { reasons, unsteadyFunctions, watchFormats } from "./clocks";
+import { reasons, timerFunctions, unsteadyFunctions, watchFormats } from "./clocks";
 import { plainClone } from "./clone";
 import { guestSource } from "./guest";
 import { guestAnswer } from "./guest-answer";
@@ -34,7 +34,7 @@ export interface RealmOptions {
 
 /** Runs inside, before anything of the answer's does. */
 const lockSource = `"use strict"; (() => {
-  const refuse = (what, reason) => function () { throw new TypeError(what + " is not there for an answer: " + reason); };
+  const refuse = (what, reason) => function () { throw new TypeError(what + " is not available in an answer: " + reason); };
   const fix = (target, name, value) =>
     Object.defineProperty(target, name, { value, writable: false, configurable: false, enumerable: false });
   fix(Error, "stackTraceLimit", undefined);
@@ -45,7 +45,8 @@ const lockSource = `"use strict"; (() => {
   const NoPromise = refuse("Promise", once);
   for (const name of ["resolve", "reject", "all", "race", "any", "allSettled"]) fix(NoPromise, name, NoPromise);
   fix(globalThis, "Promise", NoPromise);
-  for (const name of ["setTimeout", "setInterval", "setImmediate", "queueMicrotask", "fetch"]) {
+  for (const name of ${JSON.stringify(timerFunctions)}) fix(globalThis, name, refuse(name, why.timer));
+  for (const name of ["setImmediate", "queueMicrotask", "fetch"]) {
     fix(globalThis, name, refuse(name, once));
   }
   delete Array.fromAsync;
@@ -54,7 +55,7 @@ const lockSource = `"use strict"; (() => {
   globalThis.structuredClone = (${plainClone.toString()})();
   const RealDate = Date;
   const LockedDate = function (...given) {
-    if (given.length === 0) throw new TypeError("new Date() is not there for an answer: " + time);
+    if (given.length === 0) throw new TypeError("new Date() is not available in an answer: " + time);
     return new RealDate(...given);
   };
   fix(LockedDate, "now", RealDate.now);

@@ -110,3 +110,17 @@ test("Gradescope grades up to the stage that its archive was made for", () => {
   const files = gradescopeFiles(repository, [id], { name: "node/bin/node", bytes: "" }, 2);
   expect(files.find(({ name }) => name === "run_autograder")!.bytes).toContain("--stage 2\n");
 });
+
+test("--file checks any file, and leaves the learner's answer and points alone", async () => {
+  const { root, type, write, read, check } = learner();
+  write(forgetful);
+  write(solution.replace("message.amount", "message.none.amount"), "tries/broken.ts");
+  write(solution, "tries/right.ts");
+  expect((await check("--file", "tries/broken.ts")).out).toContain("(broken.ts:10)");
+  expect((await check("--file", "tries/right.ts", "--thorough")).out).toContain("10 of 10 points");
+  expect(read(`exercises/${id}.ts`)).toBe(forgetful);
+  expect(() => readFileSync(join(root, ".distlab/exercises.json"))).toThrow("ENOENT");
+  expect((await check("--file", "tries")).error).toContain("there is no such file");
+  expect((await type("check", "--file", "tries/right.ts")).error).toContain("--file needs an exercise");
+  expect((await type("check", "tries/right.ts")).error).toContain("--file tries/right.ts");
+});

@@ -1,0 +1,140 @@
+/**
+ * Gives an answer's exceptions their line numbers. Errors have no stack trace in the sandbox (realm.ts), so each function
+ * holds its current line in a local variable, and reports it when an exception passes through.
+ */
+import type ts from "@tslab/typescript-for-tslab";
+import type { Compiler } from "./types";
+
+/** The names of that variable and of the `ErrorLines`, in a compiled answer. */
+export const lineName = "distlab$line";
+export const errorLinesName = "distlab$errors";
+
+interface ErrorLines {
+  /** @returns the error, to be thrown again */
+  add(error: unknown, line: number): unknown;
+  /** For example ` (store.ts:42, called from line 130)`; empty if the answer's code did not throw it. */
+  locate(error: unknown): string;
+}
+
+/** It goes into the answer as text, so it uses nothing from around it. */
+export function makeErrorLines(file: string): ErrorLines {
+  let last: unknown;
+  let lines: number[] = [];
+  return {
+    add(error, line) {
+      if (error !== last) [last, lines] = [error, []];
+      if (lines.length < 4 && !lines.includes(line)) lines.push(line);
+      return error;
+    },
+    locate(error) {
+      const [first, ...callers] = error === last ? lines : [];
+      lines = [];
+      if (first === undefined) return "";
+      return ` (${file}:${first}${callers.length === 0 ? "" : `, called from line ${callers.join(", from ")}`})`;
+    },
+  };
+}
+
+/** For the compiler's last stage, after `countingSteps`: an endless loop is then stopped at its own line. */
+export function trackingLines(typescript: Compiler): ts.TransformerFactory<ts.SourceFile> {
+  return (context) => (file) => {
+    const tracker = new LineTracker(typescript, context, typescript.getOriginalNode(file) as ts.SourceFile);
+    return typescript.factory.updateSourceFile(file, tracker.statements(file.statements, 0));
+  };
+}
+
+class LineTracker {
+  private readonly factory: ts.NodeFactory;
+
+  constructor(
+    private readonly typescript: Compiler,
+    private readonly context: ts.TransformationContext,
+    private readonly source: ts.SourceFile,
+  ) {
+    this.factory = typescript.factory;
+  }
+
+  /** @param outer the line of statements that the compiler has added */
+  statements(statements: readonly ts.Statement[], outer: number): ts.Statement[] {
+    const { typescript, factory } = this;
+    return statements.flatMap((statement) => {
+      // "use strict" must stay first.
+      if (typescript.isExpressionStatement(statement) && typescript.isStringLiteral(statement.expression))
+        return [statement];
+      const line = this.lineOf(statement) ?? outer;
+      return [factory.createExpressionStatement(this.setLine(line)), this.children(statement, line) as ts.Statement];
+    });
+  }
+
+  private children(node: ts.Node, line: number): ts.Node {
+    const { typescript, factory } = this;
+    if (typescript.isBlock(node)) return factory.updateBlock(node, this.statements(node.statements, line));
+    if (typescript.isCaseClause(node))
+      return factory.updateCaseClause(node, node.expression, this.statements(node.statements, line));
+    if (typescript.isDefaultClause(node))
+      return factory.updateDefaultClause(node, this.statements(node.statements, line));
+    return typescript.visitEachChild(node, (child) => this.child(child, node, line), this.context);
+  }
+
+  private child(node: ts.Node, parent: ts.Node, line: number): ts.Node {
+    const { typescript, factory } = this;
+    if (typescript.isFunctionLike(parent) && "body" in parent && parent.body === node)
+      return this.body(node as ts.ConciseBody, this.lineOf(parent) ?? line);
+    if (typescript.isIfStatement(parent) && node !== parent.expression && !typescript.isBlock(node))
+      return factory.createBlock(this.statements([node as ts.Statement], line));
+    const visited = this.children(node, line);
+    // A loop's condition runs again after its body.
+    const isCondition = typescript.isForStatement(parent)
+      ? node === parent.condition
+      : (typescript.isWhileStatement(parent) || typescript.isDoStatement(parent)) && node === parent.expression;
+    return isCondition
+      ? factory.createComma(this.setLine(this.lineOf(node) ?? line), visited as ts.Expression)
+      : visited;
+  }
+
+  /** `{ let line; try { … } catch (error) { throw errors.add(error, line); } }` */
+  private body(body: ts.ConciseBody, line: number): ts.Node {
+    const { typescript, factory } = this;
+    const statements = typescript.isBlock(body) ? body.statements : [factory.createReturnStatement(body)];
+    if (this.redeclares(statements)) return body;
+    const [errors, error, variable] = [errorLinesName, "error", lineName].map((name) => factory.createIdentifier(name));
+    const add = factory.createPropertyAccessExpression(errors!, "add");
+    const rethrow = factory.createThrowStatement(factory.createCallExpression(add, undefined, [error!, variable!]));
+    const declarations = [factory.createVariableDeclaration(lineName)];
+    return factory.createBlock([
+      factory.createVariableStatement(
+        undefined,
+        factory.createVariableDeclarationList(declarations, typescript.NodeFlags.Let),
+      ),
+      factory.createTryStatement(
+        factory.createBlock(this.statements(statements, line)),
+        factory.createCatchClause("error", factory.createBlock([rethrow])),
+        undefined,
+      ),
+    ]);
+  }
+
+  /** A function's body may declare a function's name twice, and a `try` block may not. */
+  private redeclares(statements: readonly ts.Statement[]): boolean {
+    const { typescript } = this;
+    const names = statements.filter(typescript.isFunctionDeclaration).map(({ name }) => name?.text);
+    const isVar = (list: ts.Node): boolean => (list.flags & typescript.NodeFlags.BlockScoped) === 0;
+    const hasVar = (node: ts.Node): boolean =>
+      typescript.isVariableDeclarationList(node)
+        ? isVar(node) &&
+          node.declarations.some(({ name }) => !typescript.isIdentifier(name) || names.includes(name.text))
+        : !typescript.isFunctionLike(node) && typescript.forEachChild(node, hasVar) === true;
+    return new Set(names).size < names.length || (names.length > 0 && statements.some(hasVar));
+  }
+
+  private setLine(line: number): ts.Expression {
+    const { factory } = this;
+    return factory.createAssignment(factory.createIdentifier(lineName), factory.createNumericLiteral(line));
+  }
+
+  private lineOf(node: ts.Node): number | undefined {
+    const written = this.typescript.getOriginalNode(node);
+    if (written.pos < 0) return undefined;
+    return this.source.getLineAndCharacterOfPosition(written.getStart(this.source)).line + 1;
+  }
+}

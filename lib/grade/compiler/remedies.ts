@@ -1,0 +1,72 @@
+/** Rewrites TypeScript's errors about ordinary code that an answer cannot use: what to write instead, at the line to change. */
+import type ts from "@tslab/typescript-for-tslab";
+import { reasons, timerFunctions } from "../realm/clocks";
+import type { Compiler } from "./types";
+
+export const oneFileRemedy = "an answer is one file, so copy that code into this one and remove the import";
+
+/** A range of the answer's text, and what is wrong there. */
+interface Finding {
+  readonly from: number;
+  readonly to: number;
+  readonly message: string;
+}
+
+const notData = /(?:constraint|to type|of type) 'Data'/;
+
+/** Each remedy comes once, however many errors it removes. Other errors stay as they are. */
+export function withRemedies(
+  typescript: Compiler,
+  file: ts.SourceFile,
+  errors: readonly Finding[],
+): readonly Finding[] {
+  const findings = errors.flatMap((error): readonly Finding[] => {
+    const name = /^Cannot find name '(\w+)'/.exec(error.message)?.[1] ?? "";
+    if (timerFunctions.includes(name))
+      return [{ ...error, message: `${name} is not available in an answer: ${reasons.timer}` }];
+    if (error.message.startsWith("Cannot find module '.")) return [{ ...error, message: oneFileRemedy }];
+    const causes = notData.test(error.message) ? typesThatAreNotData(typescript, file, error) : [];
+    return causes.length > 0 ? causes : [error];
+  });
+  return [...new Map(findings.map((finding) => [`${finding.from} ${finding.message}`, finding])).values()];
+}
+
+const collections: ReadonlyMap<string, string> = new Map([
+  ["Set", "a Set is not plain data: use an array, with includes and push"],
+  ["Map", "a Map is not plain data: use an object, of the type Record<string, …>"],
+]);
+
+/** The interfaces, Sets and Maps that the type at an error is made of. */
+function typesThatAreNotData(typescript: Compiler, file: ts.SourceFile, { from, to }: Finding): readonly Finding[] {
+  const declarations = file.statements.flatMap((one) =>
+    typescript.isTypeAliasDeclaration(one) || typescript.isInterfaceDeclaration(one) ? [one] : [],
+  );
+  const found: Finding[] = [];
+  const add = (node: ts.Node, message: string): void =>
+    void found.push({ from: node.getStart(file), to: node.end, message });
+  const reached = new Set<ts.Node>();
+  const visit = (node: ts.Node): void => {
+    if (typescript.isIdentifier(node)) {
+      const own = declarations.find(({ name }) => name.text === node.text);
+      const remedy = collections.get(node.text.replace(/^Readonly/, ""));
+      if (own !== undefined) reached.add(own);
+      else if (remedy !== undefined) add(node, remedy);
+    } else if (typescript.isInterfaceDeclaration(node)) {
+      const { text } = node.name;
+      add(
+        node.name,
+        `write "type ${text} = { … }" instead of "interface ${text}": TypeScript does not accept an interface as plain data`,
+      );
+    }
+    typescript.forEachChild(node, visit);
+  };
+  const findStart = (node: ts.Node): void => {
+    if (node.pos >= to || node.end <= from) return;
+    if (node.getStart(file) >= from && node.end <= to) reached.add(node);
+    else typescript.forEachChild(node, findStart);
+  };
+  findStart(file);
+  // The set grows while it is visited.
+  for (const node of reached) visit(node);
+  return found;
+}

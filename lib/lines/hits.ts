@@ -26,7 +26,21 @@ const lettersMost = 120;
 const isObject = (value: unknown): value is { readonly [field: string]: unknown } =>
   typeof value === "object" && value !== null;
 
+const isChunkedLog = (value: unknown): value is { readonly base: number; readonly chunks: readonly unknown[] } =>
+  isObject(value) && Array.isArray(value["chunks"]) && typeof value["base"] === "number" && "length" in value;
+
+/** The entries of a `ChunkedLog` by their indexes, which count from 1. */
+const byIndex = ({
+  base,
+  chunks,
+}: {
+  readonly base: number;
+  readonly chunks: readonly unknown[];
+}): Map<number, unknown> => new Map(chunks.flat().map((entry, at) => [base + at + 1, entry]));
+
 function inWords(value: unknown): string {
+  if (isChunkedLog(value))
+    return `${inWords(value.chunks.flat())}${value.base > 0 ? ` after index ${value.base}` : ""}`;
   if (Array.isArray(value)) return `[${value.slice(0, lettersMost).map(inWords).join(", ")}]`;
   if (!isObject(value)) return typeof value === "string" ? JSON.stringify(value) : String(value);
   const fields = Object.entries(value).map(([name, field]) => `${name}: ${inWords(field)}`);
@@ -48,6 +62,12 @@ export function isSame(one: unknown, other: unknown): boolean {
 
 function differences(before: unknown, after: unknown, field: string): FieldChange[] {
   if (isSame(before, after)) return [];
+  if (isChunkedLog(before) && isChunkedLog(after)) {
+    const [old, now] = [byIndex(before), byIndex(after)];
+    const indexes = [...new Set([...now.keys(), ...old.keys()])];
+    const entries = indexes.flatMap((index) => differences(old.get(index), now.get(index), `${field}[${index}]`));
+    return [...differences(before.base, after.base, `${field}.base`), ...entries];
+  }
   const isList = Array.isArray(after);
   // A short list of names or numbers reads best as a whole.
   const isShort = (value: unknown): boolean => Array.isArray(value) && value.length <= 8 && !value.some(isObject);

@@ -1,4 +1,4 @@
-/** What the hits of a step mean to a reader: which rules and lines ran, and which condition decided. */
+/** What the hits of a step mean to a reader: which rules and lines ran. */
 import type { CodeFile, Hit, RunLines, Site, StepLines } from "./model";
 
 /** A line of a file. */
@@ -93,7 +93,10 @@ function passesOn(files: readonly CodeFile[], { file, rule }: RuleRun, next: Rul
     .endsWith(name);
 }
 
-/** The condition that decided: the first guard that refused, or else the last `if` of the first rule that has one. */
+/**
+ * The first guard that refused, or else the last `if` of the first rule that has one.
+ * @deprecated That `if` need not be the cause of anything. Use `keyLinesOf` in effects.ts.
+ */
 export function decisionOf(files: readonly CodeFile[], step: StepLines): Hit | undefined {
   const siteOf = ([file, site]: Hit): Site => files[file]!.sites[site]!;
   const refusal = step.hits.find((hit) => hit[2] === 0 && siteOf(hit).guard !== undefined);

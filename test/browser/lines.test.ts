@@ -71,11 +71,11 @@ test("each step of the election marks the lines that a plain count finds", async
   expect(await compareSteps(cell, count)).toBe(count.ran.size);
 });
 
-test("the rule, what decided and what changed are there in words", async () => {
+test("the rule, the lines with an effect and what changed are there in words", async () => {
   await goToVote();
   const words = await panelOf(cell).ariaSnapshot();
   expect(words).toContain("D · requestVote");
-  expect(await panelOf(cell).locator(".code-decision").innerText()).toBe("Decided by voteGranted, which was true.");
+  expect(await panelOf(cell).locator(".code-summary").innerText()).toMatch(/if \(voteGranted[^]*votedFor = candidate/);
   expect(words).toContain(`button "Line ${lineWith('"votes once per term"')}, ran"`);
   expect(words).toContain('img "(true)"');
   expect(await cell.locator(`[data-line="${lineWith('"votes once per term"')}"] .is-guard`).innerText()).toBe("passed");
@@ -157,9 +157,7 @@ test("a rule that is written in a cell is shown among the course's", async () =>
   expect(lines).toEqual(["3", "4", "5"]);
   // The colours come after the lines, and divide them anew.
   await poll(async () => (await rule.locator(".is-skipped").allTextContents()).join("")).toBe("return;");
-  expect(await own.locator(".code-decision").innerText()).toBe(
-    "Decided by state.votesGranted.length >= members.length / 2, which was true.",
-  );
+  expect(await rule.locator("[data-effect]").first().innerText()).toContain("votesGranted");
 });
 
 test("the protocol opens from the chapter and from the search", async () => {

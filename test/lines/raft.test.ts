@@ -7,9 +7,10 @@ import { build } from "esbuild";
 import { beforeAll, expect, test } from "vitest";
 import type * as Library from "distlab";
 import { withCounters } from "../../lib/lines/counters";
-import type { CodeFile, Hit } from "../../lib/lines/model";
+import type { CodeFile } from "../../lib/lines/model";
 import { filesUsedBy, hasRules, isProtocolFile, protocolName } from "../../lib/lines/names";
-import { decisionOf, rulesOf } from "../../lib/lines/reading";
+import { keyLinesOf } from "../../lib/lines/effects";
+import { rulesOf } from "../../lib/lines/reading";
 import type { linesOfRun } from "../../lib/lines/run-lines";
 
 const protocols = join(import.meta.dirname, "../../lib/protocols");
@@ -65,12 +66,12 @@ function stepsOf(options: Library.RaftOptions = {}, samsNext: Operations = [], m
   const lines = linesOfRun(run);
   expect(lines.differsAt).toBeUndefined();
   const ran = lines.files.map((name) => files.get(name as string)!);
-  const ruleAt = (hit?: Hit) => hit && ran[hit[0]]!.rules[ran[hit[0]]!.sites[hit[1]]!.rule]!.name;
   return lines.steps
     .filter(({ node }) => node.length === 1)
     .map((step) => ({
       event: run.trace.events[step.event]!,
-      decidedIn: ruleAt(decisionOf(ran, step)),
+      fields: step.changes.map(({ field }) => field),
+      keyLines: keyLinesOf(ran, step).map(({ line, isEffect }) => `${isEffect ? "* " : ""}${line.text.trim()}`),
       rules: rulesOf(ran, step).map(({ file, rule }) => ({ file: ran[file]!.name, ...ran[file]!.rules[rule]! })),
     }));
 }
@@ -106,9 +107,23 @@ test("each step opens on the paper's rule, under its name", () => {
   expect(openings(stepsOf())).toEqual(figure2);
 });
 
-test("a follower's first entry is decided in appendEntries, so that the panel does not scroll away from it", () => {
-  const step = stepsOf().find(({ rules }) => rules.some(({ name }) => name === "takeEntry"))!;
-  expect(step.decidedIn).toBe("appendEntries");
+test("a leader's commit opens on the majority rule and the new commit index, without the dispatcher", () => {
+  const { keyLines } = stepsOf().find(
+    ({ event, fields }) => event.kind === "deliver" && fields.includes("commitIndex"),
+  )!;
+  expect(keyLines).toContain("const index = committedIndex(this.members(), state.matchIndex);");
+  expect(keyLines).toContain("* state.commitIndex += 1;");
+  expect(keyLines.join()).not.toContain("this.leads(");
+  expect(keyLines.length).toBeLessThan(15);
+});
+
+test("each change after the boot has a line, and a log's entries go by their indexes", () => {
+  const steps = stepsOf().filter(({ event }) => event.kind !== "start");
+  for (const { fields, keyLines } of steps) {
+    const effects = keyLines.filter((line) => line.startsWith("*")).join();
+    for (const [name] of fields.flatMap((field) => [...field.matchAll(/^\w+/g)])) expect(effects).toContain(name);
+  }
+  expect(steps.flatMap(({ fields }) => fields).find((field) => field.startsWith("log"))).toBe("log[1]");
 });
 
 test("a read changes nothing about that, and opens on the rule for reads", () => {

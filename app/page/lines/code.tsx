@@ -44,8 +44,8 @@ export interface Reading {
   readonly file: CodeFile;
   /** Missing where no run is shown. */
   readonly outcomes?: ReadonlyMap<number, Outcome> | undefined;
-  /** The site of the condition that decided. */
-  readonly decided?: number | undefined;
+  /** The numbers of the lines that changed state, sent or saved something. */
+  readonly effects?: readonly number[] | undefined;
   readonly chosen?: number | undefined;
   /** In how many steps of the run a line ran, where the whole run is shown at once. */
   readonly timesOf?: ((line: number) => number) | undefined;
@@ -102,8 +102,8 @@ function Guard({ name, onGuard, children }: { name: string; children: ComponentC
 }
 
 /** A line's text from its first letter on. */
-function piecesOf(line: Line, reading: Reading): JSX.Element[] {
-  const { file, outcomes, decided, timesOf, onGuard } = reading;
+export function piecesOf(line: Line, reading: Reading): JSX.Element[] {
+  const { file, outcomes, timesOf, onGuard } = reading;
   const colours = coloursOf(file);
   const end = line.start + line.text.trimEnd().length;
   const isMarked = hasRun(line, outcomes);
@@ -115,8 +115,7 @@ function piecesOf(line: Line, reading: Reading): JSX.Element[] {
   const classOf = (at: number): string => {
     const around = isMarked ? here.filter(([, site]) => site.start <= at && at < site.end) : [];
     const isSkipped = around.length > 0 && !outcomes!.has(around.at(-1)![0]);
-    const isDecided = around.some(([number]) => number === decided);
-    return `${isSkipped ? "is-skipped" : (colours[at] ?? "")}${isDecided ? " is-decided" : ""}`;
+    return isSkipped ? "is-skipped" : (colours[at] ?? "");
   };
   const ends = new Set(here.map(([, site]) => site.end));
   const pieces: JSX.Element[] = [];
@@ -160,6 +159,7 @@ export function CodeLine(properties: Reading & { line: Line; outdent?: number; i
     <div
       class={`code-line${canRun ? (ran ? " has-run" : " has-not-run") : ""}${chosen === number ? " is-chosen" : ""}`}
       data-line={number}
+      data-effect={properties.effects?.includes(number) || undefined}
       onClick={canRun ? choose : undefined}
     >
       {canRun ? (

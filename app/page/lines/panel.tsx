@@ -1,9 +1,10 @@
-/** The code that ran in one step: its rules with their lines, the condition that decided, and the fields that changed. */
+/** The code that ran in one step: the lines that had an effect, its rules in full, and the fields that changed. */
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { CodeFile, Hit, RunLines, StepLines } from "../../../lib/lines/model";
-import { decisionOf, linesOf, momentsOf, rulesOf, type Line, type RuleRun } from "../../../lib/lines/reading";
-import { CodeLine, hasRun, inSteps, moveAmongLines, outcomesOf, type Reading } from "./code";
+import { keyLinesOf, type KeyLine } from "../../../lib/lines/effects";
+import type { CodeFile, RunLines, StepLines } from "../../../lib/lines/model";
+import { linesOf, momentsOf, rulesOf, type Line, type RuleRun } from "../../../lib/lines/reading";
+import { CodeLine, hasRun, inSteps, moveAmongLines, outcomesOf, piecesOf, type Reading } from "./code";
 
 /** A line whose moments the reader has asked for. */
 export interface ChosenLine {
@@ -78,22 +79,62 @@ function RuleView({ run, isFirst, ...reading }: Reading & { run: RuleRun; isFirs
   );
 }
 
-function Decision({ files, hit: [file, number, truth] }: { files: RunLines["files"]; hit: Hit }): JSX.Element {
-  const { sites, text } = files[file]!;
-  const { start, end, guard } = sites[number]!;
-  return (
+/** The first guard that prevented something in this step. */
+function AppliedGuard({ files, step }: { files: RunLines["files"]; step: StepLines }): JSX.Element | null {
+  const guard = step.hits
+    .map(([file, site, outcome]) => outcome === 0 && files[file]!.sites[site]!.guard)
+    .find(Boolean);
+  return guard ? (
     <p class="code-decision">
-      {guard === undefined ? (
-        <>
-          Decided by <code>{text.slice(start, end).replaceAll(/\s+/g, " ")}</code>, which was{" "}
-          <b>{truth === 1 ? "true" : "false"}</b>.
-        </>
-      ) : truth === 1 ? (
-        <>The rule “{guard}” had nothing to prevent here.</>
-      ) : (
-        <>
-          <b>This rule applied:</b> “{guard}”.
-        </>
+      <b>This rule applied:</b> “{guard}”.
+    </p>
+  ) : null;
+}
+
+/** Functions with more lines than this, all together, do not fit in the panel. */
+const linesInView = 14;
+
+/** A long step opens on its key lines; its functions follow in full. */
+function Summary({
+  files,
+  step,
+  keys,
+}: {
+  files: RunLines["files"];
+  step: StepLines;
+  keys: readonly KeyLine[];
+}): JSX.Element | null {
+  const rules = rulesOf(files, step).map(({ file, rule }) => files[file]!.rules[rule]!);
+  if (keys.length === 0 || rules.reduce((sum, { from, to }) => sum + to - from + 3, 0) <= linesInView) return null;
+  return (
+    <div class="code-summary" role="group" aria-label="Lines with an effect, and their conditions">
+      {keys.map(({ file, rule, line, isEffect }, at) => {
+        const first = keys.findIndex((key) => key.file === file && key.rule === rule);
+        const indent = Math.max(0, line.text.search(/\S/) - keys[first]!.line.text.search(/\S/));
+        return (
+          <div key={at} class={first === at ? "key-line is-first" : "key-line"} data-effect={isEffect || undefined}>
+            <span class="code-number">{line.number}</span>
+            <code style={{ "--indent": `${indent}ch` }}>
+              {piecesOf(line, { file: files[file]!, outcomes: outcomesOf(step.hits, file) })}
+            </code>
+          </div>
+        );
+      })}
+      <p class="code-about">The lines in bold changed state, sent or saved something. All code of this step follows.</p>
+    </div>
+  );
+}
+
+/** In place of the code, where none ran. */
+function NoCode({ lines, step, event, onGo }: LinesProperties & { event: number }): JSX.Element {
+  const next = lines.steps.find((one) => one.event > event && one.hits.length > 0);
+  return (
+    <p class="code-silence">
+      {silenceOf(lines, step, event)}{" "}
+      {next === undefined ? null : (
+        <button type="button" class="link" onClick={() => onGo(next.event)}>
+          Skip to the next code
+        </button>
       )}
     </p>
   );
@@ -213,12 +254,12 @@ function silenceOf({ differsAt, silence }: RunLines, step: StepLines | undefined
   if (step?.silence !== undefined) return step.silence;
   return step
     ? "The code for this step cannot be shown, because it is neither in a cell nor in one of the course's protocols."
-    : "No protocol rule ran in this step.";
+    : "No node handles a message or a timer in this step.";
 }
 
-/** Scrolls the code so that what matters most is in view: the chosen line, or else the condition that decided. */
+/** Scrolls the code so that what matters most is in view: the chosen line, or else the first effect. */
 function bringIntoView(code: HTMLElement): void {
-  const wanted = code.querySelector(".is-chosen") ?? code.querySelector(".is-decided");
+  const wanted = code.querySelector(".is-chosen") ?? code.querySelector("[data-effect]");
   code.scrollTop = 0;
   const below = (wanted?.getBoundingClientRect().bottom ?? 0) - code.getBoundingClientRect().bottom;
   if (wanted && below > -8) code.scrollTop = below + code.clientHeight / 3;
@@ -267,7 +308,7 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
   });
   useLayoutEffect(() => bringIntoView(code.current!), [step]);
   const rules = step ? rulesOf(files, step) : [];
-  const decision = step && decisionOf(files, step);
+  const keys = step ? keyLinesOf(files, step) : [];
   const first = rules[0] && files[rules[0].file]!;
   const onKeyDown = (key: KeyboardEvent): void => {
     if (key.key !== "Escape" || chosen === null) return moveAmongLines(key);
@@ -284,11 +325,11 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
           </button>
         ) : null}
         {together.length > 1 ? <Together {...{ together, step, onGo }} /> : null}
-        {decision ? <Decision files={files} hit={decision} /> : null}
+        {step ? <AppliedGuard files={files} step={step} /> : null}
         {step?.note ? <p class="bad">{step.note}</p> : null}
       </div>
       <div class="code-lines" ref={code} tabIndex={0} role="group" aria-label="Lines" translate={false}>
-        {rules.length === 0 ? <p class="code-silence">{silenceOf(lines, step, event)}</p> : null}
+        {rules.length === 0 ? <NoCode {...properties} event={event} /> : <Summary {...{ files, keys }} step={step!} />}
         {rules.map((run, at) => {
           const file = files[run.file]!;
           const line = chosen?.file.text === file.text ? chosen.line : undefined;
@@ -299,7 +340,7 @@ export function LinesPanel(properties: LinesProperties): JSX.Element {
               isFirst={at === 0}
               file={file}
               outcomes={outcomesOf(step!.hits, run.file)}
-              decided={decision?.[0] === run.file ? decision[1] : undefined}
+              effects={keys.filter((key) => key.isEffect && key.file === run.file).map((key) => key.line.number)}
               chosen={line}
               onLine={(number) => setChosen(number === line ? null : { file, line: number })}
               onGuard={onGuard}

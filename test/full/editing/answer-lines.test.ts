@@ -78,8 +78,8 @@ async function expectWrongCall(failure: Locator): Promise<void> {
   const tree = await failure.ariaSnapshot();
   const lines = [...tree.matchAll(/button "Line (\d+), ran"/g)].map(([, line]) => Number(line));
   expect(lines).toEqual(inCase[1]);
-  for (const words of ["Step 2 of 2", "Line 7, did not run", "Decided by", "✗ expected"]) expect(tree).toContain(words);
-  expect(await failure.locator(".code-decision").textContent()).toBe("Decided by key in state.memory, which was true.");
+  for (const words of ["Step 2 of 2", "Line 7, did not run", "✗ expected"]) expect(tree).toContain(words);
+  expect(await failure.locator(".code-decision").count()).toBe(0);
   expect(await failure.locator('[aria-current="step"]').textContent()).toContain('"bob"');
 }
 

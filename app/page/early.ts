@@ -5,7 +5,7 @@
 import { watchParts } from "./missing-part";
 import { otherPage } from "./state/address";
 import { code, repeated } from "./state/anew";
-import { clicked, early, isText, isWriting } from "./state/early-events";
+import { clicked, early, isText, isWriting, unhandledInputs } from "./state/early-events";
 import { leadsTo, noteFollowed } from "./state/followed";
 import { replaceRefusedStorage } from "./state/no-storage";
 import { keptTheme, showTheme, systemIsDark } from "./state/kept-theme";
@@ -80,7 +80,12 @@ for (const event of ["wheel", "touchstart", "pointerdown", "keydown"]) {
   addEventListener(event, noteAct, { capture: true, once: true, passive: true });
 }
 
+function noteInput({ target }: Event): void {
+  if (target instanceof Element && target.matches(".control input")) unhandledInputs.add(target);
+}
+
 watchParts();
+addEventListener("input", noteInput, true);
 addEventListener("keydown", keepFromCommands, true);
 addEventListener("click", note, true);
 addEventListener("keydown", note, true);

@@ -8,7 +8,8 @@ export abstract class TextStore implements Store {
   private last: Promise<unknown> = Promise.resolve();
 
   protected abstract get(path: string): Promise<TextFile | undefined>;
-  protected abstract put(path: string, file: TextFile): Promise<void>;
+  /** Writes files by their paths atomically: all of them, or none. */
+  abstract writeAll(files: ReadonlyMap<string, TextFile>): Promise<void>;
   protected abstract paths(): Promise<readonly string[]>;
   abstract remove(path: string): Promise<void>;
 
@@ -19,12 +20,12 @@ export abstract class TextStore implements Store {
 
   async write(path: string, text: string, at = new Date().toISOString(), verify = async () => {}): Promise<void> {
     await verify();
-    await this.put(path, { text, at });
+    await this.writeAll(new Map([[path, { text, at }]]));
   }
 
   async copy(from: string, to: string): Promise<void> {
     const file = await this.get(from);
-    if (file !== undefined) await this.put(to, file);
+    if (file !== undefined) await this.writeAll(new Map([[to, file]]));
   }
 
   async list(folder: string): Promise<readonly string[]> {
@@ -52,7 +53,9 @@ export class MemoryStore extends TextStore {
   }
 
   protected get = async (path: string): Promise<TextFile | undefined> => this.files.get(path);
-  protected put = async (path: string, file: TextFile): Promise<void> => void this.files.set(path, file);
+  writeAll = async (files: ReadonlyMap<string, TextFile>): Promise<void> => {
+    for (const [path, file] of files) this.files.set(path, file);
+  };
   protected paths = async (): Promise<readonly string[]> => [...this.files.keys()];
   remove = async (path: string): Promise<void> => void this.files.delete(path);
 }

@@ -37,6 +37,7 @@ import type { Mark } from "../model/errors";
 import { canFoldTask, foldTask } from "./task-fold";
 import { kernelHelp, leaveAlone, type KernelHelp } from "./kernel-help";
 import { look } from "./theme";
+import { visibleCaret } from "./visible-caret";
 import { wrapCode } from "./wrap";
 
 export interface EditorOptions {
@@ -120,6 +121,7 @@ function extensionsOf(options: EditorOptions): Extension {
     closeBrackets(),
     languageOf(options),
     look,
+    visibleCaret,
     options.lineNumbers === true ? forFiles : [],
     typeof options.task === "string" ? canFoldTask : [],
     options.help === undefined ? [] : kernelHelp(options.help),

@@ -1,12 +1,15 @@
 /** A value that the reader changes with the mouse, a finger or the keyboard; what depends on it follows. */
 import type { ComponentChildren, JSX } from "preact";
-import { useId, useState } from "preact/hooks";
+import { useEffect, useId, useState } from "preact/hooks";
 import { withUnit } from "../../../lib/draw/units";
 import { readControl, type Choice, type Control, type Slider } from "../model/control";
 import type { Json } from "../../notebook/json";
+import { replayInputs, unhandledInputs } from "../state/early-events";
 
 /** `isHeld`: the reader has not let go yet. */
 export type OnMove = (value: Control["value"], isHeld: boolean) => void;
+
+const markHandled = ({ target }: Event): void => void unhandledInputs.delete(target);
 
 function written(value: Control["value"], unit?: string): string {
   const text = typeof value === "number" ? value.toLocaleString("en-US", { maximumSignificantDigits: 6 }) : `${value}`;
@@ -31,7 +34,7 @@ function SliderControl({ control, onMove }: { control: Slider; onMove: OnMove })
   const value = held ?? control.value;
   const { min, max, step, unit, label } = control;
   return (
-    <div class="control">
+    <div class="control" onInput={markHandled}>
       <label for={id}>{label ?? "Value"}</label>
       <input
         id={id}
@@ -59,7 +62,7 @@ function SliderControl({ control, onMove }: { control: Slider; onMove: OnMove })
 function ChoiceControl({ control, onMove }: { control: Choice; onMove: OnMove }): JSX.Element {
   const name = useId();
   return (
-    <fieldset class="control">
+    <fieldset class="control" onInput={markHandled}>
       <legend>{control.label ?? "Value"}</legend>
       <div class="control-options">
         {control.options.map((option) => (
@@ -82,6 +85,7 @@ interface Properties {
 }
 
 export function ControlOutput({ value, onMove, children }: Properties): JSX.Element {
+  useEffect(replayInputs, []);
   const control = readControl(value);
   if (control === null) return <>{children}</>;
   return control.kind === "slider" ? (

@@ -371,6 +371,10 @@ export class OpenChapter {
     this.document.insert("below", "code", "edit");
   }
 
+  onClose(stop: () => void): void {
+    this.#stops.push(stop);
+  }
+
   async close(): Promise<void> {
     for (const stop of this.#stops) stop();
     await this.saver.close();

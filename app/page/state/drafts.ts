@@ -16,7 +16,7 @@ function forget(key: string): void {
 }
 const lockName = (tab: string): string => `distlab:tab:${tab}`;
 /** Pages that come from another machine without encryption have neither `crypto.randomUUID` nor locks. */
-const locks: LockManager | undefined = "locks" in navigator ? navigator.locks : undefined;
+const locks: LockManager | undefined = globalThis.navigator?.locks;
 
 const newName = (): string =>
   [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
@@ -28,6 +28,12 @@ async function livingTabs(): Promise<ReadonlySet<string>> {
   const { held = [] } = (await locks?.query()) ?? {};
   return new Set(held.map((lock) => lock.name ?? ""));
 }
+
+/** The drafts of all tabs, open or closed. */
+export const allDrafts = (): readonly { readonly path: string; readonly stored: string | null }[] =>
+  Object.keys(localStorage)
+    .filter((key) => key.startsWith(prefix))
+    .map((key) => ({ path: key.slice(key.indexOf(":", prefix.length) + 1), stored: localStorage.getItem(key) }));
 
 /** Text that a tab left behind. It stays in the store until it is `taken`: saved, or written as this tab's own draft. */
 export interface Left<Draft> {

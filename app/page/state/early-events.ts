@@ -3,7 +3,7 @@ import { letterOf } from "../letter";
 import { isMac } from "../mac";
 import { clickAgain, code, dispatchAgain, focusable, present } from "./anew";
 
-const place = globalThis as { earlyEvents?: (MouseEvent | KeyboardEvent)[] };
+const place = globalThis as { earlyEvents?: (MouseEvent | KeyboardEvent)[]; unhandledInputs?: Set<EventTarget | null> };
 
 export const early: (MouseEvent | KeyboardEvent)[] = (place.earlyEvents ??= []);
 
@@ -87,5 +87,20 @@ export async function catchUp(): Promise<void> {
     const event = early.shift()!;
     // oxlint-disable-next-line no-await-in-loop -- each may depend on what the one before has changed
     await ("key" in event ? pressAgain(event) : clickOnceMore(event));
+  }
+}
+
+/** Sliders and choices that the reader has moved in a prerendered cell, where no component listens yet. */
+export const unhandledInputs: Set<EventTarget | null> = (place.unhandledInputs ??= new Set());
+
+/** Gives their values to the live controls that have replaced them. */
+export function replayInputs(): void {
+  for (const old of unhandledInputs) {
+    if (!(old instanceof HTMLInputElement) || old.isConnected) continue;
+    unhandledInputs.delete(old);
+    const live = present(old);
+    if (!(live instanceof HTMLInputElement) || (old.type === "radio" && !old.checked)) continue;
+    Object.assign(live, { value: old.value, checked: old.checked });
+    live.dispatchEvent(new Event("change"));
   }
 }

@@ -4,33 +4,18 @@
  */
 import { signal, type ReadonlySignal } from "@preact/signals";
 import * as course from "../client/course";
+import { Missing } from "../../work/store";
+import { RequestError } from "../client/request-error";
+import { readDraft, type Draft } from "../model/answer-draft";
 import { reasonOf } from "../model/errors";
 import { ownKey } from "./own-key";
 import { SyncedFile, type SaveState } from "./synced-file";
-import { isObject } from "../../notebook/json";
-
-/** Unsaved text, and the version of the file that it is a change of. */
-interface Draft {
-  readonly text: string;
-  readonly base: string;
-}
 
 /** Files that came with the page, by exercise: each is taken once. */
 export const knownFiles = new Map<string, course.ExerciseFile>();
 
 /** Where earlier versions of the page kept unsaved text: one entry for all tabs. */
 const formerKey = (id: string): string => ownKey(`exercise:${id}`);
-
-function readDraft(text: string | null): Draft | null {
-  try {
-    const value: unknown = JSON.parse(text ?? "null");
-    if (!isObject(value)) return null;
-    const { text: written, base } = value;
-    return typeof written === "string" && typeof base === "string" ? { text: written, base } : null;
-  } catch {
-    return null;
-  }
-}
 
 export class OpenExercise {
   readonly state: ReadonlySignal<SaveState<course.ExerciseFile>>;
@@ -39,11 +24,12 @@ export class OpenExercise {
   readonly file: ReadonlySignal<course.ExerciseFile | null>;
   /** What was there before a reset, to be taken back. */
   readonly beforeReset = signal<string | null>(null);
-  /** Why an earlier version could not be read or kept, or the file not reset. */
+  /** Why the file could not be loaded or reset, or an earlier version not read or stored. */
   readonly trouble = signal<string | null>(null);
   readonly #synced: SyncedFile<string, course.ExerciseFile, Draft>;
   /** Whether another tab's text still waits for a place of its own. */
   #othersWait = false;
+  #restoredDrafts: Promise<void> | undefined;
 
   constructor(readonly id: string) {
     this.#synced = new SyncedFile(`exercises/${id}.ts`, this.text, {
@@ -71,9 +57,23 @@ export class OpenExercise {
 
   async open(): Promise<void> {
     this.#synced.watch();
-    const load = async (): Promise<void> => this.#synced.accept(await course.loadExercise(this.id));
-    await (this.file.peek() === null ? this.#synced.inTurn(load).catch(() => undefined) : this.pull());
-    if (this.file.peek() === null) return;
+    await this.pull();
+  }
+
+  /** Loads a file that did not come with the page. */
+  async #load(): Promise<void> {
+    if (this.file.peek() !== null) return;
+    try {
+      this.#synced.accept(await course.loadExercise(this.id));
+      this.trouble.value = null;
+    } catch (error) {
+      // A cell may check an exercise that has no file.
+      const isMissing = error instanceof Missing || (error instanceof RequestError && error.status === 404);
+      this.trouble.value = isMissing ? null : reasonOf(error);
+    }
+  }
+
+  async #restoreDrafts(): Promise<void> {
     const former = readDraft(localStorage.getItem(formerKey(this.id)));
     if (former === null || (await this.#takeOver(former))) localStorage.removeItem(formerKey(this.id));
     await this.#bringBack();
@@ -113,8 +113,9 @@ export class OpenExercise {
   }
 
   /** Takes the file as it is now if it was changed elsewhere; where there is unsaved text here, it stands beside it. */
-  pull(): Promise<void> {
-    return this.#synced.pull();
+  async pull(): Promise<void> {
+    await (this.file.peek() === null ? this.#synced.inTurn(() => this.#load()) : this.#synced.pull());
+    if (this.file.peek() !== null) await (this.#restoredDrafts ??= this.#restoreDrafts());
   }
 
   /** Puts a text that is to be replaced where the reader finds it again. False when that failed. */
@@ -131,12 +132,18 @@ export class OpenExercise {
     }
   }
 
+  /** Stores the editor's text as an earlier version, and again if the reader types meanwhile. False when that failed. */
+  async #backUp(): Promise<boolean> {
+    const text = this.text.peek();
+    return (await this.#keepAside(text)) && (this.text.peek() === text || this.#backUp());
+  }
+
   /** Ends a conflict: with the text here (the file is overwritten), or with the file's. The other one is kept aside. */
   async resolve(choice: "mine" | "theirs"): Promise<void> {
     const state = this.state.peek();
     if (state.kind !== "newer") return;
     const { theirs } = state;
-    if (!(await this.#keepAside(choice === "mine" ? theirs.content : this.text.peek()))) return;
+    if (!(await (choice === "mine" ? this.#keepAside(theirs.content) : this.#backUp()))) return;
     const now = this.state.peek();
     if (now.kind !== "newer" || now.theirs.version !== theirs.version) return;
     const file = { ...theirs, keptCount: this.file.peek()?.keptCount ?? theirs.keptCount };
@@ -146,7 +153,7 @@ export class OpenExercise {
 
   /** Goes on from an earlier version; the present text takes its place there. */
   async goBackTo(text: string): Promise<boolean> {
-    if (!(await this.#keepAside(this.text.peek()))) return false;
+    if (!(await this.#backUp())) return false;
     this.edit(text);
     await this.save();
     return true;
@@ -168,6 +175,7 @@ export class OpenExercise {
       if (replaced !== stub.content || this.beforeReset.peek() === null) this.beforeReset.value = replaced;
       this.#synced.accept(stub);
       this.trouble.value = null;
+      if (replaced !== before) await this.#keepAside(replaced);
     } catch (error) {
       this.trouble.value = `The file was not reset: ${reasonOf(error)}.`;
     }

@@ -167,7 +167,11 @@ export class Runner {
 
   async #runOne({ id, isRedraw, beforehand }: Job): Promise<void> {
     const cell = this.document.cell(id);
-    if (cell === undefined) return this.#setRun(id, null);
+    if (cell === undefined) {
+      this.#setRun(id, null);
+      // The cells behind a deleted cell still need its job's imports.
+      return this.#tell(beforehand);
+    }
     const since = performance.now();
     const before = this.#runs.peek().get(id);
     const repeats = isRedraw && before?.kind === "done" ? cell.executionCount : null;

@@ -36,11 +36,12 @@ export function tell(text: string): void {
 /** @param how a file that cannot be shared is downloaded */
 export async function saveWork(how: "download" | "share"): Promise<void> {
   try {
-    const [{ saveWork: make, noteSaved }, at] = [await work(), new Date().toISOString()];
+    const [{ saveWork: make, noteSaved, unsavedAnswers }, at] = [await work(), new Date().toISOString()];
     if (!(await handOver(await make(), how))) return;
     await noteSaved(at);
     await loadWorkState();
-    tell("Your work was saved as a file.");
+    const drafts = " One of your answers has unsaved text; the file has it under “Earlier versions”.";
+    tell(`Your work was saved as a file.${unsavedAnswers().length > 0 ? drafts : ""}`);
   } catch (error) {
     tell(`Your work was not saved as a file: ${reasonOf(error)}.`);
   }

@@ -3,18 +3,16 @@ import type { EditorView } from "@codemirror/view";
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { resultBundles } from "../../../lib/grade/feedback/shown-result";
 import { perform, showMarks } from "../editor/editor";
-import type { MimeBundle, Output } from "../../notebook/notebook";
-import { setOutputs } from "../model/operations";
 import { predictedIn, taskForButtons } from "../model/predicted";
 import type { OpenChapter } from "../state/chapter";
 import { isSchedule } from "../player/answer-moves";
 import { PlayedExercise, PlayExercise } from "../player/play-exercise";
-import { OpenExercise } from "../state/exercise";
-import { ExerciseGrading } from "../state/grading";
-import { beforeLeaving } from "../state/leave";
+import type { OpenExercise } from "../state/exercise";
+import { sessionOf } from "../state/exercise-session";
+import type { ExerciseGrading } from "../state/grading";
 import { presenting } from "../state/presenting";
+import { NotLoaded } from "./banners";
 import { CheckBar } from "./exercise-check";
 import { FileBar } from "./exercise-file";
 import { ExerciseOutcome } from "./exercise-outcome";
@@ -78,22 +76,6 @@ function Editor({ onCheck, ...parts }: Parts & { readonly onCheck: () => void })
   });
   useTypeMarks(view, parts);
   return <div class="cell-editor exercise-editor" ref={place} />;
-}
-
-/** Follows the file and the points for as long as the exercise is open. */
-function useOpenExercise(exercise: OpenExercise, grading: ExerciseGrading): void {
-  useEffect(() => {
-    void exercise.open();
-    void grading.load();
-    const onFocus = (): void => void grading.load();
-    const stop = beforeLeaving(() => exercise.save());
-    addEventListener("focus", onFocus);
-    return () => {
-      stop();
-      removeEventListener("focus", onFocus);
-      void exercise.close();
-    };
-  }, [exercise, grading]);
 }
 
 /** In front of a room, in the place of an answer that the teacher wrote beforehand. */
@@ -176,23 +158,13 @@ export function ExerciseEditor({
   chapter: OpenChapter;
   cellId: string;
 }): JSX.Element | null {
-  const exercise = useMemo(() => new OpenExercise(id), [id]);
-  const grading = useMemo(() => new ExerciseGrading(id), [id]);
+  const session = sessionOf(chapter, cellId, id);
+  const { exercise, grading } = session;
   const played = useMemo(() => new PlayedExercise(exercise, chapter), [exercise, chapter]);
-  useOpenExercise(exercise, grading);
-  const check = async (asked = true, isThorough = false): Promise<void> => {
+  useEffect(() => session.open(), [session]);
+  const check = (asked = true, isThorough = false): Promise<void> => {
     if (asked) played.handIn();
-    await exercise.save();
-    if (exercise.state.peek().kind !== "saved") return;
-    const result = await grading.check(asked, isThorough);
-    // A server without a grader leaves it to the chapter's own cell.
-    if (result === "no grader") return chapter.run(cellId);
-    if (result === null) return;
-    // The cell has what it would have if it had been run: the chapter, in Jupyter too, says the same as the page.
-    const outputs = resultBundles(result).map((data): Output => {
-      return { kind: "display", data: data as MimeBundle, metadata: {} };
-    });
-    chapter.document.change((notebook) => setOutputs(notebook, cellId, outputs));
+    return session.check(asked, isThorough);
   };
   // What the chapter's cell finds counts, too: by itself a kernel cannot note any points.
   const ran = useComputed(() => chapter.runner.runs.value.get(cellId)?.kind === "done").value;
@@ -203,7 +175,10 @@ export function ExerciseEditor({
   }, [ran]);
   const [isRehearsed, showAnswer] = useRehearsed(exercise);
   const file = exercise.file.value;
-  if (file === null) return null;
+  if (file === null) {
+    const reason = exercise.trouble.value;
+    return reason === null ? null : <NotLoaded what="This exercise" reason={reason} load={session.reload} />;
+  }
   const parts = { exercise, grading, chapter, onCheck: () => void check() };
   return (
     <div class="code-cell exercise" role="group" aria-label={`Exercise file ${file.path}`} data-exercise={id}>

@@ -4,6 +4,8 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import type { KernelState } from "../client/kernel";
 import { numberOf } from "../client/course";
 import type { OpenChapter } from "../state/chapter";
+import { openSessions, type ExerciseSession } from "../state/exercise-session";
+import { elementOf } from "../state/place";
 import { codeShown, showCode } from "../state/folding";
 import { outcomesShown, showOutcomes } from "../state/predictions";
 import { present } from "../state/presenting";
@@ -43,12 +45,26 @@ function KernelDot({ state }: { state: KernelState }): JSX.Element {
   );
 }
 
+function showUnsaved({ cellId }: ExerciseSession): void {
+  const cell = elementOf(cellId);
+  cell?.querySelector(".other-version, .run-note.bad")?.scrollIntoView({ block: "center" });
+}
+
+/** "Saved" only if the notebook and all of the chapter's answers are. */
 function SaveWord({ state, onSave }: { state: SaveState; onSave: () => void }): JSX.Element {
   const isSlow = useSlowSave(state.kind === "saving");
   if (state.kind === "failed") {
     return (
       <button type="button" class="small save-failed" data-save="failed" onClick={onSave} title={state.reason}>
         Not saved. Try again
+      </button>
+    );
+  }
+  const unsaved = openSessions.value.find(({ exercise }) => ["newer", "failed"].includes(exercise.state.value.kind));
+  if (unsaved !== undefined) {
+    return (
+      <button type="button" class="small save-failed" data-save="answer" onClick={() => showUnsaved(unsaved)}>
+        Unsaved answer. Show it
       </button>
     );
   }

@@ -37,6 +37,7 @@ export function YourWork(): JSX.Element {
   const bringIn = async (): Promise<void> => {
     const chosen = file.current?.files?.[0];
     if (chosen === undefined) return;
+    tell(`Loading ${chosen.name} … Keep this page open.`);
     try {
       const work = await import("../client/site/work");
       const { count, damaged } = await work.bringIn(await chosen.text());
@@ -46,6 +47,8 @@ export function YourWork(): JSX.Element {
     } catch (error) {
       tell(`The file was not loaded: ${reasonOf(error)}.`);
     }
+    // Otherwise, choosing the same file again would fire no event.
+    if (file.current !== null) file.current.value = "";
   };
   const { keptFor = "good", isUnsaved = false } = workState.value ?? {};
   return (

@@ -40,8 +40,9 @@ class BrowserStore extends TextStore {
     return this.done("readonly", (files) => files.get(path) as IDBRequest<TextFile | undefined>);
   }
 
-  protected async put(path: string, file: TextFile): Promise<void> {
-    await this.done("readwrite", (files) => files.put(file, path));
+  async writeAll(written: ReadonlyMap<string, TextFile>): Promise<void> {
+    if (written.size === 0) return;
+    await this.done("readwrite", (files) => [...written].map(([path, file]) => files.put(file, path)).at(-1)!);
   }
 
   protected async paths(): Promise<readonly string[]> {

@@ -1,6 +1,7 @@
 /** The reader's copies of chapters in this browser. */
 import type { Fields } from "../../../work/fields";
 import { renewCopy, sideOf, type ChapterText, type CopyBase, type CopyPlace } from "../../../work/renew-copy";
+import type { TextFile } from "../../../work/text-store";
 import { fingerprintOf } from "../../../notebook/needs/fingerprint";
 import { basesPath, keepNotebook } from "./kept-notebooks";
 import { readersStore, readFields, siteList, siteText, writeFields } from "./site";
@@ -22,8 +23,8 @@ const inBrowser: CopyPlace = {
   copy: async (name) => (await (await readersStore()).read(copyOf(name)))?.text ?? null,
   base: async (name) => ((await readFields(basesPath))[`notebooks/${name}`] as CopyBase | undefined) ?? null,
   async write(name, copy, base) {
-    await (await readersStore()).write(copyOf(name), copy);
-    await writeBase(name, base);
+    const copies = new Map([[copyOf(name), { text: copy, at: new Date().toISOString() }]]);
+    await writeCopies(copies, { [`notebooks/${name}`]: base });
   },
   async keep(name) {
     const copy = await (await readersStore()).read(copyOf(name));
@@ -38,8 +39,13 @@ export const renew = (name: string): Promise<void> => renewCopy(name, inBrowser)
 export const noteBase = async (name: string): Promise<void> =>
   writeBase(name, sideOf(await chapter(name), fingerprintOf).marks);
 
-/** What the copies began as, when some came from another browser. @param isTheirs whether the chapter's copy did */
-export function mergeBases(own: Fields, other: Fields, isTheirs: (path: string) => boolean): Fields {
-  const mine = Object.entries(own).filter(([path]) => !isTheirs(path));
-  return Object.fromEntries([...mine, ...Object.entries(other).filter(([path]) => isTheirs(path))]);
+/**
+ * Writes copies of chapters and their merge bases in one transaction. With a wrong base, a later merge would take the
+ * course's changes for the reader's.
+ */
+export async function writeCopies(copies: ReadonlyMap<string, TextFile>, bases: Fields): Promise<void> {
+  const isWritten = ([path]: readonly [string, unknown]): boolean => copies.has(`.distlab/${path}`);
+  const others = Object.entries(await readFields(basesPath)).filter((base) => !isWritten(base));
+  const text = JSON.stringify(Object.fromEntries([...others, ...Object.entries(bases).filter(isWritten)]));
+  await (await readersStore()).writeAll(new Map([...copies, [basesPath, { text, at: new Date().toISOString() }]]));
 }

@@ -1,15 +1,17 @@
 /** The reader's work as one file: to keep it, to take it to another browser, or to the installed course. */
 import type { Fields } from "../../../work/fields";
-import { keepText, keptFrom } from "../../../work/kept";
+import { keepText, keptFrom, keptPlace } from "../../../work/kept";
 import { moveKeptAnswers } from "../../../work/kept-answers";
 import { mergeRecords } from "../../../work/merge-records";
 import { fieldsIn } from "../../../work/record";
 import { progressPath } from "../../../work/records";
 import type { Store } from "../../../work/store";
-import { MemoryStore } from "../../../work/text-store";
+import { MemoryStore, type TextFile } from "../../../work/text-store";
 import { readWork, type WorkFile } from "../../../work/work-file";
+import { allDrafts } from "../../state/drafts";
+import { readDraft } from "../../model/answer-draft";
 import { isKept } from "./browser-store";
-import { mergeBases } from "./chapters";
+import { writeCopies } from "./chapters";
 import { basesPath, keepNotebook } from "./kept-notebooks";
 import { askToKeep, readersStore, readFields, siteExercise, writeFields } from "./site";
 
@@ -18,13 +20,25 @@ const savedPath = ".distlab/saved-file.json";
 /** What changes when somebody only reads, or holds nothing that the reader has written. */
 const isNoWork = (path: string): boolean => [savedPath, progressPath, basesPath].includes(path);
 
+/** Answers that are still drafts, because of a conflict or a full disk, as earlier versions of their files. */
+export function unsavedAnswers(): readonly (readonly [path: string, file: TextFile])[] {
+  return allDrafts().flatMap(({ path, stored }, index) => {
+    const text = exerciseAt(path) === null ? undefined : readDraft(stored)?.text;
+    const at = new Date(Date.now() + index).toISOString();
+    return text === undefined ? [] : [[keptPlace(path, at), { text, at }] as const];
+  });
+}
+
 export async function saveWork(): Promise<Blob> {
   const store = await readersStore();
   const files = (await store.list("")).map(async (path) => {
     const { text, at } = (await store.read(path))!;
     return [path, { text, at }] as const;
   });
-  const work: WorkFile = { distlabWork: 1, files: Object.fromEntries(await Promise.all(files)) };
+  const work: WorkFile = {
+    distlabWork: 1,
+    files: Object.fromEntries([...(await Promise.all(files)), ...unsavedAnswers()]),
+  };
   return new Blob([JSON.stringify(work)], { type: "application/json" });
 }
 
@@ -58,12 +72,7 @@ export async function bringIn(text: string): Promise<BroughtIn> {
   void askToKeep().catch(() => undefined);
   const [store, wasSaved] = [await readersStore(), !(await isUnsaved())];
   const bases = fieldsIn((await from.read(basesPath))?.text) ?? {};
-  const taken = await store.inTurn(async () => {
-    const paths = await takeFiles(from, store, bases);
-    const isTheirs = (path: string): boolean => paths.has(path.replace(/^notebooks\//, ".distlab/notebooks/"));
-    await writeFields(basesPath, mergeBases(await readFields(basesPath), bases, isTheirs));
-    return paths;
-  });
+  const taken = await store.inTurn(() => takeFiles(from, store, bases));
   const { damaged } = await mergeRecords(from, store, taken);
   if (wasSaved) await noteSaved();
   return { count: [...taken].filter((path) => !path.startsWith(".distlab/kept/")).length, damaged };
@@ -75,6 +84,7 @@ const exerciseAt = (path: string): string | null => /^exercises\/(.+)\.ts$/.exec
 /** @param bases what the copies of chapters among the files began as  @returns the paths of what counts now */
 async function takeFiles(from: Store, store: Store, bases: Fields): Promise<ReadonlySet<string>> {
   const taken = new Set<string>();
+  const copies = new Map<string, TextFile>();
   for (const path of await from.list("")) {
     if (/^\.distlab\/[^/]+$/.test(path)) continue;
     const file = (await from.read(path))!;
@@ -95,9 +105,11 @@ async function takeFiles(from: Store, store: Store, bases: Fields): Promise<Read
       else await keepText(store, path, older.text, older.at);
     }
     if (!isNewer) continue;
-    await store.write(path, file.text, file.at);
+    if (path.startsWith(".distlab/notebooks/")) copies.set(path, { text: file.text, at: file.at });
+    else await store.write(path, file.text, file.at);
     taken.add(path);
   }
+  await writeCopies(copies, bases);
   return taken;
 }
 

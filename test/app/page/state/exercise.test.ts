@@ -7,6 +7,7 @@ import { seeds } from "./seeds";
 const server = vi.hoisted(() => ({
   /** Every text that the file has had; a text's position is its version. */
   texts: [""],
+  kept: [] as string[],
   /** Delays a request or a reply. */
   travel: (): Promise<unknown> => Promise.resolve(),
   /** The unsaved text in the browser. */
@@ -27,7 +28,7 @@ vi.mock("../../../../app/page/client/course", () => {
     saveExercise: (_id: string, text: string, base: string) =>
       served(() => (base === file().version ? { kind: "saved", file: write(text) } : { kind: "newer", file: file() })),
     resetExercise: () => served(() => write(`stub ${server.texts.length}`)),
-    keepText: () => served(() => []),
+    keepText: (_id: string, text: string) => served(() => (server.kept.push(text), server.kept)),
   };
 });
 vi.mock("../../../../app/page/state/own-key", () => ({ ownKey: (key: string) => key }));
@@ -106,4 +107,32 @@ test("unsaved text for an older file waits for the reader's choice, also after a
     await visit.close();
   }
   expect(server.texts).toEqual(["first", "newer"]);
+});
+
+test.each<[string, (exercise: OpenExercise) => Promise<unknown>, object | null]>([
+  ["an earlier version is restored", (exercise) => exercise.goBackTo("old"), null],
+  ["the saved file is chosen", (exercise) => exercise.resolve("theirs"), { text: "unsaved", base: "0" }],
+  ["the file is reset", (exercise) => exercise.reset(), null],
+])("text that is typed while %s becomes an earlier version", async (_name, replace, draft) => {
+  Object.assign(server, { texts: ["first", "newer"], kept: [], travel: () => Promise.resolve(), draft });
+  const exercise = new OpenExercise("05/x");
+  await exercise.open();
+  server.travel = () => new Promise((resolve) => setTimeout(resolve, 100));
+  void replace(exercise);
+  await vi.advanceTimersByTimeAsync(50);
+  exercise.edit("typed meanwhile");
+  await vi.advanceTimersByTimeAsync(5000);
+  expect(exercise.text.peek()).not.toBe("typed meanwhile");
+  expect(server.kept).toContain("typed meanwhile");
+});
+
+test("a first load that fails says why, and the next try brings the file and its draft", async () => {
+  const draft = { text: "unsaved", base: "0" };
+  Object.assign(server, { texts: ["first"], travel: () => Promise.reject(new Error("no connection")), draft });
+  const exercise = new OpenExercise("05/x");
+  await exercise.open();
+  expect(exercise.trouble.peek()).toContain("no connection");
+  server.travel = () => Promise.resolve();
+  await exercise.pull();
+  expect([exercise.text.peek(), exercise.trouble.peek()]).toEqual(["unsaved", null]);
 });

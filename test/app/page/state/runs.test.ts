@@ -87,3 +87,15 @@ test.each(moments)("an interrupt $wait ms after Run ends an endless cell (shared
   expect(shownBy(chapter, "other")).toEqual([outcome === "aborted" ? "0" : "Interrupted"]);
   await chapter.close();
 });
+
+test("the cells behind a queued cell that is deleted still get their imports", async () => {
+  beginAnew();
+  const kernel = new StubKernel(true, () => 100);
+  const [chapter, prepare] = [await openTab(kernel), vi.spyOn(kernel, "prepare")];
+  void chapter.runner.run(["base"]);
+  void chapter.runner.run(["a", "b"], { imports: "the imports", gone: [] });
+  chapter.deleteCell("a");
+  await settle();
+  expect(prepare).toHaveBeenCalledWith("the imports");
+  await chapter.close();
+});

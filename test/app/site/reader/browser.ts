@@ -8,8 +8,9 @@ export function publish(files: { readonly [name: string]: unknown }, version = "
   vi.stubGlobal("document", {
     baseURI: "http://site.test/",
     documentElement: { dataset: {} },
-    querySelector: () => ({ content: "list.json" }),
+    querySelector: () => ({ content: "list.json", dataset: {} }),
   });
+  vi.stubGlobal("localStorage", {});
   vi.stubGlobal("fetch", async (url: URL) => {
     const name = url.pathname.replace(/^\/(?:parts\/)?/, "").replace(version, "");
     const content = name === "list.json" ? list : files[name];

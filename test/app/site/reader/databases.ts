@@ -44,11 +44,14 @@ function databases(files = new Map<string, unknown>(), isFull = () => false) {
 
 /** Locks that all tabs share. */
 function locks() {
-  let last: Promise<unknown> = Promise.resolve();
+  const last = new Map<string, Promise<unknown>>();
   return {
-    request: (_name: string, work: () => Promise<unknown>) => {
-      const done = last.then(work);
-      last = done.catch(() => undefined);
+    request: (name: string, work: () => Promise<unknown>) => {
+      const done = (last.get(name) ?? Promise.resolve()).then(work);
+      last.set(
+        name,
+        done.catch(() => undefined),
+      );
       return done;
     },
   };

@@ -80,3 +80,21 @@ test("after an update adds a check to it, a passed exercise is passed no more", 
   await after.store.write(".distlab/exercises.json", JSON.stringify({ [id]: record }));
   expect(await after.exerciseState(id)).toMatchObject({ passed: false, best: 1, maxScore: 2 });
 });
+
+test("wherever loading a file is cut short, loading it again gives each chapter its merge base", async () => {
+  const home = await newReader();
+  const bases = { "notebooks/05-two-generals.ipynb": { file: "old", cells: {} } };
+  await home.store.write(".distlab/notebooks/05-two-generals.ipynb", "{}");
+  await home.store.write(".distlab/chapter-bases.json", JSON.stringify(bases));
+  await home.store.write(path, "mine");
+  const saved = await (await home.saveWork()).text();
+  for (const writes of [0, 1, 2]) {
+    const { store, bringIn } = await newReader();
+    const write = store.writeAll.bind(store);
+    let count = 0;
+    store.writeAll = (files) => (count++ === writes ? Promise.reject(new Error("the tab is closed")) : write(files));
+    await expect(bringIn(saved)).rejects.toThrow();
+    await bringIn(saved);
+    expect(JSON.parse((await store.read(".distlab/chapter-bases.json"))!.text)).toEqual(bases);
+  }
+});

@@ -1,0 +1,19 @@
+/** The format in which the browser stores an answer's unsaved text. */
+import { isObject } from "../../notebook/json";
+
+/** Unsaved text, and the version of the file that it is a change of. */
+export interface Draft {
+  readonly text: string;
+  readonly base: string;
+}
+
+export function readDraft(text: string | null): Draft | null {
+  try {
+    const value: unknown = JSON.parse(text ?? "null");
+    if (!isObject(value)) return null;
+    const { text: written, base } = value;
+    return typeof written === "string" && typeof base === "string" ? { text: written, base } : null;
+  } catch {
+    return null;
+  }
+}

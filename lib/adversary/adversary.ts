@@ -3,10 +3,10 @@
  * Each seed switches on only some kinds of fault, because different mistakes show under different faults, and all at
  * once would let nothing happen (swarm testing: Groce and others 2012).
  */
-import type { Adversary } from "../sim";
+import type { Adversary, LiveRun } from "../sim";
 import { Attacks } from "./attacks";
 import { degradeLinks, driftClocks } from "./network";
-import { checkOptions, limitsOf } from "./options";
+import { checkOptions, limitsOf, ownCard } from "./options";
 import type { AdversaryOptions } from "./options";
 import { chainOutages, churn } from "./outages";
 import { attackAfterSteps, attackWithinSteps } from "./reactions";
@@ -22,7 +22,7 @@ import { attackAfterSteps, attackWithinSteps } from "./reactions";
  */
 export function adversary(options: AdversaryOptions = {}): Adversary {
   checkOptions(options);
-  return (run) => {
+  const attack = (run: LiveRun): void => {
     const attacks = new Attacks(run, limitsOf(options, run));
     if (attacks.isCalm) return;
     const { random, limits } = attacks;
@@ -39,4 +39,7 @@ export function adversary(options: AdversaryOptions = {}): Adversary {
     const restarting = clients.filter((client) => victims.includes(client));
     if (random.chance(0.3)) churn(attacks, restarting, 1 / 2);
   };
+  const keepsOrder = (protocols: LiveRun["protocols"]): boolean =>
+    (options.card?.links?.reordering ?? ownCard(options, protocols)?.links.reordering) === false;
+  return Object.assign(attack, { keepsOrder });
 }

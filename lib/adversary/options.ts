@@ -48,6 +48,14 @@ const knownOptions = optionNames<AdversaryOptions>({
 
 /** @throws OptionError */
 export function checkOptions(options: AdversaryOptions): void {
+  if (typeof (options as Partial<LiveRun>).inject === "function") {
+    throw new OptionError(
+      "faults",
+      options,
+      "",
+      "faults is the function adversary itself; call it: faults: adversary()",
+    );
+  }
   refuseUnknown("", options, knownOptions);
   const { untilMs = 1, card = {}, servers, spared = [], stopsMax = 0, driftPpm = 0 } = options;
   checkPositive("untilMs", untilMs);
@@ -89,12 +97,22 @@ export function limitsOf(options: AdversaryOptions, run: LiveRun): Limits {
   checkNodes("servers", servers, nodes);
   checkNodes("spared", spared, run.nodes);
   if (untilMs > run.untilMs) throw new OptionError("untilMs", untilMs, `at most the run's untilMs, ${run.untilMs}`);
-  const own = [...servers, ...nodes].map((node) => run.protocols[node]!.contract).find(Boolean);
+  const own = ownCard(options, run.protocols);
   const failures = card?.failures ?? own?.failures ?? "recovery";
   const neverFail = [...spared, ...(card?.spared ?? own?.spared ?? [])];
   const allows = (what: keyof Contract["links"]): boolean => card?.links?.[what] ?? own?.links[what] ?? true;
   const mayStop = failures === "stop" || failures === "Byzantine";
   const { stopsMax = Math.floor((servers.length - 1) / (failures === "stop" ? 2 : 3)) } = options;
+  if (mayStop && stopsMax === 0 && options.stopsMax === undefined) {
+    run.remark?.(
+      `No node crashed: with failures "${failures}" and so few servers (${servers.length}), stopsMax is 0 by default. Write adversary({ stopsMax: 1 }).`,
+    );
+  }
+  // No error, because the card may come from a larger system.
+  for (const node of card?.spared ?? []) {
+    if (!run.nodes.includes(node))
+      run.remark?.(`card.spared names ${node}, but the nodes are ${run.nodes.join(", ")}.`);
+  }
   return {
     untilMs,
     spanMs: untilMs - run.nowMs,
@@ -109,6 +127,11 @@ export function limitsOf(options: AdversaryOptions, run: LiveRun): Limits {
     stopsMax: mayStop ? stopsMax : 0,
     driftPpm,
   };
+}
+
+/** The contract card of the servers, or else of any node. */
+export function ownCard({ servers = [] }: AdversaryOptions, protocols: LiveRun["protocols"]): Contract | undefined {
+  return [...servers, ...Object.keys(protocols)].map((node) => protocols[node]?.contract).find(Boolean);
 }
 
 function checkNodes(option: string, named: readonly NodeId[], nodes: readonly NodeId[]): void {

@@ -61,7 +61,7 @@ const pointsMax = 500;
  * Crashes and restarts a node after each of its calls, messages and saves, one crash per run. A call counts as made when its
  * reply arrives.
  * @throws OptionError where an option is not allowed
- * @throws RangeError where the node has more than 500 such points
+ * @throws RangeError where the node has no such point, or more than 500
  * @example
  * const db = rowStore({ count: 0 }).at("db");
  * function* addOne() {
@@ -87,6 +87,10 @@ export function crashEverywhere<System extends Nodes, Value extends Data>(
   const calm: Run = simulate(setting);
   const { expected = resultOf(calm) } = options;
   const points = crashPoints(calm, node);
+  if (points.length === 0)
+    throw new RangeError(
+      `${node} neither sends nor saves within ${untilMs} ms, so there is no crash to try: name another node, or raise untilMs`,
+    );
   if (points.length > pointsMax)
     throw new RangeError(
       `${node} can crash at ${points.length} points; the limit is ${pointsMax}: give it less work, or lower untilMs`,
@@ -94,9 +98,21 @@ export function crashEverywhere<System extends Nodes, Value extends Data>(
   const runs = points.map(({ after, event, effects }): CrashRun<Value> => {
     const run: Run = simulate({ ...setting, faults: [crash(node, { event, effects, restartAfterMs })] });
     const value = resultOf(run);
-    return { after, value, run, isRight: typeof expected === "function" ? expected(value) : sameData(value, expected) };
+    return {
+      after,
+      value,
+      run,
+      isRight: typeof expected === "function" ? isAccepted(expected(value)) : sameData(value, expected),
+    };
   });
   return crashesOf(runs) as Crashes<Value, System>;
+}
+
+/** As with a property, a sentence says what is wrong. */
+function isAccepted(result: unknown): boolean {
+  if (result instanceof Promise)
+    throw new RangeError("expected returned a promise; it must return true or false at once");
+  return typeof result !== "string" && Boolean(result);
 }
 
 function crashesOf<Value extends Data>(runs: readonly CrashRun<Value>[]): Crashes<Value> {

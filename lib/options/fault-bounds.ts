@@ -28,8 +28,16 @@ const knownOptions = optionNames<FaultBounds>({
 });
 const ofMessages: readonly string[] = ["drops", "duplicates"];
 
+/** A function, a Map or `true` has no fields, and would silently stand for no faults. An empty list does mean that. */
+const isRecord = (value: unknown): boolean =>
+  Array.isArray(value) ? value.length === 0 : Object.prototype.toString.call(value) === "[object Object]";
+
 /** @throws OptionError that names the bound, its value and what is allowed */
 export function checkFaultBounds(faults: FaultBounds, nodes: readonly NodeId[]): void {
+  if (faults && !isRecord(faults)) {
+    const others = "Only simulate and checkSeeds take an adversary or a list of faults";
+    throw new OptionError("faults", faults, `how many faults there may be: { crashes: 1 }. ${others}`);
+  }
   refuseUnknown("faults", faults, knownOptions);
   for (const [fault, bound] of Object.entries(faults) as [string, Bound | undefined][]) {
     if (bound === undefined) continue;
@@ -38,6 +46,8 @@ export function checkFaultBounds(faults: FaultBounds, nodes: readonly NodeId[]):
       continue;
     }
     if (ofMessages.includes(fault)) throw new OptionError(`faults.${fault}`, bound, "a number");
+    if (bound && !isRecord(bound))
+      throw new OptionError(`faults.${fault}`, bound, "a number, or one for each node: { A: 1 }");
     for (const [node, most] of Object.entries(bound)) {
       if (!nodes.includes(node)) {
         throw new RangeError(`faults.${fault} names the node ${node}; the nodes are ${nodes.join(", ")}`);

@@ -58,7 +58,7 @@ function trySeeds(
     for (const name of run.neverHeld) neverHeld.set(name, (neverHeld.get(name) ?? 0) + 1);
     for (const name of run.notJudged) notJudged.add(name);
     let check: "none" | "silent" | "answered" = options.check ? "answered" : "none";
-    const wrong = whatIsWrong(run, options, () => (check = "silent"));
+    const wrong = failedCheck(run, options, seed) ?? whatIsWrong(run, options, () => (check = "silent"));
     remarks.add(seed, run, check);
     if (wrong) failing.push({ seed, ...wrong });
     line.show({ done, total: seeds.length, failed: failing.length }, events);
@@ -67,6 +67,18 @@ function trySeeds(
   line.clear();
   const never = [...neverHeld].filter(([, times]) => times === done).map(([name]) => name);
   return { total: done, failing, neverHeld: never, notJudged: [...notJudged], remarks: remarks.all, events };
+}
+
+const withoutCard = (options: CheckSeedsOptions): CheckSeedsOptions => ({
+  ...options,
+  properties: options.properties ?? [],
+});
+
+/** The caller's own `check` comes first. Where the card's safety ended a run, `check` gets the run played to its end. */
+function failedCheck(run: Run, options: CheckSeedsOptions, seed: number): Omit<FailingSeed, "seed"> | undefined {
+  if (!run.violation || !options.check || options.properties) return undefined;
+  const wrong = whatIsWrong(simulate({ ...simulationOf(withoutCard(options), seed), trace: true }), options);
+  return wrong?.property === wholeRun ? wrong : undefined;
 }
 
 function whatIsWrong(
@@ -93,7 +105,7 @@ function smallestOf(options: CheckSeedsOptions, failing: readonly FailingSeed[],
   if (!first) return { replay: "// There is nothing to replay: all seeds passed." };
   const asItWas = { replay: `simulate({ ...run(${first.seed}), seed: ${first.seed}, properties });` };
   if (options.shrink === false || first.property === timePasses) return asItWas;
-  if (first.property === wholeRun) return withFewestFaults(options, first);
+  if (first.property === wholeRun) return withFewestFaults(withoutCard(options), first);
   const alike = failing.filter(({ property }) => property === first.property).slice(0, shrinkSeedsMax);
   const simulations = alike.map(({ seed }) => simulationOf(options, seed));
   const smallest = shrinkSmallest(simulations, options.time, movesMax);

@@ -1,8 +1,9 @@
 /** What `checkSeeds` may be told. */
+import { cardProperties } from "../options/card-properties";
 import { checkProperties } from "../options/common";
 import type { ProtocolOrProtocols, StatesOf } from "../model/node-states";
 import { OptionError, optionNames } from "../options/errors";
-import type { AnyProtocol, Data, NodeId, Property, World } from "../protocol";
+import type { AnyProtocol, Data, NodeId, Property } from "../protocol";
 import type { Run, SimulateOptions } from "../sim";
 import { checkOptions } from "../sim/validate";
 import { timingOf } from "./timing";
@@ -14,7 +15,7 @@ export interface CheckSeedsOptions<Given = ProtocolOrProtocols> {
   readonly seeds?: number | readonly number[];
   /** The simulation for a seed: `() => ({ protocol, faults: adversary() })`. */
   readonly run: (seed: number) => SimulateOptions<Data, Data, Data, Given>;
-  /** Looked at after every event, with those of `run`. Default: the safety of the protocol's contract card. */
+  /** Looked at after every event, with those of `run`. Default: the safety of the contract card, also beside a `check`. */
   readonly properties?: readonly Property[];
   /** A claim about a whole run, looked at when it has ended: true, or a sentence that says what is wrong. */
   readonly check?: (run: Run<Data, Data, StatesOf<Given>>) => true | string;
@@ -82,35 +83,14 @@ function propertiesOf(options: CheckSeedsOptions, given: SimulateOptions): reado
     checkProperties(options.properties);
     return options.properties;
   }
-  return options.check || given.properties ? [] : safetyOf(given);
+  if (given.properties) return [];
+  // A `check` says itself what has to happen in its runs, so the card adds only its invariants.
+  return safetyOf(given).filter(({ kind }) => !options.check || kind === "always");
 }
 
 /** What the protocols' contract cards promise. Where one protocol runs in several groups, each group promises it for itself. */
 export function safetyOf(options: SimulateOptions): readonly Property[] {
-  const all = contractsOf(options);
-  const groups = all.filter(({ members = [] }) => members.length > 0);
-  return all.flatMap(({ name, members = [], contract }) => {
-    const isApart = (other: AnyProtocol): boolean =>
-      other.name === name && !other.members!.some((node) => members.includes(node));
-    const safety = contract?.safety ?? [];
-    return members.length > 0 && groups.some(isApart) ? safety.map((property) => among(members, property)) : safety;
-  });
-}
-
-function among(members: readonly NodeId[], property: Property): Property {
-  const seenBy = (world: World): World => ({
-    nodes: world.nodes.filter((node) => members.includes(node)),
-    state: (node) => world.state(node),
-    saved: (node) => world.saved(node),
-    get messages() {
-      return world.messages.filter(({ from, to }) => members.includes(from) || members.includes(to));
-    },
-    get history() {
-      return world.history;
-    },
-  });
-  const holds: Property["holds"] = (world) => property.holds(seenBy(world));
-  return { ...property, name: `${property.name} (${members.join(", ")})`, holds };
+  return cardProperties(contractsOf(options), ({ safety = [] }) => safety);
 }
 
 function contractsOf({ protocol }: SimulateOptions): readonly AnyProtocol[] {
@@ -138,7 +118,7 @@ export function participantsOf(
     seed,
     properties,
     isOrdered: (from: NodeId, to: NodeId) => network.links?.[`${from}->${to}`]?.ordered ?? network.ordered ?? false,
-    ...(time === "as simulated" ? { timing: timingOf({ ...options, faults }, nodes) } : {}),
+    ...(time === "as simulated" ? { timing: timingOf({ ...options, network, faults }, nodes) } : {}),
   };
 }
 

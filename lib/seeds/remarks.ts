@@ -6,6 +6,7 @@ import { remarksOnRun } from "../sim/remarks";
 export { remarksOfBoth } from "../options/remarks";
 
 const silentCheck = "No call of check returned anything. Return true, or a sentence that says what is wrong.";
+const noInvariant = "No seed could fail, because only a property made with always(…), or a check, can fail a run.";
 const sameSeed =
   "Several seeds gave the same run, because run sets a fixed seed. Leave it out, or pass on its argument.";
 
@@ -20,9 +21,11 @@ export class SeedsRemarks {
   add(asked: number, run: Run, check: "none" | "silent" | "answered"): void {
     // What a protocol does in vain shows in its first runs; what never happens takes all of them.
     if (++this.runs > runsLookedAt && !this.found!.some(isOfAbsence)) return;
-    const hasProperties = (run.options.properties ?? []).length > 0;
+    const { properties = [] } = run.options;
     const remarks = run.remarks.filter((remark) => remark !== run.timeStopped);
-    if (!hasProperties) remarks.push(...(check === "none" ? [noProperty] : remarksOnRun(run, true)));
+    if (properties.length === 0) remarks.push(...(check === "none" ? [noProperty] : remarksOnRun(run, true)));
+    else if (check === "none" && !run.failure && properties.every(({ kind }) => kind !== "always"))
+      remarks.push(noInvariant);
     if (check === "silent") remarks.push(silentCheck);
     if (this.last && this.last.asked !== asked && isRepeated(this.last.run, run)) remarks.push(sameSeed);
     this.last = { asked, run };

@@ -2,6 +2,7 @@
 import { remarkLine } from "../options/remarks";
 import { faultText } from "../sim";
 import type { Fault, Run } from "../sim";
+import type { Broken } from "../sim/properties";
 import { notJudgedText } from "../sim/run-text";
 import type { ScheduledRun } from "./shrunk-run";
 
@@ -76,9 +77,21 @@ export class SeedsReport implements SeedsFound {
     this.replay = found.replay;
   }
 
-  /** Whether no seed failed. */
+  /** Whether no seed failed. `outcome` also takes account of the properties that these runs left open. */
   get holds(): boolean {
     return this.failing.length === 0;
+  }
+
+  /** As in the verdicts of `explore`. Unknown: no seed failed, but a `sometimes` never held or a property was not judged. */
+  get outcome(): "held" | "violated" | "unknown" {
+    if (!this.holds) return "violated";
+    return this.neverHeld.length + this.notJudged.length > 0 ? "unknown" : "held";
+  }
+
+  /** The first failure, in the form that a simulation gives it. */
+  get violation(): Broken | undefined {
+    const [first] = this.failing;
+    return first && { property: first.property, what: first.sentence };
   }
 
   toString(): string {

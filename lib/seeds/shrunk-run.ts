@@ -1,5 +1,6 @@
 /** The smallest failing run: drawn by `spaceTime` and `player` like any other, told in words, and played again. */
 import type { AnyProtocol, NodeId } from "../protocol";
+import type { Broken } from "../sim/properties";
 import type { Traced } from "../trace/replay";
 import type { Trace } from "../trace/trace";
 import { whyNot } from "./refusal";
@@ -49,6 +50,11 @@ export class ScheduledRun implements Traced {
     this.size = eventCount(this.trace);
     this.lines = told.map(({ line }) => line);
     this.headlines = told.map(({ event }) => event);
+  }
+
+  /** What failed, in the form that a simulation gives it. */
+  get violation(): Broken | undefined {
+    return this.property === undefined ? undefined : { property: this.property, what: this.sentence };
   }
 
   /** Who takes part, for whoever takes the run further. */

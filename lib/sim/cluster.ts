@@ -130,6 +130,7 @@ export class Cluster<Node extends SimulatedNode> {
     } catch (error) {
       // What else is thrown is a fault of the simulator's own.
       if (!(error instanceof HandlerError)) throw error;
+      if (recording.on && (recorder.readClock || recorder.choices.length > 0)) this.recordReads(node, place);
       return scheduler.fail(error);
     }
     if (recording.on && (recorder.readClock || recorder.choices.length > 0)) this.recordReads(node, place);

@@ -8,7 +8,11 @@ import type { CrashInStepFault, Fault, MessageFault, RestartFault } from "./faul
 import type { StepCrash } from "./scheduler";
 
 /** Decides a run's faults while it goes on. It is called once for each run, before any node starts. */
-export type Adversary = (run: LiveRun) => void;
+export interface Adversary {
+  (run: LiveRun): void;
+  /** Whether it may not reorder these protocols' messages. Links are then ordered, unless `network` says otherwise. */
+  readonly keepsOrder?: (protocols: LiveRun["protocols"]) => boolean;
+}
 
 /** One call of a node's handler. */
 export interface LiveStep {
@@ -42,6 +46,8 @@ export interface LiveRun {
   inject<Of extends TimedFault>(fault: Of): Of;
   /** Ends, at `soonMs`, a crash, partition, cut or hold that was injected without an end. @throws OptionError */
   end(fault: TimedFault): void;
+  /** Adds a sentence to the run's `remarks`. */
+  remark?(text: string): void;
   /** Calls `ring` at that time. An alarm is no event of the run. @throws OptionError */
   at(atMs: Millis, ring: () => void): void;
   /** Calls `listener` after each step. */

@@ -11,5 +11,15 @@ export function remarksOnRun(run: Run, isChecked: boolean): readonly string[] {
     ...remarksOnProtocols(Object.values(protocols), isChecked),
     ...remarksOnProperties(options.properties ?? []),
     ...(isChecked && isIdle ? [nothingHappens] : []),
+    ...(isChecked && !isIdle && !violation && !failure && timeStopped === undefined ? remarksOnEnding(run) : []),
   ];
 }
+
+function remarksOnEnding({ why, endedAtMs, options: { faults = [] } }: Run): readonly string[] {
+  if (why === "events") return ["The limit maxEvents ended a run early, so later events were not checked."];
+  const isTooShort = faults.length > 0 && faults.every((fault) => "atMs" in fault && fault.atMs > endedAtMs);
+  return isTooShort ? ["No fault began before the run ended. Let it run longer, or schedule the faults earlier."] : [];
+}
+
+export const noFaultInjected =
+  "No fault was injected by the function given as faults. What such a function returns is ignored.";

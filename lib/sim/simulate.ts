@@ -11,7 +11,7 @@ import { SimulationFailure } from "./run";
 import type { ScaleFault } from "./faults";
 import type { PlannedOptions, SimulateOptions } from "./options";
 import type { Counts } from "./recording";
-import { remarksOnRun } from "./remarks";
+import { noFaultInjected, remarksOnRun } from "./remarks";
 import { describeRun } from "./run-text";
 import { checkOptions } from "./validate";
 import type { Run } from "./run";
@@ -39,7 +39,8 @@ export function simulate<
   const unmetGuards = watchGuards(Object.values(checked.protocols));
   const why = watchingMachine(() => engine.run());
   const isPlanned = given.faults === undefined || given.faults === checked.faults;
-  const planned = (isPlanned ? given : { ...given, faults: engine.faults.all }) as PlannedOptions;
+  const network = checked.network.ordered ? { network: checked.network } : {};
+  const planned = (isPlanned ? given : { ...given, ...network, faults: engine.faults.all }) as PlannedOptions;
   const run = new FinishedRun(planned, engine, why, unmetGuards());
   if (run.failure && checked.onFailure === "throw") throw run.failure;
   return run as unknown as Run<Data, Saved, StatesOf<Given, State>>;
@@ -92,6 +93,9 @@ class FinishedRun implements Run {
     const { cluster, timeStopped } = engine;
     if (timeStopped !== undefined) this.timeStopped = timeStopped;
     const isCutShort = this.violation !== undefined || this.failure !== undefined;
+    const { adversary, properties } = engine.options;
+    if (adversary && properties.length > 0 && options.faults?.length === 0 && !isCutShort)
+      cluster.remarks.add(noFaultInjected);
     this.#noticed = [...cluster.remarks, ...cluster.sharedParts.remarks, ...(isCutShort ? [] : unmetGuards)];
   }
 

@@ -15,7 +15,7 @@ import {
   OptionError,
 } from "../options/errors";
 import { defaultUntilMs } from "./options";
-import type { CheckedOptions, SimulateOptions } from "./options";
+import type { CheckedOptions, NetworkOptions, SimulateOptions } from "./options";
 import { checkFaultBounds } from "../options/fault-bounds";
 import { drawnFaults } from "./drawn-faults";
 import type { Scope } from "./drawn-faults";
@@ -75,7 +75,7 @@ export function checkOptions(options: SimulateOptions): CheckedOptions {
     seed,
     untilMs,
     until,
-    network,
+    network: adversary?.keepsOrder?.(protocols) ? orderedByDefault(network) : network,
     faults: schedule,
     adversary,
     properties,
@@ -83,6 +83,11 @@ export function checkOptions(options: SimulateOptions): CheckedOptions {
     maxEvents,
     onFailure,
   };
+}
+
+function orderedByDefault(network: NetworkOptions): NetworkOptions {
+  const reorders = [network, ...Object.values(network.links ?? {})].some(({ reordering = 0 }) => reordering > 0);
+  return reorders ? network : { ...network, ordered: network.ordered ?? true };
 }
 
 /** The faults with their moments, which the seed draws where only bounds are given. */

@@ -103,6 +103,10 @@ export class WatchedRun implements LiveRun, StepWatcher {
     this.faults.endAt(fault, justAfter(Math.max(this.nowMs, fault.atMs)));
   }
 
+  remark(text: string): void {
+    this.cluster.remarks.add(text);
+  }
+
   at(atMs: Millis, ring: () => void): void {
     checkTime("at(atMs)", atMs);
     if (atMs < this.nowMs) throw new OptionError("at(atMs)", atMs, `run.nowMs, which is ${this.nowMs}, or later`);

@@ -108,7 +108,13 @@ export function seeds({ seeds: count = 200, simulate, wrongAtMs, ...check }: See
       const { check: claim, ...given } = simulate(answer);
       const told = claim && ((run: Run) => verdictOf(() => claim(run)));
       const searched = told && ((run: Run) => unread(() => told(run)));
-      const options = { ...given, ...(searched ? { check: searched } : {}), seeds: list, onProgress: () => undefined };
+      // An exercise with a `check` takes points only for the properties that it names.
+      const options = {
+        ...given,
+        ...(searched ? { check: searched, properties: given.properties ?? [] } : {}),
+        seeds: list,
+        onProgress: () => undefined,
+      };
       const brief = isBrief ? { shrink: false, failuresMax: 1 } : {};
       return seedsOutcome(checkSeedsWithin({ ...options, ...brief }, shrinkMovesMax), told, wrongAtMs);
     },

@@ -152,7 +152,9 @@ function act(state: TellerState, step: TransferStep, out: TellerOut, config: Tel
       return answer(state, step.done, out, config);
     case "begin again":
       beginTransfer(state, config);
-      return proceed(state, out, config);
+      if (config.patienceMs[0] < config.patienceMs[1]) return proceed(state, out, config);
+      // Without any jitter, two tellers could abort each other for ever.
+      return out.setTimer("patience", [0, config.patienceMs[1] + config.timeoutMs]);
   }
 }
 

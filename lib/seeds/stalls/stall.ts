@@ -21,7 +21,7 @@ const names = optionNames<StallOptions>({ afterMs: true, withinMs: true, until: 
 
 /** @throws OptionError */
 export function checkStall(stall: StallOptions): void {
-  refuseUnknown("stall.", stall, names);
+  refuseUnknown("stall", stall, names);
   checkTime("stall.afterMs", stall.afterMs);
   checkTime("stall.withinMs", stall.withinMs);
   if (stall.until !== undefined && typeof stall.until !== "function") {

@@ -3,6 +3,7 @@
  * off, to see which property dies first, and how.
  */
 import { optionNames, refuseUnknown } from "../../options/errors";
+import { remarkLine } from "../../options/remarks";
 import type { AnyProtocol, Contract, NodeId } from "../../protocol";
 import { explore } from "./explore";
 import type { Exploration } from "./exploration";
@@ -210,7 +211,7 @@ class PrintedContract extends Printed implements ContractReport {
       `${text[0]!.toUpperCase()}${text.slice(1)}`,
       `  ${fateOf(exploration)}`,
     ]);
-    return [...own, ...others].join("\n");
+    return [...own, ...others, ...this.own.remarks.map(remarkLine)].join("\n");
   }
 }
 

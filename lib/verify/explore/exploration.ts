@@ -72,6 +72,8 @@ export interface Exploration {
   readonly verdicts: readonly Verdict[];
   /** The first run that violates a property; breadth first it is a shortest one. */
   readonly counterexample?: Counterexample;
+  /** What failed first, in the form that a simulation gives it. */
+  readonly violation?: { readonly property: string; readonly what: string } | undefined;
   /** A handler's failure, with `onFailure: "report"`. */
   readonly failure?: ExplorationFailure;
   /** Distinct states; with symmetry, distinct but for an exchange of names. */
@@ -120,6 +122,11 @@ function shownRun({ counterexample, verdicts }: Partial<Exploration>): Counterex
 }
 
 class PrintedExploration extends Printed {
+  get violation(): Exploration["violation"] {
+    const run = shownRun(this as Partial<Exploration>);
+    return run && { property: run.property, what: run.sentence };
+  }
+
   get replay(): string {
     const { holds } = this as Partial<Exploration>;
     const run = shownRun(this as Partial<Exploration>);

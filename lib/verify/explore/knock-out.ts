@@ -8,6 +8,7 @@ import { everGiven, namesGuard } from "./guards";
 import { howFar, Printed } from "./exploration";
 import { counted } from "./limits";
 import { refuseUnknown } from "../../options/errors";
+import { remarkLine } from "../../options/remarks";
 import type { ExploreOptions } from "./options";
 import { protocolOptions } from "./options";
 
@@ -70,8 +71,15 @@ class PrintedKnockOut extends Printed implements KnockOutReport {
       const outcome = isMet(guard, this.intact) ? disaster(exploration) : "no handler reaches it within these bounds.";
       return `Without "${guard}": ${outcome}`;
     });
-    return [this.intact.subject, ...lines].join("\n");
+    return [this.intact.subject, ...caveats(this.intact), ...lines].join("\n");
   }
+}
+
+/** A failure without a guard says little unless the protocol passes with it. */
+function caveats(intact: Exploration): readonly string[] {
+  const remarks = intact.remarks.map(remarkLine);
+  if (intact.violation) return [`✗ With all guards in place: ${disaster(intact)}`, ...remarks];
+  return intact.complete ? remarks : [`? With all guards in place: ${disaster(intact)}`, ...remarks];
 }
 
 function disaster(exploration: Exploration): string {

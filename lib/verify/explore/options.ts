@@ -3,6 +3,7 @@
  * option's type and default, and its body refuses what is not allowed, before anything runs.
  */
 import type { Script } from "../../model/clients";
+import { cardProperties } from "../../options/card-properties";
 import { checkClients, checkProperties } from "../../options/common";
 import { ownField } from "../../model/data";
 import { checkBound, checkFaultBounds } from "../../options/fault-bounds";
@@ -197,9 +198,8 @@ const forProtocol = {
   knockedOut: option.readBy((given: readonly string[] = []): ReadonlySet<string> => guardNames("knockedOut", given)),
   /** Default: the safety and the liveness of the protocol's contract card. */
   properties: option.readBy((given: readonly Property[] | undefined, earlier: Earlier): readonly Property[] => {
-    const cards = protocolsOf(earlier).flatMap((protocol) => protocol.contract ?? []);
     if (given !== undefined) return checkKinds(given);
-    return checkKinds([...new Set(cards.flatMap((card) => [...card.safety, ...card.liveness]))]);
+    return checkKinds([...new Set(cardProperties(protocolsOf(earlier), (card) => [...card.safety, ...card.liveness]))]);
   }, seesNull),
   within: option.readBy((given?: (world: World) => boolean): typeof given => checkWithin(given || undefined)),
 };

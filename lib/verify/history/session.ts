@@ -39,7 +39,8 @@ export interface SessionOptions extends HistoryOptions {
  *
  * A value is older than another of the same key where its write had returned before the other's was called, or where
  * it was there at the beginning. Of two writes at the same time neither is older: there the store has the benefit of
- * the doubt, and so it has where one value was written more than once.
+ * the doubt, and so it has where one value was written more than once. The age of a value that nobody wrote is
+ * unknown, and so is the verdict, unless another read violates the guarantee.
  *
  * Source: Terry and others, "Session guarantees for weakly consistent replicated data", PDIS 1994; judged here by what
  * clients see, because replicas cannot be looked into.
@@ -60,12 +61,18 @@ export function checkSession(
   const reads = accesses.filter(({ isWrite }) => !isWrite).toSorted((a, b) => returnOf(a) - returnOf(b));
   let found: Broken | undefined;
   for (const read of reads) found ??= brokenBy(store, guarantee, read);
+  const unexplained = reads.find((read) => store.sources(read).length === 0)?.operation;
   return verdictOf({
     checked: guarantee,
     noun: true,
     ...(found
       ? { verdict: "violation", ...explained(found, unit) }
-      : { verdict: guarantee, why: "no client saw a violation" }),
+      : unexplained
+        ? {
+            verdict: "unknown",
+            why: `${unexplained.client} ${describedAccess(unexplained)}, which is neither the initial value nor that of an earlier write`,
+          }
+        : { verdict: guarantee, why: "no client saw a violation" }),
     history,
     describe: (index) => describedAccess(history[index]!),
     operations: accesses.length,

@@ -5,6 +5,7 @@ import { createHash } from "node:crypto";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { performance } from "node:perf_hooks";
+import pLimit from "p-limit";
 import { exerciseFiles, exerciseIds } from "../../lib/grade/loader";
 import { textOf } from "../../lib/grade/modules";
 import type { ExerciseResult, SandboxLevel, SubmissionResult } from "../../lib/grade/result";
@@ -54,6 +55,8 @@ export interface BatchOptions extends Pick<Course, "isLearner" | "exerciseOf"> {
   /** Where the known wrong answers are: a path without its ending `.md`, or a folder. Default: the course's own. */
   readonly mutantsOf?: (id: string) => string;
   readonly onProgress?: (done: number, total: number, result: SubmissionResult) => void;
+  /** Gets the final scores early, if known mistakes have yet to be judged for the summary. That can take minutes. */
+  readonly onScores?: (batch: Batch) => Promise<void>;
   readonly signal?: AbortSignal;
 }
 
@@ -127,13 +130,12 @@ export async function gradeBatch(options: BatchOptions): Promise<Batch> {
     const work: Work = { options, sandbox, scratch, judges, judged: new Map(), fileOf, turns: new Turns() };
     await mkdir(join(options.out, "results"), { recursive: true });
     const results = await gradeAll(submissions, work);
-    const resemblance = await resemblances(results, work);
     const finished = new Set(results.map(({ learner }) => learner));
     const left = submissions.flatMap(({ learner }) => (finished.has(learner) ? [] : [learner]));
-    return {
+    const scored: Batch = {
       sandbox,
       results,
-      resemblance,
+      resemblance: new Map(),
       remarks: left.length === 0 ? remarks : [interruption(left), ...remarks],
       missing: left.length,
       ungraded: left,
@@ -142,6 +144,13 @@ export async function gradeBatch(options: BatchOptions): Promise<Batch> {
       stubOf: (id) => textOf(exerciseFiles(options.root, id).stub) ?? "",
       milliseconds: Math.round(performance.now() - begin),
     };
+    const failed = partlyFailed(results, work);
+    if (failed.length > 0) await options.onScores?.(scored);
+    const known = await pLimit(Math.max(1, options.jobs)).map(
+      failed,
+      async ([id, judge]) => [id, await mistakes(id, judge, work)] as const,
+    );
+    return { ...scored, resemblance: new Map(known), milliseconds: Math.round(performance.now() - begin) };
   } finally {
     await rm(scratch, { recursive: true, force: true, maxRetries: 5 });
   }
@@ -212,7 +221,7 @@ async function gradedOnce(submission: Submission, work: Work): Promise<Submissio
   const path = join(work.options.out, "results", `${work.fileOf(submission.learner)}.json`);
   const version = versionOf(submission, work);
   const before = work.options.resume === true ? await earlier<Kept>(path, version) : null;
-  if (before !== null) {
+  if (before !== null && !before.result.exercises.some(({ unjudged }) => unjudged)) {
     const remarks = [...submission.remarks, ...(before.judging ?? [])];
     return described({ ...before.result, remarks }, submission);
   }
@@ -331,7 +340,7 @@ async function verdictOr({ judge }: Given, verdict: Promise<Verdict>): Promise<V
     return await verdict;
   } catch (error) {
     const problem = `it could not be judged: ${error instanceof Error ? error.message : String(error)}`;
-    return { result: exerciseResult(judge.exercise, [], { problems: [problem] }), remarks: [] };
+    return { result: exerciseResult(judge.exercise, [], { problems: [problem], unjudged: true }), remarks: [] };
   }
 }
 
@@ -385,16 +394,13 @@ export const failingWords = ({ checks }: ExerciseResult): string =>
     .join("\n");
 
 /** Known mistakes are judged only where somebody has failed a check and passed another. */
-async function resemblances(results: readonly SubmissionResult[], work: Work): Promise<Resemblance> {
-  const byExercise = new Map<string, readonly KnownMistake[]>();
-  for (const [id, judge] of work.judges) {
-    const isWanted = results.some(({ exercises }) =>
-      exercises.some((exercise) => exercise.id === id && exercise.score > 0 && !exercise.passed),
-    );
-    // To judge the known mistakes of a whole system would take longer than a small class does.
-    if (isWanted && judge.exercise.stages === undefined) byExercise.set(id, await mistakes(id, judge, work));
-  }
-  return byExercise;
+function partlyFailed(results: readonly SubmissionResult[], { judges }: Work): readonly (readonly [string, Judge])[] {
+  const answers = results.flatMap(({ exercises }) => exercises);
+  const ids = new Set(
+    answers.filter(({ score, passed, unjudged }) => score > 0 && !passed && !unjudged).map(({ id }) => id),
+  );
+  // To judge the known mistakes of a whole system would take longer than a small class does.
+  return [...judges].filter(([id, { exercise }]) => ids.has(id) && exercise.stages === undefined);
 }
 
 /** For `--resume`: judging them takes longer than judging a late answer. */
@@ -416,7 +422,8 @@ async function mistakes(id: string, judge: Judge, work: Work): Promise<readonly 
   for (const { name, mistake, source } of mutants) {
     if (work.options.signal?.aborted === true) return known;
     const { result } = await judgeAnswer({ id, name: `${name}.ts`, source: Buffer.from(source) }, judge, same);
-    if (!result.passed) known.push({ mistake, failing: failingChecks(result), found: failingWords(result) });
+    if (!result.passed && !result.unjudged)
+      known.push({ mistake, failing: failingChecks(result), found: failingWords(result) });
   }
   await mkdir(dirname(path), { recursive: true });
   await writeAtomically(path, JSON.stringify({ version, known } satisfies KeptMistakes));

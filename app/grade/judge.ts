@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from "node:util";
 import { bundleAnswer } from "../../lib/grade/compiler/bundle";
 import type { Exercise } from "../../lib/grade/exercise";
 import type { CheckResult, ExerciseResult } from "../../lib/grade/result";
-import { exerciseResult } from "../../lib/grade/score";
+import { exerciseResult, unjudgedBy } from "../../lib/grade/score";
 import { startedFrom } from "../../lib/grade/stages";
 import { saysOutOfMemory, tookLonger, tookMemory } from "../../lib/grade/processes/messages";
 import type { Judge } from "./entry";
@@ -68,8 +68,8 @@ export async function judgeAnswer(answer: AnswerFile, judge: Judge, settings: Ju
 /**
  * The verdicts on one person's answers, whose judges have one program: they are judged in one process, which halves the
  * time. Never rejects for anything that an answer is or does. If the process does not come to its end, each is judged in
- * its own. Where this machine's limits on time and memory end that, it is judged once more, with nothing else running:
- * only then do they count.
+ * its own. Where this machine's limits on time and memory end that, it is judged once more, with nothing else running.
+ * If the time runs out again, the answer is unjudged.
  */
 export async function judgeAnswers(given: readonly Given[], settings: JudgeSettings): Promise<readonly Verdict[]> {
   const begin = performance.now();
@@ -109,15 +109,18 @@ export async function judgeAnswers(given: readonly Given[], settings: JudgeSetti
 function verdictOf(exercise: Exercise, { source }: AnswerFile, report: Report, bundlingMs: number): Verdict {
   const { results, printed, problems, unfinished, milliseconds } = report;
   const remarks: string[] = [];
+  const open = unjudgedBy(unfinished);
   if (unfinished.length > 0) {
     const why = `${unfinished.join("; ")}, twice, the second time with nothing else running`;
     problems.push(
-      `ended by this machine's limits: ${why}. This is no verdict on the answer. The checks that finished count`,
+      `ended by this machine's limits: ${why}. This is no verdict on the answer. ${open.unjudged ? "It has to be graded again" : "The checks that finished count"}`,
     );
-    remarks.push(`Some checks of ${exercise.id} did not finish (${why}); look at this answer yourself`);
+    remarks.push(
+      `Some checks of ${exercise.id} did not finish (${why}); ${open.unjudged ? "grade again with --resume, or " : ""}look at this answer yourself`,
+    );
   }
   const took = { milliseconds: Math.round(bundlingMs + milliseconds) };
-  const result = exerciseResult(exercise, results, { problems, printed, ...took, ...startedFrom(source) });
+  const result = exerciseResult(exercise, results, { problems, printed, ...open, ...took, ...startedFrom(source) });
   if (result.startedFrom !== undefined)
     remarks.push(`The answer to ${exercise.id} goes on from the course's solution of stage ${result.startedFrom}`);
   return { result, remarks };

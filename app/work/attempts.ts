@@ -102,7 +102,13 @@ export class Attempts<How = void> {
       const staged = stages === undefined ? {} : stagesAfter(old, result, { at, version });
       if (staged.attempts?.length) measured = { attempts: staged.attempts.map(({ version: _version, ...one }) => one) };
       const last = { at, version, result: { ...result, ...measured, checks: told } };
-      return { ...staged, maxScore, last, ...(isQuick === true ? {} : { score, best: Math.max(old.best, score) }) };
+      const counted = result.unjudged ? Math.max(old.score, score) : score;
+      return {
+        ...staged,
+        maxScore,
+        last,
+        ...(isQuick === true ? {} : { score: counted, best: Math.max(old.best, score) }),
+      };
     });
     return { ...result, ...measured };
   }

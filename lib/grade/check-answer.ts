@@ -4,7 +4,7 @@
  */
 import type { Bundled } from "./compiler/compile";
 import type { CheckResult, ExerciseResult } from "./result";
-import { exerciseResult, notJudged, upToStage } from "./score";
+import { exerciseResult, notJudged, unjudgedBy, upToStage } from "./score";
 import type { Outline } from "./score";
 import { startedFrom } from "./stages";
 import { steppedCase } from "./feedback/stepped-case";
@@ -155,6 +155,8 @@ export async function checkAnswer(
   }
   const typeErrors = otherTypeErrors(await faults, [...problems, ...results.map(({ message }) => message)]);
   const milliseconds = Math.round(performance.now() - begin);
-  const circumstances = { problems, printed: found.printed, typeErrors, milliseconds, ...startedFrom(source) };
+  const open =
+    compiled.kind === "refused" && compiled.unjudged ? { unjudged: compiled.unjudged } : unjudgedBy(unfinished);
+  const circumstances = { ...open, problems, printed: found.printed, typeErrors, milliseconds, ...startedFrom(source) };
   return exerciseResult(exercise, results, isQuick === true ? { ...circumstances, isQuick } : circumstances);
 }

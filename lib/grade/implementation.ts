@@ -8,7 +8,7 @@ import { graderParts } from "./parts";
 import type { ExerciseResult } from "./result";
 import { runChecks } from "./checks/run-checks";
 import type { RunOptions } from "./checks/run-checks";
-import { exerciseResult, notJudged } from "./score";
+import { exerciseResult, notJudged, unjudgedBy } from "./score";
 import { tookLonger } from "./processes/messages";
 
 /** How functions of a cell are judged. */
@@ -45,6 +45,7 @@ export function judgeImplementation(
   return exerciseResult(exercise, judged, {
     printed: answer.printed(),
     problems,
+    ...unjudgedBy([...unfinished.values()]),
     ...(how.isQuick === true ? { isQuick: true } : {}),
   });
 }

@@ -11,5 +11,10 @@ import { courseRoot, loadExercise } from "./loader";
  * @throws Error where there is no such exercise
  */
 export function points<Id extends ExerciseId>(id: Id, implementation: AnswerTo<Id>): number {
-  return judgeImplementation(loadExercise(courseRoot(), id), implementation, { drawings: "none" }).score;
+  const { score, unjudged, problems } = judgeImplementation(loadExercise(courseRoot(), id), implementation, {
+    drawings: "none",
+  });
+  // nbgrader can only take a number, and would give no points at all for an error.
+  if (unjudged) console.log(`Grade this cell again: ${problems.join(". ")}.`);
+  return score;
 }

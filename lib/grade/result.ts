@@ -63,6 +63,8 @@ export interface CheckResult {
   readonly points: number;
   readonly maxPoints: number;
   readonly passed: boolean;
+  /** The check ran out of time on this machine, so it has neither passed nor failed. */
+  readonly unjudged?: true;
   /** In one sentence: what was found, or what went wrong. */
   readonly message: string;
   /** What should have happened, and what did, where this can be said. */
@@ -114,6 +116,8 @@ export interface ExerciseResult {
   readonly prediction?: { readonly chosen: string; readonly right: string };
   /** No answer to this exercise was handed in: its checks have neither passed nor failed. */
   readonly missing?: true;
+  /** Some checks ran out of time on this machine. `score` is then only a lower bound, and no grade. */
+  readonly unjudged?: true;
   /** Stages after the first that has not passed were not checked. */
   readonly stages?: readonly { readonly title: string; readonly passed: boolean }[];
   /** It is a first verdict from fewer runs, and its points are not awarded. */

@@ -1,6 +1,6 @@
 /**
  * Adds up. The score is reckoned from outside: against the checks that are expected, whatever an answer's own process
- * has reported; a check that is missing has failed.
+ * has reported; a check that is missing has failed, unless the clock ended it.
  */
 import type { Check, Exercise } from "./exercise";
 import type { CheckResult, ExerciseResult } from "./result";
@@ -12,8 +12,12 @@ export interface Outline extends Omit<Exercise, "checks" | "hints"> {
 
 /** What is known besides the checks' results. */
 export type Circumstances = Partial<
-  Pick<ExerciseResult, "typeErrors" | "problems" | "printed" | "milliseconds" | "isQuick" | "startedFrom">
+  Pick<ExerciseResult, "typeErrors" | "problems" | "printed" | "milliseconds" | "isQuick" | "startedFrom" | "unjudged">
 >;
+
+/** Whether another try could finish what the machine ended. An answer that needs too much memory does so every time. */
+export const unjudgedBy = (unfinished: readonly string[]): Pick<ExerciseResult, "unjudged"> =>
+  unfinished.some((what) => !/(?:MB of memory|memory than there is)$/.test(what)) ? { unjudged: true } : {};
 
 /** The result of an exercise, from whatever results there are of its checks. */
 export function exerciseResult(
@@ -27,8 +31,11 @@ export function exerciseResult(
     const { name, kind, points: maxPoints } = check;
     const result = byName.get(name);
     const own = { name, kind, ...(check.stage === undefined ? {} : { stage: check.stage }) };
-    if (!result)
-      return { ...own, points: 0, maxPoints, passed: false, message: problems[0] ?? notReached(check, reported) };
+    if (!result) {
+      const message = problems[0] ?? notReached(check, reported);
+      const isOpen = circumstances.unjudged === true && earlierFailure(check, reported) === undefined;
+      return { ...own, points: 0, maxPoints, passed: false, message, ...(isOpen && { unjudged: true }) };
+    }
     const passed = result.passed === true;
     // Points are those of the exercise, never more than it gives.
     const points = passed ? maxPoints : clamped(result.points, maxPoints - 1);
@@ -55,6 +62,7 @@ export function exerciseResult(
     printed,
     milliseconds,
     ...(stages === undefined ? {} : { stages }),
+    ...(checks.some(({ unjudged }) => unjudged) && { unjudged: true }),
     ...(isQuick ? { isQuick } : {}),
     ...(stages === undefined || startedFrom === undefined ? {} : { startedFrom }),
     ...(passed && !isQuick ? { difference: exercise.difference } : {}),
@@ -62,8 +70,13 @@ export function exerciseResult(
   };
 }
 
-function notReached({ stage = 0 }: Pick<Check, "stage">, reported: readonly CheckResult[]): string {
-  const failed = reported.find((other) => other.passed !== true && (other.stage ?? stage) < stage);
+const earlierFailure = (
+  { stage = 0 }: Pick<Check, "stage">,
+  reported: readonly CheckResult[],
+): CheckResult | undefined => reported.find((other) => other.passed !== true && (other.stage ?? stage) < stage);
+
+function notReached(check: Pick<Check, "stage">, reported: readonly CheckResult[]): string {
+  const failed = earlierFailure(check, reported);
   return failed === undefined ? "was not reached" : `was not checked, because stage ${failed.stage} has not passed`;
 }
 

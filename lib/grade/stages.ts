@@ -25,8 +25,9 @@ export function stageReached({ stages = [] }: Pick<ExerciseResult, "stages">): n
   return stages.findIndex(({ passed }) => !passed) + 1 || stages.length;
 }
 
-/** Whether the learner stopped the checking before this check had a verdict. */
-export const isStopped = ({ passed, message }: CheckResult): boolean => !passed && message === wasStopped;
+/** Whether the learner or the clock stopped the checking before this check had a verdict. */
+export const isStopped = ({ passed, message, unjudged }: CheckResult): boolean =>
+  !passed && (unjudged ?? message === wasStopped);
 
 /** What stands beside a bar of progress. */
 export const progressText = ({ stage, check }: CheckProgress): string =>
@@ -45,7 +46,10 @@ export function stageResults(result: Pick<ExerciseResult, "stages" | "checks">):
 }
 
 /** How a result is summed up. A quick check names no points, since it awards none. */
-export function standing(result: Pick<ExerciseResult, "stages" | "isQuick" | "score" | "maxScore">): string {
+export function standing(
+  result: Pick<ExerciseResult, "stages" | "isQuick" | "score" | "maxScore" | "unjudged">,
+): string {
+  if (result.unjudged) return "Not judged: try again";
   const { stages = [], isQuick, score, maxScore } = result;
   if (isQuick !== true) return `${score} of ${maxScore} points`;
   return `Quick check: ${stages.filter(({ passed }) => passed).length} of ${stages.length} stages passed`;

@@ -5,7 +5,7 @@ import { availableParallelism } from "node:os";
 import { join, resolve } from "node:path";
 import type { grading } from "distlab";
 import type { Batch } from "../../grade/batch";
-import { problemsOf, withoutPictures } from "../../grade/reports/formats";
+import { pointsText, problemsOf, withoutPictures } from "../../grade/reports/formats";
 import { allRemarks, remarkLines } from "../../grade/reports/remarks";
 import type { Context } from "../context";
 import type { Known } from "../../grade/roster/class";
@@ -111,11 +111,12 @@ async function run(
   const { addUnclear, correctionsFile, unclearIn } = await import("../../grade/roster/corrections");
   const { ownersAmong } = await import("../../grade/roster/owners");
   const { writeForUpload } = await import("../../grade/roster/upload");
-  const { writeReports } = await import("../../grade/reports/write");
+  const { writeReports, writeScores } = await import("../../grade/reports/write");
   const out = resolve(context.cwd, flags.out);
   const exercises = flags.exercise && (await idsFrom(context, flags.exercise, false));
   const { roster, corrections } = known;
   const where = { root: context.root, paths, out };
+  const separator = roster?.table.separator === ";" ? ";" : ",";
   const ownersOf = roster && ownersAmong(roster.people);
   try {
     const graded = await gradeBatch({
@@ -131,20 +132,19 @@ async function run(
       ...(corrections && { exerciseOf: corrections.exerciseOf }),
       ...(flags.seedFrom === undefined ? {} : { seedFrom: flags.seedFrom }),
       onProgress: (done, total, result) => context.error.line(progress(done, total, result)),
+      async onScores(scored) {
+        await writeScores(out, withKnown(scored, known), separator);
+        context.error.line("scores.csv is written. Comparing wrong answers with known mistakes, for the summary …");
+      },
     });
     // The teacher may have written into it in the meantime.
     const { marks, remarks: ofMarks } = await marksNow(out, known.marks);
     const withMarks = withKnown(graded, { ...known, marks });
     const unclear = unclearIn(withMarks);
-    const toAssign =
-      unclear.length === 0
-        ? []
-        : [
-            `${correctionsFile} lists ${counted(unclear.length, "name")} that could not be assigned. Write behind each ` +
-              "what it is (a learner, an exercise, or nobody), and grade again with --resume",
-          ];
-    const batch = { ...withMarks, remarks: [...toAssign, ...ofMarks, ...withMarks.remarks] };
-    const separator = roster?.table.separator === ";" ? ";" : ",";
+    const batch = {
+      ...withMarks,
+      remarks: [...toAssign(correctionsFile, unclear.length), ...ofMarks, ...withMarks.remarks],
+    };
     await writeReports(out, batch, context.environment, new Date(), { separator, assistants: flags.assistants ?? [] });
     await addUnclear(join(out, correctionsFile), unclear, separator);
     const remarks = await writeForUpload(out, batch, {
@@ -158,12 +158,20 @@ async function run(
   }
 }
 
+function toAssign(file: string, names: number): readonly string[] {
+  if (names === 0) return [];
+  return [
+    `${file} lists ${counted(names, "name")} that could not be assigned. Write behind each ` +
+      "what it is (a learner, an exercise, or nobody), and grade again with --resume",
+  ];
+}
+
 function progress(done: number, total: number, result: grading.SubmissionResult): string {
-  const { learner, score, maxScore } = result;
+  const { learner } = result;
   const [problem, ...more] = problemsOf(result);
   const others = more.length === 0 ? "" : `, and ${counted(more.length, "problem")} more`;
   const told = problem === undefined ? "" : `  (${problem}${others})`;
-  return `${String(done).padStart(String(total).length)}/${total}  ${learner}  ${score} of ${maxScore}${told}`;
+  return `${String(done).padStart(String(total).length)}/${total}  ${learner}  ${pointsText(result)}${told}`;
 }
 
 function tell(

@@ -1,7 +1,7 @@
 /** What a learner reads of their submission. */
 import { predictionVerdict } from "../../../lib/grade/feedback/explain";
 import type { CheckResult, ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
-import { checkText } from "./formats";
+import { checkText, pointsText } from "./formats";
 import { xml } from "../../course/xml";
 import { totalOf } from "../roster/class";
 import { fenced, page, plain } from "./frame";
@@ -11,9 +11,9 @@ const calledIn = ({ name = "", learner }: SubmissionResult): string => name || l
 
 /** A learner's page as Markdown. What an answer says is set as code, so that it formats nothing. */
 export function feedbackMarkdown(result: SubmissionResult): string {
-  const { score, maxScore, sandbox, problems, remarks = [], exercises } = result;
+  const { sandbox, problems, remarks = [], exercises } = result;
   const lines = [
-    `# ${plain(calledIn(result))}: ${score} of ${maxScore} points`,
+    `# ${plain(calledIn(result))}: ${pointsText(result)} points`,
     "",
     `Judged in the sandbox “${sandbox}”.`,
   ];
@@ -25,12 +25,12 @@ export function feedbackMarkdown(result: SubmissionResult): string {
 }
 
 function exerciseMarkdown(exercise: ExerciseResult): string[] {
-  const { id, title, score, maxScore, problems, checks, printed, difference, missing } = exercise;
-  const lines = [`## ${plain(title)} (${id}): ${score} of ${maxScore}`];
+  const { id, title, problems, checks, printed, difference, missing } = exercise;
+  const lines = [`## ${plain(title)} (${id}): ${pointsText(exercise)}`];
   for (const problem of problems) lines.push("", `**${plain(problem)}**`);
   if (missing) return lines;
   for (const check of eachCaseOnce(checks)) {
-    lines.push("", `### ${check.passed ? "✓" : "✗"} ${plain(check.name)}: ${check.points} of ${check.maxPoints}`);
+    lines.push("", `### ${checkHeading(check, plain)}`);
     if (isToldAbove(check, problems)) continue;
     const text = check.run?.diagram ? `${checkText(check)}\n\n${check.run.diagram}` : checkText(check);
     if (!check.passed) lines.push("", ...fenced(text));
@@ -60,6 +60,15 @@ function eachCaseOnce(checks: readonly CheckResult[]): readonly CheckResult[] {
   });
 }
 
+function checkHeading(
+  { name, passed, points, maxPoints, unjudged }: CheckResult,
+  escape: (text: string) => string,
+): string {
+  return unjudged
+    ? `– ${escape(name)}: not judged`
+    : `${passed ? "✓" : "✗"} ${escape(name)}: ${points} of ${maxPoints}`;
+}
+
 const seeAgain = "To replay it in a notebook cell:";
 
 /** What is not the grader's. */
@@ -75,8 +84,8 @@ function teachersWords({ late, byHand, score, maxScore }: SubmissionResult): rea
 
 /** A learner's page as HTML: no scripts, nothing from elsewhere. */
 export function feedbackHtml(result: SubmissionResult): string {
-  const { score, maxScore, sandbox, problems, remarks = [], exercises } = result;
-  const title = `${calledIn(result)}: ${score} of ${maxScore} points`;
+  const { sandbox, problems, remarks = [], exercises } = result;
+  const title = `${calledIn(result)}: ${pointsText(result)} points`;
   const told = [
     ...teachersWords(result).map((line) => `<p>${xml(line)}</p>\n`),
     ...problems.map((problem) => `<p><strong>${xml(problem)}</strong></p>\n`),
@@ -87,11 +96,11 @@ export function feedbackHtml(result: SubmissionResult): string {
 }
 
 function exerciseHtml(exercise: ExerciseResult): string {
-  const { id, title, score, maxScore, problems, checks, printed, difference, missing } = exercise;
+  const { id, title, problems, checks, printed, difference, missing } = exercise;
   const told = problems.map((problem) => `<p><strong>${xml(problem)}</strong></p>\n`).join("");
   const output = printed.length === 0 ? "" : `<p>The answer printed:</p><pre>${xml(printed.join("\n"))}</pre>\n`;
   const reference = difference === undefined ? "" : `<p>${xml(leadOf(exercise))} ${xml(difference)}</p>\n`;
-  const head = `<h2>${xml(title)} (${xml(id)}): ${score} of ${maxScore}</h2>\n`;
+  const head = `<h2>${xml(title)} (${xml(id)}): ${pointsText(exercise)}</h2>\n`;
   if (missing) return head + told;
   return (
     head +
@@ -105,7 +114,7 @@ function exerciseHtml(exercise: ExerciseResult): string {
 }
 
 function checkHtml(check: CheckResult, problems: readonly string[]): string {
-  const head = `<h3>${check.passed ? "✓" : "✗"} ${xml(check.name)}: ${check.points} of ${check.maxPoints}</h3>\n`;
+  const head = `<h3>${checkHeading(check, xml)}</h3>\n`;
   if (check.passed || isToldAbove(check, problems)) return head;
   // A drawing comes out of the sandbox as text does: shown as an image, it can run nothing.
   const drawing = check.run?.bundle?.["image/svg+xml"];

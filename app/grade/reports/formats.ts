@@ -27,6 +27,16 @@ export function checkText(check: CheckResult): string {
   return lines.join("\n");
 }
 
+/** Whether the clock ended some checks, so that the score is only a lower bound. */
+export const isUnjudged = (result: SubmissionResult | ExerciseResult): boolean =>
+  "exercises" in result ? result.exercises.some(isUnjudged) : result.unjudged === true;
+
+/** An unjudged submission gets no grade until it is graded again, or the teacher gives points or a comment by hand. */
+export const awaitsGrade = (result: SubmissionResult): boolean => isUnjudged(result) && result.byHand === undefined;
+
+export const pointsText = (result: SubmissionResult | ExerciseResult): string =>
+  `${isUnjudged(result) ? "not judged in full, at least " : ""}${result.score} of ${result.maxScore}`;
+
 /** Those of the submission as a whole, then those of single exercises, which are named. */
 export function problemsOf({
   problems,
@@ -77,7 +87,12 @@ export function gradescope(result: SubmissionResult): object {
   return {
     score: result.score,
     execution_time: Math.round(result.milliseconds) / 1000,
-    output: [`Sandbox: ${result.sandbox}.`, ...problemsOf(result), ...(result.remarks ?? [])].join("\n"),
+    output: [
+      ...(isUnjudged(result) ? ["Not judged in full: this score is not final. Submit again."] : []),
+      `Sandbox: ${result.sandbox}.`,
+      ...problemsOf(result),
+      ...(result.remarks ?? []),
+    ].join("\n"),
     output_format: "text",
     visibility: "visible",
     stdout_visibility: "hidden",
@@ -85,8 +100,8 @@ export function gradescope(result: SubmissionResult): object {
     tests: allChecks(result).map(({ exercise, check, name }, index) => ({
       score: check.points,
       max_score: check.maxPoints,
-      // What was not handed in has not failed.
-      ...(exercise.missing ? {} : { status: check.passed ? "passed" : "failed" }),
+      // What was not handed in, or not judged, has not failed.
+      ...(exercise.missing || check.unjudged ? {} : { status: check.passed ? "passed" : "failed" }),
       name,
       name_format: "text",
       number: String(index + 1),
@@ -162,12 +177,15 @@ export function junit(results: readonly SubmissionResult[], ungraded: readonly s
   const exercises = results.flatMap((result) => result.exercises);
   const tests = exercises.reduce((sum, { checks }) => sum + checks.length, 0);
   const failures = exercises.reduce((sum, exercise) => sum + failuresIn(exercise), 0);
-  const open = `<testsuites name="distlab" tests="${tests + left.length}" failures="${failures}" errors="${left.length}">`;
+  const errors = exercises.reduce((sum, exercise) => sum + errorsIn(exercise), left.length);
+  const open = `<testsuites name="distlab" tests="${tests + left.length}" failures="${failures}" errors="${errors}">`;
   return `<?xml version="1.0" encoding="UTF-8"?>\n${open}\n${[...suites, ...left].join("")}</testsuites>\n`;
 }
 
 const failuresIn = ({ checks, missing }: ExerciseResult): number =>
-  missing ? 0 : checks.filter(({ passed }) => !passed).length;
+  missing ? 0 : checks.filter(({ passed, unjudged }) => !passed && !unjudged).length;
+
+const errorsIn = ({ checks }: ExerciseResult): number => checks.filter(({ unjudged }) => unjudged).length;
 
 function suite({ learner, sandbox }: SubmissionResult, exercise: ExerciseResult): string {
   const { id, checks, milliseconds, score, maxScore, missing } = exercise;
@@ -180,7 +198,7 @@ function suite({ learner, sandbox }: SubmissionResult, exercise: ExerciseResult)
   const cases = checks.map((check) => testCase(`${learner}.${id}`, check, missing === true));
   const time = (milliseconds / 1000).toFixed(3);
   return (
-    `  <testsuite name="${xml(`${learner}: ${id}`)}" tests="${checks.length}" failures="${failuresIn(exercise)}" errors="0" ` +
+    `  <testsuite name="${xml(`${learner}: ${id}`)}" tests="${checks.length}" failures="${failuresIn(exercise)}" errors="${errorsIn(exercise)}" ` +
     `skipped="${missing ? checks.length : 0}" time="${time}">\n    <properties>\n${properties.join("")}    </properties>\n${cases.join("")}  </testsuite>\n`
   );
 }
@@ -189,6 +207,7 @@ function testCase(className: string, check: CheckResult, isMissing: boolean): st
   const open = `    <testcase name="${xml(check.name)}" classname="${xml(className)}" time="0"`;
   if (check.passed) return `${open}/>\n`;
   if (isMissing) return `${open}>\n      <skipped message="${xml(check.message)}"/>\n    </testcase>\n`;
+  if (check.unjudged) return `${open}>\n      <error message="${xml(check.message)}"/>\n    </testcase>\n`;
   const failure = `<failure message="${xml(check.message)}" type="check">${xml(checkText(check))}</failure>`;
   return `${open}>\n      ${failure}\n    </testcase>\n`;
 }

@@ -7,7 +7,7 @@ import { guardedFile, spreadsheetFile } from "./csv";
 import type { Cell } from "./csv";
 import { totalOf } from "../roster/class";
 import { localMinute } from "../roster/times";
-import { notGraded, problemsOf } from "./formats";
+import { awaitsGrade, isUnjudged, notGraded, problemsOf } from "./formats";
 
 export interface ScoresFiles {
   readonly forPrograms: string;
@@ -32,13 +32,22 @@ function scoresTable(results: readonly SubmissionResult[], ungraded: readonly st
   const known = ["name", "id", "handed_in_at", "late", "points_by_hand", "comment", "total"];
   const head = ["learner", "score", "max_score", "sandbox", ...ids, "problems", "not_handed_in", ...known];
   const rows = results.map((result): Cell[] => {
-    const { learner, score, maxScore, sandbox, exercises } = result;
-    const byId = new Map(exercises.map((exercise) => [exercise.id, exercise.score]));
+    const { learner, maxScore, sandbox, exercises } = result;
+    const score = isUnjudged(result) ? "" : result.score;
+    const byId = new Map(exercises.map((exercise) => [exercise.id, exercise.unjudged ? "" : exercise.score]));
     const missing = exercises.filter((exercise) => exercise.missing).map(({ id }) => id);
     const scores = ids.map((id) => byId.get(id) ?? 0);
     const { name = "", id = "", handedIn, late = "", byHand } = result;
     const time = handedIn === undefined ? "" : localMinute(handedIn);
-    const more = [name, id, time, late, byHand?.points ?? "", byHand?.comment ?? "", totalOf(result)];
+    const more = [
+      name,
+      id,
+      time,
+      late,
+      byHand?.points ?? "",
+      byHand?.comment ?? "",
+      awaitsGrade(result) ? "" : totalOf(result),
+    ];
     return [learner, score, maxScore, sandbox, ...scores, problemsOf(result).join("; "), missing.join("; "), ...more];
   });
   const left = ungraded.map((learner) => [

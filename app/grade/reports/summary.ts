@@ -48,8 +48,9 @@ export function classSummary(
     const answers = all.filter(({ exercise }) => !exercise.missing);
     const checks = (first?.exercise.checks ?? []).map(({ name }) => ({
       name,
-      failed: answers.filter(({ exercise }) => exercise.checks.some((check) => check.name === name && !check.passed))
-        .length,
+      failed: answers.filter(({ exercise }) =>
+        exercise.checks.some((check) => check.name === name && !check.passed && !check.unjudged),
+      ).length,
     }));
     const sum = answers.reduce((points, { exercise }) => points + exercise.score, 0);
     return {

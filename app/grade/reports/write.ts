@@ -33,6 +33,17 @@ export interface TeachersStyle {
   readonly separator?: string;
 }
 
+export async function writeScores(
+  out: string,
+  { results, ungraded }: Pick<Batch, "results" | "ungraded">,
+  separator: string,
+): Promise<void> {
+  const scores = scoresFiles(results, ungraded, separator);
+  await mkdir(out, { recursive: true });
+  await writeAtomically(join(out, "scores.csv"), scores.forPrograms);
+  await writeAtomically(join(out, "scores-spreadsheet.csv"), scores.forSpreadsheets);
+}
+
 /**
  * Class: results.json, scores.csv, scores-spreadsheet.csv, by-hand.csv, junit.xml, summary.json, .md and .html,
  * similar.html. Each learner, in a folder of their name: gradescope.json, classroom50.json, feedback.md and .html.
@@ -50,11 +61,9 @@ export async function writeReports(
   const level = { level: sandbox.level, description: sandbox.description };
   const submissions = results.map(withoutPictures);
   const incomplete = ungraded.length === 0 ? {} : { ungraded };
-  const scores = scoresFiles(results, ungraded, separator);
+  await writeScores(out, { results, ungraded }, separator);
   const files: [string, string][] = [
     ["results.json", json({ sandbox: level, submissions, remarks, ...incomplete })],
-    ["scores.csv", scores.forPrograms],
-    ["scores-spreadsheet.csv", scores.forSpreadsheets],
     ["junit.xml", junit(results, ungraded)],
     ["summary.json", json(summary)],
     ["summary.md", summaryMarkdown(summary)],

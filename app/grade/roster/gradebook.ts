@@ -6,7 +6,7 @@
  */
 import type { SubmissionResult } from "../../../lib/grade/result";
 import { csvFile } from "../reports/csv";
-import { problemsOf } from "../reports/formats";
+import { awaitsGrade, problemsOf } from "../reports/formats";
 import { xml } from "../../course/xml";
 import { totalOf } from "./class";
 import { worksheetPlaces } from "./moodle";
@@ -54,7 +54,7 @@ const isSection = (cell: string): boolean => /^section$/i.test(cell);
 
 /** Who has neither an answer nor points by hand gets no grade: the platform has a rule for that. */
 function gradeOf(result: SubmissionResult | undefined): number | undefined {
-  if (result === undefined) return undefined;
+  if (result === undefined || awaitsGrade(result)) return undefined;
   const isGraded = result.exercises.some(({ missing }) => !missing) || (result.byHand?.points ?? 0) !== 0;
   return isGraded ? totalOf(result) : undefined;
 }

@@ -33,7 +33,7 @@ export interface CompileOptions {
 export type Bundled =
   /** The script is an expression that makes a `Program`. */
   | { readonly kind: "bundled"; readonly script: string; readonly counted?: CountedAnswer }
-  | { readonly kind: "refused"; readonly problems: readonly string[] };
+  | { readonly kind: "refused"; readonly problems: readonly string[]; readonly unjudged?: true };
 
 /** The same answer with counters, and what their numbers stand for. */
 export interface CountedAnswer {

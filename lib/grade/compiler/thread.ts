@@ -107,7 +107,7 @@ export function bundledInThread(options: BundleOptions): Promise<Bundled> {
     options.root,
     { kind: "bundle", options },
     () => bundleAnswer(options),
-    async () => refused(problem),
+    async () => ({ ...refused(problem), unjudged: true }),
   );
 }
 

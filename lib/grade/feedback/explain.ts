@@ -112,10 +112,11 @@ function mannerOf(options: ExplainOptions, seeAll: string): Manner {
 }
 
 function checkLine(
-  { passed, name, points, maxPoints, coverage, message }: CheckResult,
+  { passed, name, points, maxPoints, coverage, message, unjudged }: CheckResult,
   emphasis: Emphasis,
   hasPoints = true,
 ): string {
+  if (unjudged) return emphasis.quiet(`  – ${name}  not judged`);
   const mark = passed ? emphasis.good("✓") : emphasis.bad("✗");
   const more = coverage ?? (passed && message !== "as expected" ? message : undefined);
   const facts = [...(hasPoints ? [`${points}/${maxPoints}`] : []), ...(more === undefined ? [] : [more])];

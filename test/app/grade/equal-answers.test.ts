@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { gradeBatch } from "../../../app/grade/batch";
 import type { BatchOptions } from "../../../app/grade/batch";
+import { scoresFiles } from "../../../app/grade/reports/scores";
 
 const root = join(import.meta.dirname, "../../..");
 const folder = mkdtempSync(join(tmpdir(), "distlab-equal-"));
@@ -14,7 +15,7 @@ const slow = `export const greet = (): string => { for (let n = 0; n < 20_000_00
 export const add = (a: number, b: number): number => a + b;
 `;
 
-test("a remark on how an answer was judged reaches all who gave it, also when grading is resumed", async () => {
+test("an answer that runs out of time gives all its authors a remark and no score, until grading is resumed in time", async () => {
   mkdirSync(join(folder, "class"));
   for (const name of ["Ann", "Bob"]) writeFileSync(join(folder, "class", `${name}.ts`), slow);
   const options: BatchOptions = {
@@ -35,5 +36,11 @@ test("a remark on how an answer was judged reaches all who gave it, also when gr
   const [ann, bob] = await remarksOf({});
   expect(ann).toContain("took longer than 2 ms");
   expect(bob).toBe(ann);
-  expect(await remarksOf({ resume: true })).toEqual([ann, bob]);
+  expect(await remarksOf({ resume: true })).toEqual([expect.stringContaining("2 ms"), expect.stringContaining("2 ms")]);
+  const scoreOfAnn = async (checkMs: number): Promise<string | undefined> => {
+    const { results } = await gradeBatch({ ...options, resume: true, checkMs });
+    return scoresFiles(results).forPrograms.split("\n")[1]!.split(",")[1];
+  };
+  expect(await scoreOfAnn(2)).toBe("");
+  expect(Number(await scoreOfAnn(40_000))).toBeGreaterThan(0);
 });

@@ -118,7 +118,7 @@ test("what is linearizable keeps all four, and converges", { tags: "long" }, () 
   expect(linearizable).toBeGreaterThan(500);
 });
 
-test("the wrong part breaks the guarantee by itself, and keeps it without any one of its operations", () => {
+test("the wrong part breaks the guarantee by itself, and no longer does without any one of its operations", () => {
   const counted = new Map<SessionGuarantee, number>();
   for (const { history } of drawn) {
     for (const guarantee of sessionGuarantees) {
@@ -128,8 +128,8 @@ test("the wrong part breaks the guarantee by itself, and keeps it without any on
       const part = wrong.map((index) => history[index]!);
       expect(checkSession(part, guarantee).verdict, JSON.stringify({ history, wrong })).toBe("violation");
       for (const place of part.keys()) {
-        expect(checkSession(part.toSpliced(place, 1), guarantee).verdict, JSON.stringify({ part, place })).toBe(
-          guarantee,
+        expect(checkSession(part.toSpliced(place, 1), guarantee).verdict, JSON.stringify({ part, place })).not.toBe(
+          "violation",
         );
       }
     }

@@ -20,6 +20,11 @@ export type {
 } from "./protocol";
 export type { Script, ScriptContext } from "./model/clients";
 
+// Sequential code
+export { sequential } from "./sequential/sequential";
+export { notYet, service } from "./sequential/service";
+export type { Sequential, SequentialNode, Service, Steps } from "./sequential";
+
 // Simulation
 export { crash, cutLinks, drop, latency, partition, pause, simulate, SimulationFailure } from "./sim";
 export type { Fault, Run, SimulateOptions } from "./sim";
@@ -27,7 +32,7 @@ export type { Fault, Run, SimulateOptions } from "./sim";
 // Many runs, and shrinking
 export { adversary } from "./adversary";
 export type { AdversaryOptions } from "./adversary";
-export { checkSeeds, playSchedule, toSimulation } from "./seeds";
+export { checkSeeds, playSchedule, safetyOf, shrinkRun, toSimulation } from "./seeds";
 export type { CheckSeedsOptions, Move, ScheduledRun, SeedsReport } from "./seeds";
 
 // Every run

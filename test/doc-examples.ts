@@ -22,7 +22,15 @@ export function examplesOfPage(): { readonly quick: readonly Example[]; readonly
       return { of: `${names.join(", ")} (docs/examples.md)`, names, code: code! };
     }),
   );
-  return { quick: quick!, slow: slow! };
+  return { quick: [...quick!, ...["tutorial", "sequential-code"].flatMap(programsIn)], slow: slow! };
+}
+
+/** The programs of a guide that state a value, without their imports. */
+function programsIn(guide: string): Example[] {
+  const page = readFileSync(new URL(`../docs/${guide}.md`, import.meta.url), "utf8");
+  return [...page.matchAll(/^```ts$(.*?)^```$/gms)]
+    .filter(([block]) => block.includes("// →"))
+    .map(([, code]) => ({ of: `docs/${guide}.md`, names: [], code: code!.replaceAll(/^import .*$/gm, "") }));
 }
 
 /** The examples in the comments of one file. */

@@ -7,6 +7,7 @@ import type { Nodes } from "../model/node-states";
 import { optionNames, refuseUnknown } from "../options/errors";
 import { checkFaultBounds } from "../options/fault-bounds";
 import type { Bound, FaultBounds } from "../options/fault-bounds";
+import { remarkLine } from "../options/remarks";
 import { always, canAlwaysReach } from "../protocol";
 import type { Data, Property, World } from "../protocol";
 import { isService } from "../sequential/service";
@@ -91,7 +92,7 @@ export function endings<System extends Nodes, Value extends Data>(
     if (!seen.has(text)) seen.set(text, frozenCopy(value));
     return text;
   };
-  search([always("each result is noted", (world) => resultIn(world) !== "")]);
+  const { remarks } = search([always("each result is noted", (world) => resultIn(world) !== "")]);
   if (seen.size > valuesMax) throw new RangeError(`measure takes ${seen.size} values; the limit is ${valuesMax}`);
   // A result is final in a state from which no other result can be reached.
   const runs = new Map<string, Traced>();
@@ -104,20 +105,22 @@ export function endings<System extends Nodes, Value extends Data>(
       if (run) runs.set(some[place]!, withoutVerdict(run));
   }
   const values = [...runs.keys()].map((text) => seen.get(text)!).toSorted(inOrder);
-  return endingsOf(values, runs, boundsText(bounds, network, firings));
+  const onCode = remarks.filter((remark) => Object.values(system).some(({ name }) => remark.startsWith(`${name}: `)));
+  return endingsOf(values, runs, boundsText(bounds, network, firings), onCode);
 }
 
 function endingsOf<Value extends Data>(
   values: readonly Value[],
   runs: ReadonlyMap<string, Traced>,
   bounds: string,
+  remarks: readonly string[],
 ): Endings<Value> {
   const runTo = (value: Value): Traced => {
     const run = runs.get(canonical(value));
     if (run) return run;
     throw new RangeError(`value is ${canonical(value)}; the runs end with ${list([...runs.keys()])}`);
   };
-  const text = `${bounds} → ${valuesText(values)}`;
+  const text = [`${bounds} → ${valuesText(values)}`, ...remarks.map(remarkLine)].join("\n");
   return withFields(
     textual(
       () => ({}),

@@ -156,20 +156,24 @@ function describe(value: unknown): string {
 
 /**
  * A copy of `value` that may be written to. Frozen parts are shared: nobody can write to them, so nobody can tell.
+ * An object that `value` holds twice is one object in the copy too.
  * @throws PlainDataError where `value` is nested too deeply, or contains itself
  */
 export function cloneDraft<T>(value: T): T {
-  return typeof value === "object" && value !== null ? (cloneContainer(value as Container, 0) as T) : value;
+  return typeof value === "object" && value !== null ? (cloneContainer(value as Container, 0, new Map()) as T) : value;
 }
 
-function cloneContainer(source: Container, depth: number): Container {
+function cloneContainer(source: Container, depth: number, copies: Map<Container, Container>): Container {
   if (Object.isFrozen(source)) return source;
+  const known = copies.get(source);
+  if (known) return known;
   if (depth > deepest) throw new PlainDataError("state", "nested too deeply, or contains itself");
   const copy = (Array.isArray(source) ? source.slice() : { ...source }) as Record<string, unknown>;
   for (const field in copy) {
     const item = copy[field];
-    if (typeof item === "object" && item !== null) copy[field] = cloneContainer(item as Container, depth + 1);
+    if (typeof item === "object" && item !== null) copy[field] = cloneContainer(item as Container, depth + 1, copies);
   }
+  copies.set(source, copy);
   return copy;
 }
 

@@ -6,6 +6,7 @@ import type { AnyProtocol } from "../protocol";
 import { readFunction } from "./function-text";
 import { nearest } from "./nearest";
 import { reassignedText } from "./protocols";
+import { userCode } from "./user-code";
 
 export const noProperty = 'No property was checked. Add the option properties: [always("a claim", (world) => …)].';
 
@@ -66,12 +67,14 @@ const handlers = ["start", "onMessage", "onTimer"] as const;
 
 function onHandlers(protocol: AnyProtocol, isChecked: boolean): readonly string[] {
   const remarks: string[] = [];
-  for (const handler of handlers) {
-    const code = protocol[handler];
+  const written = Object.entries(userCode.get(protocol.onMessage) ?? {});
+  for (const [handler, code] of [...handlers.map((name) => [name, protocol[name]] as const), ...written]) {
     if (typeof code !== "function") continue;
     const { reassigned, outside, defers } = readFunction(code);
     const who = `${protocol.name}: ${handler}`;
-    if (reassigned && handler !== "start") remarks.push(`${reassignedText(protocol, handler, reassigned.name)}.`);
+    const takesState =
+      handler === "onMessage" || handler === "onTimer" || ("isService" in protocol && handler !== "start");
+    if (reassigned && takesState) remarks.push(`${reassignedText(protocol, handler, reassigned.name)}.`);
     if (defers) remarks.push(`${who} leaves work for later, which no run waits for. Use out.setTimer instead.`);
     if (outside.length === 0 || !isChecked) continue;
     remarks.push(

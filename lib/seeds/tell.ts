@@ -1,6 +1,7 @@
 /** An exactly scheduled run in words: a line for each move, as the checker tells its own. */
 import { sameData } from "../model/data";
 import type { Data } from "../protocol";
+import { ownFields } from "../sequential/own-fields";
 import { dataText, messageText } from "../trace/text";
 import type { TraceEvent } from "../trace/trace";
 
@@ -17,7 +18,7 @@ export interface Wording {
   saved(saved: Data): string;
 }
 
-const inFull: Wording = { received: messageText, sent: messageText, saved: dataText };
+const inFull: Wording = { received: messageText, sent: messageText, saved: (saved) => dataText(ownFields(saved)) };
 
 /** @param events those that the move adds to the trace */
 export function tellMove(events: readonly TraceEvent[], wording: Wording = inFull): Told {

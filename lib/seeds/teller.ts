@@ -64,7 +64,7 @@ export class Teller {
     if (!this.participants.nodes.includes(node)) return undefined;
     const from = replay.events.length;
     const remark = this.remarkOn(move);
-    const disk = replay.world.saved(node);
+    const disk = ownFields(replay.world.saved(node));
     const timers = replay.timersOf(node);
     if (!replay.play(move)) return undefined;
     const events = replay.events.slice(from);
@@ -155,7 +155,8 @@ function wordingFrom(disk: Data, told: Set<string>): Wording {
   return {
     received: (message) => briefMessage(message, receivedWidth),
     sent: (message) => briefMessage(message, sentWidth),
-    saved(saved) {
+    saved(whole) {
+      const saved = ownFields(whole);
       const changes = differences(before, saved);
       const isFirst = before === null;
       before = saved;

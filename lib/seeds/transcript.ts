@@ -90,6 +90,8 @@ function diskWithin({ node, effectsKept }: Handled, events: readonly TraceEvent[
 
 /** @param next the event after the crash */
 function diskAfterCrash(next: TraceEvent | undefined, node: NodeId): Survives | undefined {
+  // The checker records a lost disk as a condition.
+  if (next?.kind === "condition" && next.node === node && next.what === "loses its saved data") return "lost";
   if (next?.kind !== "save" || next.node !== node || !next.fate) return undefined;
   if (next.fate === "torn") return "torn";
   return next.saved === null ? "lost" : "previous";

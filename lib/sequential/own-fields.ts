@@ -6,6 +6,7 @@ const has = (value: Data, field: string): boolean => typeof value === "object" &
 /** Leaves out what `sequential` and `service` keep for themselves. It goes by shape, since an answer's protocol is opaque. */
 export function ownFields(state: Data): Data {
   if (typeof state !== "object" || state === null || Array.isArray(state)) return state;
+  if (!("running" in state || "serving" in state)) return state;
   const isAdded = ([name, value]: [string, Data]): boolean =>
     (name === "running" && has(value, "waits")) || (name === "serving" && has(value, "held"));
   return Object.fromEntries(Object.entries(state).filter((field) => !isAdded(field)));

@@ -1,10 +1,14 @@
 /** `sequential`: a node that is written as ordinary code, one call after the other, instead of as handlers. */
-import { sameData, thawedCopy } from "../model/data";
+import { thawedCopy } from "../model/data";
 import { checkBoolean, checkPositive, OptionError, optionNames, refuseUnknown } from "../options/errors";
+import { withUserCode } from "../options/user-code";
 import type { Data, Millis, NodeId, NodeView, Protocol } from "../protocol";
-import { admit, handlerFor, withKind } from "./messages";
+import type { Diagnostics } from "../step/types";
+import { admit, handlerFor, isRepeat, remarkOnReusedId, withKind } from "./messages";
+import type { CallRequest } from "./messages";
+import { ownFields } from "./own-fields";
 import { nodeFor } from "./steps";
-import type { SequentialNode, StateFields, Steps } from "./steps";
+import type { InferredFields, SequentialNode, StateFields, Steps } from "./steps";
 import { Tasks } from "./tasks";
 import type { Program, Running, SequentialSaved } from "./tasks";
 import { callsTo } from "./typed-calls";
@@ -20,7 +24,8 @@ export interface SequentialOptions<State, Requests> {
   /** Default: the name of `main`, or `sequential`. */
   readonly name?: string;
   /** What its code shares through `node.local`, at each boot. `saved` is what it last gave to `out.save`, or null. */
-  readonly state?: (saved: never) => State;
+  // oxlint-disable-next-line typescript/no-explicit-any -- only the author knows the type, as with JSON.parse
+  readonly state?: (saved: any) => State;
   /** Runs from the top at each boot. */
   readonly main?: (node: SequentialNode<State>) => Steps<unknown>;
   /** Requests are served at the same time: while one waits, others go on. A repeat of an unfinished one is ignored. */
@@ -41,8 +46,8 @@ type SequentialCalls<Requests> = {
 };
 
 /** A protocol whose state has your own fields, and in `running` where its code is. */
-export type Sequential<State extends StateFields = {}, Requests = {}> = Protocol<
-  State & { running: Running },
+export type Sequential<State extends InferredFields = {}, Requests = {}> = Protocol<
+  Extract<State, StateFields> & { running: Running },
   Data,
   string,
   SequentialSaved
@@ -60,7 +65,7 @@ const known = optionNames<SequentialOptions<{}, {}>>({
 
 /**
  * Makes a protocol of a generator: read `yield*` as `await`. Each call is retried until its reply arrives, and after a crash
- * the code starts again from the top. Given the same replies, the code must do the same.
+ * the code starts again from the top. Given the same replies, the code must do the same. See docs/sequential-code.md.
  * @throws OptionError where an option is not allowed
  * @example
  * const db = rowStore({ count: 0 }).at("db");
@@ -71,7 +76,7 @@ const known = optionNames<SequentialOptions<{}, {}>>({
  * simulate({ protocol: { ann: sequential(addOne), db: rowStore({ count: 41 }) } }).states.db?.count; // → 42
  */
 export function sequential(main: (node: SequentialNode) => Steps<unknown>): Sequential;
-export function sequential<State extends StateFields = {}, Requests = {}>(
+export function sequential<State extends InferredFields = {}, Requests = {}>(
   options: SequentialOptions<State, Requests>,
 ): Sequential<State, Requests>;
 export function sequential(given: Options | Main): Sequential<StateFields> {
@@ -80,17 +85,18 @@ export function sequential(given: Options | Main): Sequential<StateFields> {
   const program: Program = {
     retryMs,
     waiting: new WeakMap(),
+    errors: new Map(),
     begin: (self, { from, request }) =>
       request
         ? handlerFor(requests, request.kind)(thawedCopy(request) as never, nodeFor(self), from)
         : main!(nodeFor(self)),
   };
-  return {
+  const protocol: Sequential<StateFields> = {
     name: options.name ?? (main?.name && main.name !== "main" ? main.name : "sequential"),
     start(self, saved, out) {
       const [boot, data] = [(saved?.boot ?? 0) + 1, saved?.data ?? null];
       out.save({ boot, data });
-      const own = options.state?.(thawedCopy(data) as never) ?? {};
+      const own = ownFields(options.state?.(thawedCopy(data)) ?? {}) as StateFields;
       if ("running" in own) throw new RangeError("state has a field running, which sequential adds; rename yours");
       const state = { ...own, running: { self, boot, calls: 0, tasks: [], waits: [], answered: once ? {} : null } };
       if (main) new Tasks(program, state, out).start(self, null);
@@ -100,7 +106,7 @@ export function sequential(given: Options | Main): Sequential<StateFields> {
       const message = withKind(arrived);
       const tasks = new Tasks(program, state, out);
       if (message.kind === "ok") return tasks.hearReply(from, message);
-      const verdict = verdictOn(state.running, from, message["id"]);
+      const verdict = verdictOn(state.running, from, message, out as Diagnostics);
       if (verdict === "new") tasks.start(from, message);
       else if (verdict !== "ignored") out.send(from, verdict);
     },
@@ -108,15 +114,24 @@ export function sequential(given: Options | Main): Sequential<StateFields> {
     view,
     at: (node) => callsTo(node, requests),
   };
+  return withUserCode(protocol, { state: options.state, main, ...requests });
 }
 
 type Options = SequentialOptions<StateFields, {}>;
 type Main = NonNullable<Options["main"]>;
 
-function verdictOn({ tasks, answered }: Running, from: NodeId, id: Data | undefined): ReturnType<typeof admit> {
+function verdictOn(
+  { tasks, answered }: Running,
+  from: NodeId,
+  request: CallRequest,
+  host: Diagnostics,
+): ReturnType<typeof admit> {
+  const { id } = request;
   if (id === undefined) return "new";
-  if (tasks.some((task) => task?.from === from && sameData(task.request?.["id"] ?? null, id))) return "ignored";
-  return answered ? admit(answered, from, id) : "new";
+  const unfinished = tasks.find((task) => task?.from === from && task.request && isRepeat(task.request, request));
+  if (!unfinished) return answered ? admit(answered, from, id, request, host) : "new";
+  remarkOnReusedId(host, unfinished.request!, request);
+  return "ignored";
 }
 
 function view({ running, ...own }: StateFields & { running: Running }): NodeView {

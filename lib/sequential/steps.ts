@@ -1,26 +1,27 @@
-/** What sequential code is written with: each `yield*` hands wishes to the node that runs it. */
-import { checkCount, checkTime } from "../options/errors";
-import type { Data, Millis, NodeId, Out } from "../protocol";
+/** The `node` that sequential code is given: its methods, and the checks of their arguments. */
+import { checkCount, checkTime, OptionError } from "../options/errors";
+import type { Data, Millis, NodeId } from "../protocol";
 import { withKind } from "./messages";
 import type { CallRequest } from "./messages";
+import { isSteps, operation, refusing } from "./operation";
+import type { LocalOut, Steps } from "./operation";
+import { race, waitFor } from "./race";
+import type { Finished } from "./race";
+
+export type { LocalOut, Steps, StepWish } from "./operation";
 
 /** The fields of a node's state. */
 export type StateFields = { [field: string]: Data };
 
-/** What `node.local` may do: all that a handler may, except for timers. */
-export type LocalOut = Omit<Out<Data, string, Data>, "setTimer" | "cancelTimer">;
+/** Plain data that does not name `boolean`, so that TypeScript infers `boolean` from `{ done: false }`, and not `false`. */
+type Widening = null | { valueOf(): boolean } | number | string | readonly Widening[] | InferredFields;
 
-/** A `call` or a `sleep` is given a ticket at once. A `wait` ends with the ticket that is done first, and its result. */
-export type StepWish =
-  | { readonly kind: "call"; readonly to: NodeId; readonly request: CallRequest }
-  | { readonly kind: "sleep"; readonly ms: Millis }
-  | { readonly kind: "wait" | "cancel"; readonly tickets: readonly number[] }
-  | { readonly kind: "local"; readonly run: (state: never, out: LocalOut) => unknown };
+/** The fields of a state whose type is inferred from its first value. */
+export type InferredFields = { readonly [field: string]: Widening };
 
-/** Sequential code that ends with a result. Run it with `yield*`, which reads like `await`. */
-export type Steps<Result = void> = Generator<StepWish, Result, unknown>;
+type ResultOf<Branch> = Branch extends Steps<infer Result> ? Result : never;
 
-/** What sequential code is given. Each method is used with `yield*`. */
+/** What sequential code is given. Each method is used with `yield*`. See docs/sequential-code.md. */
 export interface SequentialNode<State = {}> {
   /** The node's own name. */
   readonly self: NodeId;
@@ -28,12 +29,22 @@ export interface SequentialNode<State = {}> {
   call<Result = Data>(to: NodeId, request: CallRequest): Steps<Result>;
   /** Sends a message once, and does not wait. */
   send(to: NodeId, message: CallRequest): Steps;
-  sleep(ms: Millis): Steps;
-  /** Runs all at the same time, and gives their results in the order of the list. */
+  /** Waits for this time, or for a random time in this range. */
+  sleep(ms: Millis | readonly [min: Millis, max: Millis]): Steps;
+  /** Runs all at the same time, and gives their results in the order of the list. If one throws, the others are abandoned. */
+  all<List extends readonly [Steps<unknown>, ...Steps<unknown>[]]>(
+    list: List,
+  ): Steps<{ -readonly [Place in keyof List]: ResultOf<List[Place]> }>;
   all<Result>(list: readonly Steps<Result>[]): Steps<Result[]>;
+  all<Branch extends Steps<unknown>>(list: readonly Branch[]): Steps<ResultOf<Branch>[]>;
   /** Runs all at the same time, gives the first `count` results as they came, and abandons the others. */
   first<Result>(count: number, list: readonly Steps<Result>[]): Steps<Result[]>;
-  /** Gives the result, or undefined after `ms`. A call that is abandoned may still take effect. */
+  first<List extends readonly Steps<unknown>[]>(count: number, list: List): Steps<ResultOf<List[number]>[]>;
+  /**
+   * Gives the result, or abandons the steps after `ms` and gives `onTimeout` (default: undefined). Abandoned code runs
+   * only its `finally` blocks. An abandoned call may still take effect.
+   */
+  within<Result, const Timeout>(ms: Millis, steps: Steps<Result>, onTimeout: Timeout): Steps<Result | Timeout>;
   within<Result>(ms: Millis, steps: Steps<Result>): Steps<Result | undefined>;
   /**
    * Reads or changes the node's state in one atomic step, and may save, choose or read the clock. Return what you need
@@ -42,70 +53,84 @@ export interface SequentialNode<State = {}> {
   local<Result>(run: (state: State, out: LocalOut) => Result): Steps<Result>;
 }
 
-function* waitFor(wish: StepWish): Steps<Data> {
-  const ticket = (yield wish) as number;
-  const [, result] = (yield { kind: "wait", tickets: [ticket] }) as [number, Data];
-  return result;
-}
-
 export function call<Result = Data>(to: NodeId, request: CallRequest): Steps<Result> {
-  const { kind } = withKind(request);
-  if (kind === "ok") throw new RangeError('the kind of a request is "ok", which marks replies; use another');
-  if ("id" in request) throw new RangeError(`the request ${kind} has a field id, which each call adds; rename yours`);
-  return waitFor({ kind: "call", to, request }) as Steps<Result>;
+  return refusing(() => {
+    const { kind } = withKind(request);
+    if (kind === "ok") throw new RangeError('the kind of a request is "ok", which marks replies; use another');
+    if ("id" in request) throw new RangeError(`the request ${kind} has a field id, which each call adds; rename yours`);
+    return operation(`${to}.${kind}`, waitFor({ kind: "call", to, request }) as Steps<Result>);
+  });
 }
 
-function* local<Result>(run: (state: never, out: LocalOut) => Result): Steps<Result> {
-  return (yield { kind: "local", run }) as Result;
+/** How the function of a `node.local` ended. */
+export type LocalOutcome = { readonly value: unknown } | { readonly error: unknown };
+
+function* runLocally(run: (state: never, out: LocalOut) => unknown): Steps<unknown> {
+  const outcome = (yield { kind: "local", run }) as LocalOutcome;
+  if ("error" in outcome) throw outcome.error;
+  return outcome.value;
 }
 
-export function* send(to: NodeId, message: CallRequest): Steps {
-  yield* local((_state, out) => out.send(to, message));
+function local(run: (state: never, out: LocalOut) => unknown): Steps<unknown> {
+  return refusing(() => {
+    if (typeof run !== "function") throw new OptionError("the argument of node.local", run, "a function: (state) => …");
+    return operation("node.local", runLocally(run));
+  });
 }
 
-function* sleep(ms: Millis): Steps {
-  checkTime("ms", ms);
-  yield* waitFor({ kind: "sleep", ms });
+export function send(to: NodeId, message: CallRequest): Steps {
+  return operation(`${to}.${message?.kind ?? "send"}`, runLocally((_state, out) => out.send(to, message)) as Steps);
 }
 
-/** The first `count` branches that end, each with its place in the list. */
-function* race<Result>(count: number, list: readonly Steps<Result>[]): Steps<[place: number, result: Result][]> {
-  const ended: [number, Result][] = [];
-  const waiting = new Map<number, readonly number[]>();
-  function* advance(place: number, answer: unknown): Steps {
-    waiting.delete(place);
-    let next = list[place]!.next(answer);
-    while (!next.done && next.value.kind !== "wait") next = list[place]!.next(yield next.value);
-    if (next.done) ended.push([place, next.value]);
-    else if (next.value.kind === "wait") waiting.set(place, next.value.tickets);
+function sleep(time: Millis | readonly [Millis, Millis]): Steps<unknown> {
+  return refusing(() => {
+    const [ms, maxMs] = Array.isArray(time) ? time : [time, time];
+    checkTime("ms", ms);
+    checkTime("ms", maxMs);
+    if (ms > maxMs) throw new OptionError("ms", time, "a time, or [min, max] with min <= max");
+    return operation("node.sleep", waitFor({ kind: "sleep", ms, maxMs }));
+  });
+}
+
+function checkBranches(method: string, list: readonly unknown[]): void {
+  if (!Array.isArray(list)) throw new OptionError(`the list of ${method}`, list, "an array of calls");
+  for (const branch of list) {
+    if (isSteps(branch)) continue;
+    const allowed = "a call or a generator that has not run yet: work(), not work or yield* work()";
+    throw new OptionError(`a branch of ${method}`, branch, allowed);
   }
-  for (const place of list.keys()) yield* advance(place, undefined);
-  const open = (): number[] => [...waiting.values()].flat();
-  while (ended.length < count) {
-    const done = (yield { kind: "wait", tickets: open() }) as [number, Data];
-    yield* advance([...waiting].find(([, tickets]) => tickets.includes(done[0]))![0], done);
-  }
-  if (waiting.size > 0) yield { kind: "cancel", tickets: open() };
-  return ended.slice(0, count);
 }
 
-function* all<Result>(list: readonly Steps<Result>[]): Steps<Result[]> {
-  const ended = yield* race(list.length, list);
-  return ended.toSorted(([one], [other]) => one - other).map(([, result]) => result);
+const asTheyCame = (finished: readonly Finished[]): unknown[] => finished.map(([, result]) => result);
+const asListed = (finished: readonly Finished[]): unknown[] =>
+  asTheyCame(finished.toSorted(([one], [other]) => one - other));
+
+function all(list: readonly Steps<unknown>[]): Steps<unknown> {
+  return refusing(() => {
+    checkBranches("node.all", list);
+    return operation("node.all", race(Infinity, list, asListed));
+  });
 }
 
-function* first<Result>(count: number, list: readonly Steps<Result>[]): Steps<Result[]> {
-  checkCount("count", count, 0);
-  if (count > list.length)
-    throw new RangeError(`count is ${count}; it must be at most the list's length, ${list.length}`);
-  return (yield* race(count, list)).map(([, result]) => result);
+function first(count: number, list: readonly Steps<unknown>[]): Steps<unknown> {
+  return refusing(() => {
+    checkCount("count", count, 0);
+    checkBranches("node.first", list);
+    if (count > list.length)
+      throw new RangeError(`count is ${count}; it must be at most the list's length, ${list.length}`);
+    return operation("node.first", race(count, list, asTheyCame));
+  });
 }
 
-function* within<Result>(ms: Millis, steps: Steps<Result>): Steps<Result | undefined> {
-  const [result] = yield* first<Result | void>(1, [steps, sleep(ms)]);
-  return result as Result | undefined;
+function within(ms: Millis, steps: Steps<unknown>, onTimeout?: unknown): Steps<unknown> {
+  return refusing(() => {
+    checkTime("ms", ms);
+    checkBranches("node.within", [steps]);
+    const resultOf = ([winner]: readonly Finished[]): unknown => (winner?.[0] === 0 ? winner[1] : onTimeout);
+    return operation("node.within", race(1, [steps, sleep(ms)], resultOf));
+  });
 }
 
 export function nodeFor<State>(self: NodeId): SequentialNode<State> {
-  return { self, call, send, sleep, all, first, within, local };
+  return { self, call, send, sleep, all, first, within, local } as SequentialNode<State>;
 }

@@ -6,11 +6,15 @@
 import { frozenCopy, sameData, thawedCopy } from "../model/data";
 import { printed } from "../options/errors";
 import type { Data, Millis, NodeId, Out } from "../protocol";
+import type { Diagnostics } from "../step/types";
 import { appended, emptyJournal, entriesOf } from "./journal";
 import type { Journal } from "./journal";
+import { outcomeOf, runLocal } from "./local";
+import type { LocalEntry, ThrownErrors } from "./local";
 import { callId, noteResult, replyTo } from "./messages";
 import type { Answered, CallRequest } from "./messages";
-import type { LocalOut, Steps, StepWish } from "./steps";
+import { isSteps, remark, watchingOperations } from "./operation";
+import type { Steps, StepWish } from "./operation";
 
 /** The main code has no request. */
 export type Task = { readonly from: NodeId; readonly request: CallRequest | null; journal: Journal };
@@ -50,9 +54,10 @@ export interface Program {
   begin(self: NodeId, task: Task): Steps<unknown>;
   /** Each waiting generator, by the very journal that led to it. Going on takes it out, so no other branch finds it. */
   readonly waiting: WeakMap<Journal, Live>;
+  readonly errors: ThrownErrors;
 }
 
-/** So many wishes without a wait are taken for a loop that never ends. */
+/** This many commands without a wait are taken for a loop that never ends. */
 const inARowMax = 10_000;
 
 /** One step of a sequential node. */
@@ -62,7 +67,7 @@ export class Tasks {
   constructor(
     private readonly program: Program,
     private readonly state: { readonly running: Running },
-    private readonly out: Out<Data, string, Data>,
+    private readonly out: Out<Data, string, Data> & Diagnostics,
   ) {
     this.running = state.running;
   }
@@ -71,7 +76,7 @@ export class Tasks {
     const task = { from, request, journal: emptyJournal() };
     const place = freePlace(this.running.tasks);
     this.running.tasks[place] = task;
-    this.goOn(place, { steps: this.begin(task), tickets: 0 }, undefined);
+    watchingOperations(this.out, () => this.goOn(place, { steps: this.begin(task), tickets: 0 }, undefined));
   }
 
   hearReply(from: NodeId, reply: CallRequest): void {
@@ -92,23 +97,18 @@ export class Tasks {
 
   private begin(task: Task): Steps<unknown> {
     const steps = this.program.begin(this.running.self, task) as Steps<unknown> | undefined;
-    if (typeof steps?.next === "function") return steps;
+    if (isSteps(steps)) return steps[Symbol.iterator]();
     throw new TypeError(`${task.request?.kind ?? "main"} is a plain function; write it as a generator, with a star`);
   }
 
   private resume(slot: number, result: Data): void {
     const { task: place, ticket } = this.running.waits[slot]!;
     const task = this.running.tasks[place]!;
-    const live = this.program.waiting.get(task.journal) ?? this.replayed(place);
+    const live = this.program.waiting.get(task.journal) ?? watchingOperations({}, () => this.replayed(place));
     this.program.waiting.delete(task.journal);
     release(this.running.waits, slot);
-    this.goOn(place, live, this.noted(task, [ticket, result]));
-  }
-
-  /** The code gets a copy of its own, which it may change. */
-  private noted(task: Task, entry: Data): Data {
-    task.journal = appended(task.journal, entry);
-    return thawedCopy(entry);
+    task.journal = appended(task.journal, [ticket, result]);
+    watchingOperations(this.out, () => this.goOn(place, live, [ticket, thawedCopy(result)]));
   }
 
   private goOn(place: number, live: Live, given: unknown): void {
@@ -118,28 +118,20 @@ export class Tasks {
       const next = live.steps.next(answer);
       if (next.done) return this.end(place, next.value);
       const wish = checked(next.value);
+      if (wish.kind === "refuse") throw wish.error;
       if (wish.kind === "wait") return void this.program.waiting.set(task.journal, live);
       if (wish.kind === "call" || wish.kind === "sleep") answer = this.open(place, live.tickets++, wish);
-      else if (wish.kind === "local") answer = this.noted(task, this.runLocal(wish));
+      else if (wish.kind === "local") answer = this.local(task, wish);
       else answer = this.cancel(place, wish.tickets);
     }
     throw new RangeError(`the code took ${inARowMax} steps without waiting; a loop needs a call or node.sleep(…)`);
   }
 
-  private runLocal({ run }: Extract<StepWish, { kind: "local" }>): Data {
-    const { out, running } = this;
-    const own: LocalOut = {
-      get localTime() {
-        return out.localTime;
-      },
-      send: (to, message) => out.send(to, message),
-      save: (data) => out.save({ boot: running.boot, data }),
-      choose: (options) => out.choose(options),
-      guard: (name, condition) => out.guard(name, condition),
-      invoke: (operation) => out.invoke(operation),
-      complete: (result) => out.complete(result),
-    };
-    return frozenCopy((run(this.state as never, own) ?? null) as Data, "the result of node.local");
+  private local(task: Task, { run }: Extract<StepWish, { kind: "local" }>): unknown {
+    this.out.inspectLocal?.(run);
+    const entry = runLocal(run, this.state, this.out, this.program.errors);
+    task.journal = appended(task.journal, entry);
+    return outcomeOf(entry, this.program.errors);
   }
 
   private open(task: number, ticket: number, wish: Extract<StepWish, { kind: "call" | "sleep" }>): number {
@@ -147,7 +139,7 @@ export class Tasks {
     const slot = freePlace(running.waits);
     if (wish.kind === "sleep") {
       const wait = (running.waits[slot] = { task, ticket, to: "", request: null });
-      this.out.setTimer(timerOf(wait, slot), [wish.ms, wish.ms]);
+      this.out.setTimer(timerOf(wait, slot), [wish.ms, wish.maxMs ?? wish.ms]);
     } else {
       const request = frozenCopy({ ...wish.request, id: callId(running.boot, ++running.calls, slot) }, "request");
       this.ask((running.waits[slot] = { task, ticket, to: wish.to, request }), slot);
@@ -173,9 +165,14 @@ export class Tasks {
     const { from, request } = tasks[place]!;
     release(tasks, place);
     const id = request?.["id"];
+    if (isSteps(returned)) {
+      const text = `${request?.kind ?? "main"} returned a call or a generator without running it; write return yield* …`;
+      if (id !== undefined) throw new TypeError(text);
+      remark(text);
+    }
     if (id === undefined) return;
     const result = frozenCopy(nothingAsNull(returned), "the result");
-    if (answered) noteResult(answered, from, id, result);
+    if (answered) noteResult(answered, from, id, result, request!.kind);
     this.out.send(from, replyTo(id, result));
   }
 
@@ -190,17 +187,26 @@ export class Tasks {
     while (!next.done && used <= entries.length && !(next.value.kind === "wait" && used === entries.length)) {
       const wish = next.value;
       if (wish.kind === "call" || wish.kind === "sleep") next = steps.next(opened.push(wish) - 1);
-      else next = steps.next(wish.kind === "cancel" ? undefined : thawedCopy(entries[used++]));
+      else if (wish.kind === "cancel") next = steps.next();
+      else if (wish.kind === "local") next = steps.next(outcomeOf(entries[used++] as LocalEntry, this.program.errors));
+      else if (wish.kind === "wait" && isWakeup(entries[used], wish.tickets))
+        next = steps.next(thawedCopy(entries[used++]));
+      else throw new Error(replayDiffers);
     }
     const waits = this.running.waits.filter((wait) => wait?.task === place);
     if (!next.done && used === entries.length && waits.every((wait) => isSameWait(wait!, opened[wait!.ticket])))
       return { steps, tickets: opened.length };
-    throw new Error(
-      "the code did something else when it was run again on the same replies. It must not use variables that " +
-        "something else changes: keep those in the node's state, and use them through node.local(…)",
-    );
+    throw new Error(replayDiffers);
   }
 }
+
+const replayDiffers =
+  "the code did something else when it was run again on the same replies. A replay does not keep the order of an " +
+  "object's fields: loop over Object.keys(…).sort(). Nor does it restore variables that other code changes: keep " +
+  "those in the node's state, and return them from node.local(…)";
+
+const isWakeup = (entry: Data | undefined, tickets: readonly number[]): boolean =>
+  Array.isArray(entry) && entry.length === 2 && tickets.includes(entry[0]);
 
 /** Steps that return nothing give undefined, also in the lists of `node.all` and `node.first`; a message has null for that. */
 function nothingAsNull(result: unknown, depth = 0): Data {
@@ -215,9 +221,8 @@ function isSameWait({ to, request }: Wait, wish: StepWish | undefined): boolean 
 }
 
 function checked(wish: StepWish | undefined): StepWish {
-  if (["call", "sleep", "wait", "cancel", "local"].includes(wish?.kind ?? "")) return wish!;
-  if (typeof (wish as Partial<Steps> | undefined)?.next === "function")
-    throw new TypeError("the code has a yield without its star; write yield* before each call");
+  if (["call", "sleep", "wait", "cancel", "local", "refuse"].includes(wish?.kind ?? "")) return wish!;
+  if (isSteps(wish)) throw new TypeError("the code has a yield without its star; write yield* before each call");
   throw new TypeError(`the code yielded ${printed(wish)}; it may only use yield* with a call or a method of its node`);
 }
 

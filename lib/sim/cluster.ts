@@ -7,6 +7,7 @@ import type { Data, NodeId, Millis } from "../protocol";
 import { HandlerError, Recorder, Refusal } from "../step";
 import type { Effect, Input, EffectSink } from "../step";
 import { SharedParts } from "../step/shared-parts";
+import { Remarks } from "../step/types";
 import type { Survives } from "./faults";
 import type { SimulatedNode, Arrival } from "./node";
 import type { Recording } from "./recording";
@@ -19,7 +20,7 @@ export class Cluster<Node extends SimulatedNode> {
   /** Those with a protocol: a scripted client has no state to look at. */
   readonly withProtocol: readonly NodeId[];
   /** What handlers have done in vain. */
-  readonly remarks = new Set<string>();
+  readonly remarks = new Remarks();
   readonly sharedParts = new SharedParts();
   private readonly byName: ReadonlyMap<NodeId, Node>;
   private readonly effects: Effects<Node>;
@@ -42,6 +43,7 @@ export class Cluster<Node extends SimulatedNode> {
         localTime: () => scheduler.clockOf(effects.node),
         choose: (options) => scheduler.choose(effects.node, options),
         remark: (remark) => void this.remarks.add(remark),
+        withdrawRemark: (remark) => this.remarks.withdraw(remark),
       },
       effects,
     );

@@ -59,6 +59,8 @@ export class Recorder implements Out<Data, string, Data> {
   private sent = 0;
   /** How many times a handler has returned an object. */
   private objects = 0;
+  /** The first error that `out` threw in this step. It fails the step even if the handler catches it. */
+  private readonly refused: { error: unknown } = { error: undefined };
 
   constructor(
     private readonly environment: Environment,
@@ -80,11 +82,13 @@ export class Recorder implements Out<Data, string, Data> {
     this.self = self;
     this.running = true;
     this.sent = 0;
+    this.refused.error = undefined;
     machine.handling = 1;
     if (machine.recorder !== this) machine.recorder = this;
     machine.asked = undefined;
     try {
       const state = this.dispatch(protocol, self, draft, watch ? thawed(input) : input, input);
+      if (this.refused.error !== undefined) throw this.refused.error;
       if (machine.asked !== undefined) throw this.failure(machine.asked);
       return state;
     } catch (error) {
@@ -176,7 +180,22 @@ export class Recorder implements Out<Data, string, Data> {
 
   private failure(reason: string, cause?: unknown): HandlerError {
     const { protocol, self, input } = this;
-    return new HandlerError(protocol!.name, self, input!, reason, cause === undefined ? undefined : { cause });
+    return this.refuse(
+      new HandlerError(protocol!.name, self, input!, reason, cause === undefined ? undefined : { cause }),
+    );
+  }
+
+  private refuse<Thrown>(error: Thrown): Thrown {
+    this.refused.error ??= error;
+    return error;
+  }
+
+  remark(text: string): void {
+    this.environment.remark?.(`${this.protocol!.name}: ${text}`);
+  }
+
+  withdrawRemark(text: string): void {
+    this.environment.withdrawRemark?.(`${this.protocol!.name}: ${text}`);
   }
 
   private frozen<T>(value: T, call: string, path: string): T {
@@ -196,14 +215,22 @@ export class Recorder implements Out<Data, string, Data> {
   get localTime(): Millis {
     this.mustRun("localTime");
     this.readClock = true;
-    return this.environment.localTime();
+    try {
+      return this.environment.localTime();
+    } catch (error) {
+      throw this.refuse(error);
+    }
   }
 
   send(to: NodeId, message: Data): void {
     this.mustRun("send");
     if (typeof to !== "string") throw this.failure(`called send: to is ${String(to)}; it must be a node's name`);
     if (++this.sent > sentMax) throw this.failure("sent more than 1,000,000 messages in one step: end its loop");
-    this.sink.send(to, this.frozen(message, "send", "message"));
+    try {
+      this.sink.send(to, this.frozen(message, "send", "message"));
+    } catch (error) {
+      throw this.refuse(error);
+    }
   }
 
   setTimer(timer: string, after: readonly [min: Millis, max: Millis]): void {
@@ -249,7 +276,11 @@ export class Recorder implements Out<Data, string, Data> {
 
   complete(result: Data): void {
     this.mustRun("complete");
-    this.sink.complete(this.frozen(result, "complete", "result"));
+    try {
+      this.sink.complete(this.frozen(result, "complete", "result"));
+    } catch (error) {
+      throw this.refuse(error);
+    }
   }
 }
 

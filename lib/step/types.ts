@@ -27,6 +27,30 @@ export interface Environment {
   readonly knockedOut?: Pick<ReadonlySet<string>, "has">;
   /** Is told of what a handler does in vain, where that need not be a mistake. */
   remark?(remark: string): void;
+  /** Takes a remark back for the rest of the run or search. */
+  withdrawRemark?(remark: string): void;
+}
+
+/** What a host's `out` may offer to `sequential` and `service`, to report likely mistakes in the user's code. */
+export interface Diagnostics {
+  remark?(text: string): void;
+  withdrawRemark?(text: string): void;
+  /** Is shown each function of a `node.local`, which a replay skips. */
+  inspectLocal?(run: (...given: never[]) => unknown): void;
+}
+
+/** The remarks of a run or a search. One that was withdrawn is not added again. */
+export class Remarks extends Set<string> {
+  private readonly withdrawn = new Set<string>();
+
+  override add(remark: string): this {
+    return this.withdrawn.has(remark) ? this : super.add(remark);
+  }
+
+  withdraw(remark: string): void {
+    this.withdrawn.add(remark);
+    this.delete(remark);
+  }
 }
 
 /**

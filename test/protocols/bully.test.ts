@@ -57,10 +57,10 @@ describe("the bully election (Garcia-Molina 1982)", () => {
   test("in synchronous time three nodes that come to rest agree, whoever crashes", () => {
     const verdict = explore({ protocol: bully({ members: 3 }), faults: { crashes: 1 } });
     expect(verdict.verdicts.map(({ outcome }) => outcome)).toEqual(["held", "held", "held"]);
-    expect(verdict.distinct).toMatchInlineSnapshot(`284`);
+    expect(verdict.distinct).toMatchInlineSnapshot(`297`);
     const four = explore({ protocol: bully({ members: 4 }), network: "ordered", faults: { crashes: 2 } });
     expect([four.holds, four.complete]).toEqual([true, true]);
-    expect(four.distinct).toMatchInlineSnapshot(`17484`);
+    expect(four.distinct).toMatchInlineSnapshot(`18054`);
   });
 
   test("announced at once, a late announcement leaves them divided when a higher node comes back, also on ordered links", () => {
@@ -88,7 +88,7 @@ describe("the bully election (Garcia-Molina 1982)", () => {
         [true, true],
         [true, true],
       ]);
-      expect([three.distinct, four.distinct]).toEqual(network === "ordered" ? [14_419, 155_361] : [15_638, 152_713]);
+      expect([three.distinct, four.distinct]).toEqual(network === "ordered" ? [15_212, 157_056] : [16_539, 154_565]);
     },
   );
 

@@ -120,9 +120,9 @@ describe("gossip (Demers and others 1987)", () => {
   });
 
   test.each([
-    ["push", 2946],
-    ["pull", 13_038],
-    ["push-pull", 10_580],
+    ["push", 3046],
+    ["pull", 13_273],
+    ["push-pull", 10_790],
   ] as const)(
     "exhaustively, three nodes that compare by %s, one that crashes: all can always come to know",
     (exchange, distinct) => {

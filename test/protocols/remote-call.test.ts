@@ -59,7 +59,7 @@ describe("a remote call (Birrell and Nelson 1984)", () => {
       [
         true,
         undefined,
-        131363,
+        131934,
       ]
     `);
     },

@@ -48,7 +48,7 @@ test("exhaustively, with a crash: every order ends, done or fully compensated", 
     [
       true,
       true,
-      1675,
+      1677,
     ]
   `);
 });

@@ -64,7 +64,7 @@ function everything(protocol: SagaOrchestrated, crashing: string): Exploration {
 }
 
 test.each([
-  ["saga", 203],
+  ["saga", 205],
   ["charge", 196],
 ])("exhaustively, with a crash of %s: every order ends, done or fully compensated", (node, states) => {
   const found = everything(sagaOrchestrated(restless), node);

@@ -25,7 +25,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   adversary: [...bottom, "sim"],
   // It stands beside the layers: those with renamed names import it, and it names what they stand for today.
   aliases: ["model", "sim", "seeds", "grade"],
-  verify: [...bottom, "trace", "aliases"],
+  verify: [...bottom, "sequential", "trace", "aliases"],
   seeds: [...bottom, "sequential", "trace", "sim", "verify"],
   draw: [...bottom, "bundler", "trace"],
   "what-if": [...bottom, "sequential", "trace", "sim", "verify", "seeds", "draw", "lines"],

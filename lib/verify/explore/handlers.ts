@@ -4,9 +4,13 @@
  */
 import { canonical, PlainDataError, thawedCopy } from "../../model/data";
 import type { Data } from "../../model/data";
+import { readFunction } from "../../options/function-text";
 import { HandlerError, Recorder } from "../../step";
 import type { Effect, Environment, Input } from "../../step";
+import { Remarks } from "../../step/types";
 import { namesGuard, typoFor } from "./guards";
+import { HiddenState } from "./hidden-state";
+import type { LocalStep } from "./hidden-state";
 import type { Setting } from "./options";
 import { PairMap } from "./tables";
 import type { Values } from "./values";
@@ -19,6 +23,8 @@ export interface Outcome {
   readonly choices: readonly number[];
   /** Where the node crashes within the step: how many of the effects take place. */
   readonly effectsKept?: number;
+  /** Whether that crash also loses what the node has saved. */
+  readonly savedLost?: boolean;
 }
 
 /** A handler's run: what it was given. */
@@ -53,6 +59,15 @@ class GuardRecorder extends Recorder {
     this.met.add("save");
     super.save(saved);
   }
+
+  inspectLocal(run: (...given: never[]) => unknown): void {
+    const { outside } = readFunction(run);
+    if (outside.length === 0) return;
+    this.remark(
+      `runs may have been left out: a function of node.local writes to \`${outside.join("`, `")}\`, and the checker's ` +
+        "replays skip that function. Return the value instead: const value = yield* node.local(…).",
+    );
+  }
 }
 
 export class Handlers {
@@ -61,12 +76,15 @@ export class Handlers {
   /** The guards that handlers have met, by name, and `save` if anything was saved. */
   readonly guards = new Set<string>();
   /** What handlers have done in vain. */
-  readonly remarks = new Set<string>();
+  readonly remarks = new Remarks();
   /** Whether a message has arrived or a timer has fired; and whether that changed a state, a disk or the history. */
   hasReacted = false;
   hasChanged = false;
   private readonly known: PairMap[];
   private readonly outcomes: (readonly Outcome[])[] = [];
+  /** The call of each entry in `outcomes`. */
+  private readonly calls: HandlerCall[] = [];
+  private readonly hidden: readonly HiddenState[];
   private readonly samples: { readonly call: HandlerCall; readonly outcomes: number }[] = [];
   private sampleEvery = 1;
   /** Is told of a sample of what has been learned, to check more about it. */
@@ -79,6 +97,7 @@ export class Handlers {
     readonly orderMatters: boolean,
   ) {
     this.known = setting.nodes.map(() => new PairMap());
+    this.hidden = setting.nodes.map(() => new HiddenState());
   }
 
   /**
@@ -89,7 +108,7 @@ export class Handlers {
   run(call: HandlerCall, inputNumber: number): readonly Outcome[] {
     const remembered = this.known[call.node]!.get(call.state, inputNumber);
     if (remembered >= 0) return this.outcomes[remembered]!;
-    const outcomes = this.runOnce(call, false);
+    const outcomes = this.runOnce(call, false, this.hidden[call.node]);
     this.runs++;
     if (!this.hasChanged && call.input.kind !== "start") this.noteReaction(call, outcomes);
     if (this.runs <= checkedAtFirst || this.runs % sampled === 0) {
@@ -98,6 +117,7 @@ export class Handlers {
     }
     const number = this.outcomes.push(outcomes) - 1;
     this.known[call.node]!.set(call.state, inputNumber, number);
+    this.calls.push(call);
     this.sample(call, number);
     return outcomes;
   }
@@ -111,7 +131,7 @@ export class Handlers {
   }
 
   /** Runs the handler for every sequence of choices, in lexicographic order. */
-  runOnce(call: HandlerCall, reversed: boolean): readonly Outcome[] {
+  runOnce(call: HandlerCall, reversed: boolean, hidden?: HiddenState): readonly Outcome[] {
     const found: Outcome[] = [];
     let prefix: readonly number[] | undefined = [];
     while (prefix !== undefined) {
@@ -122,7 +142,7 @@ export class Handlers {
         return given[widths.length - 1] ?? 0;
       };
       const recorder = this.recorder(call, choose);
-      const state = this.perform(recorder, call, reversed);
+      const state = this.perform(recorder, call, reversed, hidden);
       found.push({ state, effects: recorder.effects, choices: recorder.choices });
       prefix = following(recorder.choices, widths);
     }
@@ -135,10 +155,11 @@ export class Handlers {
     };
     const knockedOut = { has: (guard: string): boolean => namesGuard(this.setting.knockedOut, guard) };
     const remark = (text: string): void => void this.remarks.add(text);
-    return new GuardRecorder({ localTime, choose, knockedOut, remark }, this.guards);
+    const withdrawRemark = (text: string): void => this.remarks.withdraw(text);
+    return new GuardRecorder({ localTime, choose, knockedOut, remark, withdrawRemark }, this.guards);
   }
 
-  private perform(recorder: Recorder, call: HandlerCall, reversed: boolean): number {
+  private perform(recorder: Recorder, call: HandlerCall, reversed: boolean, hidden?: HiddenState): number {
     const { node } = call;
     const given = this.values.value(call.state);
     const draft = reversed ? reversedFields(given) : thawedCopy(given);
@@ -147,7 +168,9 @@ export class Handlers {
     const after = recorder.perform(this.setting.protocols[node]!, this.setting.nodes[node]!, draft, input, true);
     if (this.guards.size > guards) this.refuseTypos([...this.guards].slice(guards));
     try {
-      return this.values.intern(after, "state");
+      const number = this.values.intern(after, "state");
+      hidden?.add(number, after);
+      return number;
     } catch (error) {
       if (!(error instanceof PlainDataError)) throw error;
       throw this.error(call, `left something in its state that is not plain data: ${error.message}`, error);
@@ -222,6 +245,44 @@ export class Handlers {
   /** Runs a sample of all calls once more: what a handler keeps outside its state shows itself by now. */
   checkSamples(): void {
     for (const { call, outcomes } of this.samples) this.refuseChance(call, this.outcomes[outcomes]!);
+  }
+
+  /** Remarks on each protocol that behaves differently when its state is not copied: see `HiddenState`. */
+  checkHiddenState(): void {
+    const { members, protocols } = this.setting;
+    const steps = members.map((): LocalStep[] => []);
+    for (const [number, call] of this.calls.entries()) {
+      for (const outcome of this.outcomes[number]!) {
+        const repeat = (state: Data): Data | undefined => this.repeat(call, outcome, state);
+        steps[call.node]?.push({ before: call.state, input: call.input, after: outcome.state, repeat });
+      }
+    }
+    const reported = new Set<string>();
+    for (const [node, own] of steps.entries()) {
+      const { name } = protocols[node]!;
+      const remark = reported.has(name) ? undefined : this.hidden[node]!.remarkOn(own);
+      if (remark === undefined) continue;
+      reported.add(name);
+      this.remarks.add(`${name}: ${remark}`);
+    }
+  }
+
+  private repeat(call: HandlerCall, expected: Outcome, state: Data): Data | undefined {
+    let chosen = 0;
+    const recorder = this.recorder(call, () => expected.choices[chosen++] ?? 0);
+    try {
+      const after = recorder.perform(
+        this.setting.protocols[call.node]!,
+        this.setting.nodes[call.node]!,
+        state,
+        call.input,
+      );
+      const outcome = { state: this.values.intern(after), effects: recorder.effects, choices: recorder.choices };
+      return this.same([expected], [outcome]) ? after : undefined;
+    } catch (error) {
+      if (error instanceof HandlerError || error instanceof PlainDataError) return undefined;
+      throw error;
+    }
   }
 }
 

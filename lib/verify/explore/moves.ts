@@ -54,6 +54,14 @@ function rank(move: Move): number {
   return cut ? 2 : 1;
 }
 
+const crashFaults = ({ savedLost }: Outcome): readonly Bounded[] =>
+  savedLost ? ["crashes", "lostSaves"] : ["crashes"];
+
+const choicesOf = ({ action }: Move): string => ("outcome" in action ? action.outcome.choices.join() : "");
+
+/** Whether an effect outlasts a crash of its node. */
+const isVisible = ({ kind }: Effect): boolean => kind !== "setTimer" && kind !== "cancelTimer";
+
 export class NodeMoves {
   readonly cells: Cells;
   /** For each cell: how many moves it has, how many of them are urgent, and the moves, each `moveWidth` numbers. */
@@ -70,19 +78,29 @@ export class NodeMoves {
     this.reactions = new Reactions(catalogue, this.cells, node);
   }
 
-  /** The cells in which the node can be after its first boot, each with the move that leads there. Nobody crashes yet. */
+  /** The node's first boot, once for each sequence of choices. */
   boots(): readonly Move[] {
+    return this.firstStarts().filter(({ cell }) => !this.cells.isDown(cell));
+  }
+
+  /** The ways in which a crash can interrupt one of `boots`. */
+  crashesIn(boot: Move): readonly Move[] {
+    return this.firstStarts().filter((move) => this.cells.isDown(move.cell) && choicesOf(move) === choicesOf(boot));
+  }
+
+  private firstStarts(): readonly Move[] {
     const { values, timers } = this.catalogue;
     const blank = this.cells.slot({ state: down, saved: values.intern(null), timers: timers.none });
-    return this.reactions
-      .toStart(blank)
-      .filter(({ outcome }) => outcome.effectsKept === undefined)
-      .map(({ slot, effects, outcome }) => ({
-        cell: this.cells.cell(slot, emptyInbox),
-        effects,
-        cost: free,
-        action: { kind: "restart", outcome },
-      }));
+    const found: Move[] = [];
+    for (const reaction of this.reactions.toStart(blank)) {
+      const { outcome } = reaction;
+      this.add(reaction, emptyInbox, [], { kind: "restart", outcome }, found);
+      if (outcome.effectsKept !== undefined || !outcome.effects.some(isVisible)) continue;
+      // No earlier state exists in which the node could crash before its first effect.
+      const unborn = { slot: blank, effects: noEffects, outcome: { ...outcome, effectsKept: 0 } };
+      this.add(unborn, emptyInbox, [], { kind: "restart", outcome: unborn.outcome }, found);
+    }
+    return found;
   }
 
   /** Where in `pool` the cell's moves begin. */
@@ -214,7 +232,7 @@ export class NodeMoves {
     action: Action,
     found: Move[],
   ): void {
-    const cost = this.cost(outcome.effectsKept === undefined ? faults : [...faults, "crashes"]);
+    const cost = this.cost(outcome.effectsKept === undefined ? faults : [...faults, ...crashFaults(outcome)]);
     if (cost !== refused) found.push({ cell: this.cells.cell(slot, inbox), effects, cost, action });
   }
 
@@ -298,9 +316,15 @@ class Reactions {
   }
 
   private cutShort(call: HandlerCall, before: Slot, outcome: Outcome): readonly Reaction[] {
-    return crashPoints(outcome.effects).map((effectsKept) => {
+    const { values, budgets } = this.catalogue;
+    const nothing = values.intern(null);
+    return crashPoints(outcome.effects).flatMap((effectsKept) => {
       const kept = outcome.effects.slice(0, effectsKept);
-      return this.reaction(call, { ...before, state: down }, { ...outcome, effectsKept }, kept);
+      const crashed = this.reaction(call, { ...before, state: down }, { ...outcome, effectsKept }, kept);
+      const parts = this.cells.parts(crashed.slot);
+      if (!budgets.allows("lostSaves", this.node) || parts.saved === nothing) return [crashed];
+      const slot = this.cells.slot({ ...parts, saved: nothing });
+      return [crashed, { ...crashed, slot, outcome: { ...crashed.outcome, savedLost: true } }];
     });
   }
 
@@ -322,8 +346,6 @@ class Reactions {
  * a crash before the message came, and one after the last is a crash after the step.
  */
 function crashPoints(effects: readonly Effect[]): readonly number[] {
-  const felt = effects.flatMap((effect, index) =>
-    effect.kind === "setTimer" || effect.kind === "cancelTimer" ? [] : [index + 1],
-  );
+  const felt = effects.flatMap((effect, index) => (isVisible(effect) ? [index + 1] : []));
   return felt.slice(0, -1);
 }

@@ -51,6 +51,8 @@ export class ProtocolSubject extends Subject {
   private readonly doing = { node: 0, move: 0, at: 0, cell: 0, timer: "" };
   /** While the beginnings are reached: which outcome of each node's boot. */
   private booted: readonly Move[] = [];
+  /** For each initial state, the combinations of boots that lead to it, by their index. */
+  private readonly beginnings = new Map<number, Map<number, readonly Move[]>>();
   private budget = 0;
   private history = 0;
   /** The nodes whose moves are only counted in the row that is loaded. */
@@ -121,23 +123,50 @@ export class ProtocolSubject extends Subject {
     this.catalogue.handlers.checkSamples();
   }
 
+  override checkHiddenState(): void {
+    this.catalogue.handlers.checkHiddenState();
+  }
+
   /** All nodes boot, before anything else happens; each combination of their choices is a beginning. */
   begin(visitor: Visitor): void {
-    const { catalogue, states } = this;
-    for (const boots of combinations(this.nodes.map((node) => node.boots()))) {
-      this.booted = boots;
-      this.budget = catalogue.budgets.initial;
-      this.history = catalogue.histories.empty;
-      boots.forEach((boot, node) => states.set(node, boot.cell));
-      boots.forEach((boot, node) => {
-        this.doing.node = node;
-        this.spread(boot.effects);
-      });
-      this.settle();
-      visitor.arrive();
-      states.restore();
+    for (const [index, boots] of combinations(this.nodes.map((node) => node.boots())).entries()) {
+      const state = this.arriveAfter(boots, this.catalogue.budgets.initial, visitor, false);
+      this.beginnings.set(state, (this.beginnings.get(state) ?? new Map()).set(index, boots));
     }
+  }
+
+  private arriveAfter(boots: readonly Move[], budget: number, visitor: Visitor, byFault: boolean): number {
+    const { catalogue, states } = this;
+    this.booted = boots;
+    this.budget = budget;
+    this.history = catalogue.histories.empty;
+    boots.forEach((boot, node) => states.set(node, boot.cell));
+    boots.forEach((boot, node) => {
+      this.doing.node = node;
+      this.spread(boot.effects);
+    });
+    this.settle();
+    const state = visitor.arrive(byFault);
+    states.restore();
     this.booted = [];
+    return state;
+  }
+
+  /**
+   * Reaches the states in which nodes from `first` on have crashed within these boots. They count as one step from the
+   * initial state, so that a run with such a crash is not shorter than one with a crash just after the boot.
+   */
+  private crashInBoots(boots: readonly Move[], first: number, budget: number, visitor: Visitor): void {
+    for (let node = first; node < boots.length; node++) {
+      if (!this.catalogue.budgets.affords(budget, "crashes", node)) continue;
+      for (const crash of this.nodes[node]!.crashesIn(boots[node]!)) {
+        const left = this.catalogue.budgets.spend(budget, crash.cost);
+        if (left === refused || visitor.isOver?.()) continue;
+        const crashed = boots.with(node, crash);
+        this.arriveAfter(crashed, left, visitor, true);
+        this.crashInBoots(crashed, node + 1, left, visitor);
+      }
+    }
   }
 
   expand(visitor: Visitor, asleep = 0): boolean {
@@ -158,7 +187,11 @@ export class ProtocolSubject extends Subject {
     }
     if (skipped > 0) visitor.skip?.(skipped);
     if (this.synchronous && quiet) this.letTimePass(visitor);
-    return (quiet || !this.synchronous) && this.isHeldBack();
+    const isHeldBack = (quiet || !this.synchronous) && this.isHeldBack();
+    const beginning = this.beginnings.get(states.loadedState);
+    if (beginning)
+      for (const boots of beginning.values()) this.crashInBoots(boots, 0, this.catalogue.budgets.initial, visitor);
+    return isHeldBack;
   }
 
   /**

@@ -2,6 +2,7 @@
 import { sameData } from "../../model/data";
 import type { Bound, FaultBounds } from "../../options/fault-bounds";
 import type { Data, NodeId } from "../../protocol";
+import { ownFields } from "../../sequential/own-fields";
 import type { Effect, HandlerError } from "../../step";
 import { snapshots, viewOf } from "../../trace/replay";
 import type { Traced } from "../../trace/replay";
@@ -12,6 +13,7 @@ import type { Conclusion, Counterexample } from "./exploration";
 import type { WayOn } from "./graph";
 import { withoutGuards } from "./guards";
 import type { Outcome } from "./handlers";
+import { aliasAdvice, aliasesIn } from "./hidden-state";
 import type { Setting } from "./options";
 import type { Path } from "./subject";
 import type { Doing, ProtocolRows } from "./protocol-rows";
@@ -27,9 +29,13 @@ export function tell(
   const { nodes, protocols, knockedOut, network, properties } = subject.setting;
   const teller = new Teller(subject);
   const { events, lines } = teller;
+  // No node can restart in step 1, so these are first boots with crashes in them. They replace those of step 0.
+  const crashesInBoot = steps[1]?.[0]!.action.kind === "restart";
   for (const [at, state] of states.entries()) {
+    if (crashesInBoot && at === 0) continue;
     subject.states.load(state);
-    for (const doing of steps[at]!) teller.add(doing, at);
+    for (const doing of steps[at]!) teller.add(doing, crashesInBoot && at === 1 ? 0 : at);
+    if (at === 1) lines.push(lines.splice(0).join("; "));
     teller.reconcile(at);
   }
   const after = wayOn?.states.length ?? 0;
@@ -40,7 +46,7 @@ export function tell(
   const at = error ? last + 1 : last;
   if (error) events.push(failedEvent(error, at, teller.idOf(error)));
   if (error && at > 0) lines.push(error.message);
-  const node = error?.node ?? (at === 0 ? undefined : nodes[steps[at]![0]!.node]);
+  const node = error?.node ?? (at === 0 ? undefined : nodes[(steps[at]!.find(isInterrupted) ?? steps[at]![0]!).node]);
   const origin = `found by explore: ${subject.text}`;
   const traced: Traced = {
     trace: { nodes, time: "steps", events: withConclusion(events, conclusion, at, node), origin },
@@ -56,6 +62,8 @@ export function tell(
   };
   return new PrintedRun(traced, conclusion, lines.slice(0, at), at, sequel, teller.opening);
 }
+
+const isInterrupted = ({ action }: Doing): boolean => "outcome" in action && action.outcome.effectsKept !== undefined;
 
 /** Why a node gets no further in the current row: what can still happen to it, and what it has missed. */
 function reasonOf(subject: ProtocolRows, place: number, teller: Teller, end: WayOn["end"]): string {
@@ -100,6 +108,9 @@ function confirm({ states, world }: ProtocolRows, run: Traced, last: number): vo
   for (const node of world.nodes) {
     const state = replayed.findLast((snapshot) => snapshot.node === node)?.state ?? null;
     if (sameData(state, world.state(node))) continue;
+    const aliases = replayed.flatMap((snapshot) => (snapshot.node === node ? aliasesIn(snapshot.state) : []));
+    if (aliases.length > 0)
+      throw new Error(`the run cannot be repeated: on ${node}, ${aliasAdvice([...new Set(aliases)])}`);
     throw new Error(
       `the run cannot be repeated: ${node} ends in ${JSON.stringify(state)} instead of ` +
         `${JSON.stringify(world.state(node))}; its protocol is not a pure function of its input`,
@@ -188,11 +199,13 @@ class Teller {
   private crash(node: number, savedLost: boolean, at: number): void {
     const name = this.name(node);
     this.events.push({ kind: "crash", node: name, at });
-    if (savedLost) {
-      this.savedBefore.delete(node);
-      this.events.push({ kind: "condition", node: name, at, what: "loses its saved data" });
-    }
+    if (savedLost) this.loseDisk(node, at);
     this.lines.push(savedLost ? `${name} crashes and loses its saved data` : `${name} crashes`);
+  }
+
+  private loseDisk(node: number, at: number): void {
+    this.savedBefore.delete(node);
+    this.events.push({ kind: "condition", node: this.name(node), at, what: "loses its saved data" });
   }
 
   private lose(node: number, message: number, why: "drop" | "down", at: number): void {
@@ -217,9 +230,13 @@ class Teller {
     const texts = outcome.effects.slice(0, kept).flatMap((effect) => this.effect(node, effect, at) ?? []);
     if (outcome.effectsKept !== undefined) {
       this.events.push({ kind: "crash", node: name, at });
-      texts.push("and crashes before it can do more");
+      if (outcome.savedLost) this.loseDisk(node, at);
+      texts.push(
+        `and crashes before it can do ${kept === 0 ? "anything" : "more"}${outcome.savedLost ? ", losing its saved data" : ""}`,
+      );
     }
-    if (what !== "") this.lines.push([what, ...texts].join(", "));
+    if (what !== "" || outcome.effectsKept !== undefined)
+      this.lines.push([what || `${name} starts`, ...texts].join(", "));
     else if (outcome.effects.some(({ kind }) => kind === "send"))
       this.opening.push([`${name} starts`, ...texts].join(", "));
   }
@@ -241,7 +258,7 @@ class Teller {
       case "save":
         this.savedBefore.set(node, effect.saved);
         this.events.push({ kind: "save", node: name, at, saved: effect.saved });
-        return `saves ${dataText(effect.saved)}`;
+        return `saves ${dataText(ownFields(effect.saved))}`;
       case "invoke": {
         const op = ++this.lastOperation;
         this.openOperations[node]!.push(op);

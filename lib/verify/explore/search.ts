@@ -116,6 +116,7 @@ export class Search implements Visitor {
     if (this.stop !== "violation") this.judgeGoals();
     this.checking = true;
     this.subject.checkSamples();
+    if (this.stop === undefined) this.subject.checkHiddenState();
   }
 
   /** The next state to expand, or −1 where there is none. */

@@ -61,6 +61,9 @@ export abstract class Subject {
   /** Whether the user's code still does what it did, as far as a sample shows; throws where not. */
   checkSamples(): void {}
 
+  /** After a complete search: adds a remark if the code has behaviour that the states do not show. */
+  checkHiddenState(): void {}
+
   /** What the reader should know about the options, after a search without a failure. */
   advice(_isComplete: boolean): string | undefined {
     return undefined;

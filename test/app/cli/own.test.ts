@@ -12,7 +12,8 @@ const project = join(outside, "my-protocol");
 const read = (path: string): string => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 const template = read(join(root, "app/cli/template/protocol.ts"));
 
-const tutorial = read(join(root, "docs/tutorial.md"));
+// The section on sequential code runs with the examples.
+const tutorial = read(join(root, "docs/tutorial.md")).split("## Write it as sequential code")[0]!;
 const blocks = [...tutorial.matchAll(/^```(\w+)\n(.*?)^```$/gms)].map(([, kind, text]) => ({ kind, text: text! }));
 
 function type(line: string, cwd = project) {

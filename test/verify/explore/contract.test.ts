@@ -13,13 +13,13 @@ describe("checkContract", () => {
     expect(String(report)).toBe(
       [
         "Under its own assumptions: three-phase-commit, 3 nodes; synchronous time; unordered network; at most 1 crash; at most 1 duplicate",
-        "  ✓ all properties hold: checked all 670 states",
+        "  ✓ all properties hold: checked all 713 states",
         "If time is asynchronous",
         '  ✗ "no two nodes decide differently" is violated after 7 steps',
         "If a crashed node may restart",
         '  ✗ "no two nodes decide differently" is violated after 13 steps',
         "If a message may be lost",
-        "  ✓ all properties hold: checked all 2,071 states",
+        "  ✓ all properties hold: checked all 2,136 states",
       ].join("\n"),
     );
   });
@@ -75,7 +75,7 @@ describe("knockOut", () => {
       ["waits for the coordinator after voting yes", 5],
     ]);
     expect(String(report)).toContain(
-      'Without "never changes a decision": no violation within these bounds (checked all 4,261 states). So why is this guard there?',
+      'Without "never changes a decision": no violation within these bounds (checked all 4,444 states). So why is this guard there?',
     );
   });
 

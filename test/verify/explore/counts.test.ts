@@ -73,12 +73,12 @@ const pinned: readonly [name: string, states: number, options: ExploreOptions][]
   ],
   [
     "two-phase commit, any two crashes with restarts",
-    13_107,
+    14_202,
     { protocol: twoPhaseCommit({ votes: "either" }), network: "persistent", faults: { crashes: 2, restarts: 2 } },
   ],
   [
     "two-phase commit presuming abort, any two crashes with restarts",
-    5_373,
+    5917,
     {
       protocol: twoPhaseCommit({ votes: "either", presume: "abort" }),
       network: "persistent",
@@ -88,7 +88,7 @@ const pinned: readonly [name: string, states: number, options: ExploreOptions][]
   ["three-phase commit, nobody crashes", 699, { protocol: threePhaseCommit({ votes: "either" }) }],
   [
     "three-phase commit, everybody may crash",
-    5_887,
+    6321,
     { protocol: threePhaseCommit({ votes: "either" }), faults: { crashes: 4 } },
   ],
   ["two generals, two acknowledgements", 7, { protocol: twoGenerals({ acknowledgements: 2 }) }],

@@ -125,8 +125,7 @@ describe("crashes and restarts", () => {
     );
     const found = explore({ protocol: careful(), faults: losses, properties: [forgotten] });
     expect(found.counterexample?.lines).toEqual([
-      "A's timer go fires, saves 1, sends Note text=saved to B, saves 2",
-      "A crashes and loses its saved data",
+      "A's timer go fires, saves 1, sends Note text=saved to B, and crashes before it can do more, losing its saved data",
       "B receives Note text=saved from A",
     ]);
   });
@@ -159,7 +158,7 @@ describe("crashes and restarts", () => {
     expect([...seen].toSorted()).toEqual([" 0", " 1", "(down) 0", "(down) 1", "a 0"]);
   });
 
-  test("a node may crash while it starts again, but nobody crashes in the first boot", () => {
+  test("a node may crash while it starts, also for the first time", () => {
     const twice: Protocol<Counted, Note, never, number> = {
       ...careful(),
       members: ["A"],
@@ -172,7 +171,7 @@ describe("crashes and restarts", () => {
     const { seen, watch } = collector((world) => String(world.saved("A")));
     const faults = { crashes: 2, restarts: 2 };
     explore({ protocol: twice, faults, properties: [always("watch", watch)] });
-    expect([...seen].toSorted()).toEqual(["10", "11", "20", "21", "30"]);
+    expect([...seen].toSorted()).toEqual(["1", "10", "11", "12", "2", "20", "21", "30", "null"]);
   });
 });
 

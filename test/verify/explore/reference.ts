@@ -95,11 +95,17 @@ function beginnings(options: ReferenceOptions): Whole[] {
   let found = [empty];
   for (const node of options.nodes) {
     found = found.flatMap((whole) =>
-      run(options, node, null, { kind: "start", saved: null }).map((transition) => {
+      run(options, node, null, { kind: "start", saved: null }).flatMap((transition) => {
         const next = copy(whole);
         next.nodes[node]!.state = transition.state;
         perform(next, node, transition.effects, options);
-        return next;
+        const crashed: Whole[] = [];
+        for (let kept = 0; kept < transition.effects.length; kept++) {
+          const stopped = copy(whole);
+          perform(stopped, node, transition.effects.slice(0, kept), options);
+          lifeAndDeath(stopped, node, crashed);
+        }
+        return [next, ...crashed.map(({ nodes, left }) => ({ nodes, left }))];
       }),
     );
   }
@@ -205,7 +211,7 @@ function handle(whole: Whole, name: NodeId, input: Input, options: ReferenceOpti
       if (input.kind === "timer" && !cuts) continue;
       const stopped = copy(whole);
       perform(stopped, name, effects.slice(0, kept), options);
-      found.push(stop(stopped, name));
+      lifeAndDeath(stopped, name, found);
     }
   }
 }

@@ -10,6 +10,7 @@ import type * as distlab from "distlab";
 import type * as bundle from "../lib/grade/compiler/bundle";
 import type * as judge from "../lib/grade/processes/judge";
 import type * as realm from "../lib/grade/realm/realm";
+import type * as playing from "../lib/labs/judge/play";
 import type * as judgeStage from "../lib/labs/store/judge-stage";
 import type * as system from "../lib/labs/store/system";
 import * as store from "../solutions/24-build-a-store/store.stage-5";
@@ -24,7 +25,8 @@ const { grading } = built("index.js") as typeof distlab;
 const { bundleAnswer } = built("grade/compiler/bundle.js") as typeof bundle;
 const { judgeScript } = built("grade/processes/judge.js") as typeof judge;
 const { realmAnswer, withTimeLimit } = built("grade/realm/realm.js") as typeof realm;
-const { attempt, seedsOf } = built("labs/store/judge-stage.js") as typeof judgeStage;
+const { seedsOf, stageOfSeed, storeLab } = built("labs/store/judge-stage.js") as typeof judgeStage;
+const { play } = built("labs/judge/play.js") as typeof playing;
 const { preparedSystems, systemOf } = built("labs/store/system.js") as typeof system;
 
 const id = "24-build-a-store/store";
@@ -65,12 +67,17 @@ function perSecond(all: readonly system.StoreSystems[]): readonly number[] {
   for (let at = 0; at < seeds.length; at += 25) {
     for (const [which, systems] of all.entries()) {
       seconds[which]! += secondsOf(() => {
-        const failing = seeds.slice(at, at + 25).find((seed) => attempt(systems, seed).finding !== undefined);
+        const failing = seeds.slice(at, at + 25).find((seed) => fails(systems as distlab.LabSystems, seed));
         if (failing !== undefined) throw new Error(`the store fails with seed ${failing}`);
       });
     }
   }
   return seconds.map((sum) => seeds.length / sum);
+}
+
+function fails(systems: distlab.LabSystems, seed: number): boolean {
+  const trial = storeLab.stages[stageOfSeed(seed) - 1]!.trials[seed % 100]!;
+  return play({ systems, trial, seed, omitted: [] }).finding !== undefined;
 }
 
 function checkSeconds(script: string, isQuick: boolean): number {

@@ -10,11 +10,11 @@
  * A read lists every value that this server has acknowledged or listed before. Within 5 s after the last fault, every
  * server must list every acknowledged value. Servers do not crash.
  *
- * Level 1: up to five servers, no faults.
- * Level 2: up to 25 servers. Messages between them are lost, duplicated and delayed, or blocked for up to 20 s.
- * Level 3: 25 servers, 100 ms apart, get 100 requests a second, half of them reads. They may send each other 20
+ * Stage 1: up to five servers, no faults.
+ * Stage 2: up to 25 servers. Messages between them are lost, duplicated and delayed, or blocked for up to 20 s.
+ * Stage 3: 25 servers, 100 ms apart, get 100 requests a second, half of them reads. They may send each other 20
  *   messages per request. A value must reach all servers in a median of 1 s, and in 2 s at most.
- * Level 4: the same, with a par of 400 ms (median) and 600 ms (maximum).
+ * Stage 4: the same, with a par of 400 ms (median), 600 ms (maximum) and 1,500 characters of JSON per request.
  *
  * You may add fields, messages and timers. Instead of handlers, you may import and use `sequential`.
  */

@@ -14,12 +14,13 @@
  * at most once. The node "kv" is a linearizable key-value service that never crashes. A call to it takes effect
  * once, however often `sequential` retries it.
  *
- * Level 1: one server, no faults.
- * Level 2: three servers, no faults. A message between them, or to "kv", takes 1 to 15 ms.
- * Level 3: such messages are lost, copied and delayed, and servers pause, crash and restart. Requests need no
+ * Stage 1: one server, no faults.
+ * Stage 2: three servers, no faults. A message between them, or to "kv", takes 1 to 15 ms.
+ * Stage 3: such messages are lost, copied and delayed, and servers pause, crash and restart. Requests need no
  *   answer then. Within 5 s after the last fault, every server must answer appends and polls again.
- * Level 4: three servers get about 600 requests. Par is 4 messages and 300 characters of JSON per request, counting
- *   the messages among the servers and "kv".
+ * Stage 4: three servers get about 600 requests. Par is 5 messages and 300 characters of JSON per request, counting
+ *   the messages among the servers and "kv". Polls must keep up too: in the end, the average client may have 25 % of
+ *   the records left to read.
  *
  * Requests run at the same time. Whatever they share belongs in `state`, and is used through `node.local`.
  */

@@ -9,6 +9,8 @@ export const movedFiles: { readonly [formerPath: string]: string } = {
   data: "model/data",
   "fault-bounds": "options/fault-bounds",
   "former-names": "aliases/names",
+  "labs/challenges/explain": "aliases/challenge-judge",
+  "labs/store/explain": "aliases/store-judge",
   "grade/answer": "grade/realm/answer",
   "grade/answer-text": "grade/compiler/answer-text",
   "grade/answers/01-why-distribute": "exercise-types/01-why-distribute",

@@ -2,12 +2,14 @@
  * The steps of a check: compile the answer, judge it, add up the points. It needs nothing of Node, so the page of a site
  * takes the same steps as the terminal. What compiles and what judges is handed in.
  */
+import type { CodeFile } from "../lines/model";
 import type { Bundled } from "./compiler/compile";
 import type { CheckResult, ExerciseResult } from "./result";
 import { exerciseResult, notJudged, unjudgedBy, upToStage } from "./score";
 import type { Outline } from "./score";
 import { startedFrom } from "./stages";
 import { steppedCase } from "./feedback/stepped-case";
+import { withLines } from "./feedback/story-lines";
 import { nothingYet } from "./processes/messages";
 import type { ChecksModule, Found, JudgeLimits, StagedHow, Task, Watching } from "./processes/messages";
 
@@ -118,7 +120,11 @@ export async function checkAnswer(
   const exercise = upToStage(answer.exercise, stage);
   const { seedOffset = 0, drawings = "smallest", only, verdictOf, types = true, lines = false } = how;
   const { timeMsMax = timeLimitMs(exercise), memoryMbMax = defaultLimits.memoryMbMax } = how;
-  const wanted = { imports: exercise.imports ?? [], exports: exercise.exports, lines };
+  const wanted = {
+    imports: exercise.imports ?? [],
+    exports: exercise.exports,
+    lines: lines || (exercise.stages !== undefined && verdictOf === undefined),
+  };
   const compiling = parts.compile({ source, name: path.split(/[\\/]/).at(-1)!, root, ...wanted });
   const faults = types
     ? parts.typeFaults({ root, path, content: typeof source === "string" ? source : undefined })
@@ -126,7 +132,7 @@ export async function checkAnswer(
   const compiled = await compiling;
   const counted = compiled.kind === "bundled" ? compiled.counted : undefined;
   const judgement = {
-    ...(counted === undefined ? {} : { counted: counted.script }),
+    ...(counted === undefined ? {} : { counted: counted.script, onlyStoryboards: !lines }),
     seedOffset,
     drawings,
     ...(exercise.stages && { isQuick, stage, seed, kept }),
@@ -144,10 +150,9 @@ export async function checkAnswer(
           { onProgress, signal },
         );
   const { problems, unfinished } = found.judged ?? found;
-  const results = found.results.map(({ stepped: _unread, ...result }): CheckResult => {
-    const stepped = counted && steppedCase(found.cases?.get(result.name), counted.file);
-    return stepped === undefined ? result : { ...result, stepped };
-  });
+  const results = found.results.map(({ stepped: _unread, ...result }): CheckResult =>
+    counted ? withCode(result, found.cases?.get(result.name), counted.file) : result,
+  );
   if (unfinished.length > 0) {
     const known = new Set(results.map(({ name }) => name));
     const during = exercise.checks.find(({ name }) => !known.has(name) && (only ?? name) === name);
@@ -159,4 +164,13 @@ export async function checkAnswer(
     compiled.kind === "refused" && compiled.unjudged ? { unjudged: compiled.unjudged } : unjudgedBy(unfinished);
   const circumstances = { ...open, problems, printed: found.printed, typeErrors, milliseconds, ...startedFrom(source) };
   return exerciseResult(exercise, results, isQuick === true ? { ...circumstances, isQuick } : circumstances);
+}
+
+/** A result with the answer's lines: in the steps of its case, and in its storyboard. */
+function withCode(result: CheckResult, reported: unknown, file: CodeFile): CheckResult {
+  const { evidence } = result;
+  const stepped = steppedCase(reported, file);
+  const { origins } = (reported ?? {}) as { readonly origins?: unknown };
+  const storyboard = evidence?.storyboard && withLines(evidence.storyboard, origins, file);
+  return { ...result, ...(stepped && { stepped }), ...(storyboard && { evidence: { ...evidence, storyboard } }) };
 }

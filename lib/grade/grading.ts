@@ -18,6 +18,8 @@ export { breaks, expectBroken, expectShort, possible, short } from "./checks/sch
 export type { PossibleOptions, ScheduleEnd, ScheduleOptions, ShortOptions } from "./checks/schedules";
 export { challenge } from "./checks/challenge";
 export type { ChallengeExerciseOptions } from "./checks/challenge";
+export { lab } from "./checks/lab";
+export type { LabOptions, LabStage } from "./checks/lab";
 export { generated } from "./checks/generated";
 export type { GeneratedOptions } from "./checks/generated";
 export { anyCount, anyNames, anyValue, plainNamesOr } from "./checks/inputs";

@@ -66,7 +66,7 @@ export interface StoryAction {
   readonly text: string;
   /** The line of the answer that did it, from 1. At a service, it is the line that sent the request. */
   readonly line?: number;
-  /** The line that called the function in which `line` stands. */
+  /** If `line` is in a short helper function: the line that called it. */
   readonly calledFrom?: number;
   /** How the grader finds the line: a step's event, and `effect 2`, `state.log`, `view.leads` or `error` in that step. */
   readonly origin?: readonly [event: number, what: string];

@@ -75,6 +75,7 @@ export function view(state: State): StoreView {
     leads: state.role === "leader" ? state.term : null,
     compacted: 0,
     committed: state.log.slice(0, state.commit).map((entry) => entry.command),
+    uncommitted: state.log.slice(state.commit).map(({ term, command }) => ({ epoch: term, command })),
   };
 }
 

@@ -82,6 +82,9 @@ export function view(state: State): StoreView {
     leads: state.role === "leader" ? state.term : null,
     compacted: state.snapshot.index,
     committed: state.log.slice(0, state.commit - state.snapshot.index).map((entry) => entry.command),
+    uncommitted: state.log
+      .slice(state.commit - state.snapshot.index)
+      .map(({ term, command }) => ({ epoch: term, command })),
   };
 }
 

@@ -2,8 +2,16 @@
 import { keyValueService, sequential } from "distlab";
 import type { SequentialNode } from "distlab";
 
-/** For each partition, an offset below which every key is taken. It is only a guess at the end, and need not be saved. */
-type State = { ends: { [partition: string]: number } };
+/** Nothing here needs to be saved. */
+type State = {
+  /** For each partition, an offset below which every key is taken. It is only a guess at the end. */
+  ends: { [partition: string]: number };
+  /** The records that this server has seen, by key. A record never changes, so this cache is never stale. */
+  seen: { [key: string]: string };
+};
+
+/** A poll must keep up with the appends, and still answer in time. */
+const recordsPerPoll = 5;
 
 const kv = keyValueService().at("kv");
 
@@ -11,9 +19,19 @@ function noteTaken(node: SequentialNode<State>, partition: string, offset: numbe
   return node.local(({ ends }) => void (ends[partition] = Math.max(ends[partition] ?? 0, offset + 1)));
 }
 
+function* recordAt(node: SequentialNode<State>, partition: string, offset: number) {
+  const known = yield* node.local(({ seen }) => seen[`${partition}/${offset}`] ?? null);
+  if (known !== null) return known;
+  const record = yield* kv.read<string>(`${partition}/${offset}`);
+  if (record === null) return null;
+  yield* node.local(({ seen }) => (seen[`${partition}/${offset}`] = record));
+  yield* noteTaken(node, partition, offset);
+  return record;
+}
+
 export const server = () =>
   sequential({
-    state: (): State => ({ ends: {} }),
+    state: (): State => ({ ends: {}, seen: {} }),
     retryMs: 100,
     requests: {
       *append({ partition, record }: { partition: string; record: string }, node) {
@@ -24,13 +42,17 @@ export const server = () =>
           offset += 1;
         }
         yield* noteTaken(node, partition, offset);
+        yield* node.local(({ seen }) => (seen[`${partition}/${offset}`] = record));
         return offset;
       },
       *poll({ partition, offset }: { partition: string; offset: number }, node) {
-        const record = yield* kv.read<string>(`${partition}/${offset}`);
-        if (record === null) return [];
-        yield* noteTaken(node, partition, offset);
-        return [record];
+        const records: string[] = [];
+        while (records.length < recordsPerPoll) {
+          const record = yield* recordAt(node, partition, offset + records.length);
+          if (record === null) break;
+          records.push(record);
+        }
+        return records;
       },
       *commit({ partition, offset }: { partition: string; offset: number }) {
         // A plain write could replace a higher offset that another server has committed meanwhile.

@@ -18,21 +18,21 @@ async function told(stage: number, solution: number, from = "", to = "") {
 }
 
 test("a handler that throws is sent to the error", { timeout: 60_000 }, async () => {
-  const { note, hint } = await told(1, 1, "execute(state.machine, command);", "execute(null as any, command);");
-  expect(note).toBe("Broken rule: no handler fails. Found by: every run of a tiny cluster.");
+  const { evidence, hint } = await told(1, 1, "execute(state.machine, command);", "execute(null as any, command);");
+  expect(evidence).toMatchObject({ rule: "no handler fails", situation: "every run of a tiny cluster" });
   expect(hint).toMatch(/^Read the error/);
 });
 
 test("a vote that is counted twice is sent to the votes", { timeout: 60_000 }, async () => {
   const counted = "!hasMajority(state, (peer) => state.votes.includes(peer))";
-  const { note, hint } = await told(2, 2, counted, "2 * (state.votes.length + 1) <= state.peers.length + 1");
-  expect(note).toBe("Broken rule: only a majority elects a leader. Found by: a minority is on its own.");
+  const { evidence, hint } = await told(2, 2, counted, "2 * (state.votes.length + 1) <= state.peers.length + 1");
+  expect(evidence).toMatchObject({ rule: "only a majority elects a leader", situation: "a minority is on its own" });
   expect(hint).toContain("How many different servers");
 });
 
 test("a write that is lost in a crash is sent to what was saved, in a shrunk run", { timeout: 60_000 }, async () => {
-  const { note, hint } = await told(4, 3);
-  expect(note).toContain("Found by: all servers crash right after an answer. The run was shrunk from that situation");
+  const { evidence, hint } = await told(4, 3);
+  expect(evidence).toMatchObject({ situation: "all servers crash right after an answer", isShrunk: true });
   expect(hint).toContain("with what it had saved");
 });
 
@@ -40,14 +40,17 @@ test("the stub is told what the chapter prints", { timeout: 60_000 }, async () =
   const source = readFileSync(grading.exerciseFiles(root, id).stub, "utf8");
   const result = await grading.checkFile({ root, id, source, types: false, isQuick: true, drawings: "none" });
   const chapter = readFileSync(join(root, "notebooks", "24-build-a-store.ipynb"), "utf8");
-  const { note, hint } = result.checks[1]!;
-  expect(chapter).toContain(`"  ${note}\\n"`);
-  expect(chapter).toContain(`"  Where to look: ${hint}\\n"`);
+  const { evidence, hint } = result.checks[1]!;
+  expect(chapter).toContain(`"  Broken rule: ${evidence!.rule}\\n"`);
+  expect(chapter).toContain(`"  Hint: ${hint}\\n"`);
 });
 
 test("a store without snapshots is sent to what it saves", { timeout: 60_000 }, async () => {
-  const { note, hint } = await told(5, 4);
-  expect(note).toBe("Broken rule: what is saved fits on the disk. Found by: 1,000 commands on a small disk.");
+  const { evidence, hint } = await told(5, 4);
+  expect(evidence).toMatchObject({
+    rule: "what is saved fits on the disk",
+    situation: "1,000 commands on a small disk",
+  });
   expect(hint).toContain("keeps growing");
 });
 

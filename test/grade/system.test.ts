@@ -141,7 +141,7 @@ describe.each([
   ["for (;;) {}", "was stopped after 1000000 steps"],
   ["try { for (;;) {} } catch {}", "was stopped after 1000000 steps"],
   ["for (let turn = 0; turn < 900_000; turn++) {}", "more than 50000000 steps since it started"],
-  ["for (;;) out.send(to, 1);", "called out more than 1000 times"],
+  ["for (;;) out.send(to, 1);", "called out more than 5000 times"],
   ["out.send(to, 'x'.repeat(100_001));", "message has more than 100000 characters"],
   ["state.big = 'x' + state.big + state.big + state.big;", "state has more than 1000000 characters"],
   ["state.big = state.big?.concat(state.big) ?? [1];", "state has more than 1000000 characters"],

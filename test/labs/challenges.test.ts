@@ -1,6 +1,6 @@
 /** The challenges' judge: the pars can be reached, luck does not help, and a failure is short and in the challenge's words. */
 import { describe, expect, test } from "vitest";
-import { judgeChallenge, sequential, spaceTime, topologyOf } from "distlab";
+import { judgeChallenge, sequential, topologyOf } from "distlab";
 import type { ChallengeConfig, ChallengeName, LevelReport, Protocol, TopologyName } from "distlab";
 import { server as broadcast } from "../../solutions/25-four-challenges/broadcast";
 import { server as counter } from "../../solutions/25-four-challenges/counter";
@@ -48,7 +48,9 @@ describe("broadcast", () => {
   });
 
   test("flooding over all links is stopped as a flood", { tags: "long" }, () => {
-    expect(levelOf("broadcast", flooding("total"), { level: 3 }).sentence).toMatch(/^the servers flood the network/);
+    expect(levelOf("broadcast", flooding("total"), { level: 3 }).sentence).toMatch(
+      /^the run reaches its limit of events/,
+    );
   });
 
   test("without retries, a solution that passes level 1 fails level 2 under every seed", () => {
@@ -64,15 +66,18 @@ describe("broadcast", () => {
     }
   });
 
-  test("that failure is shrunk to the lost messages, and told without the clients' polling", { tags: "long" }, () => {
-    const { sentence, run } = levelOf("broadcast", flooding("total"), { level: 2 });
-    expect(sentence).toMatch(/^5 s after the last fault, . lacks the value \d+ that . acknowledged$/);
-    expect(run!.shrunk!.size).toBeLessThanOrEqual(4);
-    const text = run!.shrunk!.lines.join("\n");
-    expect(text).toMatch(/^ *1\. [^]*news value=\d+ from . to . is lost[^]*At the end/);
-    expect(text).not.toMatch(/times\] (?:ann|bob|cat)|: client/);
-    expect(String(spaceTime(run!.traced))).not.toContain("maxEvents");
-  });
+  test(
+    "that failure is shrunk to the lost messages, and its storyboard follows the one value",
+    { tags: "long" },
+    () => {
+      const { sentence, evidence } = levelOf("broadcast", flooding("total"), { level: 2 });
+      expect(sentence).toMatch(/^5 s after the last fault, . lacks the value \d+ that . acknowledged$/);
+      const { frames, ending } = evidence!.storyboard!;
+      expect(frames.length).toBeLessThanOrEqual(5);
+      expect(frames.map(({ title }) => title).join()).toMatch(/^. gets broadcast.*news from . to . is lost/);
+      expect(ending!.states.map(({ text }) => /values: \[\d*\]/.test(text))).toEqual([true, true, true]);
+    },
+  );
 });
 
 describe("any challenge", () => {
@@ -150,7 +155,7 @@ describe("any challenge", () => {
         out.setTimer(name, [0, 0]),
     };
     expect(levelOf("unique-ids", () => restless).sentence).toMatch(
-      /timers never rest: 0 messages and \d+ timers in 0 ms/,
+      /limit of events: 0 messages and \d+ timers in 0 ms/,
     );
   });
 
@@ -158,5 +163,55 @@ describe("any challenge", () => {
     expect(() => judgeChallenge("kafka" as never, log)).toThrow(/name is "kafka".*unique-ids/);
     expect(() => judgeChallenge("log", log() as never)).toThrow(/server is .*a function that returns a protocol/s);
     expect(() => judgeChallenge("log", log, { level: 5 })).toThrow(/level is 5.*from 1 to 4/);
+  });
+});
+
+describe("the runs and scores fit any design", () => {
+  test.each([7, 50, 256, 1000])(
+    "ids in blocks of %i are caught if a block is saved one id late",
+    { tags: "long" },
+    (size) => {
+      const server = ({
+        servers,
+      }: ChallengeConfig): Protocol<
+        { place: number; next: number; end: number },
+        { kind: string; id: number; result?: number },
+        never,
+        number
+      > => ({
+        name: "blocks",
+        start(self, saved, out) {
+          out.save((saved ?? 0) + size);
+          return { place: servers.indexOf(self), next: saved ?? 0, end: (saved ?? 0) + size };
+        },
+        onMessage(state, { id }, from, out) {
+          if (state.next > state.end) out.save((state.end += size));
+          out.send(from, { kind: "ok", id, result: state.next++ * servers.length + state.place });
+        },
+      });
+      expect(levelOf("unique-ids", server, { stage: 3, seed: 15, shrink: false }).sentence).toMatch(/twice$/);
+    },
+  );
+
+  /** Sends its newest values over a star, every 100 ms. */
+  const repeating =
+    (newest: number) =>
+    ({ servers }: ChallengeConfig): Protocol<{ self: string; values: number[] }, Message, "tick"> => ({
+      name: "repeating",
+      start: (self, _saved, out) => (out.setTimer("tick", [100, 100]), { self, values: [] }),
+      onMessage(state, { id, value, result = [] }, from, out) {
+        state.values = [...new Set([...state.values, ...(value === undefined ? result : [value])])];
+        if (id !== undefined) out.send(from, { kind: "ok", id, result: state.values });
+      },
+      onTimer({ self, values }, _timer, out) {
+        out.setTimer("tick", [100, 100]);
+        for (const to of self === "A" ? servers.slice(1) : ["A"])
+          out.send(to, { kind: "all", result: values.slice(-newest) });
+      },
+    });
+
+  test("repeating the newest 100 values loses some, and repeating all is over par", { tags: "long" }, () => {
+    expect(levelOf("broadcast", repeating(100), { stage: 2, seed: 15, shrink: false }).kind).toBe("stall");
+    expect(levelOf("broadcast", repeating(Infinity), { stage: 4 }).sentence).toMatch(/^characters per operation/);
   });
 });

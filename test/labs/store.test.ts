@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { judgeStore, judgeStoreStage, replayStoreFailure, simulate, storeClient } from "distlab";
 import type { AnyProtocol, Store, StoreConfig, StoreRequest } from "distlab";
+import { attempt, replayed, shrunk } from "../../lib/aliases/store-judge";
 import { systemOf } from "../../lib/labs/store/system";
 import { id, root, solutionText, storeFrom } from "./stores";
 
@@ -27,7 +28,7 @@ test.each([
 test("a pass says what was tried, and is the same twice", () => {
   const store = storeFrom(solutionText(1));
   const text = String(judgeStore(store, { stage: 1 }));
-  expect(text).toMatch(/^✓ Stage 1. One server: no mistake found in 29 simulated runs .* tiny cluster/);
+  expect(text).toMatch(/^✓ Stage 1. One server: no mistake found in 35 simulated runs .* tiny cluster/);
   expect(String(judgeStore(store, { stage: 1 }))).toBe(text);
 });
 
@@ -58,7 +59,7 @@ describe("gets a verdict in words", () => {
       /no snapshot is due/,
     ],
     ["a log without end", 2, [committed, "Array(6000).fill(null)"], /grows without end/],
-    ["a leader that does not last", 2, ["[50, 50]", "[200, 200]"], /the leader changes for no reason/],
+    ["a leader that does not last", 2, ["[50, 50]", "[200, 200]"], /the leader changes without a fault/],
     [
       "a vote that counts twice",
       2,
@@ -107,4 +108,49 @@ test("wrong options are refused before anything runs", () => {
   const store = storeFrom(solution);
   expect(() => judgeStore(store, { stage: 7 })).toThrow(/stage is 7; .*from 1 to 6/);
   expect(() => judgeStore({ server: store.server } as never)).toThrow(/store.view/);
+});
+
+test("a seed of no judged stage is refused, and the other stages are marked as skipped", () => {
+  const store = storeFrom(solution);
+  expect(() => judgeStore(store, { seed: 42 })).toThrow(/seed is 42/);
+  expect(() => judgeStore(store, { stage: 1, seed: 1201 })).toThrow(/seed is 1201/);
+  expect(String(judgeStore(store, { stage: 2, seed: 1201 }))).toMatch(/^– Stage 1.*skipped.*\n✓ Stage 2/);
+});
+
+test.each([64, 256])("figure 8 is found in a store that sends %i entries at a time", { tags: "long" }, (batch) => {
+  const store = storeFrom(
+    solution,
+    ["entriesPerMessage = 4", `entriesPerMessage = ${batch}`],
+    ["if (termAt(state, index) !== state.term) return;", ""],
+  );
+  expect(judgeStoreStage(systemsOf(store), 3, { seed: 1312, shrink: false }).rule).toBe("one command per position");
+});
+
+test("a store with long timeouts gets into every situation", { tags: "long" }, () => {
+  const { passed, sentence } = judged(3, ["[150, 300]", "[500, 1000]"]);
+  expect([passed, sentence.includes("never got into")]).toEqual([true, false]);
+});
+
+test("the uncommitted log is drawn, and decides nothing", { tags: "long" }, () => {
+  const unsaved = ["if (entries.length > 0) save(state, out);", ""] as const;
+  const { frames } = judgeStoreStage(systemsOf(storeFrom(solution, unsaved)), 4).evidence!.storyboard!;
+  const restart = frames.find(
+    ({ title, actions }) => title.includes("restarts") && actions[0]!.text.startsWith("loses"),
+  );
+  expect(restart!.cells).toHaveLength(3);
+  expect(judged(2, ["uncommitted: state", "uncommitted: 7, other: state"]).passed).toBe(true);
+});
+
+test("a failing run that an earlier release stored is played again", () => {
+  const read = (path: string): string => readFileSync(join(root, "test/formats/4/labs", path), "utf8");
+  const [kept] = Object.values(JSON.parse(read(".distlab/exercises.json"))[id].kept);
+  const report = replayStoreFailure(systemsOf(storeFrom(read(`exercises/${id}.ts`))), kept as never);
+  expect(report).toMatchObject({ passed: false, stage: 4, seed: 2402, rule: "one command per position" });
+});
+
+test("the deep imports of earlier releases still find, shrink and replay a failure", { tags: "long" }, () => {
+  const store = storeFrom(readFileSync(join(root, `test/formats/4/labs/exercises/${id}.ts`), "utf8"));
+  const { cast, run, finding } = attempt(systemsOf(store), 2402);
+  expect(finding!.kind).toBe("safety");
+  expect(replayed(cast, shrunk(cast, run, finding!)!)!.size).toBeLessThan(20);
 });

@@ -172,12 +172,10 @@ describe("a stall", () => {
   const hasLeader = (world: World): true | string =>
     servers.some((node) => (world.state(node) as State | null)?.role === "leader") || "no leader";
 
-  it("names the timer that never fires, and the messages that reset it", () => {
+  it("says what is missing and what repeats, and guesses no cause", () => {
     const failure = shrinkRun(storm("any message resets the timer", 1), { stall: { ...stall, until: hasLeader } })!;
     expect(failure.kind).toBe("stall");
-    expect(failure.sentence).toMatch(
-      /^no leader for 1.5 s: [ABC]'s timer election never fires, because it is reset \d+ times, by Ask from ann/,
-    );
+    expect(failure.sentence).toMatch(/^no leader for 1.5 s: the same steps repeat$/);
     expect(failure.size).toBeLessThan(5);
     expect(String(failure)).toMatch(/\[\d+ times at A, B, C\] [ABC] receives Ask seq=\d+ from ann, sends Busy to ann/);
   });

@@ -24,7 +24,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   sim: [...bottom, "trace"],
   adversary: [...bottom, "sim"],
   // It stands beside the layers: those with renamed names import it, and it names what they stand for today.
-  aliases: ["model", "sim", "seeds", "grade"],
+  aliases: [...bottom, "sim", "seeds", "labs", "grade"],
   verify: [...bottom, "sequential", "trace", "aliases"],
   seeds: [...bottom, "sequential", "trace", "sim", "verify"],
   draw: [...bottom, "bundler", "trace"],

@@ -24,6 +24,7 @@ interface Flags {
   readonly timeout?: number;
   readonly thorough?: true;
   readonly stage?: number;
+  /** With a seed alone, the check is 0 until `--stage` has named it. */
   readonly replay?: readonly [check: number, seed: number];
 }
 
@@ -34,9 +35,9 @@ function readSeconds(typed: string): number {
 }
 
 function readReplay(typed: string): Flags["replay"] {
-  const [, check, seed] = /^([1-9]\d*):(\d{1,15})$/.exec(typed) ?? [];
-  if (check !== undefined) return [Number(check), Number(seed)];
-  throw new InvalidArgumentError("Allowed is the number of a check and a seed, such as 4:17.");
+  const [, check = 0, seed] = /^(?:([1-9]\d*):)?(\d{1,15})$/.exec(typed) ?? [];
+  if (seed !== undefined) return [Number(check), Number(seed)];
+  throw new InvalidArgumentError("Allowed is a seed, such as 1306.");
 }
 
 export function define(command: Command, context: Context, finish: (exitCode: number) => void): void {
@@ -52,7 +53,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .option("--full", "print long failing runs in full")
     .option("--thorough", "check an exercise with stages thoroughly, which awards its points")
     .addOption(stageOption())
-    .option("--replay <check:seed>", "show the run of one seed, in a check of an exercise with stages", readReplay)
+    .option("--replay <seed>", "show the run of one seed, in the stage that --stage names", readReplay)
     .option("--timeout <seconds>", "give up an exercise after this time (default: 120, with stages 1800)", readSeconds)
     .option("--json", "print the results as JSON (docs/schemas/check.schema.json)")
     .addHelpText("after", "\nExit code: 0 if everything passed, 1 otherwise.")
@@ -67,9 +68,9 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
       else if (flags.solutions !== true) {
         for (const remark of await prepareAnswers(placesOf(context), ids)) context.error.line(remark);
       }
-      if (flags.replay !== undefined) refuseReplay(ids, flags.replay[0], context);
-      if (flags.watch === true) return watching(ids, flags, context);
-      finish(await checkAll(ids, flags, context));
+      const how = withReplayedCheck(ids, flags, context);
+      if (flags.watch === true) return watching(ids, how, context);
+      finish(await checkAll(ids, how, context));
     });
 }
 
@@ -86,12 +87,17 @@ function otherFile(id: string, { file, solutions }: Flags, { root, cwd }: Contex
   return solutions === true ? grading.exerciseFiles(root, id).solution : undefined;
 }
 
-function refuseReplay(ids: readonly string[], number: number, { root }: Context): void {
+/** `--replay 4:1306` names a check by its number, and `--stage 3 --replay 1306` the last check of a stage. */
+function withReplayedCheck(ids: readonly string[], flags: Flags, { root }: Context): Flags {
+  if (flags.replay === undefined) return flags;
   const exercise = ids.length === 1 ? grading.loadExercise(root, ids[0]!) : undefined;
   if (exercise?.stages === undefined) throw new UsageError("--replay needs one exercise, which has stages");
   const { length } = exercise.checks;
+  const number = flags.replay[0] || exercise.checks.findLastIndex(({ stage }) => stage === flags.stage) + 1;
+  if (number === 0) throw new UsageError(`--replay needs --stage, from 1 to ${exercise.stages.length}`);
   if (number > length)
     throw new UsageError(`--replay names check ${number}; ${exercise.id} has ${counted(length, "check")}`);
+  return { ...flags, replay: [number, flags.replay[1]] };
 }
 
 async function checkAll(ids: readonly string[], flags: Flags, context: Context): Promise<number> {
@@ -128,9 +134,11 @@ function explained(result: grading.ExerciseResult, flags: Flags, { out }: Contex
   const told = grading.explainResult(result, manner);
   if (flags.solutions === true || flags.file !== undefined) return told;
   const failing = checks.findIndex((check) => !check.passed);
-  const seed = checks[failing]?.seed;
+  const { seed, stage } = checks[failing] ?? {};
+  const again =
+    checks[failing + 1]?.stage === stage ? `--replay ${failing + 1}:${seed}` : `--stage ${stage} --replay ${seed}`;
   const more = [
-    ...(seed === undefined ? [] : [["This seed again:", `check ${id} --replay ${failing + 1}:${seed}`]]),
+    ...(seed === undefined ? [] : [["This seed again:", `check ${id} ${again}`]]),
     ...(isQuick === true && result.score > 0 ? [["For the points:", `check ${id} --thorough`]] : []),
     ...(passed ? [] : [["More help:", `hint ${id}`]]),
   ].map(([lead = "", command]) => `  ${out.style("dim", lead)} distlab ${command}`);

@@ -1,4 +1,5 @@
 /** The result of a submission in the formats that other programs read. Each is a pure function from our own model. */
+import { evidenceLines } from "../../../lib/labs/story/text";
 import {
   caseLines,
   cutInTheMiddle,
@@ -17,7 +18,8 @@ export function checkText(check: CheckResult): string {
   const lines = [message, ...expectation(check)];
   if (coverage !== undefined && coverage !== message) lines.push(`(${coverage})`);
   lines.push(...caseLines(check));
-  if (run !== undefined) {
+  if (check.evidence) lines.push("", ...evidenceLines(check.evidence, message, check.seed));
+  else if (run !== undefined) {
     lines.push("", runTitle(run, check.kind));
     lines.push(...(run.isLaidOut === true ? run.lines : shortened(run.lines)));
     if (run.sentence !== message) lines.push(`       ${run.sentence}`);

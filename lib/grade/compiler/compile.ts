@@ -9,6 +9,7 @@ import { errorLinesName, lineName, makeErrorLines, trackingLines } from "./error
 import { observed, observerName, observerSource } from "./observer";
 import type { Seen, SeenInStep } from "./observer";
 import { oneFileRemedy } from "./remedies";
+import type { Probe } from "./origins";
 import { counterName, countingSteps, stopName } from "./steps";
 import type { Compiler } from "./types";
 
@@ -56,7 +57,7 @@ export interface Program {
   /** Only with counters. @param object what the answer exports, or what one of its functions has made */
   look?(object: object): Seen;
   /** Only with counters: what has run since the last look. @param hidden values that are not worth telling */
-  lookAtStep?(hidden: readonly unknown[]): SeenInStep;
+  lookAtStep?(hidden: readonly unknown[], probe?: Probe): SeenInStep;
 }
 
 /** Compiles an answer. It never throws for what the answer is. */

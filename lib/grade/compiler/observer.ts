@@ -7,6 +7,8 @@ import { withCounters } from "../../lines/counters";
 import type { Counted } from "../../lines/counters";
 import { Hits } from "../../lines/hits";
 import type { CodeFile, Hit } from "../../lines/model";
+import { makeOrigins, withCallStack } from "./origins";
+import type { Origins, Probe } from "./origins";
 import type { Compiler } from "./types";
 
 /** Variables by name, with their values in words. */
@@ -25,13 +27,14 @@ export interface Seen {
 export interface SeenInStep {
   readonly hits: readonly Hit[];
   readonly locals: Variables;
+  readonly origins: Origins;
 }
 
 /** The name of the observer in a compiled answer. */
 export const observerName = "distlab$observer";
 
 /** Statements that set it up there. */
-export const observerSource = `const ${observerName} = (${makeObserver.toString()})(new (${Hits.toString()})(), (${makeWords.toString()})());
+export const observerSource = `const ${observerName} = (${makeObserver.toString()})(new (${Hits.toString()})(), (${makeWords.toString()})(), (${makeOrigins.toString()})());
   const __ran = ${observerName}.ran;`;
 
 /** An answer's text with all that is added. No line moves. */
@@ -53,7 +56,7 @@ export function observed(typescript: Compiler, file: Pick<CodeFile, "name" | "te
   for (const { at, added } of [...entering, ...scopes].toSorted((one, other) => other.at - one.at)) {
     code = `${code.slice(0, at)}${added}${code.slice(at)}`;
   }
-  return { file: counted.file, code };
+  return { file: counted.file, code: withCallStack(typescript, code, observerName) };
 }
 
 /** The names of the values that a statement declares, and that a pattern binds. */
@@ -112,7 +115,7 @@ function outermostBodies(typescript: Compiler, tree: ts.SourceFile): readonly ts
 type Readers = readonly (readonly [name: string, read: () => unknown])[];
 
 /** Crosses to the answer as text, so it needs nothing from around it. */
-function makeObserver(hits: Hits, inWords: (value: unknown) => string) {
+function makeObserver(hits: Hits, inWords: (value: unknown) => string, origins: ReturnType<typeof makeOrigins>) {
   let top: Readers = [];
   let entered: (() => Readers) | undefined;
   const makers = new Map<unknown, Readers>();
@@ -129,16 +132,21 @@ function makeObserver(hits: Hits, inWords: (value: unknown) => string) {
       }
     });
   return {
-    ran: (file: number, site: number, outcome?: 0 | 1): void => hits.add(file, site, outcome),
+    ran(file: number, site: number, outcome?: 0 | 1): void {
+      hits.add(file, site, outcome);
+      if (outcome === undefined) origins.ran(site);
+    },
+    push: origins.push,
+    pop: origins.pop,
     top: (readers: Readers): void => void (top = readers),
     enter: (readers: () => Readers): void => void (entered ??= readers),
     scope: (number: number, owner: string, readers: () => Readers): void => void scopes.set(number, [owner, readers]),
-    lookAtStep(hidden: readonly unknown[]): SeenInStep {
+    lookAtStep(hidden: readonly unknown[], probe?: Probe): SeenInStep {
       const locals = [...scopes.values()].flatMap(([owner, readers]) =>
         read(readers(), ...hidden).map(([name, value]) => [`${owner}: ${name}`, value] as const),
       );
       scopes.clear();
-      return { hits: hits.take(), locals };
+      return { hits: hits.take(), locals, origins: origins.take(probe) };
     },
     /** An object is first looked at when it has just been made, by the first function that was entered. */
     look(object: object): Seen {

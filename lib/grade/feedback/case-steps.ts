@@ -25,6 +25,7 @@ import type { Failure } from "../checks/run-checks";
 import type { Seen, SeenInStep, Variables } from "../compiler/observer";
 import { boundedStep, hitsMost, stepsMost } from "./stepped-case";
 import type { CaseStep, CaseSteps } from "./stepped-case";
+import { allFrames } from "./story-lines";
 
 /** The answer that was judged, and the same with counters. */
 export interface Copies {
@@ -68,6 +69,28 @@ export function caseSteps(failure: Failure, { judged, counted }: Copies): CaseSt
   return undefined;
 }
 
+/** The events of a storyboard's frames, and those that their lines come from. */
+function storyEvents({ evidence }: Outcome): ReadonlySet<number> {
+  const frames = evidence?.storyboard ? allFrames(evidence.storyboard) : [];
+  return new Set(frames.flatMap(({ event, actions }) => [event, ...actions.map(({ origin }) => origin?.[0] ?? event)]));
+}
+
+/** By event, the statements behind a storyboard's actions. Never throws for what the answer does. */
+export function storyOrigins({ outcome }: Failure, { judged, counted }: Copies): { readonly [event: number]: unknown } {
+  const wanted = storyEvents(outcome);
+  const origins: { [event: number]: unknown } = {};
+  const states = new Map<NodeId, Data>();
+  const follow = (run: Traced): void => {
+    for (const [at, event] of run.trace.events.slice(0, Math.max(...wanted) + 1).entries()) {
+      const [step] = nodeStepsIn(() => handleAgain(run, event, states));
+      if (step && wanted.has(at)) origins[at] = (step.seenIn(counted, true) as SeenInStep).origins;
+    }
+  };
+  if (wanted.size > 0)
+    unlessItFails(() => judged.inOneCheck!(() => counted.inOneCheck!(() => follow(outcome.run!.traced))));
+  return origins;
+}
+
 /** An answer can reply in any form, and otherwise the second time. It is judged already, so only its lines are lost. */
 function unlessItFails<Result>(run: () => Result): Result | undefined {
   try {
@@ -104,7 +127,7 @@ export function plansOf({ outcome, log }: Failure, judged: JudgedAnswer): readon
   };
   const upTo = all.slice(0, all.indexOf(culprit!) + 1);
   const plans: readonly (() => Plan | undefined)[] = [
-    () => run && judged.inOneCheck!(() => runPlan(run.traced)),
+    () => run && judged.inOneCheck!(() => runPlan(run.traced, storyEvents(outcome))),
     () => told && { ...callsPlan(told.calls, told.mark, outcome), kind: "retold" },
     neededCalls,
     () => failing(failingCalls({ calls: upTo, from: upTo.length - 1 }, callsMost)),
@@ -166,8 +189,8 @@ function partsOf(call: Call): readonly Call[] {
   });
 }
 
-/** The steps are those of the run's player. */
-function runPlan(run: Traced): Plan {
+/** The steps are those of the run's player: the last ones, and those of these events. */
+function runPlan(run: Traced, wanted: ReadonlySet<number>): Plan {
   const { events } = run.trace;
   const states = new Map<NodeId, Data>();
   const moments = stepsOf(run).steps;
@@ -207,7 +230,14 @@ function runPlan(run: Traced): Plan {
       ...(failure ? { wrong: "" } : {}),
     };
   });
-  return { ...lastSteps(steps), kind: "run" };
+  const from = steps.length <= stepsMost ? 0 : steps.length - stepsMost + wanted.size;
+  if (wanted.size === 0) return { ...lastSteps(steps), kind: "run" };
+  return {
+    kind: "run",
+    before: [],
+    steps: steps.filter(({ event }, at) => at >= from || wanted.has(event)),
+    isPart: from > 0,
+  };
 }
 
 /** Counters make a step many times slower, and a case needs few steps. */

@@ -1,5 +1,6 @@
 /** A result in words, for a terminal and for whoever has no pictures. */
 import type { CheckResult, ExerciseResult, ShownRun } from "../result";
+import { evidenceLines } from "../../labs/story/text";
 import { counted } from "../../text/plural";
 import { isStopped, stageResults, standing, startedFromText } from "../stages";
 import { measureHistories, measureText } from "./measures";
@@ -37,12 +38,15 @@ export function explainResult(result: ExerciseResult, options: ExplainOptions = 
   const head = `${emphasis.strong(title)}  ${standing(result)}  ${emphasis.quiet(id)}`;
   const lines = [head, ...problems.map((problem) => `  ${emphasis.bad("!")} ${problem}`)];
   lines.push(...startedFromText(result).map((line) => `  ${line}`));
+  // A check that a problem kept from running has nothing of its own to say.
+  const failures = tellingFailures(checks).filter(({ message }) => !problems.includes(message));
+  // A storyboard needs the first screen.
+  const opening = failures[0]?.evidence?.storyboard ? failures.shift() : undefined;
+  if (opening) lines.push(...failureLines(opening, manner), "");
   lines.push(...(result.stages ? stageLines(result, emphasis) : checks.map((check) => checkLine(check, emphasis))));
   const measured = measureHistories(result).map((history) => `  ${measureText(history)}`);
   if (measured.length > 0) lines.push("", ...measured);
-  // A check that a problem kept from running has nothing of its own to say; what came before it was found, and is told.
-  for (const check of tellingFailures(checks))
-    if (!problems.includes(check.message)) lines.push("", ...failureLines(check, manner));
+  for (const check of failures) lines.push("", ...failureLines(check, manner));
   if (typeErrors.length > 0) lines.push("", "TypeScript says:", ...typeErrors.slice(0, 5).map((error) => `  ${error}`));
   if (printed.length > 0) lines.push("", "Your code printed:", ...beginning(printed).map((line) => `  ${line}`));
   const lead = predictionVerdict(result) ?? emphasis.quiet("And then:");
@@ -124,6 +128,7 @@ function checkLine(
 }
 
 function failureLines(check: CheckResult, manner: Manner): readonly string[] {
+  if (check.evidence) return labFailureLines(check, manner);
   const { name, message, run, replay, hint } = check;
   const { emphasis } = manner;
   const lines = [`${emphasis.bad("✗")} ${emphasis.strong(name)}`, `  ${message}`];
@@ -136,6 +141,24 @@ function failureLines(check: CheckResult, manner: Manner): readonly string[] {
     }
   }
   if (hint !== undefined) lines.push("", `  ${emphasis.quiet("Hint:")} ${plainHint(hint)}`);
+  return lines;
+}
+
+/** The storyboard, and only on request the whole run. */
+function labFailureLines(check: CheckResult, manner: Manner): readonly string[] {
+  const { name, stage, message, evidence, seed, run, hint, replay } = check;
+  const { emphasis, full, seeAll } = manner;
+  const lines = [
+    `${emphasis.bad("✗")} ${emphasis.strong(`Stage ${stage}: ${name}`)}`,
+    ...evidenceLines(evidence!, message, seed),
+  ];
+  if (hint !== undefined) lines.push(`  ${emphasis.quiet("Hint:")} ${plainHint(hint)}`);
+  if (run === undefined) return lines;
+  if (full) return [...lines, "", ...runLines(run, "The whole run:", { ...manner, diagram: false })];
+  lines.push(...cutInTheMiddle(printedLines(run), seeAll).map((line) => `  ${line}`));
+  if (seeAll !== "") lines.push(`  ${emphasis.quiet("The whole run:")} ${seeAll}`);
+  if (replay !== undefined)
+    lines.push("  To replay it in a notebook cell:", ...replay.split("\n").map((line) => `    ${line}`));
   return lines;
 }
 

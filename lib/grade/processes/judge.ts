@@ -4,7 +4,7 @@
  * happens next.
  */
 import { AnswerError } from "../realm/answer";
-import { caseSteps } from "../feedback/case-steps";
+import { caseSteps, storyOrigins } from "../feedback/case-steps";
 import type { Copies } from "../feedback/case-steps";
 import type { Exercise } from "../exercise";
 import type { JudgedAnswer } from "../realm/guest-answer";
@@ -65,7 +65,7 @@ export function judgeScript(
       tell({ kind: "judged" });
       const finished = failures.filter(({ name }) => !unfinished.has(name));
       confinement.withTimeLimit(checkMsMax, () =>
-        tellCases(finished, { judged: answer, counted: load(counted) }, tell),
+        tellCases(finished, { judged: answer, counted: load(counted) }, judgement, tell),
       );
     }
   } catch (error) {
@@ -76,9 +76,15 @@ export function judgeScript(
   tell({ kind: "done" });
 }
 
-function tellCases(failures: readonly Failure[], copies: Copies, tell: (told: Told) => void): void {
+function tellCases(
+  failures: readonly Failure[],
+  copies: Copies,
+  { onlyStoryboards = false }: Judgement,
+  tell: (told: Told) => void,
+): void {
   for (const failure of failures) {
-    const steps = caseSteps(failure, copies);
-    if (steps !== undefined) tell({ kind: "case", check: failure.name, steps });
+    const steps = onlyStoryboards ? undefined : caseSteps(failure, copies);
+    const story = failure.outcome.evidence && { origins: storyOrigins(failure, copies) };
+    if (steps ?? story) tell({ kind: "case", check: failure.name, steps: { ...steps, ...story } });
   }
 }

@@ -37,6 +37,8 @@ export interface Judgement extends StagedHow {
   readonly script: string;
   /** The same with counters, where the lines of failing cases are wanted. */
   readonly counted?: string;
+  /** Whether only storyboards get their lines, and no case its steps. */
+  readonly onlyStoryboards?: boolean;
   readonly seedOffset: number;
   readonly drawings: "none" | "smallest" | "all";
   /** The name of the one check that is to be run. */
@@ -57,7 +59,7 @@ export type Told =
   | { readonly kind: "printed"; readonly lines: readonly string[] }
   /** All that counts has been told. Only cases follow. */
   | { readonly kind: "judged" }
-  /** The steps of the case in which a check fails, for `steppedCase` to read. */
+  /** The steps of the case in which a check fails, for `steppedCase` to read, with the `origins` of its storyboard. */
   | { readonly kind: "case"; readonly check: string; readonly steps: unknown }
   | { readonly kind: "done" };
 

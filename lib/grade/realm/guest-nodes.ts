@@ -4,6 +4,7 @@
  * system.ts is the other side.
  */
 import type { Program } from "../compiler/compile";
+import type { Probe } from "../compiler/origins";
 import { watchBuiltins } from "./guest-builtins";
 
 /** What the rest of the guest has for putting things into words. */
@@ -44,8 +45,8 @@ export type Line =
   | readonly [told: Told, kind: "onMessage", from: string, message: unknown]
   | readonly [told: Told, kind: "onTimer", timer: string, nothing: null];
 
-/** What a reply has besides effects and the view's change: nothing, the state, or also all that a reader is shown. */
-export type Detail = 0 | 1 | 2;
+/** What a reply has besides effects and the view's change: nothing, the state, also all that a reader is shown, or also origins. */
+export type Detail = 0 | 1 | 2 | 3;
 
 /** A step of the life in `slot`. `recipe` comes with the first line of a life. */
 type NodeRequest = readonly [slot: number, detail: Detail, line: Line, recipe?: Recipe];
@@ -395,15 +396,31 @@ function makeAccounts(program: Program, { told, manner }: Words, { Fault }: Data
     throw new Fault("", `was stopped: the node has taken more than ${stepsInLife} steps since it started; ${advice}`);
   };
   /** To read a variable is a step, too. */
-  const look = (life: Life): unknown => {
+  const look = (life: Life, probe?: Probe): unknown => {
     const left = program.left();
     program.grant(life.limits.stepsInCall);
-    const seen = program.lookAtStep?.([life.state, out]);
+    const seen = program.lookAtStep?.([life.state, out], probe);
     program.grant(left);
     return seen ?? null;
   };
-  const observed = (life: Life, shown: { printed: string[]; seen: unknown }, run: () => void): void => {
-    look(life);
+  /** In the middle of a step, the view may fail. Its steps do not count. */
+  const viewNow = ({ viewOf, state }: Life): unknown => {
+    const left = program.left();
+    try {
+      return viewOf?.(state) ?? null;
+    } catch {
+      return null;
+    } finally {
+      program.grant(left);
+    }
+  };
+  const observed = (
+    life: Life,
+    shown: { printed: string[]; seen: unknown },
+    run: () => void,
+    followed?: { readonly count: number },
+  ): void => {
+    look(life, followed && (() => ({ effects: followed.count, state: life.state, view: viewNow(life) })));
     manner.lines = shown.printed;
     try {
       run();
@@ -431,14 +448,14 @@ function makeNodes(
     const step = begin(limits, line[0]);
     const input = line[1] === "onMessage" ? (line[3] as Fields | null)?.["kind"] : line[2];
     const before = recipe === undefined && asking.has(input) ? copied(lives[slot]!.state) : undefined;
-    const shown = detail === 2 ? { printed: [], seen: null } : undefined;
+    const shown = detail >= 2 ? { printed: [], seen: null } : undefined;
     let fields: string;
     program.grant(limits.stepsInCall);
     try {
       const life = recipe === undefined ? lives[slot]! : (lives[slot] = born(recipe, line[1] === "start"));
       step.life = life;
       if (shown === undefined) handle(life, line);
-      else observed(life, shown, () => handle(life, line));
+      else observed(life, shown, () => handle(life, line), detail === 3 ? step : undefined);
       if (step.asks !== undefined) throw new RangeError("the handler has caught its question");
       inspect(life);
       const view = viewChange(life);

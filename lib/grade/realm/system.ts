@@ -42,7 +42,7 @@ export interface SystemOptions {
 export const nodeLimits: NodeLimits = {
   stepsInCall: 1_000_000,
   stepsInLife: 50_000_000,
-  effectsInCall: 1000,
+  effectsInCall: 5000,
   message: 100_000,
   data: 1_000_000,
 };
@@ -149,7 +149,7 @@ function open(name: string, nodes: Nodes): AnyProtocol {
 export interface NodeStep {
   readonly printed: readonly string[];
   /** Takes the same step in a copy of the answer that has counters. @returns what these have seen, in any form */
-  seenIn(counted: Answer): unknown;
+  seenIn(counted: Answer, withOrigins?: boolean): unknown;
 }
 
 let listener: ((step: NodeStep) => void) | undefined;
@@ -228,9 +228,9 @@ class Nodes {
   private told(life: Life, line: string, { printed }: NodeReply): NodeStep {
     return {
       printed: Array.isArray(printed) ? printed.slice(0, 101).map((text) => String(text).slice(0, 300)) : [],
-      seenIn: (counted) => {
+      seenIn: (counted, withOrigins = false) => {
         const copy = new Nodes(counted, this.recipe);
-        const { seen, fault } = replyIn(copy.send(life, line, 2));
+        const { seen, fault } = replyIn(copy.send(life, line, withOrigins ? 3 : 2));
         if (fault === undefined) copy.slots.get(life.node)!.past = life.past + line;
         return seen;
       },

@@ -1,24 +1,18 @@
 /** A challenge's rules as the simulator and the shrinker ask for them: after every event, and so only for what is new. */
-import { always } from "../../protocol";
-import type { Property, World } from "../../protocol";
+import type { Millis, World } from "../../protocol";
 import type { CallRequest } from "../../sequential";
-import type { Asked, Auditor, Cast, Challenge } from "./challenge";
-
-export interface Audit {
-  /** No answer is wrong. */
-  readonly property: Property;
-  /** True, or what is missing. The faults count as ended from the first time that a run's world is asked. */
-  readonly isSettled: (world: World) => true | string;
-}
+import type { LabProblem } from "../scene";
+import { afterTheDeadline } from "./challenge";
+import type { Asked, Auditor, Cast, Challenge, Objection } from "./challenge";
 
 /** One run's history, as far as it has been read. */
 class Reading {
-  fault: string | undefined;
+  fault: Objection | undefined;
   private read = 0;
   /** Each client's latest operation, while it is open. */
   private readonly open = new Map<string, number>();
-  private calmFrom: number | undefined;
-  private verdict: true | string | undefined;
+  private calmAtMs: Millis | undefined;
+  private verdict: true | Objection | undefined;
 
   constructor(private readonly auditor: Auditor<CallRequest>) {}
 
@@ -35,13 +29,23 @@ class Reading {
     }
   }
 
-  isSettled(history: readonly Asked<CallRequest>[]): true | string {
-    this.calmFrom ??= history.length;
-    return (this.verdict ??= this.auditor.missing(history.slice(this.calmFrom)) ?? true);
+  isSettled(history: readonly Asked<CallRequest>[], calmAtMs?: Millis): true | Objection {
+    const sinceMs = (this.calmAtMs ??= calmAtMs ?? history.at(-1)?.invoked ?? -1);
+    return (this.verdict ??= this.auditor.missing(history.filter(({ invoked }) => invoked > sinceMs)) ?? true);
   }
 }
 
-export function auditOf(challenge: Challenge, cast: Cast): Audit {
+const problemOf = (rule: string, objection: Objection): LabProblem =>
+  typeof objection === "string" ? { rule, sentence: objection } : { rule, ...objection };
+
+type Rule = (world: World) => LabProblem | undefined;
+
+/** @param calmAtMs when the faults end. Default: when `liveness` is first asked. */
+export function challengeRules(
+  challenge: Challenge,
+  cast: Cast,
+  calmAtMs?: Millis,
+): { readonly safety: Rule; readonly liveness: Rule } {
   const readings = new WeakMap<World, Reading>();
   const historyOf = (world: World): readonly Asked<CallRequest>[] => world.history as readonly Asked<CallRequest>[];
   const readingOf = (world: World): Reading => {
@@ -51,7 +55,15 @@ export function auditOf(challenge: Challenge, cast: Cast): Audit {
     return reading;
   };
   return {
-    property: always(challenge.rule, (world) => readingOf(world).fault ?? true),
-    isSettled: (world) => readingOf(world).isSettled(historyOf(world)),
+    safety(world) {
+      const { fault } = readingOf(world);
+      return fault === undefined ? undefined : problemOf(challenge.rule, fault);
+    },
+    liveness(world) {
+      const missing = readingOf(world).isSettled(historyOf(world), calmAtMs);
+      if (missing === true) return undefined;
+      const problem = problemOf("the servers make progress within the deadline", missing);
+      return { ...problem, sentence: afterTheDeadline(problem.sentence) };
+    },
   };
 }

@@ -32,7 +32,10 @@ function auditor(cast: Cast): Auditor<Request> {
         if (!sent.has(value)) return `${server} lists ${printed(value)}, which no client has broadcast`;
       for (const value of before)
         if (!listed.has(value))
-          return `${server} does not list ${printed(value)}, which it has acknowledged or listed before`;
+          return {
+            sentence: `${server} does not list ${printed(value)}, which it has acknowledged or listed before`,
+            about: { value: value as number, server },
+          };
       return undefined;
     },
     missing(recent) {
@@ -40,7 +43,10 @@ function auditor(cast: Cast): Auditor<Request> {
       for (const client of cast.clients) {
         for (const [value, origin] of acknowledgedBy) {
           if (!shown.get(client)!.has(value))
-            return `${serverOf(cast, client)} lacks the value ${value} that ${origin} acknowledged`;
+            return {
+              sentence: `${serverOf(cast, client)} lacks the value ${value} that ${origin} acknowledged`,
+              about: { value, server: serverOf(cast, client) },
+            };
         }
       }
       const silent = cast.clients.find((client) => !reads.has(client));
@@ -64,8 +70,8 @@ function spreadingTimes(history: readonly Operation[]): readonly number[] {
   return times.toSorted((one, other) => one - other);
 }
 
-/** The setting and the pars are those of the two efficiency parts of Gossip Glomers' broadcast challenge. */
-const measured = (messages: number, medianMs: number, longestMs: number): Trial => ({
+/** The setting, and the pars for messages and times, are those of the two efficiency parts of Gossip Glomers' broadcast challenge. */
+const measured = (messages: number, medianMs: number, longestMs: number, characters?: number): Trial => ({
   title: "25 servers, 100 ms apart, get 100 requests a second for 20 s",
   servers: 25,
   runs: [1, 1],
@@ -79,6 +85,16 @@ const measured = (messages: number, medianMs: number, longestMs: number): Trial 
       scored("messages per operation", usage.messages / usage.operations, "messages", messages),
       scored("median time until a value is everywhere", Math.round(times[times.length >> 1]!), "ms", medianMs),
       scored("longest time until a value is everywhere", Math.round(times.at(-1)!), "ms", longestMs),
+      ...(characters === undefined
+        ? []
+        : [
+            scored(
+              "characters per operation",
+              Math.round(usage.characters / usage.operations),
+              "characters",
+              characters,
+            ),
+          ]),
     ];
   },
 });
@@ -104,7 +120,7 @@ export const broadcast: Challenge<Request> = {
     {
       title: "Fast too",
       claim: "with as few messages, a value is everywhere within 600 ms",
-      trials: [measured(20, 400, 600)],
+      trials: [measured(20, 400, 600, 1500)],
     },
   ],
 };

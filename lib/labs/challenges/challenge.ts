@@ -1,13 +1,14 @@
-/** What a challenge is made of: what its clients ask, the rules for the answers, and the runs of each level. */
+/** What a challenge is made of: what its clients ask, the rules for the answers, and the runs of each stage. */
 import type { AnyProtocol, Data, Millis, NodeId, Operation, Out } from "../../protocol";
 import type { CallRequest } from "../../sequential";
 import type { LiveRun } from "../../sim";
+import type { LabProblem, LabScore, LabSystem } from "../scene";
 
 /** What the function `server` of a challenge is given. */
 export type ChallengeConfig = { readonly servers: readonly NodeId[] };
 
 /** The same servers twice: the judge searches with `protocol`, and shows a run with `withStates`. */
-export type Servers = (config: ChallengeConfig) => { readonly protocol: AnyProtocol; readonly withStates: AnyProtocol };
+export type Servers = (config: ChallengeConfig) => Pick<LabSystem, "protocol" | "withStates">;
 
 /** Who takes part in a run. Each server has one client, at the same place in the list. */
 export interface Cast {
@@ -31,22 +32,20 @@ export interface Turn {
   readonly choose: Out<Data>["choose"];
 }
 
+/** What is wrong: a sentence, or a sentence with the value that it is about. */
+export type Objection = string | Pick<LabProblem, "sentence" | "about">;
+
 /** Follows the history of one run. */
 export interface Auditor<Request> {
   invoked(asked: Asked<Request>): void;
   /** @returns what is wrong with the answer */
-  answered(asked: Asked<Request>): string | undefined;
+  answered(asked: Asked<Request>): Objection | undefined;
   /** What has still to happen once the faults have ended; `recent` are the operations since then. */
-  missing(recent: readonly Asked<Request>[]): string | undefined;
+  missing(recent: readonly Asked<Request>[]): Objection | undefined;
 }
 
-/** A figure of a level's run. Less is better, and the level is passed at par or below. */
-export interface ChallengeScore {
-  readonly name: string;
-  readonly value: number;
-  readonly unit: string;
-  readonly par: number;
-}
+/** A figure of a run. Less is better, and the stage is passed at par or below. */
+export type ChallengeScore = LabScore;
 
 /** What servers and services did while the clients were busy. Messages to clients and to oneself do not count. */
 export interface Usage {
@@ -67,6 +66,8 @@ export interface Trial {
   /** How many requests of each client may write, and how long it pauses after an answer. */
   readonly requests: number;
   readonly pauseMs?: readonly [min: Millis, max: Millis];
+  /** Whether `pauseMs` holds only for the requests that may write. The servers may then take more events, too. */
+  readonly isBurst?: boolean;
   /** When the faults end, and the clock for the challenge's deadline starts. */
   readonly calmAtMs: Millis;
   /** Between servers. Default 1 to 15 ms. */

@@ -5,11 +5,20 @@ import type { Cast, Challenge, Trial, Turn } from "./challenge";
 
 type ClientState = { asked: number; open: CallRequest | null; notes: Turn["notes"] };
 
+const usualPauseMs = [20, 95] as const;
+
 /** How long a client waits for an answer. */
 export const patienceMs = ({ answerWithinMs }: Challenge): Millis => 2 * answerWithinMs;
 
-export function clientOf(challenge: Challenge, trial: Trial, { servers }: Cast, place: number): AnyProtocol {
-  const { pauseMs = [20, 95], requests } = trial;
+/** @param busy the requests that may write, by their unique numbers, where shrinking has left some out */
+export function clientOf(
+  challenge: Challenge,
+  trial: Trial,
+  { servers }: Cast,
+  place: number,
+  busy?: ReadonlySet<number>,
+): AnyProtocol {
+  const { pauseMs = usualPauseMs, requests, isBurst = false } = trial;
   const patience = patienceMs(challenge);
   const client: Protocol<ClientState, Data, "next request"> = {
     name: "client",
@@ -18,9 +27,10 @@ export function clientOf(challenge: Challenge, trial: Trial, { servers }: Cast, 
       return { asked: 0, open: null, notes: {} };
     },
     onTimer(state, _timer, out) {
+      const unique = state.asked * servers.length + place + 1;
       const request = challenge.next({
-        unique: state.asked * servers.length + place + 1,
-        isBusy: state.asked < requests,
+        unique,
+        isBusy: busy?.has(unique) ?? state.asked < requests,
         notes: state.notes,
         choose: (options) => out.choose(options),
       });
@@ -36,7 +46,7 @@ export function clientOf(challenge: Challenge, trial: Trial, { servers }: Cast, 
       challenge.note?.(state.notes, state.open, result);
       state.open = null;
       out.complete(result);
-      out.setTimer("next request", pauseMs);
+      out.setTimer("next request", isBurst && state.asked >= requests ? usualPauseMs : pauseMs);
     },
     view: () => ({ role: "client" }),
   };

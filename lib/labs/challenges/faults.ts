@@ -85,6 +85,31 @@ export const crashEvery =
     });
   };
 
+/** The first life of the server that `crashAroundSaves` watches ends after so many answers at the latest. */
+const watchedAnswers = 1100;
+
+/**
+ * The first server runs until it has saved twice between answers, and its later lives end just before, at and after these
+ * numbers of answers. From then on, and for the other servers from the start, lives have 1, 2, 3, … answers.
+ */
+export const crashAroundSaves: Faults = (run, { servers, clients }, calmAtMs) => {
+  for (const server of servers) {
+    const planned: number[] = [];
+    let isWatched = server === servers[0];
+    let [answers, counted, life] = [0, 1, isWatched ? watchedAnswers : 1];
+    run.afterStep(({ node, effects }) => {
+      if (node !== server || !run.isUp(node) || run.soonMs + 1 >= calmAtMs) return;
+      answers += effects.filter((effect) => effect.kind === "send" && clients.includes(effect.to)).length;
+      if (isWatched && answers > 1 && effects.some(({ kind }) => kind === "save"))
+        planned.push(answers - 1, answers, answers + 1);
+      if (answers < life && !(isWatched && planned.length >= 6)) return;
+      if (planned.length === 0) counted += 1;
+      [isWatched, answers, life] = [false, 0, planned.shift() ?? counted];
+      run.inject(crash(node, { atMs: run.soonMs, restartAtMs: run.soonMs + 0.5 }));
+    });
+  }
+};
+
 export const together =
   (...all: readonly Faults[]): Faults =>
   (run, cast, calmAtMs) => {

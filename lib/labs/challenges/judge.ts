@@ -1,14 +1,18 @@
 /** `judgeChallenge`: the judges of chapter 25, for any servers that speak a challenge's messages. */
-import { checkBoolean, checkCount, checkOneOf, OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import { checkOneOf, OptionError, optionNames, refuseUnknown } from "../../options/errors";
 import type { AnyProtocol } from "../../protocol";
+import { ownFields } from "../../sequential/own-fields";
+import { viewOf } from "../../trace/replay";
+import { verdictLines } from "../judge/report";
+import type { LabRun, LabVerdict } from "../judge/report";
+import { checkStageOptions, judgeStage } from "../judge/stage";
+import type { LabEvidence } from "../evidence";
+import type { LabSystems } from "../scene";
 import { broadcast } from "./broadcast";
 import type { Challenge, ChallengeConfig, ChallengeScore, Servers } from "./challenge";
 import { counter } from "./counter";
-import { explain } from "./explain";
-import type { ChallengeRun } from "./explain";
 import { log } from "./log";
-import { play, sceneOf, scoreText } from "./play";
-import type { Finding } from "./play";
+import { lateRule, planOf } from "./play";
 import { uniqueIds } from "./unique-ids";
 
 /** The four challenges. */
@@ -21,39 +25,41 @@ export const challenges: { readonly [Name in ChallengeName]: Challenge } = {
   log,
 };
 
-/** Which runs a level's judge makes. */
+/** Which runs the judge makes. */
 export interface ChallengeOptions {
-  /** Only this level, from 1 to 4. Default: one after the other, up to the first that fails. */
+  /** Only this stage, from 1 to 4. Default: one after the other, up to the first that fails. */
+  readonly stage?: number;
+  /** Another name for `stage`. */
   readonly level?: number;
   /** Whether all runs are made, and not only the first few. Default true. */
   readonly thorough?: boolean;
-  /** Gives other runs of the same kinds. Default 0. */
+  /** Skips so many runs of each kind. Values that are 100 or more apart share no run. Default 0. */
   readonly seedFrom?: number;
   /** Makes only the run that a report names. Its `run` is then there even if it passes. */
   readonly seed?: number;
-  /** Whether a failing run is shrunk and told. Default true. */
+  /** Whether a failing run is shrunk and shown. Default true. */
   readonly shrink?: boolean;
   readonly onProgress?: (done: number, total: number) => void;
 }
 
-/** The verdict on one level. */
-export interface LevelReport {
+/** A run of a challenge that `spaceTime` and `player` draw. */
+export interface ChallengeRun extends LabRun {
+  /** Only of a run that was shrunk. */
+  readonly shrunk?: Required<Pick<LabRun, "lines" | "size" | "wrongAt">>;
+}
+
+/** The verdict on one stage. */
+export interface LevelReport extends LabVerdict {
+  /** The stage's number. */
   readonly level: number;
   readonly title: string;
-  /** Whether no mistake was found, which does not prove that there is none. */
-  readonly passed: boolean;
-  /** What went wrong, or what was tried. */
-  readonly sentence: string;
-  /** What kind of failure it is. */
-  readonly kind?: Finding["kind"];
-  /** Of a failure: what kind of run found it, and the seed that makes that run again. */
-  readonly situation?: string;
-  readonly seed?: number;
+  /** `wrong`: an answer, or a handler that failed. `stall`: something is still missing at the deadline. */
+  readonly kind?: "wrong" | "late" | "stall" | "flood" | "over par";
   readonly run?: ChallengeRun;
   readonly scores: readonly ChallengeScore[];
 }
 
-/** The verdicts, level by level. It prints itself. */
+/** The verdicts, stage by stage. It prints itself. */
 export class ChallengeReport {
   constructor(readonly levels: readonly LevelReport[]) {}
 
@@ -61,17 +67,13 @@ export class ChallengeReport {
     return this.failure === undefined;
   }
 
-  /** The level that failed. */
+  /** The stage that failed. */
   get failure(): LevelReport | undefined {
     return this.levels.find(({ passed }) => !passed);
   }
 
   toString(): string {
-    const lines = this.levels.flatMap(({ level, title, passed, sentence, situation, seed, run }) => [
-      `${passed ? "✓" : "✗"} Level ${level}. ${title}: ${sentence}`,
-      ...(passed ? [] : [`  Found when ${situation} (seed ${seed}).`, ...(run?.shrunk?.lines ?? [])]),
-    ]);
-    return lines.join("\n");
+    return this.levels.flatMap((report) => verdictLines(report.level, report.title, report)).join("\n");
   }
 
   /** What `console.log` and a notebook's cell print. */
@@ -81,6 +83,7 @@ export class ChallengeReport {
 }
 
 const known = optionNames<ChallengeOptions>({
+  stage: true,
   level: true,
   thorough: true,
   seedFrom: true,
@@ -109,14 +112,11 @@ export function judgeChallenge(
   checkOneOf("name", name, Object.keys(challenges));
   if (typeof server !== "function") throw new OptionError("server", server, "a function that returns a protocol");
   refuseUnknown("", options, known);
-  const { level, thorough = true, shrink = true, seedFrom = 0, seed = 0 } = options;
+  const { stage, level = stage } = options;
   const numbers = challenges[name].levels.map((_, place) => place + 1);
   if (level !== undefined && !numbers.includes(level))
-    throw new OptionError("level", level, `from 1 to ${numbers.length}`);
-  checkBoolean("thorough", thorough);
-  checkBoolean("shrink", shrink);
-  checkCount("seedFrom", seedFrom, 0);
-  checkCount("seed", seed, 0);
+    throw new OptionError(level === stage ? "stage" : "level", level, `from 1 to ${numbers.length}`);
+  checkStageOptions(options);
   const servers: Servers = (config) => {
     const protocol = server(config) as AnyProtocol;
     return { protocol, withStates: protocol };
@@ -128,45 +128,43 @@ export function judgeChallenge(
   return new ChallengeReport(reports);
 }
 
-/** A seed's last digit says which kind of run it is, so a seed alone makes its run again. */
+export const systemsOf =
+  (servers: Servers): LabSystems =>
+  (config) => {
+    const { protocol, withStates } = servers(config);
+    const drawn: AnyProtocol = { view: (state) => viewOf(withStates, ownFields(state)), ...withStates };
+    return { protocol, withStates: drawn, viewOf: () => null, sizeOf: (saved) => JSON.stringify(saved).length };
+  };
+
+export function kindOfFailure({ kind, rule }: Pick<LabEvidence, "kind" | "rule">): NonNullable<LevelReport["kind"]> {
+  return rule === lateRule ? "late" : kind === "stall" || kind === "flood" || kind === "over par" ? kind : "wrong";
+}
+
 export function judgeLevel(
   challenge: Challenge,
   level: number,
   servers: Servers,
   options: ChallengeOptions,
 ): LevelReport {
-  const { title, trials } = challenge.levels[level - 1]!;
-  const { thorough = true, shrink = true, seedFrom = 0, seed: only, onProgress } = options;
-  const planned = trials.flatMap(({ runs }, digit) =>
-    Array.from({ length: runs[thorough ? 1 : 0] }, (_, count) => 10 * (seedFrom + count + 1) + digit),
-  );
-  const seeds = only === undefined ? planned : [only];
-  const made = new Map<number, ReturnType<Servers>>();
-  let scores: readonly ChallengeScore[] = [];
-  for (const [done, seed] of seeds.entries()) {
-    const trial = trials[(seed % 10) % trials.length]!;
-    const scene = sceneOf(challenge, trial, seed);
-    if (!made.has(trial.servers)) made.set(trial.servers, servers({ servers: scene.cast.servers }));
-    const system = made.get(trial.servers)!;
-    const played = play(scene, system.protocol);
-    const { finding } = played;
-    scores = played.scores;
-    onProgress?.(done + 1, seeds.length);
-    if (finding === undefined && only === undefined) continue;
-    const run = shrink ? explain(scene, system, played) : undefined;
-    const sentence = run?.sentence ?? finding?.sentence ?? "nothing goes wrong in this run";
-    return {
-      level,
-      title,
-      passed: !finding,
-      sentence,
-      situation: trial.title,
-      seed,
-      scores,
-      ...(finding && { kind: finding.kind }),
-      ...(run && { run }),
-    };
-  }
-  const tried = `no mistake in ${seeds.length} run${seeds.length === 1 ? "" : "s"}`;
-  return { level, title, passed: true, sentence: [tried, ...scores.map(scoreText)].join("; "), scores };
+  const own = challenge.levels[level - 1]!;
+  const plan = planOf(challenge, own);
+  // One seed is tried in every stage, so each last digit must name a trial.
+  const trials =
+    options.seed === undefined
+      ? plan.trials
+      : Array.from({ length: 10 }, (_, digit) => plan.trials[digit % plan.trials.length]!);
+  const { run, ...verdict } = judgeStage({ ...plan, trials }, systemsOf(servers), {
+    ...options,
+    thorough: options.thorough ?? true,
+  });
+  const { evidence, scores = [] } = verdict;
+  const shrunk = run && evidence?.isShrunk === true && { lines: run.lines, size: run.size, wrongAt: run.wrongAt ?? 0 };
+  return {
+    ...verdict,
+    level,
+    title: own.title,
+    scores,
+    ...(evidence && { kind: kindOfFailure(evidence) }),
+    ...(run && { run: { ...run, ...(shrunk && { shrunk }) } }),
+  };
 }

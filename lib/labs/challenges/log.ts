@@ -135,6 +135,19 @@ function next({ isBusy, choose, notes, unique }: Turn): Request {
   return kind === "committed" ? { kind, partition } : { kind, partition, offset };
 }
 
+/** The share of all records that the average client has not reached when the run ends, in per cent. */
+function unreadShare(history: readonly Asked<Request>[]): number {
+  const reached = new Map<string, number>();
+  for (const { client, operation, result } of history) {
+    if (operation.kind !== "poll" || !Array.isArray(result)) continue;
+    const key = `${client} ${operation.partition}`;
+    reached.set(key, Math.max(reached.get(key) ?? 0, operation.offset + result.length));
+  }
+  const records = history.filter(({ operation }) => operation.kind === "append").length;
+  const clients = new Set(history.map(({ client }) => client)).size;
+  return Math.round(100 - (100 * [...reached.values()].reduce((sum, end) => sum + end, 0)) / (records * clients));
+}
+
 const sound = { servers: 3, requests: 40, pauseMs: [1, 30], calmAtMs: 1500 } as const;
 const faulty = { ...sound, calmAtMs: 3000, excusesSilence: true } as const;
 
@@ -187,9 +200,10 @@ export const log: Challenge<Request> = {
           pauseMs: [20, 40],
           calmAtMs: 10_000,
           latencyMs: 5,
-          score: ({ messages, characters, operations }) => [
-            scored("messages per operation", messages / operations, "messages", 4),
+          score: ({ messages, characters, operations }, history) => [
+            scored("messages per operation", messages / operations, "messages", 5),
             scored("characters per operation", Math.round(characters / operations), "characters", 300),
+            scored("records not yet read", unreadShare(history as readonly Asked<Request>[]), "%", 25),
           ],
         },
       ],

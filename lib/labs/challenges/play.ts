@@ -1,114 +1,77 @@
-/** One simulated run of a challenge, and what was wrong with it. */
+/** A challenge's runs as a lab's scenes. */
 import { nodeNames } from "../../protocol";
-import type { AnyProtocol, Millis, Operation, World } from "../../protocol";
-import { simulate } from "../../sim";
-import type { LiveRun, Run, SimulateOptions } from "../../sim";
+import type { Operation } from "../../protocol";
+import type { LiveRun, Run } from "../../sim";
 import { kindOf } from "../../step";
-import { auditOf } from "./audit";
-import { afterTheDeadline, serverOf, settleMs } from "./challenge";
-import type { Cast, Challenge, ChallengeScore, Trial, Usage } from "./challenge";
+import type { StagePlan } from "../judge/stage";
+import type { LabDraw, LabProblem, LabScene } from "../scene";
+import { challengeRules } from "./audit";
+import { serverOf, settleMs } from "./challenge";
+import type { Cast, Challenge, Level, Trial, Usage } from "./challenge";
 import { clientOf } from "./client";
-
-/** All that decides a run, except for the servers' code. */
-export interface Scene {
-  readonly challenge: Challenge;
-  readonly trial: Trial;
-  readonly cast: Cast;
-  readonly seed: number;
-}
-
-export interface Finding {
-  /** `wrong`: an answer, or a handler that failed. `stall`: something is still missing at the deadline. */
-  readonly kind: "wrong" | "late" | "stall" | "flood" | "over par";
-  readonly sentence: string;
-  /** When it is plain to see. */
-  readonly atMs: Millis;
-}
-
-export interface Played {
-  readonly run: Run;
-  readonly finding: Finding | undefined;
-  readonly scores: readonly ChallengeScore[];
-}
+import { challengeStory } from "./story";
 
 const firstClients = ["ann", "bob", "cat", "dan", "eve"];
 
-/** Per server. */
-const eventsMax = 20_000;
+export const lateRule = "every request is answered in time";
 
-export function sceneOf(challenge: Challenge, trial: Trial, seed: number): Scene {
+/** A seed's last digit says which kind of run it is. */
+export const planOf = (challenge: Challenge, { trials }: Level): StagePlan => ({
+  seeds: { step: 10, first: 0 },
+  trials: trials.map((trial) => ({
+    title: trial.title,
+    runs: trial.runs,
+    scene: (draw) => sceneOf(challenge, trial, draw),
+  })),
+});
+
+export function castOf({ services = {} }: Challenge, trial: Trial): Cast {
   const servers = nodeNames(trial.servers);
   const clients = servers.map((server, place) => firstClients[place] ?? `client ${server}`);
-  return { challenge, trial, seed, cast: { servers, clients, services: Object.keys(challenge.services ?? {}) } };
+  return { servers, clients, services: Object.keys(services) };
 }
 
-/** The simulation without its faults. */
-export function simulationOf({ challenge, trial, cast, seed }: Scene, server: AnyProtocol): SimulateOptions {
+function sceneOf(challenge: Challenge, trial: Trial, { shrinkable }: LabDraw): LabScene {
+  const { calmAtMs, score } = trial;
+  const { services = {} } = challenge;
+  const cast = castOf(challenge, trial);
   const { servers, clients } = cast;
   const near = clients.flatMap((client, place) => [`${client}->${servers[place]}`, `${servers[place]}->${client}`]);
+  const busy = new Set(shrinkable(Array.from({ length: trial.requests * servers.length }, (_, place) => place + 1)));
+  const usage: Usage = { operations: 0, messages: 0, characters: 0, longestMessage: 0, saves: 0 };
   return {
-    protocol: {
-      ...Object.fromEntries(servers.map((name) => [name, server])),
-      ...challenge.services,
-      ...Object.fromEntries(clients.map((name, place) => [name, clientOf(challenge, trial, cast, place)])),
-    },
+    config: { servers },
+    services,
+    clients: Object.fromEntries(clients.map((name, place) => [name, clientOf(challenge, trial, cast, place, busy)])),
     network: {
       latencyMs: trial.latencyMs ?? [1, 15],
       links: Object.fromEntries(near.map((link) => [link, { latencyMs: 1 }])),
     },
-    seed,
-    untilMs: trial.calmAtMs + settleMs,
-    maxEvents: eventsMax * servers.length,
-    onFailure: "report",
+    faults(run) {
+      trial.faults?.(run, cast, calmAtMs);
+      if (score) countUsage(run, cast, trial, usage);
+    },
+    calmAtMs,
+    minMs: calmAtMs,
+    deadlineMs: settleMs,
+    limits: { perSecond: Infinity, ...(trial.isBurst === true && { events: 200_000 }) },
+    ...challengeRules(challenge, cast, calmAtMs),
+    ...(trial.excusesSilence !== true && { wholeRun: (run) => lateAnswer(run, challenge, cast) }),
+    ...(score && { scores: ({ history }) => score(usage, history) }),
+    story: (problem, steps) => challengeStory(problem, steps, cast),
   };
 }
 
-export function play(scene: Scene, server: AnyProtocol): Played {
-  const { challenge, trial, cast } = scene;
-  const { property, isSettled } = auditOf(challenge, cast);
-  const usage: Usage = { operations: 0, messages: 0, characters: 0, longestMessage: 0, saves: 0 };
-  let live: LiveRun;
-  let settled: true | string = "no request is answered";
-  const faults = (run: LiveRun): void => {
-    live = run;
-    trial.faults?.(run, cast, trial.calmAtMs);
-    if (trial.score) countUsage(run, scene, usage);
-  };
-  const until = (world: World): boolean => live.nowMs > trial.calmAtMs && (settled = isSettled(world)) === true;
-  const run = simulate({ ...simulationOf(scene, server), properties: [property], trace: false, faults, until });
-  const finding = findingIn(run, scene, settled);
-  const scores = finding || !trial.score ? [] : trial.score(usage, run.history);
-  const over = scores.filter(({ value, par }) => value > par);
-  if (over.length === 0) return { run, finding, scores };
-  return { run, scores, finding: { kind: "over par", sentence: over.map(scoreText).join("; "), atMs: run.endedAtMs } };
-}
-
-export const scoreText = ({ name, value, unit, par }: ChallengeScore): string =>
-  `${name}: ${value}${unit === "ms" ? " ms" : ""} (par ${par})`;
-
-function findingIn(run: Run, scene: Scene, settled: true | string): Finding | undefined {
-  const { failure, violation, endedAtMs: atMs, events } = run;
-  if (failure) return { kind: "wrong", sentence: failure.message.split("\n")[0]!, atMs };
-  if (violation) return { kind: "wrong", sentence: violation.what, atMs };
-  if (events >= run.options.maxEvents!) {
-    const sentence = `the servers flood the network, or their timers never rest: ${run.counts.sent} messages and ${run.counts.timers} timers in ${Math.round(atMs)} ms`;
-    return { kind: "flood", sentence, atMs };
-  }
-  const late = lateAnswer(run, scene);
-  if (late || settled === true) return late;
-  return { kind: "stall", sentence: afterTheDeadline(settled), atMs };
-}
-
-function lateAnswer({ history, endedAtMs }: Run, { challenge, trial, cast }: Scene): Finding | undefined {
-  const { answerWithinMs } = challenge;
+function lateAnswer({ history, endedAtMs }: Run, { answerWithinMs }: Challenge, cast: Cast): LabProblem | undefined {
   const isLate = ({ invoked, returned = endedAtMs }: Operation): boolean => returned - invoked > answerWithinMs;
-  const late = trial.excusesSilence ? undefined : history.find(isLate);
+  const late = history.find(isLate);
   if (late === undefined) return undefined;
-  const sentence = `${serverOf(cast, late.client)} does not answer ${late.client}'s ${kindOf(late.operation)} within ${answerWithinMs} ms`;
-  return { kind: "late", sentence, atMs: late.invoked + answerWithinMs };
+  const server = serverOf(cast, late.client);
+  const sentence = `${server} does not answer ${late.client}'s ${kindOf(late.operation)} within ${answerWithinMs} ms`;
+  return { rule: lateRule, sentence, about: { server }, atMs: late.invoked + answerWithinMs };
 }
 
-function countUsage(run: LiveRun, { cast, trial }: Scene, usage: Usage): void {
+function countUsage(run: LiveRun, cast: Cast, trial: Trial, usage: Usage): void {
   const clients = new Set(cast.clients);
   run.afterStep(({ node, effects }) => {
     if (run.nowMs > trial.calmAtMs) return;

@@ -63,4 +63,14 @@ export const badNetwork = (scoredServers: number): Level["trials"] => [
     calmAtMs: 1000,
     faults: noNetwork,
   },
+  {
+    title: "no message between servers arrives while their clients write about 600 times",
+    servers: 2,
+    runs: [1, 1],
+    requests: 600,
+    pauseMs: [0, 0],
+    isBurst: true,
+    calmAtMs: 1300,
+    faults: noNetwork,
+  },
 ];

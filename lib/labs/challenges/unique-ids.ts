@@ -4,7 +4,7 @@ import type { NodeId } from "../../protocol";
 import { clock } from "../../sim";
 import { isWhole, scored, serverOf } from "./challenge";
 import type { Auditor, Cast, Challenge, Trial } from "./challenge";
-import { crashAll, crashBeforeLateSaves, noNetwork, randomFaults, together } from "./faults";
+import { crashAll, crashAroundSaves, crashBeforeLateSaves, noNetwork, randomFaults, together } from "./faults";
 
 type Request = { readonly kind: "generate" };
 
@@ -19,7 +19,8 @@ function auditor(cast: Cast): Auditor<Request> {
       const earlier = givenBy.get(result);
       givenBy.set(result, server);
       if (earlier === undefined) return undefined;
-      return `${earlier === server ? `${server} hands` : `${earlier} and ${server} both hand`} out the id ${result}${earlier === server ? " twice" : ""}`;
+      const sentence = `${earlier === server ? `${server} hands` : `${earlier} and ${server} both hand`} out the id ${result}${earlier === server ? " twice" : ""}`;
+      return { sentence, about: { value: result, server } };
     },
     missing(recent) {
       const waiting = cast.clients.find(
@@ -92,6 +93,15 @@ export const uniqueIds: Challenge<Request> = {
           runs: [5, 30],
           calmAtMs: 1000,
           faults: randomFaults("recovery"),
+          excusesSilence: true,
+        },
+        {
+          ...steady,
+          title: "the servers crash after 1, 2, 3 and more answers, and just before and after they would save",
+          servers: 2,
+          pauseMs: [0, 0],
+          calmAtMs: 9000,
+          faults: crashAroundSaves,
           excusesSilence: true,
         },
       ],

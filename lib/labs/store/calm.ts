@@ -1,7 +1,8 @@
 /** How every run ends: the faults stop, and the store has until the deadline to do what its stage asks. */
 import type { Millis, NodeId, Operation } from "../../protocol";
 import type { Director, Steps } from "./director";
-import type { Ledger } from "./ledger";
+import type { About } from "./dispute";
+import type { Breach, Ledger } from "./ledger";
 import { commandText } from "./system";
 import type { StoreOperation } from "./types";
 
@@ -26,28 +27,54 @@ export function* calm(director: Director, away: readonly NodeId[] = []): Steps {
   if (servers.length > 1) yield* catchesUp(director, connected, sinceMs);
 }
 
-/** True, or what is missing. */
-export function hasOneLeader(ledger: Ledger, connected: readonly NodeId[]): true | string {
+const stalled = (what: string, about: About): Breach => ({
+  rule: "the store makes progress within the deadline",
+  sentence: `after ${afterCalm}, ${what}`,
+  about,
+});
+
+/** What keeps these servers from having exactly one leader, of the highest epoch. */
+export function leaderGap(ledger: Ledger, connected: readonly NodeId[]): string | undefined {
   const leaders = connected.filter((server) => ledger.leads(server) !== null);
   const [leader] = leaders;
   if (leader === undefined) return `none of ${connected.join(", ")} leads`;
   if (leaders.length > 1) return `${leaders.join(" and ")} lead at the same time`;
   const epoch = ledger.leads(leader);
-  return epoch === ledger.epoch || `${leader} leads epoch ${epoch}, although epoch ${ledger.epoch} has had a leader`;
+  return epoch === ledger.epoch
+    ? undefined
+    : `${leader} leads epoch ${epoch}, although epoch ${ledger.epoch} has had a leader`;
 }
 
-/** True, or what is missing. */
-export function haveCommitted(ledger: Ledger, connected: readonly NodeId[], position: number): true | string {
+export function missingLeader(ledger: Ledger, connected: readonly NodeId[]): Breach | undefined {
+  const gap = leaderGap(ledger, connected);
+  return gap === undefined ? undefined : stalled(gap, { isElection: true, servers: connected, connected });
+}
+
+export function missingCommit(ledger: Ledger, connected: readonly NodeId[], position: number): Breach | undefined {
   const behind = connected.find((server) => ledger.topOf(server) < position);
-  return behind === undefined || `${behind} has committed only ${ledger.topOf(behind)} of ${ledger.top} positions`;
+  if (behind === undefined) return undefined;
+  const top = ledger.topOf(behind);
+  return stalled(`${behind} has committed only ${top} of ${ledger.top} positions`, {
+    position: top + 1,
+    servers: [behind],
+    connected,
+  });
+}
+
+/** About the oldest command that is open. */
+export function missingAnswer(history: readonly Operation[], connected: readonly NodeId[]): Breach | undefined {
+  const oldest = history.find(({ returned }) => returned === undefined);
+  if (oldest === undefined) return undefined;
+  const seq = history.filter(({ client }) => client === oldest.client).length;
+  const command = { client: oldest.client, seq, operation: oldest.operation as StoreOperation };
+  return stalled(`${commandText(command)} has no reply`, { command, connected });
 }
 
 function* elects(director: Director, connected: readonly NodeId[]): Steps {
   const sinceMs = director.nowMs;
-  const missing = (): true | string => hasOneLeader(director.ledger, connected);
-  if (yield* director.until(() => missing() === true, deadlineMs)) return;
-  const sentence = `after ${afterCalm}, ${missing()}`;
-  director.complain({ kind: "stall", goal: "leader", sentence, sinceMs, connected });
+  const missing = (): Breach | undefined => missingLeader(director.ledger, connected);
+  if (yield* director.until(() => missing() === undefined, director.scene.deadlineMs)) return;
+  director.complain({ ...missing()!, stall: { goal: "leader", sinceMs, connected } });
 }
 
 /** Goes on until the open commands are answered, and after them a write and a read of x. */
@@ -77,17 +104,9 @@ export function* serving(
     yield* director.wait(40);
     const { history, nowMs } = director;
     const oldest = history.find(({ returned }) => returned === undefined);
-    if (oldest === undefined || nowMs <= Math.max(oldest.invoked, sinceMs) + deadlineMs) continue;
-    const { client, operation } = oldest;
-    const seq = history.filter((each) => each.client === client).length;
-    const sentence = `after ${afterCalm}, ${commandText({ client, seq, operation: operation as StoreOperation })} has no reply`;
-    director.complain({
-      kind: "stall",
-      goal: "answers",
-      sentence,
-      sinceMs: Math.max(sinceMs, oldest.invoked + 1),
-      connected,
-    });
+    if (oldest === undefined || nowMs <= Math.max(oldest.invoked, sinceMs) + director.scene.deadlineMs) continue;
+    const stall = { goal: "answers", sinceMs: Math.max(sinceMs, oldest.invoked + 1), connected } as const;
+    director.complain({ ...missingAnswer(history, connected)!, stall });
   }
 }
 
@@ -95,15 +114,14 @@ function* catchesUp(director: Director, connected: readonly NodeId[], sinceMs: M
   const { ledger } = director;
   const { top } = ledger;
   const history = director.history.map((operation) => ({ ...operation }));
-  const missing = (): true | string => haveCommitted(ledger, connected, top);
+  const missing = (): Breach | undefined => missingCommit(ledger, connected, top);
   // The clients go on, so "within the deadline after a write" may end a little later than the deadline from now.
-  const withinMs = deadlineMs + 1000;
-  if (!(yield* director.until(() => missing() === true, withinMs))) {
-    const sentence = `after ${afterCalm}, ${missing()}`;
-    return director.complain({ kind: "stall", goal: "catching up", sentence, sinceMs, connected });
+  if (!(yield* director.until(() => missing() === undefined, director.scene.deadlineMs + 1000))) {
+    return director.complain({ ...missing()!, stall: { goal: "catching up", sinceMs, connected } });
   }
   if (ledger.explains(history) === undefined) return;
-  yield* director.wait(deadlineMs);
+  const stall = { goal: "answers in the log", sinceMs: director.nowMs, connected } as const;
+  yield* director.wait(director.scene.deadlineMs);
   const breach = ledger.explains(history);
-  if (breach) director.complain({ kind: "rule", ...breach });
+  if (breach) director.complain({ ...breach, stall });
 }

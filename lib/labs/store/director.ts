@@ -5,28 +5,26 @@
 import type { Data, Millis, NodeId, Operation } from "../../protocol";
 import { clock, crash, cutLinks, holdLinks, linkFault } from "../../sim";
 import type { CrashFault, CutFault, HoldFault, LinkOptions, LiveRun, LiveStep, Random } from "../../sim";
-import type { Ledger } from "./ledger";
+import type { LabScript, LabStall } from "../scene";
+import type { Breach, Ledger } from "./ledger";
 
 /** A script, or a part of one. What it yields is the condition on which it goes on. */
 export type Steps<Result = void> = Generator<() => boolean, Result, void>;
 
 /** What a script found wrong. */
-export type Complaint =
-  | { readonly kind: "rule"; readonly rule: string; readonly sentence: string }
-  | {
-      readonly kind: "stall";
-      readonly goal: "leader" | "answers" | "catching up";
-      readonly sentence: string;
-      /** When the faults ended. */
-      readonly sinceMs: Millis;
-      /** The servers that have had a healthy network since. */
-      readonly connected: readonly NodeId[];
-    };
+export interface Complaint extends Breach {
+  readonly stall?: LabStall & { readonly goal: "leader" | "answers" | "catching up" | "answers in the log" };
+}
 
 /** What a director is given. */
 export interface Scene {
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
+  /** The clients whose one request waits for `letThrough`. */
+  readonly backlog: readonly NodeId[];
+  /** How much longer than usual this store takes to replace a leader. */
+  readonly pace: number;
+  readonly deadlineMs: Millis;
   /** Whether servers may restart in this stage. */
   readonly restarts: boolean;
   /** Whether their clocks may be wrong. */
@@ -40,7 +38,7 @@ export const driftPpm = 50_000;
 
 type Nodes = readonly NodeId[];
 
-export class Director {
+export class Director implements LabScript {
   readonly servers: Nodes;
   readonly clients: Nodes;
   readonly ledger: Ledger;
@@ -54,6 +52,8 @@ export class Director {
   private readonly cuts = new Map<string, CutFault>();
   private readonly holds = new Map<string, HoldFault>();
   private readonly crashes = new Map<NodeId, CrashFault>();
+  /** The parts of the backlog, each with its held links to each server. */
+  private readonly waves: ReadonlyMap<NodeId, HoldFault>[] = [];
   private readonly script: Steps;
   private condition = (): boolean => true;
 
@@ -113,6 +113,15 @@ export class Director {
     yield* this.until(() => false, this.random.between(minMs, maxMs));
   }
 
+  /** Waits for something that depends on the store's timeouts. The times are those for timeouts of 150 to 300 ms. */
+  *linger(minMs: Millis, maxMs = minMs): Steps {
+    yield* this.wait(this.paced(minMs), this.paced(maxMs));
+  }
+
+  paced(ms: Millis): Millis {
+    return ms * this.scene.pace;
+  }
+
   /** The one of these servers that leads the highest epoch so far, if that is at least `from`. */
   leader(among = this.servers, from = 0): NodeId | undefined {
     const { ledger } = this;
@@ -122,13 +131,13 @@ export class Director {
   /** Returns in the very step in which one of these servers begins to lead a new epoch. */
   *newLeader(among = this.servers): Steps<NodeId | undefined> {
     const from = this.ledger.epoch + 1;
-    yield* this.until(() => this.leader(among, from) !== undefined, 2000);
+    yield* this.until(() => this.leader(among, from) !== undefined, this.paced(2000));
     return this.leader(among, from);
   }
 
   /** A leader that has been at work for a moment. */
   *establishedLeader(): Steps<NodeId | undefined> {
-    yield* this.until(() => this.leader() !== undefined, 2000);
+    yield* this.until(() => this.leader() !== undefined, this.paced(2000));
     yield* this.wait(40, 250);
     return this.leader();
   }
@@ -136,7 +145,7 @@ export class Director {
   /** Returns in the very step in which the server commits more. */
   *commitBy(server: NodeId, withinMs = 600): Steps<boolean> {
     const before = this.ledger.topOf(server);
-    return yield* this.until(() => this.ledger.topOf(server) > before, withinMs);
+    return yield* this.until(() => this.ledger.topOf(server) > before, this.paced(withinMs));
   }
 
   /** Returns in the very step in which one of these servers takes or receives a snapshot. */
@@ -144,7 +153,7 @@ export class Director {
     const before = servers.map((server) => this.ledger.compactedOf(server));
     return yield* this.until(
       () => servers.some((server, at) => this.ledger.compactedOf(server) > before[at]!),
-      withinMs,
+      this.paced(withinMs),
     );
   }
 
@@ -177,8 +186,28 @@ export class Director {
       );
       if (acknowledges) server = this.step!.node;
       return server !== undefined;
-    }, 2000);
+    }, this.paced(2000));
     return server;
+  }
+
+  // The backlog
+
+  /** Holds the backlog's requests back, in so many waves. To be called before the run starts. */
+  holdBacklog(waves: number): void {
+    for (let wave = 0; wave < waves; wave++) {
+      const clients = this.scene.backlog.filter((_, place) => place % waves === wave);
+      const hold = (server: NodeId): HoldFault => this.run.inject(holdLinks(clients, [server], { atMs: 0 }));
+      if (clients.length > 0) this.waves.push(new Map(this.servers.map((server) => [server, hold(server)])));
+    }
+  }
+
+  /** The next wave, if there is one, reaches this server. @returns how many writes it has */
+  *letThrough(server: NodeId): Steps<number> {
+    const hold = this.waves.shift()?.get(server);
+    if (hold === undefined) return 0;
+    this.run.end(hold);
+    yield* this.wait(16);
+    return hold.from.length;
   }
 
   // Links

@@ -3,7 +3,7 @@ export { storeClient } from "./client";
 export type { StoreClientOptions } from "./client";
 export { judgeStore } from "./judge";
 export type { JudgeStoreOptions, StoreReport } from "./judge";
-export { judgeStoreStage, replayStoreFailure } from "./judge-stage";
+export { judgeStoreStage, replayStoreFailure, storeLab } from "./judge-stage";
 export type { KeptFailure, StageOptions, StageReport } from "./judge-stage";
 export type { StoreSystem, StoreSystems } from "./system";
 export type * from "./types";

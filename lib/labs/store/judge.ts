@@ -1,6 +1,8 @@
 /** `judgeStore`: the judge of chapter 24, for any replicated store with a leader and a log. */
 import { OptionError, optionNames, refuseUnknown } from "../../options/errors";
-import { checkStage, judgeStoreStage, stageOptions } from "./judge-stage";
+import { verdictLines } from "../judge/report";
+import { stageOptions } from "../judge/stage";
+import { checkStage, judgeStoreStage, stageOfSeed } from "./judge-stage";
 import type { StageOptions, StageReport } from "./judge-stage";
 import { stages as allStages } from "./stages";
 import { systemOf } from "./system";
@@ -38,15 +40,9 @@ export class StoreReport {
   }
 }
 
-function linesOf({ stage, title, passed, sentence, rule, situation, seed, run }: StageReport): readonly string[] {
-  if (passed) return [`✓ Stage ${stage}. ${title}: ${sentence}`];
-  return [
-    `✗ Stage ${stage}. ${title}`,
-    `  Broken rule: ${rule}`,
-    `  What happened: ${sentence}`,
-    `  Found by: ${situation}${seed === undefined ? "" : ` (seed ${seed})`}`,
-    ...(run ? ["", ...run.lines] : []),
-  ];
+function linesOf(report: StageReport): readonly string[] {
+  const { stage, title, sentence, isSkipped = false } = report;
+  return isSkipped ? [`– Stage ${stage}. ${title}: ${sentence}`] : verdictLines(stage, title, report);
 }
 
 /**
@@ -66,6 +62,13 @@ export function judgeStore(store: Store, options: JudgeStoreOptions = {}): Store
     if (typeof store?.[name] !== "function") throw new OptionError(`store.${name}`, store?.[name], "a function");
   }
   checkStage(last);
+  if (others.seed !== undefined && (stageOfSeed(others.seed) || Infinity) > last) {
+    throw new OptionError(
+      "seed",
+      others.seed,
+      `the seed of a report up to stage ${last}, such as ${1000 + 100 * last}`,
+    );
+  }
   const reports: StageReport[] = [];
   for (let stage = 1; stage <= last && reports.every(({ passed }) => passed); stage++) {
     reports.push(judgeStoreStage((config) => systemOf(store, config), stage, others));

@@ -1,21 +1,24 @@
 /** What the servers' views have shown in one run, and the rules that the views must keep after every step. */
-import { always } from "../../protocol";
-import type { NodeId, Operation, Property, World } from "../../protocol";
+import type { NodeId, Operation, World } from "../../protocol";
+import { backlogCommand } from "./backlog";
+import type { About } from "./dispute";
 import { commandText, faultOfView, shown } from "./system";
 import type { StoreSystem } from "./system";
 import type { StoreCommand, StoreConfig, StoreOperation, StoreView } from "./types";
 
-const rules = {
+export const rules = {
   view: "the view is true",
   epoch: "one leader per epoch",
   position: "one command per position",
   stays: "what is committed stays committed",
+  acknowledged: "every acknowledged write is committed",
 } as const;
 
 /** A rule that the views have broken. */
 export interface Breach {
   readonly rule: string;
   readonly sentence: string;
+  readonly about?: About;
 }
 
 const positionsMax = 5000;
@@ -78,13 +81,18 @@ export class Ledger {
     this.views.set(server, { view, leads, compacted, top });
     if (leads !== null) {
       const first = this.leaders.get(leads) ?? server;
-      if (first !== server) return { rule: rules.epoch, sentence: `${first} and ${server} both led epoch ${leads}` };
+      if (first !== server)
+        return {
+          rule: rules.epoch,
+          sentence: `${first} and ${server} both led epoch ${leads}`,
+          about: { isElection: true, servers: [first, server] },
+        };
       this.leaders.set(leads, server);
       this.epoch = Math.max(this.epoch, leads);
     }
     if (top < before) {
       const sentence = `${server} had committed up to position ${before}, and now shows only ${top}, without a crash`;
-      return { rule: rules.stays, sentence };
+      return { rule: rules.stays, sentence, about: { position: top + 1, servers: [server] } };
     }
     if (top > positionsMax) {
       const sentence = `${server} shows ${top} positions for ${history.length} commands: its log grows without end`;
@@ -114,7 +122,7 @@ export class Ledger {
     this.log[position - 1] ??= { command, server };
     if (known === undefined) return undefined;
     const sentence = `${known.server} committed ${commandText(known.command)} at position ${position}, but ${server} now shows ${commandText(command)} there`;
-    return { rule: rules.position, sentence };
+    return { rule: rules.position, sentence, about: { position, servers: [known.server, server] } };
   }
 
   /** The command, if a client has sent it. */
@@ -125,7 +133,8 @@ export class Ledger {
       this.sent.get(client)!.push(operation as StoreOperation);
     }
     const { client = "", seq = 0 } = given ?? {};
-    const operation = typeof seq === "number" ? this.sent.get(client)?.[seq - 1] : undefined;
+    if (typeof client !== "string" || typeof seq !== "number") return undefined;
+    const operation = (this.sent.get(client) ?? [backlogCommand(client)?.operation])[seq - 1];
     if (operation === undefined || !isSame({ client, seq, operation }, given)) return undefined;
     return Object.isFrozen(given) ? (given as StoreCommand) : { client, seq, operation };
   }
@@ -155,7 +164,7 @@ export class Ledger {
       const sentence = isRead
         ? `${commandText(command)} returned ${shown(result)}, but the writes in the view never give that value`
         : `${commandText(command)} was acknowledged, but no server shows it as committed`;
-      return { rule: rules.view, sentence };
+      return { rule: isRead ? rules.view : rules.acknowledged, sentence, about: { command } };
     }
     return undefined;
   }
@@ -167,29 +176,4 @@ function isSame(known: StoreCommand | null, given: unknown): boolean {
   if (client !== known.client || seq !== known.seq) return false;
   if (operation?.kind !== known.operation.kind || operation.key !== known.operation.key) return false;
   return operation.kind === "get" || operation.value === (known.operation as typeof operation).value;
-}
-
-/** The ledger's rules as properties, for runs that are played again. Each run has its own world, and so its own ledger. */
-export class LedgerProperties {
-  readonly properties: readonly Property[];
-  private readonly runs = new WeakMap<World, { ledger: Ledger; breach?: Breach | undefined }>();
-
-  /** @param remembers false where the worlds do not follow one another, as in an exhaustive search */
-  constructor(system: StoreSystem, config: StoreConfig, remembers = true) {
-    this.properties = Object.values(rules).map((rule, place) =>
-      always(rule, (world) => {
-        // Properties are asked in order, so the first one observes for all.
-        if (place === 0) {
-          const ledger = (remembers ? this.runs.get(world)?.ledger : undefined) ?? new Ledger(system, config);
-          this.runs.set(world, { ledger, breach: ledger.observe(world) });
-        }
-        const breach = this.runs.get(world)?.breach;
-        return breach?.rule === rule ? breach.sentence : true;
-      }),
-    );
-  }
-
-  ledgerOf(world: World): Ledger | undefined {
-    return this.runs.get(world)?.ledger;
-  }
 }

@@ -8,29 +8,31 @@ import { blackout, lostReply, tornSteps } from "./situations/crashes";
 import { lateVotes, loneMinority, lostLeader, steadyLeader, twoCandidates } from "./situations/elections";
 import { deposedLeader, freshLeader } from "./situations/reads";
 import {
+  afterLongLog,
   figure8,
   lateAcknowledgements,
   lateCopies,
   noFaults,
   serverAway,
   troubledReturn,
+  withBacklog,
 } from "./situations/replication";
 import { succession } from "./situations/succession";
 import type { TinyCluster } from "./tiny";
 import type { Conditions, Trial } from "./trial";
-import { workloads } from "./workloads";
+import { unusualMixes, workloads } from "./workloads";
 import type { Workload } from "./workloads";
 
 export interface Stage extends Conditions {
   readonly title: string;
   readonly tiny?: TinyCluster;
-  /** Situations first, the adversary last. A seed names its trial by its place here. */
+  /** A seed names its trial by its place here, so new ones go at the end. */
   readonly trials: readonly Trial[];
 }
 
 function* randomFaults(director: Director): Steps {
   const { servers, clients, scene, random } = director;
-  const untilMs = random.pick([1500, 3000]);
+  const untilMs = Math.round(director.paced(random.pick([1500, 3000])));
   adversary({ untilMs, servers, spared: clients, card: { failures: scene.restarts ? "recovery" : "stop" } })(
     director.run,
   );
@@ -63,9 +65,24 @@ const scripts = {
   "messages are counted": fewMessages,
   "one leader after another is cut off": succession,
   "random faults": randomFaults,
+  "a leader returns with a backlog of old entries (figure 8)": withBacklog(figure8, 1),
+  "a leader returns with hundreds of old entries (figure 8)": withBacklog(figure8, 1),
+  "acknowledgements of a backlog arrive an epoch too late": withBacklog(lateAcknowledgements, 1),
+  "a server returns with a long tail of other entries": withBacklog(troubledReturn, 2),
+  "one leader after another is cut off with a backlog": withBacklog(succession, 3),
+  "long logs diverge": afterLongLog(figure8, troubledReturn, troubledReturn, succession),
+  "retries with an unusual mix of operations": (director) => director.random.pick([lostReply, lateCopies])(director),
+  "leaders change under an unusual mix of operations": (director) =>
+    director.random.pick([succession, freshLeader])(director),
 } satisfies Record<string, Trial["script"]>;
 
-function trial(title: keyof typeof scripts, sizes: number[], some: Workload[], quick: number, thorough: number): Trial {
+function trial(
+  title: keyof typeof scripts,
+  sizes: number[],
+  some: readonly Workload[],
+  quick: number,
+  thorough: number,
+): Trial {
   return { title, script: scripts[title], sizes, workloads: some, runs: [quick, thorough] };
 }
 
@@ -95,6 +112,7 @@ export const stages: readonly Stage[] = [
       trial("a reply is lost, and the client retries late", [1], [usual], 8, 50),
       trial("servers crash in the middle of a step", [1], [usual], 4, 30),
       trial("random faults", [1], [usual, slow], 8, 100),
+      trial("retries with an unusual mix of operations", [1], unusualMixes, 6, 40),
     ],
   },
   {
@@ -127,6 +145,16 @@ export const stages: readonly Stage[] = [
       trial("a server misses 300 commands", [3], [busy], 1, 3),
       trial("one leader after another is cut off", mostlyThree, [usual, slow, slow, crowd], 15, 350),
       trial("random faults", mostlyThree, [usual, slow], 8, 150),
+      {
+        ...trial("a leader returns with a backlog of old entries (figure 8)", [3], [slow], 3, 12),
+        backlogs: [20, 40, 70],
+      },
+      { ...trial("a leader returns with hundreds of old entries (figure 8)", [3], [slow], 1, 4), backlogs: [300] },
+      { ...trial("acknowledgements of a backlog arrive an epoch too late", [5], [slow], 3, 20), backlogs: [3, 10] },
+      { ...trial("a server returns with a long tail of other entries", [3], [slow], 2, 14), backlogs: [10, 40, 150] },
+      { ...trial("long logs diverge", [3], [slow], 1, 8), backlogs: [70, 150] },
+      trial("retries with an unusual mix of operations", [3], unusualMixes, 3, 30),
+      trial("leaders change under an unusual mix of operations", [3], unusualMixes, 2, 30),
     ],
   },
   {
@@ -142,6 +170,11 @@ export const stages: readonly Stage[] = [
       trial("a server is disturbed while it catches up", mostlyThree, [usual, crowd], 12, 150),
       trial("one leader after another is cut off", mostlyThree, [usual, slow, slow, crowd], 30, 600),
       trial("random faults", mostlyThree, [usual, slow], 12, 300),
+      {
+        ...trial("one leader after another is cut off with a backlog", mostlyThree, [slow], 3, 50),
+        backlogs: [6, 6, 20, 20, 60],
+      },
+      { ...trial("long logs diverge", [3], [slow], 0, 6), backlogs: [70, 150] },
     ],
   },
   {
@@ -159,6 +192,13 @@ export const stages: readonly Stage[] = [
       trial("a server is disturbed while it catches up", mostlyThree, [usual, usual, crowd], 12, 250),
       trial("one leader after another is cut off", mostlyThree, [usual, usual, slow, crowd], 20, 500),
       trial("random faults", mostlyThree, [usual], 10, 300),
+      {
+        ...trial("a server returns with a long tail of other entries", [3], [usual], 3, 40),
+        backlogs: [10, 40, 100],
+        snapshotEvery: [3, 10, 30],
+      },
+      { ...trial("one leader after another is cut off with a backlog", [3], [slow], 2, 40), backlogs: [6, 20, 60] },
+      trial("retries with an unusual mix of operations", [1, 3], unusualMixes, 4, 40),
     ],
   },
   {
@@ -175,6 +215,7 @@ export const stages: readonly Stage[] = [
       trial("all servers crash right after an answer", [1, 3, 3], [reading], 5, 60),
       trial("one leader after another is cut off", mostlyThree, [reading], 10, 200),
       trial("random faults", mostlyThree, [reading], 5, 150),
+      trial("leaders change under an unusual mix of operations", [3], unusualMixes, 3, 40),
     ],
   },
 ];

@@ -1,18 +1,11 @@
 /** A store's servers as the judge runs them. An exercise hands in the same shape, with the states kept in its realm. */
 import type { AnyProtocol, Data, NodeView } from "../../protocol";
+import { cached } from "../judge/stage";
+import type { LabSystem } from "../scene";
 import type { Store, StoreCommand, StoreConfig, StoreView } from "./types";
 
 /** The servers of one configuration. */
-export interface StoreSystem {
-  /** For searching and shrinking: the judge never looks into its states, or into what it saves. */
-  readonly protocol: AnyProtocol;
-  /** The same behaviour with the real states, for the exhaustive search and for the run that is shown. */
-  readonly withStates: AnyProtocol;
-  /** Whatever the store's `view` returns, which may have any shape. */
-  viewOf(state: Data): unknown;
-  /** In characters of JSON. */
-  sizeOf(saved: Data): number;
-}
+export type StoreSystem = LabSystem;
 
 /** Makes the servers of each configuration that the judge asks for. */
 export type StoreSystems = (config: StoreConfig) => StoreSystem;
@@ -43,9 +36,8 @@ export function systemOf(store: Store, config: StoreConfig): StoreSystem {
   };
 }
 
-/** Makes each configuration's system once. Its servers are drawn and printed with the store's view. */
+/** The same servers, drawn with the store's view. */
 export function preparedSystems(make: StoreSystems): StoreSystems {
-  const made = new Map<string, StoreSystem>();
   const prepare = (system: StoreSystem): StoreSystem => {
     const drawn = (protocol: AnyProtocol): AnyProtocol => ({
       ...protocol,
@@ -58,11 +50,7 @@ export function preparedSystems(make: StoreSystems): StoreSystems {
       sizeOf: (saved) => system.sizeOf(saved),
     };
   };
-  return (config) => {
-    const key = JSON.stringify(config);
-    if (!made.has(key)) made.set(key, prepare(make(config)));
-    return made.get(key)!;
-  };
+  return cached((config) => prepare(make(config as StoreConfig)));
 }
 
 function nodeView(view: unknown): NodeView {

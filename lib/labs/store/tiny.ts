@@ -1,14 +1,21 @@
 /** Every run of a tiny cluster, in the order of their length, up to a fixed number of states. */
 import type { FaultBounds } from "../../options/fault-bounds";
-import { nodeNames } from "../../protocol";
-import type { AnyProtocol, Property } from "../../protocol";
+import { always, nodeNames } from "../../protocol";
+import type { Property } from "../../protocol";
 import { explore } from "../../verify/explore";
 import type { Exploration } from "../../verify/explore";
+import { grouped } from "../../verify/explore/limits";
 import { linearizable } from "../../verify/history";
+import { errorRule, simulationOf, stage } from "../judge/play";
+import type { Staged } from "../judge/play";
+import { briefFailure, shownFailure } from "../judge/report";
+import type { LabVerdict } from "../judge/report";
+import { replayCounterexample } from "../judge/shrink";
+import type { LabSystems } from "../scene";
 import { storeClient } from "./client";
-import { LedgerProperties, noSnapshots } from "./ledger";
+import { Ledger, noSnapshots } from "./ledger";
+import { Ledgers, model, storeRules } from "./rules";
 import type { StoreSystems } from "./system";
-import { model } from "./trial";
 import type { StoreOperation } from "./types";
 
 /** The bounds of a search. */
@@ -22,27 +29,36 @@ export interface TinyCluster {
   readonly states: readonly [quick: number, thorough: number];
 }
 
-/** What a search found, and what it looked for. */
+const situation = "every run of a tiny cluster";
+
+/** What a search found, what it looked for, and who took part. */
 export interface Searched {
   readonly exploration: Exploration;
   readonly properties: readonly Property[];
+  readonly staged: Staged;
 }
 
 /** Undefined for a store that reads its clock, since the search has no time. */
-export function searchTiny(systems: StoreSystems, tiny: TinyCluster, states: number): Searched | undefined {
+export function searchTiny(given: StoreSystems, tiny: TinyCluster, states: number): Searched | undefined {
   const { size, operations, firings, faults } = tiny;
+  const systems = given as LabSystems;
   const config = { servers: nodeNames(size), snapshotEvery: noSnapshots };
-  const system = systems(config);
-  const protocol: Record<string, AnyProtocol> = Object.fromEntries(
-    config.servers.map((name) => [name, system.withStates]),
+  const clients = operations.length > 0 ? { ann: storeClient({ servers: config.servers, operations }) } : {};
+  const scene = { ...storeRules(config, new Ledgers(config), size > 1), clients };
+  const staged = stage({
+    systems,
+    seed: 0,
+    omitted: [],
+    trial: { title: situation, runs: [1, 1], scene: () => scene },
+  });
+  // The worlds of a search do not follow one another, so each gets a new ledger.
+  const views = always(
+    "the views agree",
+    (world) => new Ledger(staged.system, config).observe(world)?.sentence ?? true,
   );
-  if (operations.length > 0) protocol["ann"] = storeClient({ servers: config.servers, operations }) as AnyProtocol;
-  const properties = [
-    ...(size > 1 ? new LedgerProperties(system, config, false).properties : []),
-    ...(operations.length > 0 ? [linearizable(model)] : []),
-  ];
+  const properties = [...(size > 1 ? [views] : []), ...(operations.length > 0 ? [linearizable(model)] : [])];
   const exploration = explore({
-    protocol,
+    protocol: simulationOf(staged, staged.system.withStates).protocol,
     properties,
     time: "asynchronous",
     firings,
@@ -51,5 +67,25 @@ export function searchTiny(systems: StoreSystems, tiny: TinyCluster, states: num
     onFailure: "report",
     onProgress: () => undefined,
   });
-  return exploration.failure?.error.message.includes("read its clock") ? undefined : { exploration, properties };
+  return exploration.failure?.error.message.includes("read its clock")
+    ? undefined
+    : { exploration, properties, staged };
+}
+
+/** A failure, or the words for what was tried. */
+export function judgeTiny(systems: StoreSystems, tiny: TinyCluster, isThorough: boolean): LabVerdict | string {
+  const searched = searchTiny(systems, tiny, tiny.states[isThorough ? 1 : 0]);
+  if (searched === undefined) return "; the exhaustive search was skipped, because this store reads its clock";
+  const { staged, exploration } = searched;
+  const { counterexample, failure, complete, depth, distinct } = exploration;
+  const run = counterexample ?? failure?.run;
+  const sentence = failure?.error.message ?? run?.sentence;
+  if (sentence === undefined) {
+    return `, or in every run${complete ? "" : ` of up to ${depth} steps`} of a tiny cluster (${grouped(distinct)} states)`;
+  }
+  const replayed = run && replayCounterexample(staged, run);
+  const { seed: _none, ...verdict } = replayed
+    ? shownFailure(staged, replayed, false)
+    : briefFailure(staged, { kind: failure ? "error" : "violation", rule: run?.property ?? errorRule, sentence });
+  return verdict;
 }

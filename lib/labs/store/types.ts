@@ -33,6 +33,8 @@ export type StoreView = {
   readonly compacted: number;
   /** The committed commands from position `compacted + 1` up to the first gap. A no-op is null. */
   readonly committed: readonly (StoreCommand | null)[];
+  /** The entries after `committed`, with null for a gap. No rule reads them: they are only drawn in a failure's storyboard. */
+  readonly uncommitted?: readonly ({ readonly epoch: number; readonly command: StoreCommand | null } | null)[];
 };
 
 /** A store as the judge takes it. A module with these two exports is one. */

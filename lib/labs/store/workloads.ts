@@ -50,3 +50,13 @@ export const workloads = {
     cy: { operations: reads, thinkMs: [0, 100] },
   },
 } satisfies Record<string, Workload>;
+
+/** Mixes in which operations that are rare elsewhere race with each other, each at three speeds. */
+export const unusualMixes: readonly Workload[] = (
+  [
+    ["put x", "get x"],
+    ["put x", "append x", "get x"],
+    ["put x", "get x", "get x", "get x", "get x", "get x", "get x", "get x"],
+    ["append x", "append x", "append x", "append x", "append x", "append x", "append x", "get x"],
+  ] as const
+).flatMap((menu) => [10, 100, 600].map((ms) => three({ operations: choosing(menu), thinkMs: [0, ms], wanders: true })));

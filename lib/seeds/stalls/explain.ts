@@ -1,4 +1,4 @@
-/** Why nothing more happens: which timer never fires, which exchange repeats without effect, and where each node is. */
+/** What a stalled run does instead of progress: which steps repeat, and where each node is. It names no cause. */
 import type { Millis, NodeId } from "../../protocol";
 import { kindOf } from "../../step";
 import { briefData } from "../../trace/brief";
@@ -14,15 +14,8 @@ interface CalmStep {
   readonly number: number;
   readonly move: Move;
   readonly told: ToldStep;
-  /** What set it off: `Ask from ann`, or `its timer beat`. */
-  readonly cause: string;
-  /** The kinds of messages that it sends. */
-  readonly sends: readonly string[];
   /** Steps of one shape begin and end in the same roles, and take and send the same kinds of messages, at any node. */
   readonly shape: string;
-  /** The timers that were running, and that it set again. */
-  readonly resets: readonly string[];
-  readonly isFromLeader: boolean;
   readonly isAtClient: boolean;
 }
 
@@ -31,7 +24,6 @@ const singleMax = 14;
 const repeatedMax = 8;
 /** What happens so often repeats. */
 const oftenMin = 4;
-const leaders = new Set(["leader", "coordinator", "primary", "master", "sequencer"]);
 
 /**
  * @param schedule the whole run, the calm included
@@ -44,7 +36,6 @@ export function explainStall(
   withinMs: Millis,
 ): { readonly sentence: string; readonly lines: readonly string[] } {
   const teller = new Teller(participants, schedule, "states");
-  const timed = participants.nodes.filter((node) => teller.replay.timersOf(node).length > 0);
   const steps = schedule.moves.map((move, index) => stepOf(teller, move, index + 1)).slice(stall.lines.length);
   const handled = steps.filter(({ move }) => move.kind !== "drop");
   const shapes = groupsOf(handled, ({ shape }) => shape);
@@ -54,39 +45,32 @@ export function explainStall(
   const single = shapes
     .toSorted((one, other) => one.length - other.length)
     .flatMap((group) => (!repeated.includes(group) ? group : group.slice(0, 1).filter(isNews)));
-  const causes = [...starvedTimers(handled), ...(repeated.length > 0 ? withoutTimers(teller, timed) : [])];
-  const cause = causes[0] ?? repetition(repeated) ?? silence(teller, handled.at(-1)?.number ?? stall.lines.length);
+  const seen =
+    repeated.length > 0 ? "the same steps repeat" : silence(teller, handled.at(-1)?.number ?? stall.lines.length);
   const digits = String(schedule.moves.length).length;
   const lines = [
     ...wrapped(calmText(stall), "  ", "  "),
     ...singleLines(single, digits),
     ...repeatedLines(repeated, digits),
-    ...causes.slice(1).flatMap((text) => wrapped(`${text}.`, "  ")),
     ...endLines(teller),
   ];
-  return { sentence: `${stall.missing} for ${duration(withinMs)}: ${cause}`, lines };
+  return { sentence: `${stall.missing} for ${duration(withinMs)}: ${seen}`, lines };
 }
 
 function stepOf(teller: Teller, move: Move, number: number): CalmStep {
   const { replay, views } = teller;
   const node = nodeOf(move);
-  const before = new Map(replay.setTimersOf(node));
   const from = replay.events.length;
   const sent = "nth" in move ? replay.inFlight.find(move) : undefined;
-  const isFromLeader = sent !== undefined && leaders.has(views.get(sent.from)?.role ?? "");
   const role = views.get(node)?.role;
   const told = teller.play(move)!;
   const input = move.kind === "timer" ? `its timer ${move.timer}` : sent ? kindOf(sent.message) : move.kind;
-  const cause = sent ? `${input} from ${sent.from}` : input;
   const kinds = replay.events.slice(from).flatMap((one) => (one.kind === "send" ? [kindOf(one.message)] : []));
   const sends = [...new Set(kinds)];
-  const resets = [...replay.setTimersOf(node)]
-    .filter(([timer, set]) => before.has(timer) && before.get(timer) !== set)
-    .map(([timer]) => timer);
   // A refusal is another step than an acceptance, and one that cuts a log another than one that adds to it.
   const marks = [...new Set(told.line.match(/\w+=(?:true|false)\b|\w+ (?:loses|ends in) /g))];
   const shape = JSON.stringify([role, views.get(node)?.role, input, sends, marks, move.kind === "restart" && node]);
-  return { number, move, told, cause, sends, shape, resets, isFromLeader, isAtClient: teller.isClient(node) };
+  return { number, move, told, shape, isAtClient: teller.isClient(node) };
 }
 
 function groupsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly (readonly Item[])[] {
@@ -99,47 +83,10 @@ function groupsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string): 
   return [...groups.values()];
 }
 
-/** Timers that are set again and again and never fire. One that a leader's messages keep from firing is meant not to. */
-function starvedTimers(steps: readonly CalmStep[]): readonly string[] {
-  const resets = steps.flatMap((step) => step.resets.map((timer) => ({ step, timer, node: nodeOf(step.move) })));
-  const fired = new Set(steps.flatMap(({ move }) => (move.kind === "timer" ? [`${move.node} ${move.timer}`] : [])));
-  return groupsOf(resets, ({ node, timer }) => `${node} ${timer}`)
-    .filter((group) => group.length >= oftenMin && !fired.has(`${group[0]!.node} ${group[0]!.timer}`))
-    .filter((group) => group.filter(({ step }) => step.isFromLeader).length < oftenMin)
-    .toSorted((one, other) => other.length - one.length)
-    .slice(0, 5)
-    .map((group) => {
-      const causes = groupsOf(group, ({ step }) => step.cause).toSorted((one, other) => other.length - one.length);
-      const named = causes.slice(0, 4).map((each) => `${each[0]!.step.cause} (${each.length})`);
-      const by = [...named, ...(causes.length > 4 ? ["others"] : [])].join(", ");
-      return `${group[0]!.node}'s timer ${group[0]!.timer} never fires, because it is reset ${group.length} times, by ${by}`;
-    });
-}
-
-/** Nodes that began with a timer and have none now: they do nothing unless a message comes. */
-function withoutTimers(teller: Teller, timed: readonly NodeId[]): readonly string[] {
-  const { replay } = teller;
-  const idle = timed.filter(
-    (node) => replay.isUp(node) && !teller.isClient(node) && replay.timersOf(node).length === 0,
-  );
-  return idle.length === 0 ? [] : [`no timer is set any more at ${idle.join(" and ")}`];
-}
-
 /** The most common steps; those of clients last, because a client that waits always repeats itself. */
 function commonestFirst(repeated: readonly (readonly CalmStep[])[]): readonly (readonly CalmStep[])[] {
   const isAtClient = (group: readonly CalmStep[]): number => Number(group.at(-1)!.isAtClient);
   return repeated.toSorted((one, other) => isAtClient(one) - isAtClient(other) || other.length - one.length);
-}
-
-/** The exchange that takes place most often in vain. */
-function repetition(repeated: readonly (readonly CalmStep[])[]): string | undefined {
-  const sorted = commonestFirst(repeated);
-  const most = sorted.find(([step]) => step!.move.kind === "deliver" && step!.sends.length > 0) ?? sorted[0];
-  if (!most) return undefined;
-  const { move, cause, sends } = most.at(-1)!;
-  const times = most.filter((step) => step.cause === cause && nodeOf(step.move) === nodeOf(move)).length;
-  const answer = sends.length > 0 ? ` and sends ${sends.join(" and ")}` : "";
-  return `the same steps repeat (${times} times, ${nodeOf(move)} handles ${cause}${answer})`;
 }
 
 function silence({ replay }: Teller, last: number): string {

@@ -37,13 +37,13 @@ test("only the thorough check awards points, and its failing run comes back in t
   const { out } = await check("--thorough");
   expect(out).toContain("Stage 3: Cost · not checked yet");
   expect(out).toMatch(/Your code printed in this run:\n.*Add · ann → A\n +> the sum becomes 1/);
-  expect(out).toContain(`distlab check ${id} --replay 2:50`);
+  expect(out).toContain(`distlab check ${id} --stage 2 --replay 50`);
   expect(best()).toBe(2);
   const again = JSON.parse((await check("--json")).out);
   expect(schemaFaults("check", again)).toEqual([]);
   expect(again.exercises[0].checks[1]).toMatchObject({ passed: false, seed: 50 });
   expect((await type("hint", id)).out).toBe("Stage 2: Crash\nHint 1 of 2: Save.\n");
-  expect([(await check("--replay", "2:50")).exitCode, (await check("--replay", "2:49")).out]).toEqual([
+  expect([(await check("--replay", "2:50")).exitCode, (await check("--stage", "2", "--replay", "49")).out]).toEqual([
     1,
     expect.stringContaining("The run of seed 49:"),
   ]);

@@ -1,6 +1,6 @@
 /** Judges `24-build-a-store/store`: one conversation that can be followed by hand, and then the library's judge, stage by stage. */
-import { grading, judgeStoreStage, replayStoreFailure, storeClient } from "distlab";
-import type { AnyProtocol, Data, KeptFailure, StageReport, StoreOperation, StoreSystems } from "distlab";
+import { grading, storeClient, storeLab } from "distlab";
+import type { AnyProtocol, StoreOperation, StoreSystems } from "distlab";
 
 const systemsOf =
   (answer: grading.Answer): StoreSystems =>
@@ -39,7 +39,7 @@ const oneClient = grading.example({
   },
 });
 
-/** Where to look, by the rule that is broken. */
+/** Hints, by the rule that is broken. */
 type Hints = { readonly [rule: string]: string };
 
 const linearizable = "the answers are linearizable";
@@ -54,8 +54,10 @@ const lastSnapshot =
 const unsaved = "If a server crashes in the run, compare what it sent before its crash with what it had saved.";
 
 const hintsByRule: Hints = {
-  "no handler fails": throwing,
-  [progress]: "Look at the end of the run. What is each server waiting for, and which timer or message would bring it?",
+  "every acknowledged write is committed":
+    "Find the step that acknowledged the write. Which command had that server committed?",
+  [progress]:
+    "Compare the last progress with the steps that repeat. What is each server waiting for, and what would bring it?",
   [linearizable]: "Find the step in which the wrong answer was sent. Which writes had that server applied by then?",
   "the view is true": "Compare what `view` returns in the last step with that server's state. Positions count from 1.",
   "one leader per epoch":
@@ -73,131 +75,82 @@ const hintsByRule: Hints = {
   "reads write nothing": "Follow one `get` through your handlers. Where does it reach `out.save` or the log?",
   "the servers keep to the budget of messages":
     "Count the messages that one command causes, and those that timers send in one second.",
-  "the servers do not flood the network":
-    "Look for two messages that keep answering each other, or a timer that is set to almost no time.",
 };
 
-/** @param own the hints of a stage that knows the likely cause better */
-function outcomeOf(report: StageReport, own: Hints): grading.Outcome {
-  const { passed, sentence, rule = "", seed, run, kept } = report;
-  const hint = own[rule] ?? hintsByRule[rule];
-  return {
-    passed,
-    message: passed ? "as expected" : sentence,
-    ...(passed ? { coverage: sentence } : { note: `Broken rule: ${rule}. Found by: ${foundBy(report)}.` }),
-    ...(hint !== undefined && { hint }),
-    ...(run && { run: { ...run, isLaidOut: true } }),
-    ...(seed !== undefined && { seed }),
-    ...(kept && { keep: kept as unknown as Data }),
-  };
+/** @param own the stage's hints, where they differ from the general ones */
+function judged(stage: number, points: number, claim: string, own: Hints = {}): Omit<grading.LabStage, "hints"> {
+  // A failure without a broken rule is an error that the answer threw.
+  return { ...storeLab.stages[stage - 1]!, claim, points, hint: throwing, ruleHints: { ...hintsByRule, ...own } };
 }
 
-/** Shrinking can remove the very faults after which a situation is named. */
-function foundBy({ situation, kept }: StageReport): string | undefined {
-  if (kept === undefined || situation === "no faults") return situation;
-  return `${situation}. The run was shrunk from that situation, and may have fewer faults`;
-}
-
-function judged(stage: number, points: number, name: string, own: Hints = {}): grading.Check {
-  return {
-    name,
-    kind: "seeds",
-    points,
-    // A failure without a broken rule is an error that the answer threw.
-    hint: throwing,
-    run(answer, { isQuick = false, isBrief = false, seedOffset, seed, onProgress }) {
-      const options = { thorough: !isQuick, shrink: !isBrief, seedFrom: seedOffset };
-      const given = { ...options, ...(seed !== undefined && { seed }), ...(onProgress && { onProgress }) };
-      return outcomeOf(judgeStoreStage(systemsOf(answer), stage, given), own);
-    },
-    again(answer, kept) {
-      const report = replayStoreFailure(systemsOf(answer), kept as unknown as KeptFailure);
-      return report && outcomeOf(report, own);
-    },
-  };
-}
-
-export default grading.staged({
-  exports: ["server", "view"],
+export default grading.lab({
+  hasView: true,
+  prepare: storeLab.prepare,
   difference:
     "The solution is Raft with as few parts as will do. It logs every retry, saves its whole state at each change, " +
     "and confirms every read with a round of messages. A production store appends to a file, sends several commands " +
     "in one round, and asks before it starts an election (pre-vote).",
   stages: [
     {
-      title: "One server",
       hints: [
         "A client has one command open at a time, and numbers its commands. What is the least that the server must remember about each client?",
         "A retry must get the same answer as the first request. A request that is older than the client's latest needs no answer at all.",
         "Keep a table from each client to its latest seq and result. Apply a command only if its seq is higher. Save the data and the table in one out.save, and reply afterwards. Saved data is frozen, so copy it in start.",
       ],
-      checks: [
-        oneClient,
-        judged(1, 8, "each command takes effect exactly once, through retries and crashes", {
-          [linearizable]: retryOrCrash,
-          [progress]: retryOrCrash,
-        }),
-      ],
+      checks: [oneClient],
+      ...judged(1, 8, "each command takes effect exactly once, through retries and crashes", {
+        [linearizable]: retryOrCrash,
+        [progress]: retryOrCrash,
+      }),
     },
     {
-      title: "Electing a leader",
       hints: [
         "Chapter 14 has all that this stage needs. This stage has no clients. Keep your code for commands as it is, because stage 1 is checked again, with one server.",
         "Put the epoch into every message. A higher epoch makes any server a follower, and a message from a lower one is ignored. Count voters, not votes, because a message can arrive twice.",
         "When its timer of 150 to 300 ms fires, a server increases its term, votes for itself and asks the others. It grants one vote per term. With a majority it leads, and sends a heartbeat every 50 ms. Reset the timer only for a heartbeat or a granted vote, and set it again when a leader steps down.",
       ],
-      checks: [judged(2, 15, "each epoch has one leader at most, and a majority always gets one")],
+      ...judged(2, 15, "each epoch has one leader at most, and a majority always gets one"),
     },
     {
-      title: "Replication",
       hints: [
         "Chapter 15 has the rules. Apply a command when it is committed, on every server, with the table from stage 1. A cluster of one server is its own majority, and must still survive a crash: for now, go on saving the data after each command.",
         "Any message can be old. An answer should say up to which position the follower's log matches, and a follower should cut its log only at an entry that conflicts.",
         "Vote only for a candidate whose log is at least as up to date as yours. Commit a position only if a majority has it and its entry is from the current term. A follower commits no further than the last entry of the message that it has just accepted. Put reads into the log too.",
       ],
-      checks: [judged(3, 25, "the cluster answers like one server, and all logs agree")],
+      ...judged(3, 25, "the cluster answers like one server, and all logs agree"),
     },
     {
-      title: "Crashes and restarts",
       hints: [
         "Every message is a promise: a vote, an acknowledgement, a request for votes. Which parts of the state does a server need to keep its promises after a restart?",
         "A crash can come between any two calls of out. The order of out.save and out.send matters, and two saves are not atomic.",
         "Save the term, the vote and the log together, whenever one of them changes, before anything is sent. Do not save the data any more: after a restart, it is rebuilt as the log is committed again.",
       ],
-      checks: [
-        judged(4, 20, "nothing is lost when servers crash and restart", {
-          [linearizable]: unsaved,
-          "one leader per epoch": unsaved,
-          "one command per position": unsaved,
-        }),
-      ],
+      ...judged(4, 20, "nothing is lost when servers crash and restart", {
+        [linearizable]: unsaved,
+        "one leader per epoch": unsaved,
+        "one command per position": unsaved,
+      }),
     },
     {
-      title: "A disk of limited size",
       hints: [
         "First put every access to the log behind two or three functions that take a position. Then only these need to know where the log begins.",
         "A snapshot must hold everything that applying the log produced, and what the election and the next append need to know about the last entry that it replaces. A snapshot can also arrive late, or twice.",
         "A snapshot is the data, the clients' table, an index and that entry's term. Send it to a follower that needs a discarded entry. The follower ignores it unless it is beyond its commit index, keeps the later entries only if its log has the snapshot's last entry, and saves before it answers.",
       ],
-      checks: [
-        judged(5, 20, "snapshots keep the disk small, and lose nothing", {
-          [linearizable]: lastSnapshot,
-          "one command per position": lastSnapshot,
-        }),
-      ],
+      ...judged(5, 20, "snapshots keep the disk small, and lose nothing", {
+        [linearizable]: lastSnapshot,
+        "one command per position": lastSnapshot,
+      }),
     },
     {
-      title: "Reads that write nothing",
       hints: [
         "A leader cannot tell by itself that it has been replaced. A new leader also does not yet know how much of its log is committed.",
         "An answer from a follower confirms a read only if the follower sent it after the read arrived. How can the leader tell such an answer from an old one?",
         "Count the reads, put the count into every append, and let followers repeat it. Answer a read once a majority has repeated its number, and an entry of the current term is committed. A new leader gets such an entry by appending a no-op.",
       ],
-      checks: [
-        judged(6, 10, "reads are linearizable without a write, within the budget of messages", {
-          [linearizable]: "What did the server that answered know about the others, and how old was that knowledge?",
-        }),
-      ],
+      ...judged(6, 10, "reads are linearizable without a write, within the budget of messages", {
+        [linearizable]: "What did the server that answered know about the others, and how old was that knowledge?",
+      }),
     },
   ],
 });

@@ -11,11 +11,11 @@
  * server has acknowledged since. Within 5 s after the last fault, all servers must show the same total, which includes
  * every acknowledged addition.
  *
- * Level 1: up to five servers, no faults.
- * Level 2: up to ten servers. Messages between them are lost, duplicated and delayed, or blocked for up to 20 s.
- * Level 3: servers also pause and crash, even in the middle of a handler, and restart with what they gave to
+ * Stage 1: up to five servers, no faults.
+ * Stage 2: up to ten servers. Messages between them are lost, duplicated and delayed, or blocked for up to 20 s.
+ * Stage 3: servers also pause and crash, even in the middle of a handler, and restart with what they gave to
  *   `out.save`. A server that is paused or down need not answer. An unanswered addition counts at most once.
- * Level 4: ten servers, 100 ms apart, get 100 requests a second, half of them reads. Par is 0.7 messages between
+ * Stage 4: ten servers, 100 ms apart, get 100 requests a second, half of them reads. Par is 0.7 messages between
  *   servers per request, 300 characters of JSON in the longest one, and no total that is more than 1 s out of date.
  *
  * You may add fields, messages and timers. Instead of handlers, you may import and use `sequential`.

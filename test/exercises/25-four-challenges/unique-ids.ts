@@ -5,11 +5,11 @@
  * answers `{ kind: "ok", id, result }` within 50 ms. `id` only matches the reply to its request. `result` is the new
  * id: a whole number from 0 to 2^53 − 1 that no server has handed out before.
  *
- * Level 1: up to twelve servers, no faults.
- * Level 2: messages between servers are lost, duplicated, delayed, or blocked for a time.
- * Level 3: servers also pause and crash, even in the middle of a handler, and restart with what they gave to
+ * Stage 1: up to twelve servers, no faults.
+ * Stage 2: messages between servers are lost, duplicated, delayed, or blocked for a time.
+ * Stage 3: servers also pause and crash, even in the middle of a handler, and restart with what they gave to
  *   `out.save`. Their clocks may be set back. A server that is paused or down need not answer.
- * Level 4: three servers hand out about 500 ids each, and each crashes twice. Par is 3 saves per 100 ids, with a
+ * Stage 4: three servers hand out about 500 ids each, and each crashes twice. Par is 3 saves per 100 ids, with a
  *   largest id of at most 1.5 times the number of ids.
  *
  * You may add fields, messages and timers. Instead of handlers, you may import and use `sequential`.

@@ -1,4 +1,5 @@
 /** Runs that measure what a store costs: disk, saves and messages. */
+import { tallyText } from "../../judge/floods";
 import { calm, deadlineMs, serving } from "../calm";
 import { kindOf } from "../director";
 import type { Director, Steps } from "../director";
@@ -14,7 +15,7 @@ export function* smallDisk(director: Director): Steps {
     const size = Math.max(0, ...effects.map((effect) => (effect.kind === "save" ? scene.sizeOf(effect.saved) : 0)));
     if (size <= diskMax) return;
     const sentence = `after ${director.history.length} commands, ${node} saves ${size} characters; the disk holds ${diskMax}`;
-    director.complain({ kind: "rule", rule: "what is saved fits on the disk", sentence });
+    director.complain({ rule: "what is saved fits on the disk", sentence });
   });
   director.hasReached = true;
   yield* serving(director, servers, 0, () => director.history.length >= 200);
@@ -43,7 +44,7 @@ export function* onlyReads(director: Director): Steps {
   }, 2000);
   if (what === undefined) return;
   const sentence = `${what}, although the clients have only read for ${(sinceWrite() / 1000).toFixed(1)} s`;
-  director.complain({ kind: "rule", rule: "reads write nothing", sentence });
+  director.complain({ rule: "reads write nothing", sentence });
 }
 
 /** Counts the messages between servers for three seconds. */
@@ -67,11 +68,5 @@ export function* fewMessages(director: Director): Steps {
   const budget = commands * messagesPerCommand + seconds * messagesPerSecond;
   if (sent <= budget) return;
   const sentence = `for ${commands} commands in ${seconds} s, the servers send ${sent} messages (${tallyText(kinds)}); the budget is ${budget}`;
-  director.complain({ kind: "rule", rule: "the servers keep to the budget of messages", sentence });
-}
-
-/** The three most frequent, for example `310 Append, 308 Appended`. */
-export function tallyText(counts: ReadonlyMap<unknown, number>): string {
-  const frequent = [...counts].toSorted((one, other) => other[1] - one[1]).slice(0, 3);
-  return frequent.map(([kind, count]) => `${count} ${typeof kind === "string" ? kind : "without a kind"}`).join(", ");
+  director.complain({ rule: "the servers keep to the budget of messages", sentence });
 }

@@ -40,7 +40,7 @@ export function* lostReply(director: Director): Steps {
   director.cut(client, servers);
   yield* director.wait(20, 600);
   director.connect(servers);
-  yield* director.wait(100, 500);
+  yield* director.linger(100, 500);
   if (scene.restarts && (servers.length === 1 || random.chance(0.4))) yield* director.reboot(...servers);
   if (servers.length > 1 && random.chance(0.8)) yield* director.promote(follower);
   yield* calm(director);
@@ -70,7 +70,7 @@ export function* tornSteps(director: Director): Steps {
   const { random, servers } = director;
   const leader = servers.length > 1 ? yield* director.establishedLeader() : undefined;
   if (leader !== undefined) director.connect([leader, random.pick(director.others(leader))]);
-  yield* director.wait(20, 400);
+  yield* director.linger(20, 400);
   const stop = tearSteps(director, random.pick([0.3, 1]));
   yield* director.wait(20, 100);
   director.hasReached = (yield* director.acknowledgement()) !== undefined;

@@ -19,9 +19,9 @@ export function* steadyLeader(director: Director, away: readonly NodeId[] = []):
   const count = near.filter((server) => ledger.leads(server) !== null).length;
   if (count === 1 && !(yield* director.until(() => leaders() !== before, 2000))) return;
   const since = `${((director.nowMs - sinceMs) / 1000).toFixed(1)} s`;
-  const what = count === 1 ? `the leader changes for no reason: first ${before}, then ${leaders()}` : before;
+  const what = count === 1 ? `the leader changes without a fault: first ${before}, then ${leaders()}` : before;
   const sentence = `after ${since} with a healthy network, ${what}`;
-  director.complain({ kind: "rule", rule: "a leader stays while there is no fault", sentence });
+  director.complain({ rule: "a leader stays while there is no fault", sentence, about: { isElection: true } });
 }
 
 /** The leader crashes or is cut off, with as many others as the cluster can lose. */
@@ -44,18 +44,22 @@ export function* loneMinority(director: Director): Steps {
   if (leader === undefined) return yield* calm(director);
   const few = random.shuffled(director.others(leader)).slice(0, servers.length >> 1);
   director.connect(few, director.others(...few));
-  director.alter(few, few, 1600, { duplication: 1 });
+  director.alter(few, few, director.paced(1600), { duplication: 1 });
   // An election that was under way may still end.
   yield* director.wait(100);
   director.hasReached = true;
   const before = few.map((server) => ledger.leads(server));
   const usurper = (): NodeId | undefined =>
     few.find((server, place) => ledger.leads(server) !== null && ledger.leads(server) !== before[place]);
-  if (yield* director.until(() => usurper() !== undefined, 1500)) {
+  if (yield* director.until(() => usurper() !== undefined, director.paced(1500))) {
     const reach =
       few.length === 1 ? "no other server" : `only ${few.filter((other) => other !== usurper()).join(", ")}`;
     const sentence = `${usurper()} leads epoch ${ledger.leads(usurper()!)}, although of ${servers.length} servers it reaches ${reach}`;
-    return director.complain({ kind: "rule", rule: "only a majority elects a leader", sentence });
+    return director.complain({
+      rule: "only a majority elects a leader",
+      sentence,
+      about: { isElection: true, servers: few },
+    });
   }
   yield* calm(director);
 }
@@ -66,7 +70,7 @@ function* speaks(director: Director, server: NodeId): Steps<boolean> {
   return yield* director.until(
     () =>
       director.step?.node === server && director.step.effects.some((each) => each.kind === "send" && isToPeer(each.to)),
-    1000,
+    director.paced(1000),
   );
 }
 
@@ -82,7 +86,7 @@ export function* lateVotes(director: Director): Steps {
   yield* director.wait(32);
   director.connect(voters);
   director.hasReached = (yield* director.newLeader(voters)) !== undefined;
-  yield* director.wait(0, 150);
+  yield* director.linger(0, 150);
   director.heal(voters, [candidate]);
   director.release(voters, [candidate]);
   yield* director.wait(20);
@@ -96,7 +100,7 @@ export function* twoCandidates(director: Director): Steps {
   if (scene.restarts) director.crash(voter);
   director.connect([first, voter], [second, voter]);
   director.hold([first, second], [voter]);
-  yield* director.wait(180, 320);
+  yield* director.linger(180, 320);
   director.restart(voter);
   yield* director.wait(1);
   // In some runs the voter crashes earlier: between its answer and a save that comes too late.

@@ -22,13 +22,13 @@ export function* deposedLeader(director: Director): Steps {
     director.hold([rest[0]!], servers);
   }
   if (scene.drifts) director.setDrift((server) => (server === leader ? "slow" : "fast"));
-  yield* director.wait(350, 450);
-  if (random.chance(0.8)) director.alter(run.nodes, run.nodes, 500, { latencyMs: [0.1, 0.3] });
-  yield* director.wait(60, 110);
+  yield* director.linger(350, 450);
+  if (random.chance(0.8)) director.alter(run.nodes, run.nodes, director.paced(500), { latencyMs: [0.1, 0.3] });
+  yield* director.linger(60, 110);
   const hasLateAnswers = random.chance(0.3);
   if (hasLateAnswers) {
     director.hold(rest, [leader]);
-    yield* director.wait(60);
+    yield* director.linger(60);
   }
   director.connect(rest);
   director.cut(["cy"], [leader]);

@@ -28,21 +28,27 @@ export function* figure8(director: Director): Steps {
   const first = yield* director.establishedLeader();
   if (first === undefined) return yield* calm(director);
   director.connect();
+  const backlog = yield* director.letThrough(first);
   yield* director.wait(0, random.pick([100, 800]));
   director.connect(director.others(first));
   const second = yield* director.newLeader(director.others(first));
   if (second === undefined) return yield* calm(director);
   director.connect();
-  yield* director.wait(20, 400);
+  yield* director.linger(20, 400);
   director.connect(director.others(second));
   const third = yield* director.newLeader(director.others(second));
   if (third === undefined) return yield* calm(director);
   // A leader with no new commands can commit only old ones.
   if (random.chance(0.5)) director.cut(director.clients, [third]);
-  director.hasReached = (yield* director.commitBy(third)) && third === first;
+  director.hasReached = (yield* director.commitBy(third, 600 + 20 * backlog)) && third === first;
   director.connect();
   if (director.scene.restarts) yield* director.reboot(...director.others(third));
-  yield* calm(director, [third]);
+  if (backlog === 0) return yield* calm(director, [third]);
+  // The next commit decides, and every further step with so long a log is slow.
+  director.connect(director.others(third));
+  const fourth = yield* director.newLeader(director.others(third));
+  if (fourth !== undefined) yield* director.commitBy(fourth);
+  yield* director.wait(50);
 }
 
 /** Of five servers, a leader keeps one follower, whose acknowledgements arrive only when it leads a later epoch. */
@@ -53,11 +59,12 @@ export function* lateAcknowledgements(director: Director): Steps {
   const [follower, ...rest] = random.shuffled(director.others(leader)) as [NodeId, ...NodeId[]];
   director.connect([leader, follower]);
   director.hold([follower], [leader]);
-  yield* director.wait(300, 900);
+  yield* director.letThrough(leader);
+  yield* director.linger(300, 900);
   director.cut(clients, director.servers);
   director.connect([leader, ...rest]);
   const successor = yield* director.newLeader([leader, ...rest]);
-  yield* director.wait(150);
+  yield* director.linger(150);
   // Only the centre of a star can gather a majority.
   const voters = rest.filter((server) => server !== successor).slice(0, 2);
   director.connect(...voters.map((voter) => [leader, voter]));
@@ -101,9 +108,11 @@ export function* troubledReturn(director: Director): Steps {
   const away = random.chance(0.6) ? first : random.pick(director.others(first));
   const rest = director.others(away);
   director.connect(rest);
-  yield* director.wait(200, 900);
+  yield* director.letThrough(first);
+  yield* director.linger(200, 900);
   const leader = director.leader(rest) ?? (yield* director.newLeader(rest));
   if (leader === undefined) return yield* calm(director);
+  yield* director.letThrough(leader);
   if (scene.restarts && random.chance(0.5)) yield* director.reboot(away);
   if (random.chance(0.4))
     director.alter(servers, servers, 400, { duplication: 0.5, reordering: 0.5, reorderingMs: 300 });
@@ -119,3 +128,25 @@ export function* troubledReturn(director: Director): Steps {
   if (scene.restarts && random.chance(0.7)) yield* director.reboot(away);
   yield* calm(director, random.chance(0.6) ? [leader] : []);
 }
+
+type Script = (director: Director) => Steps;
+
+/** The script lets the backlog through, in so many waves. */
+export const withBacklog = (script: Script, waves: number): Script =>
+  function* (director) {
+    director.holdBacklog(waves);
+    yield* script(director);
+  };
+
+/** One of the scripts begins when the backlog has been committed. */
+export const afterLongLog = (...scripts: readonly Script[]): Script =>
+  function* (director) {
+    const { ledger, random, scene } = director;
+    const waves = Math.ceil(scene.backlog.length / 10);
+    director.holdBacklog(waves);
+    const leader = yield* director.establishedLeader();
+    if (leader === undefined) return yield* calm(director);
+    for (let wave = 0; wave < waves; wave++) yield* director.letThrough(leader);
+    yield* director.until(() => ledger.top >= scene.backlog.length, director.paced(2000));
+    yield* random.pick(scripts)(director);
+  };

@@ -24,13 +24,14 @@ export function* succession(director: Director): Steps {
   const stopTearing = tearSteps(director, scene.restarts ? random.pick([0, 0, 0.2]) : 0);
   if (random.chance(0.3))
     director.alter(servers, servers, 1000, { duplication: 0.3, reordering: 0.2, reorderingMs: 400 });
+  const soundAtMs = director.nowMs + 1000;
   let leader: NodeId | undefined;
   for (let rounds = 3 + random.index(4); rounds > 0; rounds--) {
     leader = yield* round(director, tricks, leader);
     director.hasReached ||= leader !== undefined;
   }
   stopTearing();
-  if (director.nowMs < 1000) yield* director.wait(1000 - director.nowMs);
+  if (director.nowMs < soundAtMs) yield* director.wait(soundAtMs - director.nowMs);
   yield* calm(director, leader !== undefined && random.chance(0.7) ? [leader] : []);
 }
 
@@ -58,6 +59,11 @@ function* round(director: Director, tricks: Tricks, last: NodeId | undefined): S
   }
   // Of five servers, the leader may reach only one other before it is lost.
   if (servers.length > 3 && random.chance(0.3)) director.connect([leader, random.pick(director.others(leader))]);
+  // A leader that is cut off first keeps its part of the backlog to itself.
+  if (director.scene.backlog.length > 0 && random.chance(0.7)) {
+    if (random.chance(0.5)) director.connect();
+    yield* director.letThrough(leader);
+  }
   const ending = random.pick(["at once", "soon", "at a commit", "at a commit", "later, at a commit", "at a snapshot"]);
   if (ending === "soon") yield* director.wait(5, 45);
   if (ending === "at a snapshot" && director.ledger.compactedOf(leader) > 0) yield* director.snapshotBy(majority, 300);

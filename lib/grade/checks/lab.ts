@@ -1,0 +1,154 @@
+/** `lab`: an exercise in which the learner writes a whole system, stage by stage, against the judge of lib/labs. */
+import type { LabVerdict, StoredFailure } from "../../labs/judge/report";
+import { judgeStage, replayFailure, stageSeeds } from "../../labs/judge/stage";
+import type { StagePlan } from "../../labs/judge/stage";
+import type { LabSystems, LabTrial } from "../../labs/scene";
+import type { Data } from "../../model/data";
+import { checkCount, OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import type { AnyProtocol } from "../../protocol";
+import { ownFields } from "../../sequential/own-fields";
+import { viewOf } from "../../trace/replay";
+import { staged } from "../exercise";
+import type { Check, Exercise, Outcome } from "../exercise";
+import type { Answer } from "../realm/answer";
+import { systemFrom } from "../realm/system";
+
+/** One stage of a lab. */
+export interface LabStage {
+  readonly title: string;
+  /** What a system that passes it does. It names the stage's check. */
+  readonly claim: string;
+  readonly points: number;
+  /** Shown one by one when the learner asks. */
+  readonly hints: readonly string[];
+  /** Shown with a failure, unless `ruleHints` has a hint for the broken rule. */
+  readonly hint?: string;
+  readonly ruleHints?: { readonly [rule: string]: string };
+  /** The smallest first. Add new ones at the end, because a seed names its trial by its place. */
+  readonly trials: readonly LabTrial[];
+  /** Other checks, such as an example. They come first. */
+  readonly checks?: readonly Check[];
+  /** How seeds are numbered. Default: 7403 is the seventh run of stage 4's trial 3. */
+  readonly seeds?: StagePlan["seeds"];
+  readonly search?: StagePlan["search"];
+}
+
+/** A lab as it is written down. The answer exports `server(config)`, which returns the protocol of its servers. */
+export interface LabOptions {
+  /** One to nine. */
+  readonly stages: readonly LabStage[];
+  /** What the solution does that a right answer need not do. Shown after a pass. */
+  readonly difference: string;
+  /** The values that the answer may import from `distlab`, such as `sequential`. Default: none. */
+  readonly imports?: readonly string[];
+  /** Whether the answer also exports `view(state)`, which rules read with `system.viewOf`. Default false. */
+  readonly hasView?: boolean;
+  /** Changes the servers before they are judged, for example to give them a drawing. */
+  readonly prepare?: (systems: LabSystems) => LabSystems;
+}
+
+const labNames = optionNames<LabOptions>({
+  stages: true,
+  difference: true,
+  imports: true,
+  hasView: true,
+  prepare: true,
+});
+const stageNames = optionNames<LabStage>({
+  title: true,
+  claim: true,
+  points: true,
+  hints: true,
+  hint: true,
+  ruleHints: true,
+  trials: true,
+  checks: true,
+  seeds: true,
+  search: true,
+});
+
+/**
+ * Defines a lab. See docs/writing-exercises.md.
+ * @throws OptionError or RangeError that names what is not allowed
+ */
+export function lab(options: LabOptions): Exercise {
+  refuseUnknown("", options, labNames);
+  const { stages, difference, imports, hasView = false } = options;
+  checkLength("stages", stages, 9);
+  return staged({
+    exports: hasView ? ["server", "view"] : ["server"],
+    ...(imports && { imports }),
+    difference,
+    stages: stages.map((stage, place) => {
+      checkStage(stage, `stages[${place}].`);
+      const { title, hints, checks = [] } = stage;
+      return { title, hints, checks: [...checks, checkOf(stage, place + 1, options)] };
+    }),
+  });
+}
+
+function checkLength(name: string, list: readonly unknown[], most: number): void {
+  if (!Array.isArray(list)) throw new OptionError(name, list, "a list");
+  if (list.length === 0 || list.length > most)
+    throw new OptionError(`${name}.length`, list.length, `from 1 to ${most}`);
+}
+
+function checkStage(stage: LabStage, path: string): void {
+  refuseUnknown(path, stage, stageNames);
+  checkLength(`${path}trials`, stage.trials, 100);
+  for (const [place, { runs, scene }] of stage.trials.entries()) {
+    const trial = `${path}trials[${place}]`;
+    checkCount(`${trial}.runs[0]`, runs?.[0], place === 0 ? 1 : 0);
+    checkCount(`${trial}.runs[1]`, runs[1], Math.max(1, runs[0]));
+    if (typeof scene !== "function") throw new OptionError(`${trial}.scene`, scene, "a function that returns a scene");
+  }
+}
+
+function checkOf(stage: LabStage, number: number, options: LabOptions): Check {
+  const { claim, points, hint, trials, search, seeds = stageSeeds(number) } = stage;
+  const plan = { trials, seeds, ...(search && { search }) };
+  return {
+    name: claim,
+    kind: "seeds",
+    points,
+    ...(hint !== undefined && { hint }),
+    run(answer, { isQuick = false, isBrief = false, seedOffset, seed, onProgress }) {
+      const how = { thorough: !isQuick, shrink: !isBrief, seedFrom: seedOffset };
+      const given = { ...how, ...(seed !== undefined && { seed }), ...(onProgress && { onProgress }) };
+      return outcomeOf(judgeStage(plan, systemsOf(answer, options), given), stage);
+    },
+    again(answer, kept) {
+      // A learner's records may hold a bare seed.
+      const stored = typeof kept === "number" ? { seed: kept } : (kept as unknown as StoredFailure);
+      const verdict = replayFailure(plan, systemsOf(answer, options), stored);
+      return verdict && outcomeOf(verdict, stage);
+    },
+  };
+}
+
+function systemsOf(answer: Answer, { hasView = false, prepare = (same) => same }: LabOptions): LabSystems {
+  return prepare((config) => {
+    const system = systemFrom(answer, "server", [config], { peers: config.servers, ...(hasView && { view: "view" }) });
+    const view: AnyProtocol["view"] = (state) => viewOf(system.withStates, ownFields(state));
+    return { ...system, withStates: { ...system.withStates, view } };
+  });
+}
+
+const generalHints: { readonly [kind: string]: string } = {
+  error: "Read the error, and find the line of your code that caused it. Which value is not what that line expects?",
+  flood: "Look for two messages that keep answering each other, or a timer that is set to almost no time.",
+};
+
+function outcomeOf({ passed, sentence, evidence, seed, run, kept, scores = [] }: LabVerdict, stage: LabStage): Outcome {
+  const hint = evidence && (stage.ruleHints?.[evidence.rule] ?? generalHints[evidence.kind]);
+  return {
+    passed,
+    message: passed ? "as expected" : sentence,
+    ...(passed && { coverage: sentence }),
+    ...(evidence && { evidence }),
+    ...(hint !== undefined && { hint }),
+    ...(run && { run: { ...run, isLaidOut: true }, ...(seed !== undefined && { seed }) }),
+    ...(kept && { keep: kept as unknown as Data }),
+    ...(scores.length > 0 && { measures: scores }),
+  };
+}

@@ -1,0 +1,44 @@
+/** Puts the answer's line numbers into a storyboard. It needs nothing of Node. */
+import type { Storyboard, StoryAction, StoryFrame } from "../../labs/evidence";
+import type { CodeFile } from "../../lines/model";
+
+export const allFrames = ({ frames, ending }: Storyboard): readonly StoryFrame[] => [
+  ...frames,
+  ...(ending?.repeats ?? []),
+];
+
+/** In a function this short, such as one that only saves, the line says little without its caller. */
+const helperLines = 5;
+
+/** @param origins by event, what origins.ts has found. The answer has a say in it, so it may be anything. */
+export function withLines(
+  storyboard: Storyboard,
+  origins: unknown,
+  { name, text, sites, rules }: CodeFile,
+): Storyboard {
+  const lineOf = (site: unknown): number | undefined => {
+    const start = typeof site === "number" ? sites[site]?.start : undefined;
+    return start === undefined ? undefined : text.slice(0, start).split("\n").length;
+  };
+  const isInHelper = (site: unknown): boolean => {
+    const rule = typeof site === "number" ? rules[sites[site]?.rule ?? -1] : undefined;
+    return rule !== undefined && rule.to - rule.from < helperLines;
+  };
+  const located = ({ origin, ...action }: StoryAction): StoryAction => {
+    const found =
+      origin && (origins as { [event: number]: { [what: string]: unknown } } | undefined)?.[origin[0]]?.[origin[1]];
+    const [line, calledFrom = line] = Array.isArray(found)
+      ? [lineOf(found[0]), isInHelper(found[0]) ? lineOf(found[1]) : undefined]
+      : [];
+    return line === undefined ? action : { ...action, line, ...(calledFrom !== line && { calledFrom: calledFrom! }) };
+  };
+  const of = (frames: readonly StoryFrame[]): readonly StoryFrame[] =>
+    frames.map((frame) => ({ ...frame, actions: frame.actions.map(located) }));
+  const { frames, ending } = storyboard;
+  return {
+    ...storyboard,
+    file: name,
+    frames: of(frames),
+    ...(ending && { ending: { ...ending, repeats: of(ending.repeats) } }),
+  };
+}

@@ -1,0 +1,134 @@
+/** What a lab is made of: stages, their kinds of runs, and for each seed a scene with its rules. */
+import type { AnyProtocol, Data, Millis, NodeId, World } from "../protocol";
+import type { LiveRun, NetworkOptions, Random, Run } from "../sim";
+import type { LabStep, LabStory } from "./story/story";
+
+/** What the learner's function `server` is given. */
+export type LabConfig = { readonly servers: readonly NodeId[]; readonly [field: string]: Data };
+
+/** The learner's servers, for one configuration. */
+export interface LabSystem {
+  /** For searching and shrinking: the judge never looks into its states, or into what it saves. */
+  readonly protocol: AnyProtocol;
+  /** The same behaviour with the real states, for the run that is shown. */
+  readonly withStates: AnyProtocol;
+  /** Whatever the learner's `view` returns, which may have any shape. */
+  viewOf(state: Data): unknown;
+  /** In characters of JSON. */
+  sizeOf(saved: Data): number;
+}
+
+/** Makes the servers of each configuration that the judge asks for. */
+export type LabSystems = (config: LabConfig) => LabSystem;
+
+/** A broken rule. */
+export interface LabProblem {
+  /** The rule's name, which is the same in every run: `no order is charged twice`. */
+  readonly rule: string;
+  /** What was observed: `Ann was charged twice`. */
+  readonly sentence: string;
+  /** What is disputed, such as an order's id. The storyboard follows it. */
+  readonly about?: Data;
+  /** From `wholeRun`: the run is shown up to this time. */
+  readonly atMs?: Millis;
+  /** The rule could not be decided within its limits. The run then counts neither for nor against the answer. */
+  readonly isUndecided?: boolean;
+}
+
+/** Returns undefined if all is well. Each run has its own `world` object. */
+export type LabRule = (world: World, system: LabSystem) => LabProblem | undefined;
+
+/** A figure of a run. Less is better, and the stage is passed at par or below. */
+export interface LabScore {
+  readonly name: string;
+  readonly value: number;
+  readonly unit: string;
+  readonly par: number;
+}
+
+/** Nodes by name, with protocols of any types. */
+export type LabNodes = { readonly [node: NodeId]: { start(...given: never[]): unknown } };
+
+/** One run, except for the learner's code. */
+export interface LabScene {
+  readonly config: LabConfig;
+  /** If a service throws on a server's message, the server has sent an invalid request. */
+  readonly services?: LabNodes;
+  readonly clients?: LabNodes;
+  /** Default: messages take 1 to 15 ms. */
+  readonly network?: NetworkOptions;
+  /** Injects faults, as `adversary(…)` does. */
+  readonly faults?: (run: LiveRun) => void;
+  /** When the faults end. Default 0. */
+  readonly calmAtMs?: Millis;
+  /** How long `liveness` may take from then on. Default 5,000. */
+  readonly deadlineMs?: Millis;
+  /** The run lasts at least this long, so that late messages arrive. Default: 1.5 times `calmAtMs`. */
+  readonly minMs?: Millis;
+  /** Checked after every event. It must not depend on times, because a shrunk run has none. */
+  readonly safety?: LabRule;
+  /** The same for a slow rule that stays broken once it is, such as linearizability. It is checked at the end of a run. */
+  readonly costlySafety?: LabRule;
+  /** What is still missing. The run ends when nothing is, and fails if something is missing at the deadline. */
+  readonly liveness?: LabRule;
+  /** A rule about the finished run, which may depend on times. */
+  readonly wholeRun?: (run: Run) => LabProblem | undefined;
+  readonly scores?: (run: Run) => readonly LabScore[];
+  /** More is a flood. Defaults: 5,000 messages or timers of the servers per second, and 20,000 events per server. */
+  readonly limits?: { readonly perSecond?: number; readonly events?: number };
+  /** Whether the rules are fair only with all of the faults. Shrinking then reduces only the workload. */
+  readonly needsAllFaults?: boolean;
+  /** Whether the specification lets any message or timer be late while faults last. Runs then shrink further. */
+  readonly isAsynchronous?: boolean;
+  /** What the storyboard shows. Default: the steps whose messages or changes contain `problem.about`. */
+  readonly story?: (problem: LabProblem, steps: readonly LabStep[]) => LabStory;
+  /** Steers the run and decides when it ends, in place of `faults`, `calmAtMs` and `liveness`. */
+  readonly script?: (run: LiveRun, system: LabSystem) => LabScript;
+  /** What a script's stall was waiting for, so that a shrunk run can be judged without the script. */
+  readonly goalOf?: (stall: LabStall) => LabGoal;
+}
+
+/** A script while it runs. */
+export interface LabScript {
+  /** Called after every event. */
+  advance(): void;
+  readonly isDone: boolean;
+  /** Whether it got to the situation that it is about. */
+  readonly hasReached: boolean;
+  readonly complaint: (LabProblem & { readonly stall?: LabStall }) | undefined;
+}
+
+/** What a script waited for in vain, as plain data. */
+export interface LabStall {
+  readonly goal: string;
+  /** When the faults ended. */
+  readonly sinceMs: Millis;
+  /** The servers that have had a healthy network since. */
+  readonly connected: readonly NodeId[];
+}
+
+/** How a stall is recognised in a shrunk run. */
+export interface LabGoal {
+  readonly missing: LabRule;
+  /** Whether the goal is that waiting clients get their answers. The other clients are then left out. */
+  readonly isAnswers?: boolean;
+  /** An early sign of the stall. Shrinking aims for it, and then confirms that the stall follows. */
+  readonly sign?: LabRule;
+}
+
+/** What a scene is made from. The same draw must give the same scene. */
+export interface LabDraw {
+  readonly seed: number;
+  readonly random: Random;
+  /** Marks a list as workload. It returns the list, or during shrinking a part of it. Draw the items first. */
+  readonly shrinkable: <Item>(items: readonly Item[]) => readonly Item[];
+}
+
+/** A kind of run. */
+export interface LabTrial {
+  /** What happens in it, as a clause. */
+  readonly title: string;
+  /** How many seeds the quick and the thorough check give it. */
+  readonly runs: readonly [quick: number, thorough: number];
+  readonly scene: (draw: LabDraw) => LabScene;
+}

@@ -1,0 +1,79 @@
+/** What a lab says about the steps of a failing run, so that the storyboard can follow what is disputed. */
+import { sameData } from "../../model/data";
+import type { Data, NodeId } from "../../protocol";
+import type { StoryCell, StoryColumn } from "../evidence";
+
+/** One step of the run that is shown. */
+export interface LabStep {
+  /** From 1. The first start of a node is step 0. */
+  readonly number: number;
+  readonly kind: "start" | "deliver" | "timer" | "crash" | "lose" | "duplicate";
+  /** Of a message that is lost or duplicated: its receiver. */
+  readonly node: NodeId;
+  readonly from?: NodeId;
+  /** Null in a step without a message. */
+  readonly message: Data;
+  /** The step that sent the message. */
+  readonly sentIn?: LabStep;
+  /** The node's state. At a restart, `before` is its last state before the crash; at its first start, null. */
+  readonly before: Data;
+  readonly after: Data;
+  /** The same for the `view` of a learner's server. */
+  readonly viewBefore: unknown;
+  readonly view: unknown;
+  readonly sent: readonly { readonly to: NodeId; readonly message: Data }[];
+  /** Any node's state after this step; null while it is down. */
+  state(node: NodeId): Data;
+  /** Any server's view after this step; null while it is down. */
+  viewOf(node: NodeId): unknown;
+}
+
+/** What a step means for the subject, and which of the learner's lines belongs to that. */
+export interface LabNote {
+  readonly text: string;
+  /** The line that sent this item of `step.sent`. */
+  readonly sent?: LabStep["sent"][number];
+  /** The line that changed this field, for example `view.leads` or `state.log`. */
+  readonly field?: string;
+  /** Whether the step may be left out if there is little room. */
+  readonly isMinor?: boolean;
+}
+
+/** How a storyboard follows one subject. */
+export interface LabStory {
+  /** For example `Ann's order`. */
+  readonly subject: string;
+  /** What a step changes about the subject: `charges Ann 40`. Steps with notes are shown first. */
+  readonly notes?: (step: LabStep) => readonly (string | LabNote)[];
+  /** Other steps that concern the subject. Default: those whose messages or changes contain `problem.about`. */
+  readonly involves?: (step: LabStep) => boolean;
+  /** The nodes whose restarts, repeating steps and final states matter most. */
+  readonly nodes?: readonly NodeId[];
+  /** A short text that stands for an object in messages and states, or undefined. */
+  readonly abbreviate?: (value: Data) => string | undefined;
+  readonly columns?: readonly (StoryColumn & { readonly cell: (step: LabStep) => StoryCell })[];
+}
+
+/** How often a value occurs in some data, as a part or as the name of a field. */
+export function occurrences(data: Data | undefined, value: Data): number {
+  if (typeof data !== "object" || data === null) return Number(data === value);
+  if (sameData(data, value)) return 1;
+  let count = typeof value === "string" && Object.hasOwn(data, value) ? 1 : 0;
+  for (const part of Object.values(data)) count += occurrences(part, value);
+  return count;
+}
+
+/** The fields of a state. A state that is no object has the one field `state`. */
+export function fieldsOf(state: Data): { readonly [field: string]: Data } {
+  if (state === null) return {};
+  return typeof state === "object" && !Array.isArray(state) ? (state as { readonly [field: string]: Data }) : { state };
+}
+
+/** The fields of the node's state that gain (positive) or lose (negative) copies of the value in this step. */
+export function gainsOf({ before, after }: LabStep, value: Data): readonly (readonly [field: string, gain: number])[] {
+  const [old, now] = [fieldsOf(before), fieldsOf(after)];
+  return Object.keys({ ...old, ...now })
+    .filter((field) => old[field] !== now[field])
+    .map((field) => [field, occurrences(now[field], value) - occurrences(old[field], value)] as const)
+    .filter(([, gain]) => gain !== 0);
+}

@@ -81,7 +81,7 @@ const afterStart = {
       "model/earlier-chapters",
       "player/(?:page-player|picture)",
       "state/(?:copy-link|linked)",
-      "views/(?:exercise-measures|first-run|notes|questions|report|search|stage|stepped-case)",
+      "views/(?:evening|summaries|exercise-measures|first-run|notes|questions|report|search|stage|stepped-case)",
     ];
     onLoad(
       { filter: new RegExp(`[\\\\/]app[\\\\/]page[\\\\/](?:${later.join("|").replaceAll("/", "[\\\\/]")})\\.tsx?$`) },

@@ -41,6 +41,7 @@
 //
 // A cell's request should carry `metadata.cellId`, as JupyterLab's does: `Execution` then says whose output it is.
 
+import type { Cell } from "../notebook/nbformat";
 import type { Watching } from "../../lib/grade/processes/messages";
 import type { CheckProgress, ExerciseResult } from "../../lib/grade/result";
 
@@ -343,3 +344,10 @@ export interface Execution {
 export type FrameMessage =
   | { readonly kind: "show"; readonly html: string; readonly theme: "light" | "dark" }
   | { readonly kind: "height"; readonly pixels: number };
+
+/** A chapter's section "Summary": `GET /course/summaries`, or a site's "summaries.json". */
+export interface ChapterSummary {
+  readonly id: string;
+  readonly title: string;
+  readonly cells: readonly Cell[];
+}

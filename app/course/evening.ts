@@ -1,5 +1,8 @@
 /** One evening: a route of two hours through the course, for the first page with and without scripts. */
 
+import type { Notebook } from "../notebook/notebook";
+import { outline } from "../notebook/outline";
+
 /** A link into a chapter. */
 export interface Link {
   readonly chapter: string;
@@ -107,11 +110,16 @@ export const evening = {
   next,
 };
 
-/** Where a stop ends. */
+/** The id of the first cell after a stop. An exercise has two cells: its task and its check. */
+export function cellAfter({ place, until }: Stop, notebook: Notebook): string | undefined {
+  if (until !== null) return outline(notebook).find(({ text }) => text === until)?.cellId;
+  const task = notebook.cells.findIndex(({ id }) => place !== null && "cell" in place && id === place.cell);
+  return task < 0 ? undefined : notebook.cells[task + 2]?.id;
+}
+
+/** Where a stop ends, for readers without scripts. */
 export const whenToReturn = ({ until }: Stop): string =>
-  until === null
-    ? "Come back to this tab when all checks pass."
-    : `Stop at the heading “${until}” and come back to this tab.`;
+  until === null ? "Come back when all checks pass." : `Stop at the heading “${until}” and come back.`;
 
 /** A course of somebody's own may lack the route's chapters. */
 export const hasEvening = (chapters: readonly { readonly id: string }[]): boolean =>

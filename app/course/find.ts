@@ -2,6 +2,7 @@
 // introduces in bold, the library's functions where they are first called, every paragraph, and the questions of short answers.
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { answeredBy } from "../notebook/summary";
 import { exerciseOf } from "../notebook/exercise";
 import { isObject } from "../notebook/json";
 import type { Notebook } from "../notebook/notebook";
@@ -91,7 +92,7 @@ function askedOf({ metadata: { distlab: about } }: Notebook, heading: string): P
 }
 
 function callsIn({ cells }: Notebook): Place[] {
-  const code = cells.filter(({ kind }) => kind === "code");
+  const code = cells.filter((cell) => cell.kind === "code" && answeredBy(cell).length === 0);
   const imports = code.flatMap(({ source }) => [...source.matchAll(/\bimport\s*\{([^}]*)\}\s*from\s*"distlab"/g)]);
   const names = imports.flatMap((match) => match[1]!.split(",").map((name) => name.trim()));
   return names.flatMap((name) => {

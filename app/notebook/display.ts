@@ -15,6 +15,7 @@ export const vegaMime = "application/vnd.vega.v5+json";
 /** Best first. */
 export const displayOrder = [
   playerMime,
+  figureMime,
   tableMime,
   predictMime,
   controlMime,
@@ -37,6 +38,12 @@ export type DisplayMime = (typeof displayOrder)[number];
 /** The type to show, or null when the bundle has none that the page knows. */
 export function preferred(bundle: MimeBundle): DisplayMime | null {
   return displayOrder.find((mime) => bundle[mime] !== undefined) ?? null;
+}
+
+/** Whether a cell shows figures, and nothing else but their sliders. */
+export function showsOnlyFigures({ outputs }: { readonly outputs: readonly Output[] }): boolean {
+  const types = outputs.map((output) => ("data" in output ? preferred(output.data) : null));
+  return types.includes(figureMime) && types.every((type) => type === figureMime || type === controlMime);
 }
 
 /** The names by which the kernel knows the runs of an output: one for a player or a diagram, one per verdict for a table. */

@@ -1,6 +1,7 @@
 // The routes that Jupyter does not have: see contract.ts for their shapes.
 import { join } from "node:path";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import { readSummaries } from "../course/summaries";
 import { findables } from "../course/find";
 import { homepageOf } from "../course/homepage";
 import type { CourseReader } from "../course/map";
@@ -80,6 +81,10 @@ function newPrediction(request: FastifyRequest): NewPrediction {
 /** What is in the chapters: names to search for, and the text to go back to. */
 function chapterRoutes(app: FastifyInstance, { reader, library, places }: CourseServices): void {
   app.get("/course/search", async () => findables(await reader.chapters(), join(library, "dist")));
+  app.get("/course/summaries", async () => {
+    const chapters = (await reader.chapters()).filter(({ own }) => !own);
+    return readSummaries(places.course, chapters, true);
+  });
   app.post("/course/chapters/:id/original", async (request): Promise<OriginalChapter> => {
     const id = parameter(request, "id");
     const isKnown = (await reader.chapters()).some((chapter) => chapter.id === id);

@@ -49,6 +49,7 @@ const chapterFrom = ({ questions, places: _places, ...info }: ChapterInfo, exerc
 });
 
 export interface WholeCourse {
+  readonly withSolutions: boolean;
   readonly course: SiteCourse;
   readonly findables: SiteFindables;
   readonly exercises: SiteExercises;
@@ -76,6 +77,7 @@ export async function wholeCourse(
     leftOff: null,
   };
   return {
+    withSolutions,
     course: { map, chapters: chapters.map(({ id, questions }) => ({ id, questions })) },
     findables: await findables(chapters, join(root, "lib/dist")),
     exercises,

@@ -1,10 +1,11 @@
 /** The site's chapters as pages that can be read before any script has run. */
-import { readFile, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Prerenderer, withoutChapter } from "../course/prerender";
 import { fingerprintOf } from "../notebook/needs/fingerprint";
 import type { KnownChapter } from "../course/contract";
 import { evening, hasEvening, whenToReturn, type Link } from "../course/evening";
+import { readPublished } from "../course/summaries";
 import { xml } from "../course/xml";
 import type { SiteExercise, SiteList } from "./contents";
 import type { WholeCourse } from "./course";
@@ -77,14 +78,14 @@ export async function writePages(
   folder: string,
   root: string,
   index: string,
-  { course, exercises: all, descriptions }: WholeCourse,
+  { course, exercises: all, descriptions, withSolutions }: WholeCourse,
   files: SiteList["files"],
   report: (words: string) => void,
 ): Promise<void> {
   const writer = new Prerenderer();
   try {
     for (const { id, path, title } of course.map.chapters) {
-      const notebook = JSON.parse(await readFile(join(root, path), "utf8")) as object;
+      const notebook = JSON.parse(await readPublished(join(root, path), withSolutions)) as object;
       const exercises = Object.entries(all).filter(([exercise]) => exercise.startsWith(`${id}/`));
       const known = {
         chapter: id,

@@ -1,6 +1,7 @@
 /** What a site consists of beside its pages: the kernel for browsers, the course's own data, and the chapters. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { readPublished, readSummaries } from "../course/summaries";
 import { parseNotebook } from "../notebook/nbformat";
 import { text } from "../notebook/canonical";
 import { frameDocument, framePolicy } from "./frame";
@@ -43,8 +44,10 @@ async function addCourse(parts: Parts, { course, findables, exercises }: WholeCo
   }
 }
 
-async function addChapters(parts: Parts, root: string, names: readonly string[]): Promise<void> {
-  const notebooks = await Promise.all(names.map((name) => readFile(join(root, name), "utf8")));
+async function addChapters(parts: Parts, root: string, { course, withSolutions }: WholeCourse): Promise<void> {
+  await parts.add("summaries.json", JSON.stringify(await readSummaries(root, course.map.chapters, withSolutions)));
+  const names = course.map.chapters.map(({ path }) => path);
+  const notebooks = await Promise.all(names.map((name) => readPublished(join(root, name), withSolutions)));
   const compiled = await compileAll(root, notebooks.map(codeCellsOf));
   for (const [at, name] of names.entries()) {
     // Without the spaces that keep differences small in git.
@@ -68,10 +71,6 @@ export async function addParts(parts: Parts, { root, solutions, paths }: WantedP
   await parts.add(blankFile, await blankPage(join(root, "app/dist/page"), siteFrame()));
   const whole = await wholeCourse(root, solutions, paths);
   await addCourse(parts, whole);
-  await addChapters(
-    parts,
-    root,
-    whole.course.map.chapters.map(({ path }) => path),
-  );
+  await addChapters(parts, root, whole);
   return whole;
 }

@@ -11,6 +11,7 @@ import type {
   ExerciseResult,
   ExerciseState,
   Findable,
+  ChapterSummary,
   KeptText,
   NewPrediction,
   OriginalChapter,
@@ -36,6 +37,7 @@ export interface ReadersWork {
   /** The map, and whether there are exercises, progress and predictions: a Jupyter server has none. */
   loadMap(): Promise<{ readonly map: CourseMap; readonly isCourse: boolean }>;
   findables(): Promise<readonly Findable[]>;
+  summaries(): Promise<readonly ChapterSummary[]>;
   changeProgress(chapter: string, change: ProgressChange): Promise<ChapterProgress>;
 
   predictions(): Promise<readonly Prediction[]>;

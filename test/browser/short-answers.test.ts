@@ -115,6 +115,10 @@ describe("on the course's server", () => {
     expect(await page.locator(".kicker").first().innerText()).toMatch(/^1 chapter /i);
     expect(await page.getByRole("link", { name: title }).count()).toBe(0);
     await page.getByRole("main").getByRole("link", { name: "Questions and answers" }).click();
+    const filter = page.getByRole("searchbox", { name: "Filter the questions" });
+    await filter.waitFor();
+    expect(await page.getByRole("main").getByRole("link").count()).toBe(0);
+    await page.locator(".questions summary").first().click();
     await page.getByRole("link", { name: asked[0]! }).click();
     await page.getByRole("heading", { name: title }).waitFor();
     expect(await page.locator(".kicker").innerText()).toMatch(/^short answer · 5 minutes$/i);
@@ -123,10 +127,16 @@ describe("on the course's server", () => {
       .getByRole("navigation", { name: "Chapters" })
       .getByRole("link", { name: "Questions and answers" })
       .click();
+    await filter.fill("zebra");
+    await page.getByText("No question has all of these words.").waitFor();
+    await filter.fill("Retry wait");
     await page.getByRole("link", { name: "How long should a client wait between retries?" }).click();
     await page.waitForURL(`**/${chapter}.html#section-when-to-retry`);
     await page.getByRole("heading", { name: "When to retry" }).waitFor();
     await page.goBack();
+    expect(await filter.inputValue()).toBe("Retry wait");
+    await filter.fill("");
+    await page.locator(".questions summary").last().click();
     const own = page.locator(`.questions li li a[href^="${chapter}"]`).last();
     const question = await own.innerText();
     await own.click();

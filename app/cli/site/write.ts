@@ -98,11 +98,17 @@ async function prepareFolder(folder: string): Promise<void> {
  * @param present the files that stay, relative to the site
  */
 export async function removeSolutions(folder: string, present: readonly string[]): Promise<void> {
-  for (const name of await readdir(join(folder, partsFolder))) {
-    const file = `${partsFolder}/${name}`;
-    if (/^(?:course|solutions|.+-exercises)-[0-9a-f]{10}\.json$/.test(name) && !present.includes(file))
-      await rm(join(folder, file));
+  const parts = join(folder, partsFolder);
+  const old = (await readdir(parts)).filter((name) => !present.includes(`${partsFolder}/${name}`));
+  const stemOf = (name: string): string => /^(.+)-[0-9a-f]{10}\.json$/.exec(name)?.[1] ?? "";
+  const revealing = new Set(old.filter((name) => /^(?:course|solutions|summaries|.+-exercises)$/.test(stemOf(name))));
+  // A chapter whose summary answers an exercise goes too, with its compiled cells.
+  for (const name of old.filter((one) => isNumbered(stemOf(one)))) {
+    if (!(await readFile(join(parts, name), "utf8")).includes('"answers":')) continue;
+    revealing.add(name);
+    for (const cells of old.filter((one) => stemOf(one) === `${stemOf(name)}-cells`)) revealing.add(cells);
   }
+  for (const name of revealing) await rm(join(parts, name));
 }
 
 /**

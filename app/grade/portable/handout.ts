@@ -8,6 +8,7 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { exerciseFiles, exerciseIds } from "../../../lib/grade/loader";
 import { isOwn } from "../../course/map";
+import { readPublished } from "../../course/summaries";
 import { parseNotebook } from "../../notebook/nbformat";
 
 /** Solutions, known mistakes, and the course's own tests, which use both. The checks stay. */
@@ -40,7 +41,7 @@ export async function writeHandout(root: string, out: string): Promise<number> {
   const paths = (await filesOf(root, stubs)).filter((path) => !leftOut.test(path));
   for (const path of paths) {
     await mkdir(dirname(join(out, path)), { recursive: true });
-    const instead = replaced.get(path);
+    const instead = path.endsWith(".ipynb") ? await readPublished(join(root, path), false) : replaced.get(path);
     if (instead !== undefined) await writeFile(join(out, path), instead);
     else await copyFile(stubs.get(path) ?? join(root, path), join(out, path));
   }

@@ -36,6 +36,7 @@ const ask = <Name extends keyof ReadersWork>(name: Name): ReadersWork[Name] =>
 
 export const loadMap = ask("loadMap");
 export const findables = ask("findables");
+export const summaries = ask("summaries");
 export const changeProgress = ask("changeProgress");
 export const predictions = ask("predictions");
 export const settledPredictions = ask("settledPredictions");

@@ -79,6 +79,7 @@ export const serverWork: ReadersWork = {
     const map = await unless(404, ask<CourseMap>("course"));
     return { map: map ?? (await mapFromContents()), isCourse: map !== null };
   },
+  summaries: () => ask("course/summaries"),
   findables: () => ask("course/search"),
   changeProgress: (chapter, body) =>
     ask(`course/progress/${encodeURIComponent(chapter)}`, "PATCH", { body, keepalive: true }),

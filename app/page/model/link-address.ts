@@ -1,5 +1,5 @@
 /**
- * How an address names what was sent: code (`#code-3-two-bobs_bY5B…`) or a run (`#run-3-two-bobs_bY5B…`). The page's first
+ * How an address names what was sent: code (`#code-4-two-bobs_bY5B…`) or a run (`#run-4-two-bobs_bY5B…`). The page's first
  * script reads it, so this imports nothing.
  */
 

@@ -2,7 +2,7 @@
 import type { Notebook } from "../../notebook/notebook";
 import { linkForm, readLink, type Linked, type SentCell } from "./link";
 import type { LinkAddress } from "./link-address";
-import { textsOf } from "./sent-cells";
+import { fingerprintIn, textsOf } from "./sent-cells";
 
 /** What a link brings, and the chapter among whose cells that stands. */
 export interface LinkedIn {
@@ -21,10 +21,14 @@ export async function readLinkTo(
 ): Promise<LinkedIn> {
   const linked = await readLink(address, (id) => textsOf(today, id));
   if (chapter === null || address.version === linkForm) return { linked, course: today };
-  const course = (await import("./earlier-chapters")).earlierCode(chapter);
+  const earlierForm = address.version === "3" ? "3" : "2";
+  const course = (await import("./earlier-chapters")).earlierCode(chapter, earlierForm);
   const then = await readLink(address, (id) => textsOf(course, id));
   const isKnown = ({ original, source }: SentCell): boolean => original !== "" || source !== "";
+  // If none of the code has changed, today's chapter is better: it has saved results.
+  if (earlierForm === "3" && linked.isWhole && fingerprintIn(today, linked) === fingerprintIn(course, then))
+    return { linked, course: today };
   return course !== null && then.isWhole && then.cells.every(isKnown)
-    ? { linked: { ...then, isEarlier: true }, course }
+    ? { linked: { ...then, earlierForm }, course }
     : { linked, course: today };
 }

@@ -10,8 +10,10 @@ import { fingerprintOf } from "../../notebook/needs/fingerprint";
 import { linkAddress, type LinkAddress } from "./link-address";
 import { isObject, type JsonObject } from "../../notebook/json";
 
-/** Forms 2 and 3 are written alike. Links of the forms 1 and 2 refer to the chapters of ./earlier-chapters.ts. */
-export const linkForm = "3";
+/** Forms 2 to 4 are written alike. Links of earlier forms refer to the chapters of ./earlier-chapters.ts. */
+export const linkForm = "4";
+/** Form 1 refers to the same chapters as form 2. */
+export type EarlierForm = "2" | "3";
 
 /** Long enough for any notebook's code; a damaged or hostile link must not fill the memory. */
 const lettersMax = 200_000;
@@ -54,8 +56,8 @@ export interface Sent {
   /** Of a notebook that the course does not have. */
   readonly title?: string | undefined;
   readonly run?: SentRun | undefined;
-  /** Whether the cells stand among those of an earlier version of the chapter. */
-  readonly isEarlier?: boolean | undefined;
+  /** Set if the cells stand among those of an earlier version of the chapter. */
+  readonly earlierForm?: EarlierForm | undefined;
 }
 
 /** Which lines of the original are others, from the first to the one after the last, and what stands there instead. */
@@ -110,7 +112,7 @@ function packedCell({ cell, original, source, controls }: SentCell): PackedCell 
 }
 
 /** @returns what stands behind "#"  @throws Error where that would be too much for the receiver */
-export async function linkTo({ cells, isEarlier, ...others }: Sent): Promise<string> {
+export async function linkTo({ cells, earlierForm, ...others }: Sent): Promise<string> {
   const text = JSON.stringify({ cells: cells.map((cell) => packedCell(cell)), ...others });
   if (text.length > lettersMax) {
     const [has, most] = [text.length, lettersMax].map((count) => count.toLocaleString("en"));
@@ -119,7 +121,7 @@ export async function linkTo({ cells, isEarlier, ...others }: Sent): Promise<str
   const kind = others.run === undefined && others.title === undefined ? "code" : "run";
   // An address has no room for every id that a notebook may have.
   const cell = cells.at(-1)!.cell.replaceAll(/[^a-zA-Z0-9-]/g, "-") || "cell";
-  return linkAddress({ kind, version: isEarlier ? "2" : linkForm, cell, letters: await packed(text) });
+  return linkAddress({ kind, version: earlierForm ?? linkForm, cell, letters: await packed(text) });
 }
 
 /** What a link brings. */
@@ -154,7 +156,8 @@ function isSentRun(value: unknown): value is SentRun {
 }
 
 async function contentOf(address: LinkAddress): Promise<Omit<Sent, "cells"> & { readonly cells: PackedCell[] }> {
-  if (!["1", "2", linkForm].includes(address.version)) throw new Error("it was made by a newer version of the course");
+  if (!["1", "2", "3", linkForm].includes(address.version))
+    throw new Error("it was made by a newer version of the course");
   const damaged = new Error("part of it is missing or damaged");
   const json: unknown = await unpacked(address.letters)
     .then((text) => JSON.parse(text) as unknown)

@@ -2,6 +2,7 @@
 import type { Findable } from "../../course/contract";
 import { isNumbered } from "../../course/numbered";
 import { subjects } from "../../course/reading-order";
+import { slug } from "../../notebook/outline";
 
 /** A notebook's main question, and the others that it answers. */
 export interface Answered {
@@ -34,4 +35,23 @@ export function questionsBySubject(entries: readonly Findable[]): { shortAnswers
       notebooks: [answered({ ...entry, question: entry.detail || entry.name })],
     })),
   };
+}
+
+export const countOf = (all: readonly Subject[]): number =>
+  all.flatMap(({ notebooks }) => notebooks).reduce((sum, { others }) => sum + 1 + others.length, 0);
+
+/** The questions in which, or in whose subject, each typed word begins a word. Their notebook's main question stays as a heading. */
+export function matching(all: readonly Subject[], query: string): readonly Subject[] {
+  // So that "retry" finds "retries".
+  const wanted = slug(query)
+    .split("-")
+    .map((word) => word.replace(/(?<=...)(?:ies|y|s)$/, ""));
+  return all.flatMap(({ title, notebooks }) => {
+    const matches = ({ question }: Findable): boolean =>
+      wanted.every((word) => `-${slug(`${title} ${question}`)}`.includes(`-${word}`));
+    const found = notebooks
+      .map(({ main, others }) => ({ main, others: others.filter(matches) }))
+      .filter(({ main, others }) => others.length > 0 || matches(main));
+    return found.length === 0 ? [] : [{ title, notebooks: found }];
+  });
 }

@@ -64,6 +64,12 @@ function cellsAmong(course: Notebook, notebook: Notebook, id: string): readonly 
 
 const seenBy = (cells: readonly CellCode[], id: string): string | undefined => snapshots(cells).get(id)?.fingerprint;
 
+/** A fingerprint of all code that the result of a link depends on, in a version of its chapter. */
+export function fingerprintIn(course: Notebook | null, sent: Sent): string | undefined {
+  const { notebook, id } = receivedIn(course, sent);
+  return seenBy(codeOf(notebook), id);
+}
+
 /**
  * What a link to a cell holds. Where the course's chapter with the changed cells would give another result, because cells
  * were moved or deleted, the link does without the chapter.
@@ -71,10 +77,7 @@ const seenBy = (cells: readonly CellCode[], id: string): string | undefined => s
  */
 export function cellsToSend(course: Notebook | null, notebook: Notebook, id: string): Sent {
   const among = course === null ? null : { cells: cellsAmong(course, notebook, id) };
-  if (among !== null) {
-    const received = receivedIn(course, among);
-    if (seenBy(codeOf(received.notebook), received.id) === seenBy(codeOf(notebook), id)) return among;
-  }
+  if (among !== null && fingerprintIn(course, among) === seenBy(codeOf(notebook), id)) return among;
   const cell = among?.cells.at(-1)?.cell ?? "";
   return { cells: cellsAlone(notebook, id).map((one) => ({ ...one, cell })), isAlone: true };
 }

@@ -2,6 +2,7 @@
 import type { JSX } from "preact";
 import {
   controlMime,
+  figureMime,
   playerMime,
   predictMime,
   preferred,
@@ -21,12 +22,13 @@ import { Prose } from "../views/prose";
 import { Chart } from "./chart";
 import { ErrorOutput } from "./error";
 import { ControlOutput, type OnMove } from "./control";
+import { FigureOutput } from "./figure";
 import { HtmlOutput } from "./html";
 import { PlayerOutput } from "../player/output";
 import { StillRun } from "../player/still";
 import { VerdictTable } from "../player/verdicts";
 import { PredictOutput } from "./predict";
-import { ShadowContent, type Size } from "./shadow";
+import { ShadowContent, sizeOf } from "./shadow";
 import { TextOutput } from "./text";
 import { isObject, type Json } from "../../notebook/json";
 
@@ -57,13 +59,6 @@ function runBehind(
 ): { readonly player: string; readonly whatIf: WhatIf } | undefined {
   const [player] = runNamesIn({ data });
   return player === undefined || whatIf === undefined ? undefined : { player, whatIf: whatIf(at) };
-}
-
-/** What a drawing says of its size, which is how large it will be shown. */
-function sizeOf(svg: string): Size | null {
-  const root = /<svg[^>]*>/.exec(svg)?.[0] ?? "";
-  const [width, height] = ["width", "height"].map((name) => new RegExp(` ${name}="([\\d.]+)"`).exec(root)?.[1]);
-  return width === undefined || height === undefined ? null : { width: Number(width), height: Number(height) };
 }
 
 function Svg({ source, label }: { source: string; label: string }): JSX.Element {
@@ -100,6 +95,8 @@ export function Bundle({ data, context, at = 0 }: BundleProperties): JSX.Element
           {poorer(playerMime, "text/html")}
         </PlayerOutput>
       );
+    case figureMime:
+      return <FigureOutput value={value}>{poorer(figureMime)}</FigureOutput>;
     case tableMime:
       return <VerdictTable value={value} whatIf={context.whatIf?.(at)} still={poorer(tableMime)} />;
     case predictMime:

@@ -9,6 +9,7 @@ import { useNear } from "./use-near";
 const inner = `
   :host { display: block; }
   svg, .room { display: block; max-width: 100%; height: auto; cursor: var(--drawing-cursor, auto); }
+  :host > svg { min-width: var(--drawing-width, 0); }
   :host([data-enlarged]) svg { max-width: none; }
   .room { min-height: calc(var(--drawing-keeps-height, 0) * var(--height)); }
   img { max-width: 100%; }
@@ -39,6 +40,13 @@ function roomFor({ width, height }: Size): HTMLElement {
 export interface Size {
   readonly width: number;
   readonly height: number;
+}
+
+/** What a drawing says of its size, which is how large it will be shown. */
+export function sizeOf(svg: string): Size | null {
+  const root = /<svg[^>]*>/.exec(svg)?.[0] ?? "";
+  const [width, height] = ["width", "height"].map((name) => new RegExp(` ${name}="([\\d.]+)"`).exec(root)?.[1]);
+  return width === undefined || height === undefined ? null : { width: Number(width), height: Number(height) };
 }
 
 export function ShadowContent({

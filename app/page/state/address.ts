@@ -2,10 +2,11 @@
  * Addresses. Each chapter has a page of its own, with a place in it behind "#": `14-raft-election.html`,
  * `14-raft-election.html#section-split-votes`, `14-raft-election.html#cell-first-vote`, and
  * `14-raft-election.html#cell-first-vote/term` for the words "term" that stand out in that cell. Behind
- * `#code-3-first-vote_` stands code for that cell, and behind `#run-3-first-vote_` a run (see ../model/link.ts). Each
+ * `#code-4-first-vote_` stands code for that cell, and behind `#run-4-first-vote_` a run (see ../model/link.ts). Each
  * famous failure has a page, too: `failure-github.html`.
  *
- * The first page shows everything else: `#/` the list of chapters, `#questions` all questions, `#predictions` the
+ * The first page shows everything else: `#/` the list of chapters, `#evening` the route of one evening,
+ * `#summaries` all summaries, `#questions` all questions, `#predictions` the
  * reader's predictions, `#notes` what a presenter sees and the room does not, `#/my-notes` a notebook of the reader's own.
  * It knows chapters, too: `#/14-raft-election`, `#/14-raft-election/split-votes` and
  * `#/14-raft-election/cell:first-vote/term` lead to their pages, or show them where another server lends only this page.
@@ -16,7 +17,7 @@ import { linkIn } from "../model/link-address";
 
 export interface Route {
   /** On the `stage` there is one run: a famous failure, or what a link brings. */
-  readonly view: "home" | "questions" | "predictions" | "notes" | "chapter" | "stage";
+  readonly view: "home" | "evening" | "summaries" | "questions" | "predictions" | "notes" | "chapter" | "stage";
   /** The chapter's id; null where the view belongs to none. */
   readonly chapter: string | null;
   readonly section: string | null;
@@ -48,6 +49,8 @@ const hasPages = aloneWith === null && !new URLSearchParams(location.search).has
 const firstPage = pageOf === null ? "" : "index.html";
 
 export const homeAddress = `${firstPage}#/`;
+export const eveningAddress = `${firstPage}#evening`;
+export const summariesAddress = `${firstPage}#summaries`;
 export const questionsAddress = `${firstPage}#questions`;
 export const predictionsAddress = `${firstPage}#predictions`;
 export const notesAddress = `${firstPage}#notes`;
@@ -96,7 +99,7 @@ function decode(part: string): string | null {
 
 const nowhere = { chapter: null, section: null, cell: null, text: null };
 
-const namedViews = ["questions", "predictions", "notes"] as const;
+const namedViews = ["evening", "summaries", "questions", "predictions", "notes"] as const;
 const viewIn = (hash: string): Route["view"] | undefined => namedViews.find((view) => hash === `#${view}`);
 
 /** What `#…` names on the first page. */

@@ -64,19 +64,21 @@ export class LinkedCode {
 
   /** What a link to the same cells holds. */
   get sent(): Sent {
-    const { cells, isAlone, isEarlier, title } = this.linked;
+    const { cells, isAlone, earlierForm, title } = this.linked;
     return {
       cells: [...cells.slice(0, -1), { ...cells.at(-1)!, controls: movedControls(this.outputs) }],
       isAlone,
-      isEarlier,
+      earlierForm,
       title,
     };
   }
 
   /** Cells that show the same below the reader's own cell, whatever stands between those that were changed. */
   get toKeep(): Linked["cells"] {
-    const { cells, isWhole, isEarlier } = this.linked;
-    return (cells.length === 1 && !isEarlier) || !isWhole ? cells : cellsAlone(this.document.notebook.peek(), this.id);
+    const { cells, isWhole, earlierForm } = this.linked;
+    return (cells.length === 1 && !earlierForm) || !isWhole
+      ? cells
+      : cellsAlone(this.document.notebook.peek(), this.id);
   }
 
   get outputs(): readonly Output[] {
@@ -142,7 +144,7 @@ export async function openLinked(chapter: string | null, address: LinkAddress): 
   const { linked, course } = await readLinkTo(chapter, today, address);
   const code =
     linked.title === undefined ? new LinkedCode(chapter, course, linked) : new LinkedCode(null, null, linked);
-  if (linked.isEarlier && chapter !== null && today !== null)
+  if (linked.earlierForm && chapter !== null && today !== null)
     code.below = (await import("../model/earlier-chapters")).cellInPlaceOf(chapter, `cell-${code.below}`, today) ?? "";
   return code;
 }

@@ -13,7 +13,11 @@ import { Sidebar } from "./sidebar";
 
 const Notes = later(async () => (await import("./notes")).Notes);
 const Questions = later(async () => (await import("./questions")).Questions);
+const Evening = later(async () => (await import("./evening")).Evening);
+const Summaries = later(async () => (await import("./summaries")).Summaries);
 const StagePage = later(async () => (await import("./stage")).StagePage);
+
+const pages = { predictions: Predictions, questions: Questions, evening: Evening, summaries: Summaries, home: Home };
 
 export function App(): JSX.Element {
   const [menuOpen, setMenuOpen] = useState(false);
@@ -31,6 +35,7 @@ export function App(): JSX.Element {
   }, [view, chapter, shown]);
   if (view === "notes") return <Notes />;
   if (view === "stage") return <StagePage />;
+  const Page = pages[view === "chapter" ? "home" : view];
   const openMenu = (): void => setMenuOpen(true);
   return (
     <div class={view === "home" ? "app app-home" : "app"}>
@@ -46,12 +51,8 @@ export function App(): JSX.Element {
       </a>
       <SearchDoor />
       <Sidebar open={menuOpen} onClose={() => setMenuOpen(false)} />
-      {view === "predictions" ? (
-        <Predictions onMenu={openMenu} />
-      ) : view === "questions" ? (
-        <Questions onMenu={openMenu} />
-      ) : chapter === null ? (
-        <Home onMenu={openMenu} />
+      {chapter === null ? (
+        <Page onMenu={openMenu} />
       ) : ready ? (
         <ChapterView key={chapter} id={chapter} onMenu={openMenu} />
       ) : (

@@ -1,6 +1,7 @@
 /** A chapter: bar, banners, cells, and where to go next. */
 import { Fragment, type JSX } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
+import { cellAfter, evening } from "../../course/evening";
 import { galleryId, isNumbered, isShortAnswer } from "../../course/numbered";
 import { numberOf, titleFromId, type Chapter } from "../client/course";
 import { nameOf, press } from "../keys";
@@ -9,6 +10,7 @@ import { nearestNeeds } from "../model/needs";
 import { OpenChapter, prepared } from "../state/chapter";
 import { chapterOf, chaptersOf, loadCourse, theCourse } from "../state/course";
 import { isPrerendering } from "../state/address";
+import { isOnEveningRoute } from "../state/evening";
 import { presenting } from "../state/presenting";
 import { addressOf, homeAddress } from "../state/route";
 import { useArrival, usePlace } from "./arrival";
@@ -27,6 +29,13 @@ import { RelatedAnswers } from "./related-answers";
 import { Toolbar } from "./toolbar";
 
 const ReportDialog = later(async () => (await import("./report")).ReportDialog);
+const EndOfStep = later(async () => (await import("./evening")).EndOfStep);
+
+/** For each step of "One evening", the cell of this chapter before which it ends. */
+function eveningEnds({ id, document }: OpenChapter): readonly (string | undefined)[] {
+  if (!isOnEveningRoute(id) || presenting.value) return [];
+  return evening.stops.map((stop) => (stop.chapter === id ? cellAfter(stop, document.notebook.peek()) : undefined));
+}
 
 function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
   const [code, closeCode] = useLinkedCode(chapter);
@@ -35,8 +44,10 @@ function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
     .map((entry, position) => ({ key: entry, id: entry.replace(/:\w+$/, ""), position }));
   const held = chapter.heldBack.holders.value;
   const codeBelow = (keyed.find(({ id }) => id === code?.below) ?? keyed.at(-1))?.id;
+  const ends = eveningEnds(chapter);
   const show = ({ key, id, position }: (typeof keyed)[number]): JSX.Element => (
     <Fragment key={key}>
+      {ends.includes(id) ? <EndOfStep step={ends.indexOf(id)} /> : null}
       <OneCell chapter={chapter} id={id} position={position} />
       {chapter.id === galleryId ? <BelowInGallery chapter={chapter} id={id} /> : null}
       {code !== null && id === codeBelow ? <LinkedCell chapter={chapter} code={code} onClose={closeCode} /> : null}

@@ -7,6 +7,8 @@ import { checkLine, exerciseOf } from "../../notebook/exercise";
 import { otherVersionOf } from "../../notebook/merge";
 import type { Cell } from "../../notebook/notebook";
 import { foldedLine, onlyAsks, settlementOf } from "../../notebook/prediction";
+import { showsOnlyFigures } from "../../notebook/display";
+import { spoilerWarning } from "../../notebook/summary";
 import { OutputArea, type OutputContext } from "../output/area";
 import { duration, type OpenChapter } from "../state/chapter";
 import { codeShown } from "../state/folding";
@@ -103,6 +105,45 @@ function Bar({ chapter, cell, run, children }: BarProperties): JSX.Element {
   );
 }
 
+/** Whether a cell's code is folded, and what stands in its place. */
+function useFolding(chapter: OpenChapter, cell: Cell, exercise: string | null) {
+  const { id } = cell;
+  const { document } = chapter;
+  const opened = useComputed(() => document.sourcesShown.value.has(id)).value;
+  const isCheck = useComputed(() => exercise !== null && gradedExercises.value.has(exercise)).value;
+  // A cell that grows while the teacher types in it stays open.
+  const onTheWall = useMemo(() => lineOnTheWall(cell), [presenting.value]);
+  const warning = spoilerWarning(cell);
+  const line = isCheck ? checkLine(cell) : (warning ?? foldedLine(cell) ?? onTheWall);
+  // A reader who wants to see all code has not asked for the answers.
+  const isAlwaysOpen = codeShown.value && warning === null;
+  const shown = opened || (line !== null && isAlwaysOpen);
+  const asks = onlyAsks(cell) && !shown;
+  const folded = line !== null && !shown;
+  // A mistake in an edit must not move the code to the other side of the output.
+  const isFigure = useRef(false);
+  isFigure.current ||= showsOnlyFigures(cell);
+  const flags = {
+    "only-asks": asks,
+    "is-folded": folded,
+    "is-check": isCheck,
+    "is-figure": isFigure.current,
+    "is-spoiler": warning !== null,
+  };
+  return {
+    classes: Object.entries(flags)
+      .map(([name, isSet]) => (isSet ? ` ${name}` : ""))
+      .join(""),
+    hidesOutputs: isCheck && folded,
+    heading:
+      line === null || isAlwaysOpen ? (
+        <span class="cell-language">{line ?? "TypeScript"}</span>
+      ) : (
+        <FoldButton line={line} open={shown} onToggle={() => document.showSource(id, !opened)} />
+      ),
+  };
+}
+
 interface Properties {
   readonly chapter: OpenChapter;
   readonly cell: Cell;
@@ -127,35 +168,21 @@ export function CodeCell({ chapter, cell, position }: Properties): JSX.Element {
     [id, executionCount, chapter, cell.metadata],
   );
   const exercise = chapter.isCourse ? exerciseOf(cell) : null;
-  const { document } = chapter;
-  const opened = useComputed(() => document.sourcesShown.value.has(id)).value;
-  const isCheck = useComputed(() => exercise !== null && gradedExercises.value.has(exercise)).value;
-  // A cell that grows while the teacher types in it stays open.
-  const onTheWall = useMemo(() => lineOnTheWall(cell), [presenting.value]);
-  const line = isCheck ? checkLine(cell) : (foldedLine(cell) ?? onTheWall);
-  const shown = opened || (line !== null && codeShown.value);
-  const asks = onlyAsks(cell) && !shown;
-  const folded = line !== null && !shown;
+  const { heading, classes, hidesOutputs } = useFolding(chapter, cell, exercise);
   const running = run?.kind === "running";
   const isNumbered = executionCount !== null && chapter.runner.isNumbered(id);
   const number = isNumbered ? `, run number ${executionCount}` : "";
   const label = `Code cell ${position + 1}${number}`;
   return (
     <CellFrame chapter={chapter} cell={cell} label={label}>
-      <div
-        class={`code-cell${running ? " is-running" : ""}${asks ? " only-asks" : ""}${folded ? " is-folded" : ""}${isCheck ? " is-check" : ""}`}
-      >
+      <div class={`code-cell${running ? " is-running" : ""}${classes}`}>
         <Bar chapter={chapter} cell={cell} run={run}>
-          {line === null || codeShown.value ? (
-            <span class="cell-language">{line ?? "TypeScript"}</span>
-          ) : (
-            <FoldButton line={line} open={shown} onToggle={() => document.showSource(id, !opened)} />
-          )}
+          {heading}
         </Bar>
         <div class="cell-editor" ref={place} />
         {otherVersionOf(cell) === null ? null : <OtherVersion chapter={chapter} cell={cell} />}
         <div class={running && cell.outputs.length > 0 ? "cell-outputs is-stale" : "cell-outputs"}>
-          {isCheck && folded ? null : <OutputArea outputs={cell.outputs} context={context} />}
+          {hidesOutputs ? null : <OutputArea outputs={cell.outputs} context={context} />}
           {cell.outputs.some(({ kind }) => kind === "error") && !running ? (
             <p class="report-line">
               <button type="button" class="link report-link" onClick={() => (chapter.reported.value = { cell: id })}>

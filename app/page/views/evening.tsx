@@ -1,45 +1,102 @@
-/** On the first page: the route of two hours, folded to one line. */
-import type { JSX } from "preact";
-import { evening, whenToReturn, type Link } from "../../course/evening";
+/** The route "One evening": its page, and in a chapter the progress and the card that leads to the next step. */
+import type { ComponentChildren, JSX } from "preact";
+import { evening } from "../../course/evening";
 import { numberOf } from "../client/course";
-import { addressOf } from "../state/route";
+import { addressOf, eveningAddress } from "../state/address";
+import { eveningProgress, goToStep } from "../state/evening";
+import { Icon, Ring } from "./icons";
+import { PlainPage } from "./plain-page";
 
-function Words({ link: { chapter, place, title, why } }: { link: Link }): JSX.Element {
+const { stops } = evening;
+
+/** After the last step comes the route's page, which has the ending. */
+const addressOfStep = (step: number): string =>
+  stops[step] ? addressOf(stops[step].chapter, stops[step].place) : eveningAddress;
+
+function StepCard({
+  step,
+  finishes,
+  children,
+}: {
+  step: number;
+  finishes?: number;
+  children: ComponentChildren;
+}): JSX.Element {
+  const done = new Set([...eveningProgress.value.done, ...(finishes === undefined ? [] : [finishes])]).size;
+  const { title = "Finish the evening", why = "See what you have learned, and where to go on." } = stops[step] ?? {};
   return (
-    <>
-      {/* In a tab of its own, so that the route stays open. */}
-      <a href={addressOf(chapter, place)} target="_blank" rel="noreferrer">
-        {title}
-      </a>
-      . {why}
-    </>
+    <a class="continue" href={addressOfStep(step)} onClick={() => goToStep(step, finishes)}>
+      <Ring share={done / stops.length} size={44} label={`${done} of ${stops.length} steps done`} />
+      <span class="continue-words">
+        <small>{children}</small>
+        <strong>{title}</strong>
+        <em>{why}</em>
+      </span>
+      <Icon name="arrow" />
+    </a>
   );
 }
 
-export function Evening(): JSX.Element {
+/** Stands in a chapter where a step ends. */
+export function EndOfStep({ step }: { step: number }): JSX.Element {
   return (
-    <details class="evening">
-      <summary>
-        <strong>{evening.title}.</strong> <em>{evening.summary}</em>
-      </summary>
+    <nav class="evening-end" aria-label={`${evening.title}: end of step ${step + 1}`}>
+      <StepCard step={step + 1} finishes={step}>
+        {evening.title}: step {step + 1} of {stops.length} ends here. Next:
+      </StepCard>
+      <button type="button" class="link" onClick={() => goToStep(null)}>
+        Leave the route and read on
+      </button>
+    </nav>
+  );
+}
+
+/** In a chapter's bar. */
+export function EveningBadge(): JSX.Element {
+  return (
+    <a class="evening-badge" href={eveningAddress} title={evening.title}>
+      <span>{evening.title} · step </span>
+      {(eveningProgress.value.current ?? 0) + 1} of {stops.length}
+    </a>
+  );
+}
+
+export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
+  const { current, done } = eveningProgress.value;
+  const next = current ?? stops.findIndex((_, step) => !done.includes(step));
+  const minutes = stops.reduce((sum, stop, step) => sum + (done.includes(step) ? 0 : stop.minutes), 0);
+  return (
+    <PlainPage name="evening" title={evening.title} onMenu={onMenu}>
+      <p>{next < 0 ? `You have finished all ${stops.length} steps.` : evening.summary}</p>
+      {next < 0 ? null : (
+        <StepCard step={next}>
+          {next === 0 ? "Start" : "Continue"} with step {next + 1} · {minutes} minutes to go
+        </StepCard>
+      )}
       <ol>
-        {evening.stops.map((stop) => (
-          <li key={stop.title}>
-            <Words link={stop} />
+        {stops.map((stop, step) => (
+          <li key={stop.title} aria-current={step === current ? "step" : undefined}>
+            <a href={addressOfStep(step)} onClick={() => goToStep(step)}>
+              {stop.title}
+            </a>
+            . {stop.why}
             <small>
-              Chapter {numberOf(stop.chapter)} · {stop.minutes} min · {whenToReturn(stop)}
+              Chapter {numberOf(stop.chapter)} · {stop.minutes} min {done.includes(step) ? <b>✓ done</b> : null}
             </small>
           </li>
         ))}
       </ol>
       <p>{evening.ending}</p>
       <ul>
-        {evening.next.map((link) => (
-          <li key={link.title}>
-            <Words link={link} />
+        {evening.next.map(({ chapter, place, title, why }) => (
+          <li key={title}>
+            <a href={addressOf(chapter, place)} onClick={() => goToStep(null)}>
+              {title}
+            </a>
+            . {why}
           </li>
         ))}
       </ul>
-    </details>
+    </PlainPage>
   );
 }

@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { numberOf, titleFromId, type Chapter } from "../client/course";
 import { isSite } from "../client/site/site";
 import { allNeeds, nearestNeeds } from "../model/needs";
-import { hasEvening } from "../../course/evening";
+import { evening, hasEvening } from "../../course/evening";
 import { isNumbered } from "../../course/numbered";
 import { partOf, timeFor } from "../../course/reading-order";
 import { standingOf } from "../../course/standing";
@@ -20,9 +20,9 @@ import {
   shortAnswersOf,
   theCourse,
 } from "../state/course";
-import { addressOf, questionsAddress } from "../state/route";
+import { addressOf, aloneWith, eveningAddress, questionsAddress, summariesAddress } from "../state/address";
+import { eveningProgress } from "../state/evening";
 import { NotLoaded } from "./banners";
-import { Evening } from "./evening";
 import { FormerAddress } from "./former-address";
 import { Icon, Ring } from "./icons";
 import { later } from "./later";
@@ -190,6 +190,29 @@ function ToQuestions(): JSX.Element | null {
   );
 }
 
+function ToSummaries(): JSX.Element | null {
+  if (theCourse.value?.isCourse !== true || aloneWith !== null) return null;
+  return (
+    <a class="to-gallery to-summaries" href={summariesAddress}>
+      <span class="continue-words">
+        <strong>Summaries</strong>
+        <em>All chapters on one page, to print or to read before an interview.</em>
+      </span>
+      <Icon name="arrow" />
+    </a>
+  );
+}
+
+function ToEvening(): JSX.Element {
+  const { length: done } = eveningProgress.value.done;
+  return (
+    <a href={eveningAddress}>
+      <strong>{evening.title}:</strong>{" "}
+      {done === 0 ? "take the guided route" : `${done} of ${evening.stops.length} steps done`} →
+    </a>
+  );
+}
+
 const FirstRun = later(async () => (await import("./first-run")).FirstRun);
 
 export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
@@ -218,6 +241,7 @@ export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
           distlab is a course in which you run the protocols yourself. Predict what happens, run it, break it, and see
           the smallest run that shows why.
         </p>
+        <p class="to-evening">{hasEvening(chapters) ? <ToEvening /> : null}</p>
         <section class="first-run" aria-labelledby="first-run">
           <h2 id="first-run">Crash a server.</h2>
           <FirstRun />
@@ -227,8 +251,8 @@ export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
         <Continue chapters={chapters} />
         <Gallery />
         <ToQuestions />
+        <ToSummaries />
       </div>
-      {hasEvening(chapters) ? <Evening /> : null}
       <CourseMap chapters={chapters} />
       {theCourse.value === null ? null : <Notebooks />}
       {isSite ? <YourWork /> : null}

@@ -3,23 +3,34 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { findables, type Findable } from "../client/course";
 import { reasonOf } from "../model/errors";
-import { questionsBySubject, type Subject } from "../model/questions";
+import { countOf, matching, questionsBySubject, type Subject } from "../model/questions";
 import { addressOfEntry } from "../state/address";
 import { NotLoaded } from "./banners";
-import { Icon } from "./icons";
+import { PlainPage } from "./plain-page";
 
 type Loaded = ReturnType<typeof questionsBySubject> | { readonly failed: string } | null;
 
 const Link = ({ entry }: { entry: Findable }): JSX.Element => <a href={addressOfEntry(entry)}>{entry.question}</a>;
 
-function Subjects({ heading, subjects }: { heading: string; subjects: readonly Subject[] }): JSX.Element | null {
+/** Subjects are folded, so that they serve as the table of contents, until the reader filters them. */
+function Subjects({
+  heading,
+  subjects,
+  isOpen,
+}: {
+  heading: string;
+  subjects: readonly Subject[];
+  isOpen: boolean;
+}): JSX.Element | null {
   if (subjects.length === 0) return null;
   return (
     <section>
       <h2>{heading}</h2>
       {subjects.map(({ title, notebooks }) => (
-        <section key={title}>
-          <h3>{title}</h3>
+        <details key={title} open={isOpen}>
+          <summary>
+            {title} <small>{countOf([{ title, notebooks }])}</small>
+          </summary>
           <ul>
             {notebooks.map(({ main, others }) => (
               <li key={main.chapter}>
@@ -34,9 +45,34 @@ function Subjects({ heading, subjects }: { heading: string; subjects: readonly S
               </li>
             ))}
           </ul>
-        </section>
+        </details>
       ))}
     </section>
+  );
+}
+
+function Filtered({ all }: { all: ReturnType<typeof questionsBySubject> }): JSX.Element {
+  const [query, setQuery] = useState(() => String(history.state?.query ?? ""));
+  // Back from an answer leads to the same list.
+  const remember = (): void => history.replaceState({ ...history.state, query }, "");
+  const [short, chapters] = [matching(all.shortAnswers, query), matching(all.chapters, query)];
+  const [count, isFiltered] = [countOf([...short, ...chapters]), query.trim() !== ""];
+  return (
+    <>
+      <input
+        type="search"
+        aria-label="Filter the questions"
+        placeholder="Filter: retry, lock, Kafka …"
+        value={query}
+        onBlur={remember}
+        onInput={({ currentTarget }) => setQuery(currentTarget.value)}
+      />
+      <p class="soft" role="status">
+        {count === 0 ? "No question has all of these words." : `${count} ${count === 1 ? "question" : "questions"}`}
+      </p>
+      <Subjects heading="Short answers" subjects={short} isOpen={isFiltered} />
+      <Subjects heading="Answered in the chapters" subjects={chapters} isOpen={isFiltered} />
+    </>
   );
 }
 
@@ -47,27 +83,15 @@ export function Questions({ onMenu }: { onMenu: () => void }): JSX.Element {
       (entries) => setLoaded(questionsBySubject(entries)),
       (error: unknown) => setLoaded({ failed: reasonOf(error) }),
     );
-  useEffect(() => {
-    document.title = "Questions and answers · distlab";
-    scrollTo(0, 0);
-    document.querySelector<HTMLElement>("#main")?.focus({ preventScroll: true });
-    load();
-  }, []);
+  useEffect(load, []);
   return (
-    <main class="home questions" id="main" tabIndex={-1} aria-busy={loaded === null}>
-      <button type="button" class="icon-button menu-button home-menu" aria-label="Chapters" onClick={onMenu}>
-        <Icon name="menu" />
-      </button>
-      <h1>Questions and answers</h1>
+    <PlainPage name="questions" title="Questions and answers" isBusy={loaded === null} onMenu={onMenu}>
       <p class="soft">A short answer takes five minutes, and shows its reason in a run that you can change.</p>
       {loaded === null ? null : "failed" in loaded ? (
         <NotLoaded what="The questions" reason={loaded.failed} load={load} />
       ) : (
-        <>
-          <Subjects heading="Short answers" subjects={loaded.shortAnswers} />
-          <Subjects heading="Answered in the chapters" subjects={loaded.chapters} />
-        </>
+        <Filtered all={loaded} />
       )}
-    </main>
+    </PlainPage>
   );
 }

@@ -2,7 +2,7 @@
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { numberOf, type Chapter } from "../client/course";
-import { aloneWith } from "../state/address";
+import { aloneWith, summariesAddress } from "../state/address";
 import {
   chaptersOf,
   galleryOf,
@@ -58,14 +58,14 @@ function GalleryEntry(): JSX.Element | null {
   );
 }
 
-/** The short answers are not listed here: one entry leads to all. */
-function QuestionsEntry(): JSX.Element | null {
-  if (shortAnswersOf(theCourse.value).length === 0 || aloneWith !== null) return null;
+/** A page of the whole course, which a chapter that was saved as one file does not have. */
+function PageEntry({ view, href, name }: { view: string; href: string; name: string }): JSX.Element | null {
+  if (theCourse.value?.isCourse !== true || aloneWith !== null) return null;
   return (
     <li>
-      <a href={questionsAddress} aria-current={route.value.view === "questions" ? "page" : undefined}>
+      <a href={href} aria-current={route.value.view === view ? "page" : undefined}>
         <span class="chapter-number" />
-        <span class="chapter-name">Questions and answers</span>
+        <span class="chapter-name">{name}</span>
       </a>
     </li>
   );
@@ -136,7 +136,10 @@ export function Sidebar({ open, onClose }: { open: boolean; onClose: () => void 
               </li>
             ))}
             <GalleryEntry />
-            <QuestionsEntry />
+            {shortAnswersOf(theCourse.value).length === 0 ? null : (
+              <PageEntry view="questions" href={questionsAddress} name="Questions and answers" />
+            )}
+            <PageEntry view="summaries" href={summariesAddress} name="Summaries" />
           </ol>
           <OwnList />
         </div>

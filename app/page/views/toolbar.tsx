@@ -17,6 +17,8 @@ import { restore } from "../state/restore";
 import type { SaveState } from "../state/synced-file";
 import { roughly } from "../state/times";
 import { Icon } from "./icons";
+import { isOnEveningRoute } from "../state/evening";
+import { later } from "./later";
 import { Menu } from "./menu";
 import { RunOutdated } from "./outdated";
 import { click } from "./second-click";
@@ -140,6 +142,8 @@ function ChapterMenu({ chapter }: { chapter: OpenChapter }): JSX.Element {
   );
 }
 
+const EveningBadge = later(async () => (await import("./evening")).EveningBadge);
+
 export function Toolbar({
   chapter,
   title,
@@ -159,6 +163,7 @@ export function Toolbar({
       <span class="toolbar-title">
         <span class="chapter-number">{numberOf(chapter.id)}</span> {title}
       </span>
+      {isOnEveningRoute(chapter.id) ? <EveningBadge /> : null}
       <span class="grow" />
       <RunCount chapter={chapter} />
       <SaveWord state={chapter.saver.state.value} onSave={() => void chapter.saver.saveNow()} />

@@ -23,7 +23,7 @@ test.each(chapters)("a link of format 3 to any cell of %s brings the code of its
   for (const { id, source } of kept.notebooks[`${chapter}.ipynb`]) {
     const { linked, course } = await readLinkTo(chapter, now, linkOf(2, id));
     expect(linked).toMatchObject({ isWhole: true, cells: [{ source, original: source }] });
-    expect(course).toEqual(earlierCode(chapter));
+    expect(course).toEqual(earlierCode(chapter, "2"));
     expect(now.cells.map((cell) => cell.id)).toContain(cellInPlaceOf(chapter, `cell-${id}`, now));
   }
 });
@@ -32,16 +32,38 @@ test("a link of today brings today's code, and an earlier one stays an earlier o
   const changed = readNotebook({ nbformat: 4, cells: [{ cell_type: "code", id: "two-bobs", source: "// new" }] });
   const read = async (address: ReturnType<typeof linkIn>) =>
     (await readLinkTo("05-two-generals", changed, address!)).linked;
-  expect((await read(linkOf(3, "two-bobs"))).cells[0]!.source).toBe("// new");
+  expect((await read(linkOf(4, "two-bobs"))).cells[0]!.source).toBe("// new");
   const { isWhole: _, ...earlier } = await read(linkOf(2, "two-bobs"));
   expect(earlier.cells[0]!.source).toContain("storedIn");
   expect((await read(linkIn(await linkTo(earlier)))).cells).toEqual(earlier.cells);
 });
 
 test("a place that is gone leads to the nearest one above it, and one that never was leads nowhere", () => {
-  const [first, second, third] = earlierCode("05-two-generals")!.cells;
+  const [first, second, third] = earlierCode("05-two-generals", "3")!.cells;
   const left = { ...today("05-two-generals"), cells: [first!, second!] };
   expect(cellInPlaceOf("05-two-generals", `cell-${third!.id}`, left)).toBe(second!.id);
   expect(cellInPlaceOf("05-two-generals", "section-questions-to-test-yourself", left)).toBe(second!.id);
   expect(cellInPlaceOf("05-two-generals", "cell-never-was", left)).toBeNull();
+});
+
+test("a link of form 3 brings the code of its time, and opens in today's chapter if that code is the same", async () => {
+  const then = earlierCode("05-two-generals", "3")!;
+  const read = (now: typeof then) => readLinkTo("05-two-generals", now, linkOf(3, "two-bobs"));
+  expect((await read(then)).course).toBe(then);
+  const edited = (isEdited: (id: string) => boolean) => ({
+    ...then,
+    cells: then.cells.map((cell) => (isEdited(cell.id) ? { ...cell, source: "1;" } : cell)),
+  });
+  for (const now of [edited((id) => id === "two-bobs"), edited((id) => id !== "two-bobs"), { ...then, cells: [] }]) {
+    const { linked, course } = await read(now);
+    expect(course).toEqual(then);
+    expect(await linkTo(linked)).toMatch(/^code-3-/);
+  }
+});
+
+test("the address of a replaced cell or section leads to its successor", () => {
+  const replaces = ["cell-two-bobs", "section-one-row"];
+  const cells = [{ id: "title" }, { id: "successor", metadata: { distlab: { replaces } } }];
+  const now = readNotebook({ nbformat: 4, cells: cells.map((cell) => ({ cell_type: "markdown", ...cell })) });
+  for (const place of replaces) expect(cellInPlaceOf("05-two-generals", place, now)).toBe("successor");
 });

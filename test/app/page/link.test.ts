@@ -13,7 +13,7 @@ const seed = { control: "slider", label: "seed", initial: 1, value: 417 };
 const read = (hash: string, text: string | undefined) =>
   readLink(linkIn(hash)!, () => (text === undefined ? [] : [text]));
 
-const byHand = (content: unknown): string => `run-3-a_${deflateRawSync(JSON.stringify(content)).toString("base64url")}`;
+const byHand = (content: unknown): string => `run-4-a_${deflateRawSync(JSON.stringify(content)).toString("base64url")}`;
 
 test.each([
   ["an edited cell", original, edited],
@@ -83,7 +83,7 @@ test.each([
 test("a run of the course's own cell is plain data, and opens whatever the cell's text is by now", async () => {
   const run = { output: 0, changes: [{ at: 301, kind: "crash", node: "C" }], checksum: "abcde" } as const;
   const hash = await linkTo({ cells: [{ cell: "cut", original, source: original, controls: [] }], run });
-  expect(hash).toMatch(/^run-3-cut_[\w-]{100,160}$/);
+  expect(hash).toMatch(/^run-4-cut_[\w-]{100,160}$/);
   expect(await read(hash, edited)).toEqual({
     cells: [{ cell: "cut", original: edited, source: edited, controls: [] }],
     run,

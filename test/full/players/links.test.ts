@@ -147,7 +147,7 @@ test("a published course gives a link, which opens the code as it was", async ()
     .first()
     .waitFor();
   const link = (await page.evaluate("navigator.clipboard.readText()")) as string;
-  expect(link).toMatch(/^https:\/\/course\.example\/distlab\/05-two-generals\.html#code-3-two-bobs_[\w-]{20,100}$/);
+  expect(link).toMatch(/^https:\/\/course\.example\/distlab\/05-two-generals\.html#code-4-two-bobs_[\w-]{20,100}$/);
   const other = await openAt(`${files.address}${chapter}.html${new URL(link).hash}`);
   await press(other, "Run");
   await linked(other).locator(".outputs").getByText("and more").waitFor();

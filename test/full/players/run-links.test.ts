@@ -26,7 +26,7 @@ test("a changed run opens at once, and can be changed and sent back", { timeout:
   await change(cell, /enactor1 → dns is lost$/);
   for (const _ of [1, 2]) await cell.getByRole("slider", { name: "Moment" }).press("ArrowRight");
   const link = await copied(page, button(cell, "Copy link"));
-  expect(link).toMatch(/\/failure-dynamodb\.html#run-3-dynamodb-run_[\w-]{100,200}$/);
+  expect(link).toMatch(/\/failure-dynamodb\.html#run-4-dynamodb-run_[\w-]{100,200}$/);
 
   const other = await opened(link);
   await other.getByRole("heading", { name: /^What if “Apply 2” from enactor1 to dns is lost/ }).waitFor(slowly);
@@ -36,7 +36,7 @@ test("a changed run opens at once, and can be changed and sent back", { timeout:
   await button(other, "Your turn").click();
   await button(other, "enactor2 crashes").click();
   await other.getByRole("heading", { name: /^What if enactor2 crashes/ }).waitFor();
-  expect(await copied(other, button(other, "Copy link"))).toMatch(/failure-dynamodb\.html#run-3-/);
+  expect(await copied(other, button(other, "Copy link"))).toMatch(/failure-dynamodb\.html#run-4-/);
 
   // Made by the first release that had links, from the cell as it was then.
   const earlier = await opened(

@@ -50,7 +50,7 @@ test("a site that names no address gives links to its own", { timeout: 180_000 }
   await page.getByRole("button", { name: "Copy link" }).click();
   await page.locator(".banner", { hasText: "The link was copied" }).waitFor();
   const link = (await page.evaluate("navigator.clipboard.readText()")) as string;
-  expect(link).toContain(`${address}failure-redis.html#run-3-redis-run_`);
+  expect(link).toContain(`${address}failure-redis.html#run-4-redis-run_`);
   const other = await reader(link);
   expect(await other.locator(".future-head").innerText()).toBe(await page.locator(".future-head").innerText());
 });

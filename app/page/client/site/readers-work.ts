@@ -149,6 +149,7 @@ export const siteWork = once(async (): Promise<ReadersWork> => {
   const { store, answers, attempts, records } = await theWork();
   return {
     loadMap: async () => ({ map: await courseMap(), isCourse: true }),
+    summaries: async () => JSON.parse(await siteFiles.text("summaries.json")),
     findables: siteFindables,
     changeProgress: (chapter, change) => records.changeProgress(chapter, change),
 

@@ -1,0 +1,39 @@
+/** Reads the chapters' summaries for the page that shows them all, and leaves out their answers where solutions are withheld. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { formatNotebook, parseNotebook } from "../notebook/nbformat";
+import { answeredBy, summaryIn } from "../notebook/summary";
+import type { ChapterSummary } from "./contract";
+import { isNumbered } from "./numbered";
+
+/** A notebook's text without the cells that answer exercises. If it has none, it stays the same to the byte. */
+export function withoutAnswers(text: string): string {
+  if (!text.includes('"answers"')) return text;
+  const notebook = parseNotebook(text);
+  const cells = notebook.cells.filter((cell) => answeredBy(cell).length === 0);
+  return cells.length === notebook.cells.length ? text : formatNotebook({ ...notebook, cells });
+}
+
+/** A notebook's text as a site or a handout has it. */
+export async function readPublished(path: string, withSolutions: boolean): Promise<string> {
+  const text = await readFile(path, "utf8");
+  return withSolutions ? text : withoutAnswers(text);
+}
+
+/** @param root the course's folder */
+export async function readSummaries(
+  root: string,
+  chapters: readonly { readonly id: string; readonly path: string; readonly title: string }[],
+  withSolutions: boolean,
+): Promise<readonly ChapterSummary[]> {
+  const summaries: ChapterSummary[] = [];
+  for (const { id, path, title } of chapters.filter((chapter) => isNumbered(chapter.id))) {
+    // A chapter that cannot be read says so on its own page.
+    const notebook = await readPublished(join(root, path), withSolutions)
+      .then(parseNotebook)
+      .catch(() => null);
+    const cells = summaryIn(notebook?.cells ?? []);
+    if (cells.length > 0) summaries.push({ id, title, cells });
+  }
+  return summaries;
+}

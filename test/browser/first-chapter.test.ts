@@ -60,6 +60,10 @@ test("the first player has at most five controls, Tab reaches the others, and it
 
   await cell.focus();
   await page.keyboard.press("ArrowDown");
+  // Two steps, the code, the menu, and the sliders for load and latency.
+  await poll(shown).toBeGreaterThan(5);
+  expect(await shown()).toBeLessThanOrEqual(9);
+  await button(cell, "More").click();
   await poll(shown).toBeGreaterThan(10);
   await cell.getByRole("slider", { name: "Moment" }).fill("12");
   await cell.getByRole("group", { name: /^Player/ }).focus();

@@ -6,7 +6,7 @@ import { launch, newContext, open, poll, scrollTo, serve } from "./harness";
 import { panelOf } from "./lines-parts";
 import { countedFromTrace, drawnIn, queueIn, stepsThroughQueue } from "./machines-parts";
 import type { CourseServer } from "./place";
-import { buttonOf, chooseFromMenu, isInWindow, momentOf, standingStill } from "./player-parts";
+import { buttonOf, chooseFromMenu, isInWindow, momentOf, standingStill, openMore } from "./player-parts";
 
 let course: CourseFolder;
 let server: CourseServer;
@@ -64,6 +64,7 @@ test("a message glides; with reduced motion, the run goes from step to step", as
 
 test("by key, the load is lowered while it plays: it plays on, the past stays, and Undo takes it back", async () => {
   await slider("Moment").fill("4");
+  await openMore(cell);
   await cell.getByRole("combobox", { name: "Speed" }).selectOption("0.25");
   await buttonOf(cell, "Play").press("Space");
   await slider("Load").press("Home");
@@ -93,7 +94,7 @@ test("by key a machine crashes, and the diagram shows the same moment", async ()
   expect(await chooseFromMenu(cell, "crashes")).toMatch(/^What if worker crashes at/);
   await buttonOf(cell, "worker: down").waitFor();
   const moment = await momentOf(cell);
-  await buttonOf(cell, "Diagram").press("Enter");
+  await buttonOf(await openMore(cell), "Diagram").press("Enter");
   await cell.locator(".dlp-pane.is-chosen").waitFor();
   expect(await momentOf(cell)).toBe(moment);
   await buttonOf(cell, "Machines").press("Enter");

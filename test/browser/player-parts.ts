@@ -11,6 +11,14 @@ export async function touchPlayer(place: Locator): Promise<void> {
   await place.locator(".dlp").first().press("Shift", { timeout: 90_000 });
 }
 
+/** Opens the player's menu, unless it is open. @returns the same place */
+export async function openMore(place: Locator): Promise<Locator> {
+  await touchPlayer(place);
+  const more = buttonOf(place.locator(".dlp"), "More");
+  if ((await more.getAttribute("aria-expanded")) !== "true") await more.click();
+  return place;
+}
+
 /** For a browser whose tests read the moment of a change: there a run does not play on by itself. */
 export const standingStill = { reducedMotion: "reduce" } as const;
 

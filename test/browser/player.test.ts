@@ -16,6 +16,7 @@ import {
   standingStill,
   timesWhilePressing,
   touchPlayer,
+  openMore,
 } from "./player-parts";
 
 const cells = {
@@ -111,8 +112,8 @@ test("the wall that is clicked is repaired, and a node that was cut off is repai
   await buttonOf(own, "What if …").click();
   await buttonOf(own, "client ‖ main spare is repaired").click();
   await own.getByText(/then the cut that isolates client is repaired/).waitFor();
-  await buttonOf(own, "Code").click();
-  expect((await own.locator(".future-head pre").innerText()).match(/healAtMs/g)).toHaveLength(2);
+  await buttonOf(await openMore(own), "Code").click();
+  expect((await own.locator(".future-menu pre").innerText()).match(/healAtMs/g)).toHaveLength(2);
   await buttonOf(own, "Reset").click();
 });
 
@@ -146,8 +147,8 @@ test("one link is cut, one way, for as long as the reader says", async () => {
   expect(await isInWindow(offer)).toBe(true);
   await buttonOf(offer, "The link is cut").click();
   await cell.getByText("What if the link from main to spare is cut for 20 ms at 1 ms?").waitFor();
-  await buttonOf(cell, "Code").click();
-  expect(await cell.locator(".future-head pre").innerText()).toContain(
+  await buttonOf(await openMore(cell), "Code").click();
+  expect(await cell.locator(".future-menu pre").innerText()).toContain(
     'cutLinks(["main"], ["spare"], { atMs: 1, healAtMs: 21 })',
   );
   await buttonOf(cell, "Undo").click();
@@ -218,7 +219,7 @@ test("a long run has landmarks, a search and filters, also beyond the part that 
   const cell = await runOf("long");
   await cell.locator(".dlp-mark").getByText("A crashes").waitFor();
   await touchPlayer(cell);
-  await buttonOf(cell, "Find").click();
+  await buttonOf(await openMore(cell), "Find").click();
   await cell.getByLabel("Kind of landmark").selectOption("crash");
   await buttonOf(cell, "Next crash").click();
   await poll(() => momentOf(cell)).toBe("1000 ms, A crashes");
@@ -242,7 +243,7 @@ test("what is to be guessed does not shine through, and one button leads back to
   const cell = await runOf("riddle");
   const veil = cell.locator("rect.dlp-line");
   expect([await veil.getAttribute("opacity"), Number(await veil.getAttribute("height")) > 50]).toEqual(["1", true]);
-  await touchPlayer(cell);
+  await openMore(cell);
   await buttonOf(cell, "To the end").click();
   await buttonOf(cell, "Back to 10 ms").click();
   expect(await momentOf(cell)).toMatch(/^10 ms/);

@@ -4,6 +4,7 @@ import { cellOf, open, poll, run, type } from "./harness";
 import { button, change, copied, opened, playerIn, seen, sender, server, stageOf } from "./two-readers";
 
 const code = `import { crashEverywhere, rowStore, sequential, show } from "distlab";
+import { openMore } from "./player-parts";
 const db = rowStore({ count: 0 }).at("db");
 function* addOne() { const { count } = yield* db.load(); yield* db.save({ count: count + 1 }); }
 show(crashEverywhere({ ann: sequential(addOne), db: rowStore({ count: 0 }) }, "ann", ({ db }) => db.count));`;
@@ -27,7 +28,7 @@ test("each verdict has its colour and its own run, also for the receiver of a li
   await poll(() => playerIn(cell).textContent()).toContain("save count 2");
   await change(cell, "db crashes");
 
-  const other = await opened(await copied(page, button(cell, "Copy link")));
+  const other = await opened(await copied(page, button(await openMore(cell), "Copy link")));
   await button(other, "Run").click();
   expect(await seen(stageOf(other))).toEqual(await seen(cell));
   expect(await button(stageOf(other), /^db.save/).getAttribute("aria-pressed")).toBe("true");

@@ -13,13 +13,19 @@ function taintedUses(cells: readonly Cell[]): ReadonlyMap<string, readonly strin
   const tainted = new Set<string>();
   const found = new Map<string, readonly string[]>();
   for (const [index, { id, kind, source }] of cells.entries()) {
-    for (const { now, later, declares } of kind === "code" ? statementsOf(source) : []) {
+    for (const { now, later, declares, from, to } of kind === "code" ? statementsOf(source) : []) {
       const isTainted = (name: string): boolean =>
         tainted.has(name) || (index === 0 && /^(?:slider|choice)$/.test(name));
       const used = [...now.keys(), ...later.keys()].filter(isTainted);
       for (const name of declares.keys()) tainted.delete(name);
       if (used.length === 0) continue;
-      const written = [...now].filter(([, use]) => use.assigned || use.changed === 1).map(([name]) => name);
+      const isChanged = (name: string): boolean =>
+        new RegExp(String.raw`\b${name}(?:\.\w+|\[.*?\])*(?:\.(?:push|set|add|delete|splice)\(| [-+*]?= )`).test(
+          source.slice(from, to),
+        );
+      const written = [...now]
+        .filter(([name, use]) => use.assigned || (use.changed > 0 && isChanged(name)))
+        .map(([name]) => name);
       for (const name of [...declares.keys(), ...written]) tainted.add(name);
       if (!found.has(id)) found.set(id, used);
     }

@@ -51,7 +51,7 @@ test("a run in the player", async () => {
   const player = page.locator(".cells .player-output").first();
   await scrollTo(player);
   await touchPlayer(player);
-  await player.getByRole("button", { name: "To the end" }).click();
+  await player.locator(".dlp").press("End");
   await player.getByRole("button", { name: /^What if/ }).waitFor();
   await page.locator('[data-kernel="idle"]').waitFor();
   await take(page, "player.png", player);

@@ -1,5 +1,5 @@
 /** What the page says of another future: the reader's question, and the first sentence of the answer. */
-import type { ChangedRun } from "../../../lib/what-if/messages";
+import type { ChangedRun, Difference } from "../../../lib/what-if/messages";
 
 /** A run that is played by hand has a step for each choice: only a few are worth a question. */
 export function titleOf({ story, next, before }: ChangedRun): string {
@@ -18,14 +18,35 @@ export function firstOf({ differences: [first], changes, next, before }: Changed
     : same;
 }
 
+/** The result in the words of the player's `outcome`, if it has one. */
+export function outcomeWords({
+  outcome,
+  next,
+}: ChangedRun): { readonly now: string; readonly before: string } | undefined {
+  if (outcome === undefined) return undefined;
+  const { before, after } = outcome;
+  // A run that is played by hand has not ended, so it cannot be compared with the end of the original.
+  if (next) return { now: `So far: ${after}.`, before: "" };
+  return before === after
+    ? { now: `As before: ${after}.`, before: "" }
+    : { now: `Now: ${after}.`, before: `Before: ${before}.` };
+}
+
+/** The difference that is shown at once. An outcome takes its place, but never hides a failure. */
+export function leadingDifference({ outcome, differences: [first] }: ChangedRun): Difference | undefined {
+  return outcome === undefined || first?.isFailure ? first : undefined;
+}
+
 /** What a screen reader says of a future. */
 export function spokenOf(future: ChangedRun): string {
   const { verdict, next, story } = future;
   const broken = next?.standings
     .filter(({ state }) => state === "broken")
     .map(({ property }) => `${property}: broken.`);
-  const sentences = next
-    ? [story.at(-1), verdict?.text, ...broken!]
-    : [titleOf(future), verdict?.text, firstOf(future)];
+  const outcome = outcomeWords(future);
+  const result = outcome
+    ? [`${outcome.now} ${outcome.before}`.trim(), leadingDifference(future)?.text]
+    : [firstOf(future)];
+  const sentences = next ? [story.at(-1), verdict?.text, ...broken!] : [titleOf(future), verdict?.text, ...result];
   return sentences.flatMap((sentence) => sentence?.replace(/(?<![.?])$/, ".") ?? []).join(" ");
 }

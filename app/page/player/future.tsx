@@ -1,10 +1,10 @@
-/** Above a player that shows another future: what was done to get there, and what became of it. */
+/** A run that the reader has changed: the result above the player, and the details in the player's menu. */
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Difference } from "../../../lib/what-if/messages";
 import type { Future, WhatIf } from "../state/what-if";
 import { cellWith } from "./as-cell";
-import { firstOf, titleOf } from "./future-words";
+import { firstOf, leadingDifference, outcomeWords, titleOf } from "./future-words";
 import type { PagePlayer } from "./page-player";
 
 function partingOf({ partsAt, model }: Future): string {
@@ -73,23 +73,6 @@ function Sides({ whatIf, player }: { whatIf: WhatIf; player: PagePlayer }): JSX.
   );
 }
 
-function WaysBack({ whatIf }: { whatIf: WhatIf }): JSX.Element {
-  return (
-    <>
-      {whatIf.undoable > 0 ? (
-        <button type="button" class="small" onClick={() => whatIf.undo()}>
-          Undo
-        </button>
-      ) : null}
-      {whatIf.undoable === 1 ? null : (
-        <button type="button" class="small" onClick={() => whatIf.reset()}>
-          Reset
-        </button>
-      )}
-    </>
-  );
-}
-
 interface Properties {
   readonly future: Future;
   readonly whatIf: WhatIf;
@@ -98,21 +81,26 @@ interface Properties {
   readonly children?: ComponentChildren;
 }
 
-export function FutureHead({ future, whatIf, player, children }: Properties): JSX.Element {
-  const { differences, verdict, code, next, before } = future;
-  const [first, ...others] = differences;
-  const [open, setOpen] = useState<"differences" | "code" | null>(null);
-  const opener = (what: NonNullable<typeof open>, label: string): JSX.Element => (
-    <button
-      type="button"
-      class="link"
-      aria-expanded={open === what}
-      onClick={() => setOpen(open === what ? null : what)}
-    >
-      {label}
-    </button>
+const isCompared = ({ before, next }: Future): boolean => before !== undefined || !next;
+
+/** The result in the author's words, or else the most important difference. */
+function Result({ future, player }: Omit<Properties, "whatIf">): JSX.Element {
+  const [outcome, first] = [outcomeWords(future), leadingDifference(future)];
+  return (
+    <p class="future-first">
+      {outcome ? (
+        <>
+          <b class="future-outcome">{outcome.now}</b> <span class="soft">{outcome.before}</span>{" "}
+        </>
+      ) : null}
+      {first ? <DifferenceLink difference={first} player={player} /> : outcome ? null : <b>{firstOf(future)}</b>}
+    </p>
   );
-  const isCompared = before !== undefined || !next;
+}
+
+export function FutureHead({ future, whatIf, player, children }: Properties): JSX.Element {
+  const { verdict } = future;
+  const canUndo = whatIf.undoable > 0;
   return (
     <section
       class="future-head"
@@ -121,15 +109,42 @@ export function FutureHead({ future, whatIf, player, children }: Properties): JS
     >
       <h3 tabIndex={-1}>{titleOf(future)}</h3>
       {verdict ? <p class={verdict.good ? "future-verdict is-good" : "future-verdict"}>{verdict.text}</p> : null}
-      {isCompared || future.changes.length > 0 ? (
-        <p class="future-first">
-          {first ? <DifferenceLink difference={first} player={player} /> : <b>{firstOf(future)}</b>}{" "}
-          {isCompared ? <span class="soft">{partingOf(future)} </span> : null}
-          {others.length > 0 &&
-            opener("differences", `${others.length} more ${others.length === 1 ? "difference" : "differences"}`)}
-        </p>
-      ) : null}
-      {open === "differences" && others.length > 0 ? (
+      {isCompared(future) || future.changes.length > 0 ? <Result future={future} player={player} /> : null}
+      <div class="future-actions">
+        {isCompared(future) ? <Sides whatIf={whatIf} player={player} /> : null}
+        <button type="button" class="small" onClick={() => (canUndo ? whatIf.undo() : whatIf.reset())}>
+          {canUndo ? "Undo" : "Reset"}
+        </button>
+        {children}
+      </div>
+    </section>
+  );
+}
+
+/** The part of the player's menu that is about the change. */
+export function FutureMenu({ future, whatIf, player }: Properties): JSX.Element {
+  const [showsCode, setShowsCode] = useState(false);
+  const others = future.differences.filter((one) => one !== leadingDifference(future));
+  return (
+    <div
+      slot="menu"
+      class="future-menu"
+      onKeyDown={(event) => (event.key === "Enter" || event.key === " ") && event.stopPropagation()}
+    >
+      <div class="take-along">
+        <TakeAlong future={future} whatIf={whatIf} />
+        <button type="button" class="small" aria-expanded={showsCode} onClick={() => setShowsCode(!showsCode)}>
+          Code
+        </button>
+        {whatIf.undoable > 1 ? (
+          <button type="button" class="small" onClick={() => whatIf.reset()}>
+            Reset
+          </button>
+        ) : null}
+        {isCompared(future) ? <span class="soft">{partingOf(future)}</span> : null}
+      </div>
+      {showsCode ? <pre tabIndex={0}>{future.code}</pre> : null}
+      {others.length > 0 ? (
         <ul aria-label="More differences">
           {others.map((difference) => (
             <li key={difference.text}>
@@ -138,16 +153,6 @@ export function FutureHead({ future, whatIf, player, children }: Properties): JS
           ))}
         </ul>
       ) : null}
-      <div class="future-actions">
-        {isCompared ? <Sides whatIf={whatIf} player={player} /> : null}
-        <WaysBack whatIf={whatIf} />
-        {children}
-        <span class="take-along">
-          <TakeAlong future={future} whatIf={whatIf} />
-          {opener("code", "Code")}
-        </span>
-      </div>
-      {open === "code" ? <pre tabIndex={0}>{code}</pre> : null}
-    </section>
+    </div>
   );
 }

@@ -2,8 +2,8 @@
 export const machinesStyle = `
 .dlp.dlp[data-machines]:not([data-offer]) .dlp-panes{height:auto;max-height:none;min-height:0}
 [data-code] .dlm-key{display:none}
-.dlp[data-machines] .dlp-body.dlp-body{--side:0px}
-.dlp[data-machines] :is(.dlp-side.dlp-side,.dlp-legend,.dlp-notes:not(:has(.bad)),.dlp-notes p:not(.bad)),.dlp[data-machines] .dlp-foot:not(:has(>:not(.dlp-legend,[hidden]))){display:none}
+.dlp[data-machines]:not([data-figure]) .dlp-body.dlp-body{--side:0px}
+.dlp[data-machines] :is(.dlp-legend,.dlp-notes:not(:has(.bad)),.dlp-notes p:not(.bad)),.dlp[data-machines]:not([data-figure]) .dlp-side.dlp-side{display:none}
 .dlm{--tall:999em;flex:1;min-width:0;display:flex;flex-direction:column}
 .dlm[data-large],[data-offer] .dlm{--tall:calc(var(--player-height) - 6em)}
 .dlm-stage{position:relative;flex:none;width:min(100%,var(--tall) * var(--ratio));aspect-ratio:var(--ratio);margin:auto}

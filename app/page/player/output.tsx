@@ -14,9 +14,10 @@ import { isNotLoaded } from "../client/connected";
 import { isPrerendering } from "../state/address";
 import type { Errand, Future, Place, WhatIf } from "../state/what-if";
 import { later } from "../views/later";
-import { FutureHead } from "./future";
+import { FutureHead, FutureMenu } from "./future";
 import { spokenOf } from "./future-words";
-import type { LongRuns, PageAdditions, PagePlayer, Runs } from "./page-player";
+import type { PagePlayer } from "./page-player";
+import type { LongRuns, PageAdditions, Runs } from "./runs";
 import { ThingMenu, type Clicked } from "./thing-menu";
 import { WhatIfOffer } from "./what-if";
 import { isObject } from "../../notebook/json";
@@ -246,6 +247,19 @@ function useCode({ value, run, lines }: Properties, whole: RefObject<HTMLDivElem
   };
 }
 
+/** Takes about the room that the player will need. */
+function Placeholder({ value, children }: Properties): JSX.Element {
+  return (
+    <div
+      class="player-room"
+      data-machines={opensWithMachines(value) || undefined}
+      style={{ "--tall": `${heightOf(value)}px` }}
+    >
+      {children}
+    </div>
+  );
+}
+
 function WholeRun({ onClick }: { onClick: () => void }): JSX.Element {
   return (
     <div class="player-more">
@@ -290,17 +304,10 @@ export function PlayerOutput({ value, run, lines, actions, children }: Propertie
         {offer && whatIf && player ? (
           <WhatIfOffer offer={offer} whatIf={whatIf} onClose={() => player.focus()} />
         ) : null}
+        {future && whatIf && player ? <FutureMenu future={future} whatIf={whatIf} player={player} /> : null}
         {code.beside(player)}
       </div>
-      {shown === "waiting" ? (
-        <div
-          class="player-room"
-          data-machines={opensWithMachines(value) || undefined}
-          style={{ "--tall": `${heightOf(value)}px` }}
-        >
-          {children}
-        </div>
-      ) : null}
+      {shown === "waiting" ? <Placeholder value={value}>{children}</Placeholder> : null}
       {shown === "failed" ? children : null}
       {whatIf && clicked && player ? (
         <ThingMenu

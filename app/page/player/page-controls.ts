@@ -1,4 +1,4 @@
-/** The library's controls as the page has them: landmarks on the slider, ways to the next of them, a search, and filters. */
+/** The library's controls as the page has them: landmarks on the slider, and a menu with the speed, a search and filters. */
 import type { Finds } from "../../../lib/draw/player/find";
 import type { Landmark, PlayerModel } from "../../../lib/draw/player/model";
 import { Controls, type Actions } from "../../../lib/draw/player/view/controls";
@@ -35,6 +35,9 @@ function button(text: string, onPress: () => void, title?: string): HTMLButtonEl
 
 export class PageControls extends Controls {
   readonly hidden = { kinds: new Set<string>(), lanes: new Set<number>() };
+  /** Everything but playing and stepping. It stays open, because its buttons are pressed repeatedly. */
+  readonly menu = html("div", { class: "dlp-menu", role: "group", "aria-label": "More controls" });
+  readonly menuButton = button("More", () => this.openMenu(this.menu.hidden === true));
   private readonly marks = html("div", { class: "dlp-marks", "aria-hidden": "true" });
   private readonly moments = html("div", { class: "dlp-moments", "aria-hidden": "true" });
   private readonly opening = button("", () => this.actions.goToOpening());
@@ -63,8 +66,10 @@ export class PageControls extends Controls {
     const track = html("div", { class: "dlp-track" });
     this.scrub.replaceWith(track);
     track.append(this.marks, this.scrub, this.moments);
-    const ways = html("div", { class: "dlp-ways" }, this.status, this.opening, this.previous, this.next, this.opener);
-    this.element.append(html("div", { class: "dlp-row" }, this.now, ways), this.finder);
+    const ways = html("div", { class: "dlp-ways" }, this.status, this.opening, this.menuButton);
+    const rare = this.element.querySelectorAll('select, [aria-label^="To the "]');
+    this.menu.append(...rare, this.previous, this.next, this.opener);
+    this.element.append(html("div", { class: "dlp-row" }, this.now, ways), this.menu, this.finder);
     this.opener.setAttribute("aria-expanded", "false");
     this.query.addEventListener("input", () => void this.search());
     this.query.addEventListener("keydown", (event) => {
@@ -76,7 +81,17 @@ export class PageControls extends Controls {
     this.kind.addEventListener("change", () => this.nameWays());
   }
 
+  openMenu(isOpen: boolean): void {
+    if (!isOpen && !this.finder.hidden) {
+      this.openFinder(false);
+      this.menuButton.focus({ preventScroll: true });
+    }
+    this.menu.hidden = !isOpen;
+    this.menuButton.setAttribute("aria-expanded", String(isOpen));
+  }
+
   openFinder(isOpen: boolean): void {
+    if (isOpen) this.openMenu(true);
     this.finder.hidden = !isOpen;
     this.opener.setAttribute("aria-expanded", String(isOpen));
     (isOpen ? this.query : this.opener).focus({ preventScroll: true });

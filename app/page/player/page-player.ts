@@ -1,134 +1,48 @@
 /**
- * The library's player as the page has it. It shows a run, or a run before and after its reader's changes; it fits the
- * room that it has; of a long run it has only the part in view, and asks for the others. Notebooks elsewhere carry the
- * library's own player, so that what only the page can do is here.
+ * The library's player as the page has it. This class knows which run and which step are shown, and moves between them.
+ * The drawing is in panes.ts, what surrounds it in shell.ts, and the loading of long runs in part-loader.ts.
  */
-import type { MachinesModel } from "../../../lib/draw/machines/moment";
-import { find, searchedOf, type Finds } from "../../../lib/draw/player/find";
+import { find, searchedOf } from "../../../lib/draw/player/find";
 import type { PlayerModel, Step } from "../../../lib/draw/player/model";
 import { stepAtHeight, timeOf } from "../../../lib/draw/player/playback";
-import { html } from "../../../lib/draw/player/view/dom";
 import { notesOf, Player } from "../../../lib/draw/player/view/mount";
 import { Panel } from "../../../lib/draw/player/view/panel";
 import type { OtherPart } from "../../../lib/what-if/messages";
 import type { Destination, Place, Scaled, Side } from "../state/what-if";
-import { without, withWidth } from "./fit";
-import { folded, type Band, type Folded } from "./folding";
-import { Legend } from "./legend";
+import type { Band } from "./folding";
 import { PageControls } from "./page-controls";
-import { PageDiagram } from "./page-diagram";
-import { pageStyle } from "./page-style";
+import type { PageDiagram } from "./page-diagram";
+import { Panes } from "./panes";
+import { PartLoader, type Wanted } from "./part-loader";
 import { PictureSwitch } from "./picture-switch";
+import { otherThan, stepOf, type LongRuns, type PageAdditions, type Runs } from "./runs";
+import { Shell } from "./shell";
+import { placeMarks, shareOf, sliderValue, type Marked } from "./slider-places";
+import { StepFigure } from "./step-figure";
 import { thingAt, type ThingAt } from "./things";
 
 export { loadMachines } from "./picture-switch";
 
-/** What the player tells the page. */
-export interface PageAdditions {
-  /** A button of the page's own, which Enter presses. */
-  readonly control?: HTMLElement;
-  /** Another step is shown: the trace's event that it began with, and its time. */
-  readonly onEvent?: (event: number, at: number) => void;
-  /** The reader has clicked on something, and the player shows when it was there. */
-  readonly onThing?: (thing: ThingAt, model: PlayerModel, point: { clientX: number; clientY: number }) => void;
-  /** The reader has moved a slider of the machines. */
-  readonly onScale?: (scaled: Scaled) => Promise<void>;
-  /** The player has turned to the other run. */
-  readonly onSide?: (side: Side) => void;
-  /** The reader wants to see the code beside the run, or no longer. Missing where there is none. */
-  readonly onCode?: () => void;
-  /** The reader has pressed one of the player's keys. */
-  readonly onKeyed?: () => void;
-}
-
-/** An event at a node. */
-interface Marked {
-  readonly event: number;
-  readonly node: string;
-}
-
-type BySide<Value> = { readonly [side in Side]?: Value | undefined };
-
-/** What a player shows: one run, which is `before`, or two. */
-export interface Runs {
-  readonly models: BySide<PlayerModel>;
-  /** Until when two runs are the same, and when they differ. */
-  readonly compared?: { readonly partsAt: number; readonly differences: readonly number[] };
-  readonly long?: LongRuns;
-}
-
-/** Runs of which a kernel has more than is drawn. */
-export interface LongRuns {
-  readonly events: BySide<number>;
-  /** The part in which an event is; null where the kernel no longer has the run. */
-  readonly part: (side: Side, event: number) => Promise<OtherPart | null>;
-  readonly find: (side: Side, query: string) => Promise<Finds | null>;
-}
-
-/** Where the reader wants to be in a long run: at the step of an event, or the one before or after it. */
-interface Wanted {
-  readonly side: Side;
-  readonly event: number;
-  readonly by: -1 | 0 | 1;
-  readonly plays: boolean;
-}
-
-const otherThan = (side: Side): Side => (side === "before" ? "after" : "before");
-
-const focusable = "button, input, select, [tabindex]";
-
-/** Where the nodes that are shown do nothing for a whole part, the next one is this many events further. */
-const eventsOnward = 100;
-
-/** The last step that had begun when an event took place. */
-function stepOf({ steps }: PlayerModel, event: number): number {
-  return Math.max(
-    0,
-    steps.findLastIndex((step) => step.event <= event),
-  );
-}
-
-/** The height of a time in diagrams of one scale; undefined where they do not show it. */
-function heightOf(models: readonly PlayerModel[], at: number): number | undefined {
-  const steps = models.flatMap((model) => model.steps).toSorted((one, other) => one.at - other.at);
-  const [before, after] = [steps.findLast((step) => step.at <= at), steps.find((step) => step.at >= at)];
-  if (!before || !after) return undefined;
-  return before.at === after.at
-    ? after.y
-    : before.y + ((after.y - before.y) * (at - before.at)) / (after.at - before.at);
-}
-
 export class PagePlayer extends Player {
   declare protected diagram: PageDiagram;
   declare protected controls: PageControls;
-  /** The other run's diagram, where there is room for both. */
-  private twin: PageDiagram | undefined;
   private runs: Runs;
   private side: Side = "before";
-  private bands: readonly Band[] = [];
-  /** Times within the bands that the reader has opened, and one that no band may hide. */
-  private readonly opened: Set<number>;
-  private kept: number | undefined;
-  private wanted: Wanted | undefined;
-  private isTurning = false;
   /** Where its reader was, if that is in a later part than the first. */
   private away: number | undefined;
   /** The last event that the reader has seen of a run whose future is to be guessed. */
   private seen = 0;
-  /** What the diagrams were drawn for. */
-  private room = "";
-  private readonly panes = html("div", { class: "dlp-panes" });
-  private readonly offer = html("div", { class: "dlp-offer" }, html("slot"));
-  private readonly code = html("div", { class: "dlp-code" }, html("slot", { name: "code" }));
-  private readonly coder = html("button", {
-    type: "button",
-    class: "dlp-coder",
-    title: "The lines that ran in this step (C)",
-  });
   /** The steps in which the line ran that the reader has chosen. */
   private marked: readonly Marked[] = [];
-  private readonly taller = html("button", { type: "button" });
-  private readonly legend: Legend;
+  private readonly panes: Panes;
+  private readonly shell: Shell;
+  private readonly figure = new StepFigure();
+  private readonly parts = new PartLoader({
+    long: () => this.runs.long,
+    showPart: (part, wanted) => this.showPart(part, wanted),
+    showPlaying: (isPlaying) => this.controls.showPlaying(isPlaying),
+    play: () => this.play(),
+  });
   private readonly pictures: PictureSwitch;
   private readonly sizes = new ResizeObserver(() => requestAnimationFrame(() => this.refit()));
 
@@ -141,7 +55,10 @@ export class PagePlayer extends Player {
   ) {
     super(place, original);
     this.runs = { models: { before: original } };
-    this.opened = new Set(before?.opened);
+    this.panes = new Panes(new Set(before?.opened), (side, ...click) => {
+      this.turnTo(side);
+      this.touch(...click);
+    });
     this.controls = new PageControls(
       {
         ...this.actions(),
@@ -162,26 +79,15 @@ export class PagePlayer extends Player {
       onThing: page.onThing && ((found, point) => this.touchMachines(found, point)),
       onScale: page.onScale && ((change, top) => this.scale(change, top)),
     });
-    this.controls.element.querySelector(".dlp-ways")!.append(this.pictures.element);
-    const save = async (type: "svg" | "png"): Promise<void> =>
-      (await import("./picture")).savePicture(this.unfolded.layout, type);
-    this.legend = new Legend(
-      () => this.model.layout,
-      (type) => void save(type),
-    );
-    this.taller.addEventListener("click", () => {
-      this.root.toggleAttribute("data-tall");
-      this.showTaller();
+    this.controls.menu.append(this.pictures.element);
+    this.controls.openMenu(before?.isMenuOpen === true);
+    this.shell = new Shell(this.root, this.body, this.panes.element, this.controls, {
+      drawn: () => this.model,
+      unfolded: () => this.unfolded,
+      onSliderResize: () => this.showLandmarks(),
+      onCode: page.onCode,
     });
-    this.coder.addEventListener("click", () => page.onCode?.());
-    if (page.onCode) this.controls.element.querySelector(".dlp-ways")!.append(this.coder);
-    this.showCode(false, false);
-    this.root.prepend(this.controls.element);
-    this.root.append(
-      html("div", { class: "dlp-foot" }, this.legend.element, this.taller),
-      html("style", {}, pageStyle),
-    );
-    if (before?.isQuiet !== false) this.quieten();
+    if (before?.isQuiet !== false) this.shell.quieten();
     page.control?.addEventListener("click", () => this.pause());
     this.untouched = before?.untouched ?? this.untouched;
     this.draw();
@@ -190,26 +96,9 @@ export class PagePlayer extends Player {
     this.sizes.observe(this.root);
   }
 
-  /** Shows only the picture, Play, the slider and the page's button, until its reader uses one or comes by key. */
-  private quieten(): void {
-    this.root.toggleAttribute("data-quiet", true);
-    // Not when the pointer goes down: what it points at must not move before it comes up.
-    for (const type of ["click", "change", "keydown"]) this.root.addEventListener(type, () => this.showAllControls());
-    this.root.addEventListener("focusin", ({ target }) => {
-      if ((target as Element).matches(":focus-visible")) this.showAllControls();
-    });
-  }
-
-  private showAllControls(): void {
-    if (!this.root.hasAttribute("data-quiet")) return;
-    this.root.removeAttribute("data-quiet");
-    // The slider has become shorter.
-    this.showLandmarks();
-  }
-
   override destroy(): void {
     this.sizes.disconnect();
-    this.wanted = undefined;
+    this.parts.cancel();
     super.destroy();
   }
 
@@ -230,7 +119,7 @@ export class PagePlayer extends Player {
 
   /** The events of the step that is shown. */
   here(): { readonly first: number; readonly last: number } {
-    const isBand = this.bands.some(({ step }) => step === this.index);
+    const isBand = this.panes.bandAt(this.index) !== undefined;
     const next = this.model.steps[this.index + 1]?.event;
     const { beyond } = this.model;
     // The events of a step are at one time, and few.
@@ -245,12 +134,13 @@ export class PagePlayer extends Player {
     const isCommon = ({ at }: Step): boolean => at < partsAt || (at === partsAt && this.model.time === "steps");
     const common = this.unfolded.steps.findLast(isCommon)?.event ?? 0;
     this.pause();
-    this.root.removeAttribute("data-quiet");
-    [this.runs, this.side, this.wanted] = [runs, side, undefined];
+    this.shell.wake();
+    this.parts.cancel();
+    [this.runs, this.side] = [runs, side];
     const { steps, first } = this.unfolded;
     const step = runs.compared ? steps[first]! : steps[stepOf(this.unfolded, common)]!;
     this.away = !runs.compared && common > step.event ? common : undefined;
-    this.kept = step.at;
+    this.panes.pinned = step.at;
     this.untouched = this.unfolded.whole === true;
     this.draw();
     this.arrive(stepOf(this.model, step.event), false);
@@ -272,7 +162,7 @@ export class PagePlayer extends Player {
     this.pause();
     const { events } = this.runs.long ?? {};
     // That run has ended before this part begins.
-    if (!this.runs.models[side]) return events && this.want({ side, event: events[side]! - 1, by: 0, plays: false });
+    if (!this.runs.models[side]) return events && this.parts.request(side, events[side]! - 1);
     const { y } = this;
     const top = this.diagram.element.scrollTop;
     this.side = side;
@@ -288,10 +178,10 @@ export class PagePlayer extends Player {
   go(to: Destination): void {
     if (to === "end") return this.goToEvent((this.length ?? Infinity) - 1);
     if (typeof to === "number") return void this.goToTime(to);
-    if (!this.runs.models[to.run]) return this.want({ side: to.run, event: to.event, by: 0, plays: false });
+    if (!this.runs.models[to.run]) return this.parts.request(to.run, to.event);
     this.turnTo(to.run);
     this.goToEvent(to.event);
-    if (!this.wanted) this.diagram.centre(this.y);
+    if (!this.parts.wanted) this.diagram.centre(this.y);
   }
 
   private async goToTime(at: number): Promise<void> {
@@ -303,16 +193,13 @@ export class PagePlayer extends Player {
 
   /** Makes room for the page's choices, which stand in the slot. @param draws false where other runs follow at once */
   showOffer(isOpen: boolean, draws = true): void {
-    this.root.toggleAttribute("data-offer", isOpen);
-    if (isOpen) this.showAllControls();
+    this.shell.showSlot("offer", isOpen);
     if (draws) this.refit();
   }
 
   /** Makes room for the code, which stands in the slot of that name. */
   showCode(isOpen: boolean, draws = true): void {
-    this.root.toggleAttribute("data-code", isOpen);
-    if (isOpen) this.showAllControls();
-    this.coder.textContent = isOpen ? "Hide code" : "Show code";
+    this.shell.showSlot("code", isOpen);
     if (draws) this.refit();
   }
 
@@ -323,16 +210,9 @@ export class PagePlayer extends Player {
   }
 
   private showMarked(): void {
-    const { model, length, unfolded } = this;
-    const [first, last] = [unfolded.steps[0]!.event, unfolded.beyond?.later ? unfolded.steps.at(-1)!.event : Infinity];
-    const drawn = this.marked.filter(({ event }) => first <= event && event <= last);
-    const places = drawn.map((one) => ({ ...one, step: stepOf(model, one.event) }));
-    this.diagram.markSteps(places);
-    this.controls.showMarked(
-      length === undefined
-        ? places.map(({ step }) => step / Math.max(1, model.steps.length - 1))
-        : this.marked.map(({ event }) => event / (length - 1)),
-    );
+    const { steps, shares } = placeMarks(this.marked, this.model, this.unfolded, this.length);
+    this.diagram.markSteps(steps);
+    this.controls.showMarked(shares);
   }
 
   get isInPage(): boolean {
@@ -341,20 +221,15 @@ export class PagePlayer extends Player {
 
   /** How far down the window the drawing and the choices reach. */
   get bottom(): number {
-    return Math.max(...[this.panes, this.offer, this.code].map((part) => part.getBoundingClientRect().bottom));
+    return this.shell.bottom;
   }
 
   focus(): void {
     this.root.focus({ preventScroll: true });
   }
 
-  /** Letters in the diagram are so many times their usual size. */
-  private get zoom(): number {
-    return Number(getComputedStyle(this.root).getPropertyValue("--player-zoom")) || 1;
-  }
-
   private refit(): void {
-    const hasOtherRoom = this.room !== `${this.panes.clientWidth} ${this.zoom}` || this.pictures.machines?.isOutgrown;
+    const hasOtherRoom = this.panes.isResized || this.pictures.machines?.isOutgrown;
     if (this.root.isConnected && hasOtherRoom) this.redraw(true);
   }
 
@@ -371,45 +246,15 @@ export class PagePlayer extends Player {
 
   /** Makes the diagrams, the states and the slider of the part in view. */
   protected override draw(): void {
-    // The first drawing has none before it.
-    for (const old of [this.diagram as PageDiagram | undefined, this.twin]) old?.empty();
-    const { side, zoom } = this;
-    const { models, compared } = this.runs;
-    const hadFocus =
-      this.body.matches(":focus-within") && ![this.offer, this.code].some((part) => part.matches(":focus-within"));
-    if (!this.panes.isConnected) this.body.append(this.panes, this.offer, this.code);
+    const { hasFocusInDrawing: hadFocus } = this.shell;
     const { machines } = this.pictures;
     this.root.toggleAttribute("data-machines", machines !== undefined);
-    const other = models[otherThan(side)];
-    const short: Folded = machines
-      ? { model: this.unfolded, bands: [] }
-      : folded(this.unfolded, { opened: this.opened, kept: this.kept, other });
-    const width = this.panes.clientWidth;
-    const isTwin = short.other && width / zoom >= 2 * Math.max(300, 70 + short.model.layout.lanes.length * 56);
-    // A player that is not in the window yet has no width. A scroll bar takes some of it.
-    const room = width === 0 ? short.model.layout.width : ((isTwin ? width / 2 : width) - 11) / zoom;
-    const both = short.other ? [short.model, short.other] : [short.model];
-    const comparison = compared && {
-      parting: heightOf(both, compared.partsAt + (short.model.time === "steps" ? 0.5 : 0)),
-      differences: compared.differences.flatMap((at) => heightOf(both, at) ?? []),
-    };
-    const diagramOf = (model: PlayerModel): PageDiagram =>
-      new PageDiagram(withWidth(without(model, this.controls.hidden), room), comparison);
-    this.diagram = diagramOf(short.model);
-    this.twin = isTwin ? diagramOf(short.other) : undefined;
-    [this.model, this.bands, this.room] = [this.diagram.drawn, short.bands, `${width} ${zoom}`];
-    const panes = [this.paneOf(this.diagram, side), ...(this.twin ? [this.paneOf(this.twin, otherThan(side))] : [])];
-    if (!machines) this.panes.replaceChildren(...(side === "before" ? panes : panes.toReversed()));
-    // Its sliders keep the focus, and the finger that drags them.
-    else if (!machines.element.isConnected) this.panes.replaceChildren(machines.element);
-    machines?.draw(
-      this.unfolded as MachinesModel,
-      without(this.unfolded, this.controls.hidden).layout.arrows,
-      room,
-      zoom,
-    );
+    this.root.toggleAttribute("data-figure", this.unfolded.figures !== undefined);
+    this.diagram = this.panes.draw(this.runs, this.side, this.controls.hidden, machines);
+    this.model = this.diagram.drawn;
     this.body.querySelector(".dlp-side")?.remove();
     this.panel = new Panel(this.model, () => this.panel.show(this.index));
+    this.panel.element.prepend(this.figure.element);
     this.body.append(this.panel.element);
     // Where there is a kernel, the rest of a long run is not left out.
     const isAllThere = this.page.control !== undefined;
@@ -418,36 +263,16 @@ export class PagePlayer extends Player {
     );
     this.notes.replaceChildren(...notes);
     this.controls.showRun(this.unfolded, this.length ?? this.model.steps.length);
-    this.legend.refresh();
-    this.showLandmarks(zoom);
+    this.showLandmarks();
     this.showMarked();
-    this.showTaller();
+    this.shell.refresh();
     this.shownIndex = undefined;
     if (hadFocus && !this.body.matches(":focus-within")) this.focus();
   }
 
-  private paneOf(diagram: PageDiagram, side: Side): HTMLElement {
-    const { element } = diagram;
-    const pane = html("div", { class: side === this.side ? "dlp-pane is-chosen" : "dlp-pane" }, element);
-    element.querySelector(".dlp-main")!.addEventListener("click", (event) => {
-      const { x, y } = diagram.pointAt(event as MouseEvent);
-      this.turnTo(side);
-      this.touch(x, y, (event as PointerEvent).pointerType === "touch");
-    });
-    if (!this.twin) return pane;
-    const name = side === "before" ? "Before" : "After";
-    pane.prepend(html("h4", { role: "presentation" }, name));
-    element.setAttribute("aria-label", `Diagram: ${name}`);
-    element.addEventListener("scroll", () => {
-      const other = (diagram === this.diagram ? this.twin : this.diagram)?.element;
-      if (other && Math.abs(other.scrollTop - element.scrollTop) >= 1) other.scrollTop = element.scrollTop;
-    });
-    return pane;
-  }
-
   /** Does what a click at a point of the diagram does. Nothing scrolls away under the pointer. */
   private touch(x: number, y: number, byFinger: boolean): void {
-    const band = this.bands.find(({ y1, y2 }) => y1 <= y && y <= y2);
+    const band = this.panes.bands.find(({ y1, y2 }) => y1 <= y && y <= y2);
     if (band) return this.unfold(band);
     const found = thingAt(this.model, x, y, { byFinger, index: this.index });
     this.pause();
@@ -492,8 +317,8 @@ export class PagePlayer extends Player {
   touchPicture(x: number, y: number, byFinger: boolean, reveal: () => void): void {
     const found = thingAt(this.unfolded, x, y, { byFinger });
     const step = this.unfolded.steps[found?.index ?? Math.max(0, stepAtHeight(this.unfolded, y + 4))]!;
-    this.opened.add(step.at);
-    this.root.removeAttribute("data-quiet");
+    this.panes.opened.add(step.at);
+    this.shell.wake();
     this.draw();
     this.arrive(stepOf(this.model, step.event), false);
     this.diagram.centre(this.y);
@@ -512,7 +337,7 @@ export class PagePlayer extends Player {
   private unfold({ at, step }: Band): void {
     const { event } = this.model.steps[step]!;
     const top = this.diagram.element.scrollTop;
-    this.opened.add(at);
+    this.panes.opened.add(at);
     this.draw();
     this.diagram.element.scrollTop = top;
     this.focus();
@@ -524,25 +349,11 @@ export class PagePlayer extends Player {
     return !this.runs.compared && this.original.whole !== true && this.original.first > 0;
   }
 
-  private showLandmarks(zoom = this.zoom): void {
-    const { length, model } = this;
-    const { steps, beyond } = model;
+  private showLandmarks(): void {
     this.controls.showLandmarks(
-      (event) => {
-        if (this.isRiddle && event > this.seen) return undefined;
-        if (length !== undefined) return event / Math.max(1, length - 1);
-        const isBeyond = (beyond?.earlier && event < steps[0]!.event) || (beyond?.later && event > steps.at(-1)!.event);
-        return isBeyond ? undefined : stepOf(model, event) / Math.max(1, steps.length - 1);
-      },
-      0.56 * 11 * zoom,
+      (event) => (this.isRiddle && event > this.seen ? undefined : shareOf(event, this.model, this.length)),
+      0.56 * 11 * this.panes.zoom,
     );
-  }
-
-  private showTaller(): void {
-    const { scrollHeight, clientHeight } = this.diagram.element;
-    const isTall = this.root.hasAttribute("data-tall");
-    this.taller.textContent = isTall ? "Make the drawing shorter" : "Make the drawing taller";
-    this.taller.hidden = !isTall && scrollHeight <= clientHeight + 8;
   }
 
   protected override show(follow: boolean): void {
@@ -550,17 +361,12 @@ export class PagePlayer extends Player {
     // Two futures are there to be compared: no part of them is pale.
     this.untouched ||= this.runs.compared !== undefined && this.model.time === "ms";
     super.show(follow);
-    const { twin, y, model, index } = this;
+    const { y, model, index } = this;
     this.pictures.machines?.show({ index, y });
-    if (twin) {
-      twin.show(
-        { index: stepAtHeight(twin.drawn, y), y, whole: this.untouched || index === model.steps.length - 1 },
-        false,
-      );
-      twin.element.scrollTop = this.diagram.element.scrollTop;
-    }
+    this.panes.showTwin(y, this.untouched || index === model.steps.length - 1);
     if (!isNew) return;
     const { event, at } = model.steps[index]!;
+    this.figure.show(this.unfolded, event);
     const { steps, first } = this.original;
     this.controls.showOpening(
       this.isRiddle && event !== steps[first]!.event ? timeOf(this.original, first) : undefined,
@@ -573,39 +379,30 @@ export class PagePlayer extends Player {
   }
 
   protected override placeOf(index: number): number {
-    const { length } = this;
-    const { steps, beyond } = this.model;
-    if (length === undefined) return index;
-    return index >= steps.length - 1 && beyond?.later !== true ? length - 1 : steps[index]!.event;
+    return sliderValue(index, this.model, this.length);
   }
 
   get left(): Place {
-    const { event, y, untouched, speed, opened } = this;
-    const { activeElement } = this.root.getRootNode() as ShadowRoot;
-    const focused = activeElement === null ? -1 : this.focusable().indexOf(activeElement as HTMLElement);
+    const { event, y, untouched, speed } = this;
     return {
       event,
       y,
       untouched,
       speed,
       plays: this.frame !== undefined,
-      focused,
-      opened,
+      focused: this.shell.focused,
+      opened: this.panes.opened,
+      isMenuOpen: !this.controls.menu.hidden,
       showsMachines: !!this.pictures.machines,
-      isQuiet: this.root.hasAttribute("data-quiet"),
+      isQuiet: this.shell.isQuiet,
     };
-  }
-
-  private focusable(): HTMLElement[] {
-    return [this.root, ...this.root.querySelectorAll<HTMLElement>(focusable)];
   }
 
   private resume({ event, y, plays, speed, focused }: Place): void {
     if (event > this.event) this.away = event;
     this.speed = speed;
     this.controls.element.querySelector("select")!.value = String(speed);
-    // The focus stays where the reader has put it since.
-    if (document.activeElement === document.body) this.focusable()[focused]?.focus({ preventScroll: true });
+    this.shell.restoreFocus(focused);
     if (!plays) return;
     this.y = y;
     this.play();
@@ -614,10 +411,10 @@ export class PagePlayer extends Player {
   override goTo(index: number): void {
     const { steps, beyond } = this.model;
     const by = index < 0 && beyond?.earlier ? -1 : index >= steps.length && beyond?.later ? 1 : 0;
-    this.wanted = undefined;
+    this.parts.cancel();
     if (this.length === undefined || by === 0) return super.goTo(index);
     this.pause();
-    this.want({ side: this.side, event: steps.at(by < 0 ? 0 : -1)!.event, by, plays: false });
+    this.parts.request(this.side, steps.at(by < 0 ? 0 : -1)!.event, by);
   }
 
   /** @param isExact whether a band that hides the event gives way */
@@ -625,51 +422,12 @@ export class PagePlayer extends Player {
     const { steps, beyond } = this.unfolded;
     const isHere = (event >= steps[0]!.event || !beyond?.earlier) && (event <= steps.at(-1)!.event || !beyond?.later);
     this.pause();
-    if (!isHere && this.length !== undefined) return this.want({ side: this.side, event, by: 0, plays: false });
-    if (isExact && this.bands.some(({ step }) => step === stepOf(this.model, event))) {
-      this.kept = steps[stepOf(this.unfolded, event)]!.at;
+    if (!isHere && this.length !== undefined) return this.parts.request(this.side, event);
+    if (isExact && this.panes.bandAt(stepOf(this.model, event))) {
+      this.panes.pinned = steps[stepOf(this.unfolded, event)]!.at;
       this.draw();
     }
     this.goTo(stepOf(this.model, event));
-  }
-
-  private want(wanted: Wanted): void {
-    this.wanted = wanted;
-    if (wanted.plays) this.controls.showPlaying(true);
-    if (!this.isTurning) void this.turn();
-  }
-
-  /** Shows the part where the reader wants to be, and another if that has changed meanwhile. */
-  private async turn(): Promise<void> {
-    this.isTurning = true;
-    while (this.wanted) {
-      const { wanted } = this;
-      // oxlint-disable-next-line no-await-in-loop -- the newest request is known only when the last is fulfilled
-      const part = await this.partFor(wanted);
-      const newest = this.wanted as Wanted | undefined;
-      // While the slider is dragged, a part on the way is better than none.
-      if (newest === undefined || newest.side !== wanted.side) continue;
-      const isLast = newest.event === wanted.event && newest.by === wanted.by;
-      if (isLast) this.wanted = undefined;
-      this.controls.showPlaying(false);
-      if (part === null) continue;
-      this.showPart(part, wanted);
-      if (isLast && newest.plays) this.play();
-    }
-    this.isTurning = false;
-  }
-
-  /** A part that has the step that is wanted. */
-  private async partFor({ side, event, by }: Wanted): Promise<OtherPart | null> {
-    const { long } = this.runs;
-    if (long === undefined) return null;
-    for (let at = event; at >= 0 && at < long.events[side]!; at += (by || -1) * eventsOnward) {
-      // oxlint-disable-next-line no-await-in-loop -- nearly always the first will do
-      const part = await long.part(side, at);
-      if (part === null || long !== this.runs.long) return null;
-      if (part.model.steps.some((step) => by === 0 || Math.sign(step.event - event) === by)) return part;
-    }
-    return null;
   }
 
   private showPart({ model, other }: OtherPart, { side, event, by }: Wanted): void {
@@ -680,7 +438,7 @@ export class PagePlayer extends Player {
     if (side !== this.side) this.page.onSide?.(side);
     this.side = side;
     // A band bears the time at which it begins: over this step it would lead back in time.
-    this.kept = model.steps[stepOf(model, event)]!.at;
+    this.panes.pinned = model.steps[stepOf(model, event)]!.at;
     this.draw();
     const { steps } = this.model;
     const after = steps.findIndex((step) => step.event > event);
@@ -690,12 +448,12 @@ export class PagePlayer extends Player {
   }
 
   protected override toggle(): void {
-    if (this.wanted?.plays) this.pause();
+    if (this.parts.wanted?.plays) this.pause();
     else super.toggle();
   }
 
   protected override pause(): void {
-    if (this.wanted?.plays) this.wanted = { ...this.wanted, plays: false };
+    this.parts.pause();
     this.controls.showPlaying(false);
     super.pause();
   }
@@ -703,8 +461,8 @@ export class PagePlayer extends Player {
   protected override play(): void {
     const { steps, beyond } = this.model;
     if (this.length === undefined || this.index < steps.length - 1) return super.play();
-    const onward = beyond?.later ? { event: steps.at(-1)!.event, by: 1 as const } : { event: 0, by: 0 as const };
-    this.want({ side: this.side, ...onward, plays: true });
+    if (beyond?.later) this.parts.request(this.side, steps.at(-1)!.event, 1, true);
+    else this.parts.request(this.side, 0, 0, true);
   }
 
   /** The machines have a pace of their own: the diagram's is that of its height. */
@@ -748,7 +506,7 @@ export class PagePlayer extends Player {
 
   /** By key, what a click does: opens the band, or offers what can be changed at this moment. */
   private enter(): void {
-    const band = this.bands.find(({ step }) => step === this.index);
+    const band = this.panes.bandAt(this.index);
     if (band) this.unfold(band);
     else this.page.control?.click();
   }

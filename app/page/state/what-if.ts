@@ -48,6 +48,7 @@ export interface Place {
   readonly showsMachines: boolean;
   /** Whether most of its controls are still hidden. */
   readonly isQuiet: boolean;
+  readonly isMenuOpen: boolean;
 }
 
 /** Asks the kernel; runs the cell first where the kernel does not know its run, unless it only `peeks`. */

@@ -39,9 +39,10 @@ export function withFigures(model: PlayerModel, run: Traced, meaning: RunMeaning
   const [first, ...following] = model.steps.map(({ event }) => meaning.figure!(momentAt(endOfStep(run, event))));
   if (typeof first?.toAnimation !== "function")
     throw new OptionError("the result of figure", first, "a figure, such as figure.logs({ … })");
-  const all = first.toAnimation(following);
-  const layouts = [...new Set(all)];
-  return { ...model, figures: { layouts, ofStep: all.map((one) => layouts.indexOf(one)) } };
+  // The figure stands beside the diagram, where there is as much room as on a phone.
+  const all = first.toAnimation(following).map(({ wide, narrow = wide }) => narrow);
+  const svgs = [...new Set(all)];
+  return { ...model, figures: { svgs, ofStep: all.map((one) => svgs.indexOf(one)) } };
 }
 
 /** A reader's change can lead to a state that the author's figure does not expect. The run is then shown without it. */

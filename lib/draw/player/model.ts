@@ -2,7 +2,6 @@
  * What a player is given: a run as moments that one steps through, with what each changed, and the diagram's places.
  * Plain JSON, and all that the view needs; `version` grows when an older view could not show it.
  */
-import type { FigureLayouts } from "../figure/types";
 import type { Scene } from "../machines/scene";
 import type { Layout } from "../space/layout";
 
@@ -86,7 +85,7 @@ export interface PlayerModel {
   /** What the picture of the machines needs besides; missing in what an earlier version has saved. */
   readonly machines?: Scene;
   /** The author's figures, and the index of each step's figure among them. */
-  readonly figures?: { readonly layouts: readonly FigureLayouts[]; readonly ofStep: readonly number[] };
+  readonly figures?: { readonly svgs: readonly string[]; readonly ofStep: readonly number[] };
   /** At the beginning, before the first step. */
   readonly states: readonly NodeState[];
   readonly steps: readonly Step[];

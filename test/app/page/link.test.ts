@@ -59,7 +59,7 @@ test("when the course has changed the cell, what was written can still be read",
 test.each([
   ["cut by a chat", (hash: string) => hash.slice(0, -12), "part of it is missing or damaged"],
   ["without any code", (hash: string) => hash.replace(/_.*/, "_"), "part of it is missing or damaged"],
-  ["from the future", (hash: string) => hash.replace("code-3", "code-4"), "made by a newer version"],
+  ["from the future", (hash: string) => hash.replace("code-4", "code-5"), "made by a newer version"],
 ])("a link %s says so", async (_, change, why) => {
   const hash = await linkTo({ cells: [{ cell: "two-bobs", original, source: edited, controls: [] }] });
   await expect(read(change(hash), original)).rejects.toThrow(why);

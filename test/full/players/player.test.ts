@@ -14,6 +14,7 @@ import {
   standingStill,
   timesWhilePressing,
   touchPlayer,
+  openMore,
 } from "../../browser/player-parts";
 
 let course: CourseFolder;
@@ -142,7 +143,7 @@ player(simulate({ protocol: raft({ members: 5, firstLeader: "A" }), untilMs: ${u
     await run(page, id);
     const slider = cell.getByRole("slider");
     await poll(async () => Number(await slider.getAttribute("max"))).toBeGreaterThan(untilMs / 5);
-    await touchPlayer(cell);
+    await openMore(cell);
     await cell.getByLabel("Speed").selectOption("4");
     await buttonOf(cell, "Play").click();
     await buttonOf(cell, "To the end").and(page.locator(":disabled")).waitFor({ timeout: 400_000 });

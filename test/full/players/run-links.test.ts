@@ -16,6 +16,7 @@ import {
   slowly,
   stageOf,
 } from "../../browser/two-readers";
+import { openMore } from "../../browser/player-parts";
 
 test("a changed run opens at once, and can be changed and sent back", { timeout: 240_000 }, async () => {
   const { page } = await open(sender, server, "famous-failures");
@@ -25,7 +26,7 @@ test("a changed run opens at once, and can be changed and sent back", { timeout:
   await scrollTo(cell);
   await change(cell, /enactor1 → dns is lost$/);
   for (const _ of [1, 2]) await cell.getByRole("slider", { name: "Moment" }).press("ArrowRight");
-  const link = await copied(page, button(cell, "Copy link"));
+  const link = await copied(page, button(await openMore(cell), "Copy link"));
   expect(link).toMatch(/\/failure-dynamodb\.html#run-4-dynamodb-run_[\w-]{100,200}$/);
 
   const other = await opened(link);
@@ -36,7 +37,9 @@ test("a changed run opens at once, and can be changed and sent back", { timeout:
   await button(other, "Your turn").click();
   await button(other, "enactor2 crashes").click();
   await other.getByRole("heading", { name: /^What if enactor2 crashes/ }).waitFor();
-  expect(await copied(other, button(other, "Copy link"))).toMatch(/failure-dynamodb\.html#run-4-/);
+  expect(await copied(other, button(await openMore(stageOf(other)), "Copy link"))).toMatch(
+    /failure-dynamodb\.html#run-4-/,
+  );
 
   // Made by the first release that had links, from the cell as it was then.
   const earlier = await opened(
@@ -57,11 +60,11 @@ test("a changed cell that the run needs travels with it, once it has run", { tim
   const withThree = await seen(cell);
   await scrollTo(cellOf(page, "cut"));
   await type(page, "cut", (await textOf(page, "cut")).replace("seed: 3", "seed: 11"));
-  await button(cell, "Copy link").click();
+  await button(await openMore(cell), "Copy link").click();
   await page.locator(".banner", { hasText: "a link would show another one" }).getByText("Run the cell").click();
   await cell.locator(".future-head").waitFor({ state: "detached", ...slowly });
   await change(cell, "D crashes");
-  const link = await copied(page, button(cell, "Copy link"));
+  const link = await copied(page, button(await openMore(cell), "Copy link"));
 
   const other = await opened(link);
   await other.getByText("Show the code").click();
@@ -80,7 +83,7 @@ test(
   { timeout: 300_000 },
   async () => {
     const { page, cell } = await ownRun("My shop", "\nconst unused = Math.random();");
-    await button(cell, "Copy link").click();
+    await button(await openMore(cell), "Copy link").click();
     const warning = page.locator(".banner", { hasText: "A link cannot carry the numbers that Math.random has drawn" });
     const link = await copied(page, button(warning, "Copy the link anyway"));
     const here = await seen(cell);
@@ -103,7 +106,7 @@ test("a higher load, set with the slider of the machines, travels in a link", { 
   await cell.getByRole("slider", { name: "Moment" }).fill("12");
   await cell.getByRole("slider", { name: "Load" }).press("End");
   const question = await cell.getByRole("heading", { name: /^What if the load is 4 times as high/ }).innerText(slowly);
-  const other = await opened(await copied(page, button(cell, "Copy link")));
+  const other = await opened(await copied(page, button(await openMore(cell), "Copy link")));
   await other.getByRole("heading", { name: question }).waitFor(slowly);
   const ends = [];
   for (const place of [cell, stageOf(other)]) {

@@ -19,11 +19,12 @@ import {
   slowly,
   stageOf,
 } from "../../browser/two-readers";
+import { openMore } from "../../browser/player-parts";
 
 test("where the course has no address, a protocol of one's own is sent as a file", { timeout: 300_000 }, async () => {
   writeFileSync(join(course.path, "package.json"), "{}");
   const { page, cell } = await ownRun("My shop");
-  await button(cell, "Copy link").click();
+  await button(await openMore(cell), "Copy link").click();
   const download = page.waitForEvent("download", slowly);
   await button(page, "Save a file").click();
   const file = join(course.path, "for you.html");
@@ -42,7 +43,7 @@ test("a run that was played by hand in a talk opens at the same step", { timeout
   await change(cell, /^B's “election” timer/);
   await button(cell, /^A receives /).click();
   await cell.getByText("Your run, 2 choices").waitFor();
-  const other = await opened(await copied(page, button(cell, "Copy link")));
+  const other = await opened(await copied(page, button(await openMore(cell), "Copy link")));
   expect((await seen(stageOf(other))).slice(0, 2)).toEqual((await seen(cell)).slice(0, 2));
 });
 

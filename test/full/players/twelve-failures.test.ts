@@ -9,6 +9,7 @@ import { Writer } from "../../../app/cli/terminal";
 import { failures, phone, twoTapsTellAll } from "../../browser/failure-page";
 import { launch } from "../../browser/harness";
 import { serveFolder, type StaticServer } from "../../browser/static-server";
+import { openMore } from "../../browser/player-parts";
 
 const root = join(import.meta.dirname, "../../..");
 const out = mkdtempSync(join(tmpdir(), "distlab-failures-"));
@@ -47,6 +48,8 @@ test("a site that names no address gives links to its own", { timeout: 180_000 }
   };
   const page = await reader(`${address}failure-redis.html`);
   await page.getByRole("button", { name: "What prevents it?" }).click();
+  await page.locator(".future-head").waitFor();
+  await openMore(page.locator(".player-output"));
   await page.getByRole("button", { name: "Copy link" }).click();
   await page.locator(".banner", { hasText: "The link was copied" }).waitFor();
   const link = (await page.evaluate("navigator.clipboard.readText()")) as string;

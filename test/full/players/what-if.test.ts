@@ -13,7 +13,7 @@ import figureEight from "../../exercises/15-raft-log/figure-eight.checks";
 import { copyOfTheCourse, type CourseFolder } from "../../browser/course";
 import { cellOf, launch, newContext, open, run, scrollTo, serve, type } from "../../browser/harness";
 import type { CourseServer } from "../../browser/place";
-import { chooseFromMenu, clickBeside, standingStill } from "../../browser/player-parts";
+import { chooseFromMenu, clickBeside, standingStill, openMore } from "../../browser/player-parts";
 
 let course: CourseFolder;
 let server: CourseServer;
@@ -69,6 +69,7 @@ test("a player keeps its place, its speed and its pace when its cell is made ane
   const moment = player.getByRole("slider", { name: "Moment" });
   // At once: the page has only just come.
   for (const _ of Array.from({ length: 6 })) await moment.press("ArrowRight");
+  await player.getByRole("button", { name: "More", exact: true }).click();
   const speed = player.getByRole("combobox", { name: "Speed" });
   await speed.selectOption("¼ ×");
   await page.waitForTimeout(1500);
@@ -97,6 +98,7 @@ test("a click on a node, or between two, offers what can be done exactly there, 
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
   await cell.getByText(/^What if B pauses at [\d.]+ ms\?$/).waitFor({ timeout: 60_000 });
+  await openMore(cell);
   await cell.getByRole("button", { name: "Add as a cell" }).click();
   const added = page.locator(".cell.is-selected");
   await added.getByRole("button", { name: "Run", exact: true }).click();
@@ -175,8 +177,7 @@ async function repair(page: Page, id: string, cut: string, difference: string | 
   await offer.getByRole("button", { name: `${cut} is repaired` }).click();
   const cell = cellOf(page, id);
   await cell.getByText(/^What if the cut .* is repaired at/).waitFor();
-  const more = cell.getByText(/more differences?$/);
-  if (await more.isVisible()) await more.click();
+  await openMore(cell);
   await cell.getByText(difference).waitFor();
 }
 
@@ -244,7 +245,8 @@ test("chapter 15: figure eight is solved by playing it and pressing Check", asyn
   await place.getByRole("button", { name: "Check", exact: true }).click();
   await place.locator(".verdict.is-right").waitFor({ timeout: 60_000 });
   // The moves are the answer now, and playing begins where the answer ends.
-  await place.locator(".future-head").getByRole("button", { name: "Reset" }).click();
+  await openMore(place);
+  await place.locator(".player-output").getByRole("button", { name: "Reset" }).click();
   await place.getByRole("button", { name: "Play it step by step" }).click();
   await place.getByText(`What happens after step ${schedule.length}?`).waitFor();
   expect(faults).toEqual([]);

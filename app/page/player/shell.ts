@@ -1,0 +1,109 @@
+/** What surrounds a player's drawing: the slots for the page's choices and code, the legend, and which controls are visible. */
+import type { PlayerModel } from "../../../lib/draw/player/model";
+import { html } from "../../../lib/draw/player/view/dom";
+import { Legend } from "./legend";
+import type { PageControls } from "./page-controls";
+import { pageStyle } from "./page-style";
+
+interface ShellActions {
+  /** The run as it is drawn, and with nothing folded. */
+  drawn(): PlayerModel;
+  unfolded(): PlayerModel;
+  /** The slider has become shorter, because more buttons are visible. */
+  onSliderResize(): void;
+  readonly onCode: (() => void) | undefined;
+}
+
+export class Shell {
+  private readonly offer = html("div", { class: "dlp-offer" }, html("slot"));
+  private readonly code = html("div", { class: "dlp-code" }, html("slot", { name: "code" }));
+  private readonly codeButton = html(
+    "button",
+    { type: "button", class: "dlp-coder", title: "The lines that ran in this step (C)" },
+    "Show code",
+  );
+  private readonly taller = html("button", { type: "button" });
+  private readonly legend: Legend;
+
+  constructor(
+    private readonly root: HTMLElement,
+    private readonly body: HTMLElement,
+    private readonly panes: HTMLElement,
+    controls: PageControls,
+    private readonly actions: ShellActions,
+  ) {
+    const save = async (type: "svg" | "png"): Promise<void> =>
+      (await import("./picture")).savePicture(actions.unfolded().layout, type);
+    this.legend = new Legend(
+      () => actions.drawn().layout,
+      (type) => void save(type),
+    );
+    this.taller.addEventListener("click", () => {
+      root.toggleAttribute("data-tall");
+      this.refresh();
+    });
+    this.codeButton.addEventListener("click", () => actions.onCode?.());
+    if (actions.onCode) controls.menuButton.before(this.codeButton);
+    controls.menu.append(this.taller, this.legend.element, html("slot", { name: "menu" }));
+    root.prepend(controls.element);
+    body.append(panes, this.offer, this.code);
+    root.append(html("style", {}, pageStyle));
+  }
+
+  get isQuiet(): boolean {
+    return this.root.hasAttribute("data-quiet");
+  }
+
+  /** Shows only the picture, Play, the slider and the page's button, until the reader uses one or comes by key. */
+  quieten(): void {
+    this.root.toggleAttribute("data-quiet", true);
+    // Not when the pointer goes down: what it points at must not move before it comes up.
+    for (const type of ["click", "change", "keydown"]) this.root.addEventListener(type, () => this.wake());
+    this.root.addEventListener("focusin", ({ target }) => {
+      if ((target as Element).matches(":focus-visible")) this.wake();
+    });
+  }
+
+  wake(): void {
+    if (!this.isQuiet) return;
+    this.root.removeAttribute("data-quiet");
+    this.actions.onSliderResize();
+  }
+
+  showSlot(name: "offer" | "code", isOpen: boolean): void {
+    this.root.toggleAttribute(`data-${name}`, isOpen);
+    if (isOpen) this.wake();
+    if (name === "code") this.codeButton.textContent = isOpen ? "Hide code" : "Show code";
+  }
+
+  /** Follows a new drawing. */
+  refresh(): void {
+    this.legend.refresh();
+    const { scrollHeight = 0, clientHeight = 0 } = this.panes.querySelector(".is-chosen .dlp-scroll") ?? {};
+    const isTall = this.root.hasAttribute("data-tall");
+    this.taller.textContent = isTall ? "Make the drawing shorter" : "Make the drawing taller";
+    this.taller.hidden = !isTall && scrollHeight <= clientHeight + 8;
+  }
+
+  get bottom(): number {
+    return Math.max(...[this.panes, this.offer, this.code].map((part) => part.getBoundingClientRect().bottom));
+  }
+
+  get hasFocusInDrawing(): boolean {
+    return this.body.matches(":focus-within") && ![this.offer, this.code].some((part) => part.matches(":focus-within"));
+  }
+
+  /** The index of the control that has the focus, or -1. */
+  get focused(): number {
+    return this.focusable().indexOf((this.root.getRootNode() as ShadowRoot).activeElement as HTMLElement);
+  }
+
+  /** Gives the focus back to a control, unless the reader has put it elsewhere since. */
+  restoreFocus(index: number): void {
+    if (document.activeElement === document.body) this.focusable()[index]?.focus({ preventScroll: true });
+  }
+
+  private focusable(): HTMLElement[] {
+    return [this.root, ...this.root.querySelectorAll<HTMLElement>("button, input, select, [tabindex]")];
+  }
+}

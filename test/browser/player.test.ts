@@ -225,7 +225,7 @@ test("a long run has landmarks, a search and filters, also beyond the part that 
   await poll(() => momentOf(cell)).toBe("1000 ms, A crashes");
   const field = cell.getByRole("searchbox");
   await field.fill("term=2");
-  await poll(() => momentOf(cell)).toMatch(/^1[12]\d\d[.\d]* ms, timer election/);
+  await poll(() => momentOf(cell)).toMatch(/^1[12]\d\d[.\d]* ms, timer “election”/);
   await field.fill("B 2000–2100 ms");
   await poll(() => momentOf(cell)).toMatch(/^20\d\d[.\d]* ms, .*B/);
   await cell.getByText(/^Match 1 of \d+$/).waitFor();

@@ -1,10 +1,10 @@
 /** A table of verdicts: a click plays that verdict's run, which can be changed and sent like any other. */
 import { expect, test } from "vitest";
 import { cellOf, open, poll, run, type } from "./harness";
+import { openMore } from "./player-parts";
 import { button, change, copied, opened, playerIn, seen, sender, server, stageOf } from "./two-readers";
 
 const code = `import { crashEverywhere, rowStore, sequential, show } from "distlab";
-import { openMore } from "./player-parts";
 const db = rowStore({ count: 0 }).at("db");
 function* addOne() { const { count } = yield* db.load(); yield* db.save({ count: count + 1 }); }
 show(crashEverywhere({ ann: sequential(addOne), db: rowStore({ count: 0 }) }, "ann", ({ db }) => db.count));`;

@@ -84,7 +84,7 @@ export function answerFaults({ cells }: Notebook): readonly string[] {
 
 /** A chapter's first player, and the runs of "One evening", report a change in the author's words. */
 export function outcomeFaults(id: string, notebook: Notebook): readonly string[] {
-  const { cells } = notebook;
+  const cells = notebook.cells.filter((cell) => exerciseOf(cell) === null);
   const indexOf = (cell: string | undefined): number => cells.findIndex((one) => one.id === cell);
   const onRoute = evening.stops.flatMap((stop) => {
     const { chapter, place } = stop;

@@ -1,5 +1,5 @@
 /** Figures: what they say, that their texts never overlap, that they fit a phone, and what they refuse. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { figure } from "../../lib/draw/figure";
 import type { Figure, FigureLayouts } from "../../lib/draw/figure/types";

@@ -15,13 +15,13 @@ import { answerRequest } from "../../lib/what-if/requests";
 const counter: Protocol<{ count: number }, never, "tick", number> = {
   name: "counter",
   start(_self, saved, out) {
-    out.setTimer("tick", 10);
+    out.setTimer("tick", [10, 10]);
     return { count: saved ?? 0 };
   },
   onMessage: (state) => state,
   onTimer({ count }, _timer, out) {
     out.save(count + 1);
-    out.setTimer("tick", 10);
+    out.setTimer("tick", [10, 10]);
     return { count: count + 1 };
   },
 };

@@ -67,9 +67,7 @@ describe("the run that shows it", () => {
 
 test("what was found before the time was up is told, and what was never run is not told twice", () => {
   const late = "the checks did not come to an end within 30 seconds";
-  expect(told({ hint: "the last of them" }, {}, [late])).toContain(
-    "something is lost\n\n  Hint: the last of them",
-  );
+  expect(told({ hint: "the last of them" }, {}, [late])).toContain("something is lost\n\n  Hint: the last of them");
   expect(told({ message: late, hint: "the last of them" }, {}, [late])).not.toContain("Hint");
 });
 

@@ -59,8 +59,10 @@ function subjectOf(player: string, changes: readonly RunChange[]): Subject | und
   const subject: Subject = { original: shown.run, originalName: player, changes: [], story: [], ...shown };
   if (Array.isArray(changes) && changes.length === 0) return subject;
   const known = recentRun(nameOf(player, changes)) as Subject | undefined;
-  // The cell may have been run again, with a run that is drawn alike.
-  return known?.original === subject.original ? known : kept({ ...subject, ...withChanges(subject.original, changes) });
+  // The cell may have been run again, with a run that is drawn alike or with another `outcome`.
+  return known?.original === subject.original
+    ? { ...known, options: subject.options }
+    : kept({ ...subject, ...withChanges(subject.original, changes) });
 }
 
 function kept(subject: Subject): Subject {

@@ -18,11 +18,10 @@ const counter: Protocol<{ count: number }, never, "tick", number> = {
     out.setTimer("tick", [10, 10]);
     return { count: saved ?? 0 };
   },
-  onMessage: (state) => state,
-  onTimer({ count }, _timer, out) {
-    out.save(count + 1);
+  onMessage: () => {},
+  onTimer(state, _timer, out) {
+    out.save(++state.count);
     out.setTimer("tick", [10, 10]);
-    return { count: count + 1 };
   },
 };
 const run = simulate({ protocol: { A: counter, B: counter }, faults: [crash("B", { atMs: 25 })], untilMs: 55 });

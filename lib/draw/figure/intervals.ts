@@ -138,7 +138,10 @@ class IntervalsPainter {
     sheet.isSqueezed = axis.width < 320;
     let y = spacing / 2;
     for (const row of spec.rows) y += this.drawRow(row, y) + spacing;
-    const bottom = y - spacing / 2 + 4;
+    const lastLabels = (spec.rows.at(-1)!.points ?? []).map(
+      ({ text }) => block(text, "strong", "ink", axis.labelWidth).height,
+    );
+    const bottom = y - spacing + largest(lastLabels, spacing / 2) + 4;
     this.drawAxis(bottom);
     for (const mark of [...(spec.bands ?? []), ...(spec.lines ?? [])]) this.drawAcross(mark, bottom);
     for (const arrow of spec.arrows ?? []) {
@@ -238,6 +241,9 @@ class IntervalsPainter {
   private labelNear(text: TextBlock, box: Box, further = 2): void {
     const centre = centreOf(box);
     const heights = [2, further].flatMap((gap) => [box.y - gap - text.height, box.y + box.height + gap]);
+    // Below the last row, a label cannot seem to belong to an arrow or to another row.
+    if (this.rows.size > 0 && this.rows.size === this.spec.rows.length - 1)
+      heights.sort((a, b) => Number(b > box.y) - Number(a > box.y));
     const lefts = [-text.width / 2, -8, 8 - text.width, 4, -4 - text.width].map((by) => centre.x + by);
     const places = [
       ...lefts.flatMap((x) => heights.map((y) => ({ ...text, x, y }))),
@@ -292,7 +298,7 @@ export const intervals: Kind<IntervalsOptions> = {
   name: "A time line",
   draw(frames, room) {
     const rows = frames.flatMap((frame) => frame.rows);
-    const [nameWidth, labelWidth] = room > 480 ? [120, 150] : [64, 96];
+    const [nameWidth, labelWidth] = room > 480 ? [120, 150] : [72, 96];
     const left = largest(rows.map((row) => rowHeading(row, "ink", nameWidth).width)) + 8;
     const width = Math.max(left + 120, Math.min(room - 4, 660));
     const [from, to] = extent(frames.flatMap(timesOf));

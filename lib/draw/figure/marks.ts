@@ -3,8 +3,8 @@ import type { Box } from "../space/labels";
 import type { Colour } from "../theme";
 import { nodeColour, nodeColours } from "../theme";
 import type { Curve, Point } from "./geometry";
-import { beside, boxAround, clipped, direction, distance, moved, normal } from "./geometry";
-import { partOf, point, pointOn, pointsOn, square, xy } from "./geometry";
+import { beside, boxAround, centreOf, clipped, direction, distance, moved, normal } from "./geometry";
+import { mix, partOf, point, pointOn, pointsOn, square, xy } from "./geometry";
 import type { Paint, Sheet } from "./sheet";
 import type { TextBlock } from "./text";
 import { block, stacked, withDetails } from "./text";
@@ -73,6 +73,32 @@ export type Arrow = ArrowStyle & Optional<{ heads: 0 | 1 | 2; weight: number }>;
 export const arrowLabel = ({ text, tone }: ArrowStyle, colour: Colour, width: number): TextBlock =>
   block(text, tone === "focus" ? "strong" : "label", colourOf(tone, colour), width);
 
+/**
+ * The places for an arrow's label, best first. Its outer side comes first, where no other arrow can seem to own the label:
+ * that is the side to which it bends, or else the one away from the figure's centre.
+ */
+function placesAlong(curve: Curve, text: TextBlock, gap: number, centre: Point): readonly Box[] {
+  const leftAt = (t: number): Point => normal(direction(pointOn(curve, t - 0.01), pointOn(curve, t + 0.01)));
+  const [middle, chord, left] = [pointOn(curve, 0.5), mix(curve[0], curve[3], 0.5), leftAt(0.5)];
+  const leftOf = (other: Point): number => left.x * (middle.x - other.x) + left.y * (middle.y - other.y);
+  const lean =
+    Math.abs(leftOf(chord)) > 0.2 ? leftOf(chord) : Math.abs(leftOf(centre)) > 12 ? leftOf(centre) : left.x - left.y;
+  const place = (t: number, sign: number): Box => {
+    const [at, side] = [pointOn(curve, t), moved(point(0, 0), leftAt(t), sign)];
+    const box = beside(at, side, text, gap);
+    if (Math.abs(side.x) < 0.4) return box;
+    // Beside a steep arrow, the label slides along it to the height of its point.
+    return boxAround(point(at.x + distance(at, centreOf(box)) / side.x, at.y), text);
+  };
+  const [inner, ends] = [
+    [0.5, 0.4, 0.6],
+    [0.3, 0.7, 0.2, 0.8],
+  ];
+  const signs = lean < 0 ? [-1, 1] : [1, -1];
+  const onLine = distance(curve[0], curve[3]) > 60 ? inner.map((t) => boxAround(pointOn(curve, t), text)) : [];
+  return [...[inner, ends].flatMap((along) => signs.flatMap((sign) => along.map((t) => place(t, sign)))), ...onLine];
+}
+
 /** Draws an arrow. @returns a function that writes its label: call it when all lines are drawn, so that it can avoid them */
 export function drawArrow(sheet: Sheet, whole: Curve, arrow: Arrow, plain: Colour): (labelWidth: number) => void {
   const { tone, lost = false, dashed, heads = 1, weight = tone === "focus" ? 2.2 : 1.5 } = arrow;
@@ -99,14 +125,7 @@ export function drawArrow(sheet: Sheet, whole: Curve, arrow: Arrow, plain: Colou
   return (labelWidth) => {
     const text = arrowLabel(arrow, plain, labelWidth);
     const gap = (lost ? 8 : 4) + weight / 2;
-    const along = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
-    const places = along.flatMap((t) => {
-      const left = normal(direction(pointOn(whole, t - 0.01), pointOn(whole, t + 0.01)));
-      return [left, point(-left.x, -left.y)].map((side) => beside(pointOn(whole, t), side, text, gap));
-    });
-    const isLong = distance(curve[0], curve[3]) > 60;
-    const onLine = isLong ? along.slice(0, 3).map((t) => boxAround(pointOn(whole, t), text)) : [];
-    sheet.label(text, pointOn(whole, 0.5), [...places, ...onLine]);
+    sheet.label(text, pointOn(whole, 0.5), placesAlong(whole, text, gap, centreOf(sheet.bounds)));
   };
 }
 

@@ -95,6 +95,18 @@ function arcPath(from: number, to: number, radius: number): string {
   return `M${shares.map((share) => xy(onCircle(from + (to - from) * share, radius))).join(`A${radius} ${radius} 0 0 1 `)}`;
 }
 
+const badgesOf = ({ nodes }: Ring, radius: number): readonly Box[] =>
+  nodes.map(({ name, at }) =>
+    boxAround(onCircle(at, radius), { width: Math.max(28, block(name, "name", "ink").width + 12), height: 28 }),
+  );
+
+/** Whether every node can have its name inside, without covering another node or a key. */
+function hasRoomForBadges(spec: Ring, radius: number): boolean {
+  const badges = badgesOf(spec, radius);
+  const all = [...badges, ...(spec.keys ?? []).map(({ at }) => square(onCircle(at, radius), 1))];
+  return badges.every((badge) => badge.width < 80 && !all.some((other) => other !== badge && overlaps(other, badge)));
+}
+
 class RingPainter {
   private readonly labels: ((width: number) => void)[] = [];
 
@@ -105,12 +117,12 @@ class RingPainter {
     private readonly palette: (name: string) => Colour,
   ) {}
 
-  draw(): Sheet {
+  draw(withBadges: boolean): Sheet {
     const { sheet, spec, radius } = this;
     sheet.include(square(origin, 2 * radius + 32));
     this.drawArcs();
-    const boxes = this.drawNodes();
-    this.drawKeys(boxes);
+    const boxes = this.drawNodes(withBadges);
+    this.drawKeys();
     for (const arrow of spec.arrows ?? []) {
       const [from, to] = [arrow.from, arrow.to].map((name) =>
         padded(boxes[spec.nodes.findIndex((one) => one.name === name)]!, 2),
@@ -154,17 +166,14 @@ class RingPainter {
     );
   }
 
-  /** A node has its name inside if there is room. Otherwise it is a tick across the ring. */
-  private drawNodes(): readonly Box[] {
+  /** Nodes have their names inside if all of them fit. Otherwise they are ticks across the ring. */
+  private drawNodes(fits: boolean): readonly Box[] {
     const { sheet, spec, radius } = this;
     const names = spec.nodes.map(({ name, down }) => block(name, "name", down ? "soft" : "bg"));
-    const badges = spec.nodes.map(({ at }, index) =>
-      boxAround(onCircle(at, radius), { width: Math.max(28, names[index]!.width + 12), height: 28 }),
-    );
+    const badges = badgesOf(spec, radius);
     const areFew = spec.nodes.length <= 24;
     return spec.nodes.map((node, index) => {
       const [badge, colour] = [badges[index]!, this.colour(node)];
-      const fits = areFew && badge.width < 80 && !badges.some((other) => other !== badge && overlaps(other, badge));
       const box = fits ? badge : square(centreOf(badge), 14);
       if (fits) {
         sheet.rect(box, 14, node.down ? { fill: "bg", stroke: colour, dashed: true } : { fill: colour, stroke: "bg" });
@@ -182,18 +191,14 @@ class RingPainter {
     });
   }
 
-  private drawKeys(nodes: readonly Box[]): void {
+  private drawKeys(): void {
     const { sheet, spec, radius } = this;
     const keys = ownedKeys(spec);
     for (const { at, name, tone, owner } of keys) {
       const colour = colourOf(tone, owner ? this.colour(owner) : "soft");
       const isFocus = tone === "focus" || (owner !== undefined && owner.name === spec.focus);
-      // A key under a node's name moves to the inside of the ring.
-      const inset =
-        [0, 20, 32].find((by) => !nodes.some((box) => box.width > 14 && contains(box, onCircle(at, radius - by)))) ??
-        44;
-      sheet.dot(onCircle(at, radius - inset), isFocus ? 5 : 3.8, { fill: colour });
-      this.labelAt(block(name, isFocus ? "strong" : "label", colour, 80), at, [-1, 1], [inset + 13, inset + 19]);
+      sheet.dot(onCircle(at, radius), isFocus ? 5 : 3.8, { fill: colour });
+      this.labelAt(block(name, isFocus ? "strong" : "label", colour, 80), at, [-1, 1], [13, 19]);
     }
     // One key shows the rule, with an arrow to its owner.
     const ways = keys.flatMap(({ at, owner }) => (owner ? [{ at, owner, length: (owner.at - at + 1) % 1 }] : []));
@@ -201,7 +206,7 @@ class RingPainter {
       ({ owner, length }) => length > 0.07 && length < 0.3 && (spec.focus ?? owner.name) === owner.name,
     );
     if (way === undefined) return;
-    const [from, to, outer] = [way.at, way.at + way.length - 0.015, radius + 21];
+    const [from, to, outer] = [way.at, way.at + way.length - 0.02, radius + 21];
     const [start, end, handle] = [onCircle(from, outer), onCircle(to, outer), 2.18 * outer * (to - from)];
     const curve = [
       start,
@@ -228,7 +233,8 @@ export const ring: Kind<Ring> = {
     const nodes = frames.flatMap((frame) => frame.nodes);
     const margin = 28 + largest(nodes.map(({ detail }) => block(detail, "small", "soft", 80).width)) / 2;
     const radius = Math.round(Math.max(84, Math.min(116, width / 2 - margin)));
-    return frames.map((spec) => new RingPainter(new Sheet(width), spec, radius, paletteOf(nodes)).draw());
+    const withBadges = frames.every((spec) => hasRoomForBadges(spec, radius));
+    return frames.map((spec) => new RingPainter(new Sheet(width), spec, radius, paletteOf(nodes)).draw(withBadges));
   },
   describe(spec) {
     const [arcs, keys] = [arcsOf(spec), ownedKeys(spec)];

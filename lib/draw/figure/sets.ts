@@ -90,7 +90,7 @@ function drawOutlines(sheet: Sheet, spec: Sets, cards: readonly Box[], gap: numb
   return spec.sets.map(({ name, members, tone }, index) => {
     const colour = colourOf(tone, setColours[index]);
     const sign = index % 2 === 0 ? 1 : -1;
-    const margin = gap / 2 - (index < 2 ? 1.5 : 3.5);
+    const margin = Math.min(7, gap / 2 - 1.5) * (index < 2 ? 1 : 0.55);
     const has = (at: number): boolean => members.includes(spec.nodes[at]?.name ?? "");
     const [tip, root] = [-sign * (half + (index < 2 ? 7 : 10)), sign * reached[index % 2]!];
     const teeth = cards.flatMap(({ x, width }, at) => [

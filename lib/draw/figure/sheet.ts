@@ -140,7 +140,12 @@ export class Sheet {
       const room = padded(box, 2, 0);
       if (rank >= least || this.taken.some((one) => overlaps(one, room))) continue;
       const excess = union([this.bounds, box]).width - Math.max(this.widthMax, this.bounds.width);
-      const cost = rank + 40 * this.linesUnder(box) + 4 * Math.max(0, excess);
+      // A label that nearly touches another line would seem to belong to it.
+      const cost =
+        rank +
+        5 * Math.min(1, this.linesUnder(padded(box, 4.5, 0))) +
+        40 * this.linesUnder(box) +
+        4 * Math.max(0, excess);
       if (cost < least) [best, least] = [box, cost];
     }
     return best;

@@ -47,10 +47,12 @@ export function arrange(frames: readonly DrawnFrame[], columns: number, width: n
     title: block(frame.spec.title, "name", "ink", wrap),
     note: block(frame.spec.note, "label", "soft", wrap),
   }));
-  const each = largest(
+  const needed = largest(
     all.flatMap(({ title, note }) => [title.width, note.width]),
     drawnWidth,
   );
+  // Frames that have room to spare move apart.
+  const each = columns === 1 ? needed : Math.max(needed, Math.min(needed + 44, roomOf(width, columns)));
   for (let first = 0; first < all.length; first += columns) {
     const row = all.slice(first, first + columns);
     const top = first === 0 ? 0 : strip.bottom + gutter;

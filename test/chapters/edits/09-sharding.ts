@@ -14,5 +14,23 @@ export const edits: Edit[] = [
     replace: [["shardOf(customer)", "shardOf(address)"]],
     shows: /Ben: refused/,
   },
-  { invited: "million", cell: "copysets", replace: [["slider(50,", "slider(10,"]], shows: /10,000,000 +5\.6%/ },
+  {
+    invited: "million",
+    cell: "copysets",
+    replace: [["slider(50,", "slider(10,"]],
+    run: "copysets-chart",
+    shows: /10,000,000 +5\.6%/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["virtualNodes = 100", "virtualNodes = 1"]],
+    shows: /✗ no machine/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["#${copy}", "#${copy}/${machines.length}"]],
+    shows: /✗ keys move/,
+  },
 ];

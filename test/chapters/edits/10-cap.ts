@@ -8,4 +8,10 @@ export const edits: Edit[] = [
     replace: [["(yield* readNearby())", '"error"']],
     shows: /buys the lamp +error after 50 ms +✓ +✗/,
   },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [['return "error"', "return yield* availableRead()"]],
+    shows: /consistentRead +buys the lamp +in stock after 60 ms +✗/,
+  },
 ];

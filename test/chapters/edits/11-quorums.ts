@@ -4,16 +4,16 @@ import type { Edit } from "../edits";
 const oneWrite = ["W = slider(2,", "W = slider(1,"] as const;
 
 export const edits: Edit[] = [
-  { invited: "first-explained", cell: "first", replace: [oneWrite], shows: /reads: an empty basket/ },
+  { invited: "first-explained", cell: "first-run", replace: [oneWrite], shows: /reads: an empty basket/ },
   {
     invited: "first-explained",
-    cell: "first",
+    cell: "first-run",
     replace: [["R = slider(2,", "R = slider(1,"]],
     shows: /reads: an empty basket/,
   },
   {
     invited: "first-explained",
-    cell: "first",
+    cell: "first-run",
     replace: [oneWrite, ["R = slider(2,", "R = slider(3,"]],
     shows: /for a read: 3[^]*reads: lamp/,
   },
@@ -21,6 +21,30 @@ export const edits: Edit[] = [
     invited: "abd-steps",
     cell: "waits-for-repair",
     replace: [["node.first(2,", "node.first(1,"]],
+    shows: /✗ not linearizable/,
+  },
+  {
+    invited: "retry-explained",
+    cell: "retry-higher",
+    replace: [["version + 1", "version"]],
+    shows: /✗ not linearizable/,
+  },
+  {
+    invited: "retry-explained",
+    cell: "retry-higher",
+    replace: [["[write(", "[read, write("]],
+    shows: /Ben reads: lamp[^]*Ben writes: chair[^]*Ben reads: lamp/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["if (isAfter(newest, other))", "if (newest.version < 0)"]],
+    shows: /✗ not linearizable/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["newest.version + 1", "1"]],
     shows: /✗ not linearizable/,
   },
 ];

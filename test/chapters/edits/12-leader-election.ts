@@ -5,9 +5,15 @@ export const edits: Edit[] = [
   { invited: "between", cell: "asleep", replace: [["slider(400,", "slider(100,"]], shows: /are 4710, 4711, 4712/ },
   {
     invited: "before-the-first",
-    cell: "asleep",
+    cell: "fenced",
     replace: [["slider(400,", "slider(120,"]],
-    run: "fenced",
     shows: /A pauses: the order numbers are 4710, 4711, 4711/,
   },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["state.highest = Math.max(state.highest, token);", ""]],
+    shows: /violated/,
+  },
+  { invited: "summary-text", cell: "summary-code-ring", replace: [["number > own", "number < own"]], shows: /C: 1/ },
 ];

@@ -19,4 +19,16 @@ export const edits: Edit[] = [
     run: "ballots",
     shows: /safe[^]*safe/,
   },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["at(-1)", "at(0)"]],
+    shows: /one value is chosen: violated/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["out.save(state);", ""]],
+    shows: /one value is chosen: violated/,
+  },
 ];

@@ -40,4 +40,21 @@ export const edits: Edit[] = [
     replace: [["slider(150,", "slider(200,"]],
     shows: /B is a \w+ in term [2-4]\b/,
   },
+  {
+    invited: "your-turn",
+    cell: "by-hand",
+    replace: [
+      [
+        "moves: []",
+        'moves: [{ kind: "timer", node: "A", timer: "election" }, { kind: "deliver", from: "A", to: "B", nth: 1 }]',
+      ],
+    ],
+    shows: /B sends RequestVoteReply/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["saveVote(state, out); // before the reply", ""]],
+    shows: /both lead term 1/,
+  },
 ];

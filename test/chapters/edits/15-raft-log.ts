@@ -14,4 +14,34 @@ export const edits: Edit[] = [
     replace: [["members.length / 2;", "members.length / 2 && entry.term === currentTerm;"]],
     shows: /^safe in [\d,]+ states/,
   },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [[" && log[index].term === term", ""]],
+    shows: /committed entry: violated/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["lead < 0 || ", ""]],
+    shows: /committed entry: violated/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code-sessions",
+    replace: [["sessions[client] = { serial, result };", ""]],
+    shows: /violation/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["if (log[index]?.term !== entry.term) ", ""]],
+    shows: /on a majority: violated/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["out.save({ term, votedFor, log })", "out.save({ term, votedFor, log: log.slice(0, 1) })"]],
+    shows: /on a majority: violated/,
+  },
 ];

@@ -12,15 +12,27 @@ export const edits: Edit[] = [
   {
     invited: "guard",
     cell: "signing",
-    replace: [['first.signer === "A" && first.order === order', "true"]],
+    replace: [['first.signer === "A" && first.order === letter.order', "true"]],
     run: "signed-three",
     shows: /A +✓ no harm\s+B +✗ harm\s+C +✗ harm/,
   },
   {
     invited: "guard",
     cell: "signing",
-    replace: [["for (const other of others) out.send(other, { ...letter, signatures });", ""]],
+    replace: [["for (const other of others) out.send(other, countersign(letter, self));", ""]],
     run: "signed-three",
     shows: /A +✗ harm\s+B +✓ no harm\s+C +✓ no harm/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["path.length > m) return direct", "path.length > 1) return direct"]],
+    shows: /✗ seven/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["path.length > m) return direct", "path.length > 0) return direct"]],
+    shows: /✗ four/,
   },
 ];

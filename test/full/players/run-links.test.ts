@@ -59,6 +59,7 @@ test("a changed cell that the run needs travels with it, once it has run", { tim
   await change(cell, "D crashes");
   const withThree = await seen(cell);
   await scrollTo(cellOf(page, "cut"));
+  await cellOf(page, "cut").locator(".fold-line").click();
   await type(page, "cut", (await textOf(page, "cut")).replace("seed: 3", "seed: 11"));
   await button(await openMore(cell), "Copy link").click();
   await page.locator(".banner", { hasText: "a link would show another one" }).getByText("Run the cell").click();

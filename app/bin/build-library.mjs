@@ -37,6 +37,8 @@ export async function buildForBrowsers() {
       protocols: at("lib/protocols/index.ts"),
       // These only cut the core into parts, so that a bundler can leave out a whole part.
       "parts/seeds": at("lib/seeds/index.ts"),
+      "parts/sequential": at("lib/sequential/index.ts"),
+      "parts/explore": at("lib/verify/explore/explore.ts"),
       "parts/adversary": at("lib/adversary/index.ts"),
       "parts/history": at("lib/verify/history/index.ts"),
       "parts/space-time": at("lib/draw/space-time.ts"),

@@ -5,6 +5,7 @@ import type { Wrong } from "./participants";
 import { ScheduleReplayer } from "./replayer";
 import type { Shrinking } from "./report";
 import type { Schedule } from "./schedule";
+import { bootCrashLines } from "./shrunk-run";
 import type { ScheduledRun } from "./shrunk-run";
 import type { Calm } from "./stalls/calm";
 import { numberedLines, wrapped } from "./teller";
@@ -67,7 +68,7 @@ export class ShrunkFailure {
     });
     this.lines = [
       ...wrapped(wrong.kind === "violation" ? `${wrong.name}: ${wrong.sentence}` : wrong.sentence, "✗ "),
-      ...(told > stepsMax ? [`  (The first ${told - stepsMax} steps are not shown.)`] : []),
+      ...(told > stepsMax ? [`  (The first ${told - stepsMax} steps are not shown.)`] : bootCrashLines(run)),
       ...steps.slice(-stepsMax).flat(),
       ...(ending ?? []),
     ];

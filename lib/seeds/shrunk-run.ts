@@ -9,7 +9,8 @@ import { eventCount } from "./size";
 import { ScheduleReplayer } from "./replayer";
 import type { Participants, Wrong } from "./participants";
 import type { Transcript } from "./transcript";
-import { numberedLines, Teller } from "./teller";
+import { tellMove } from "./tell";
+import { numberedLines, Teller, wrapped } from "./teller";
 import type { Detail, ToldStep } from "./teller";
 
 /** A run by an exact schedule. */
@@ -70,13 +71,24 @@ export class ScheduledRun implements Traced {
   toString(): string {
     const width = String(this.lines.length).length;
     const numbered = this.#steps.flatMap((step, place) => numberedLines(step, place + 1, width));
-    return [...numbered, `  ${"".padStart(width)}  ${this.sentence}`].join("\n");
+    return [...bootCrashLines(this), ...numbered, `  ${"".padStart(width)}  ${this.sentence}`].join("\n");
   }
 
   /** What `console.log` and a notebook's cell print. */
   [Symbol.for("nodejs.util.inspect.custom")](): string {
     return this.toString();
   }
+}
+
+/** A crash within a node's first start is not a move, so it gets a line before the numbered steps. */
+export function bootCrashLines({ schedule, trace: { events } }: ScheduledRun): readonly string[] {
+  return Object.entries(schedule.boots ?? {}).flatMap(([node, { effectsKept }]) => {
+    const first = (kind: "start" | "crash"): number =>
+      events.findIndex((event) => event.kind === kind && event.node === node);
+    if (effectsKept === undefined || first("crash") < 0) return [];
+    const { effects } = tellMove(events.slice(first("start"), first("crash") + 1));
+    return wrapped([`${node} starts`, ...effects].join(", "), "     ");
+  });
 }
 
 /** Names the event that it went wrong with, and says what is wrong. */

@@ -181,7 +181,7 @@ describe("crashes", () => {
     }).counterexample!;
     expect([found.steps, found.lines.length]).toEqual([4, 4]);
     for (const text of [String(found), String(shrinkRun(found))]) {
-      expect(text).toMatch(/ann restarts/);
+      expect(text).toMatch(/ann .*crashes/);
       expect(text).not.toMatch(/serving/);
     }
   });

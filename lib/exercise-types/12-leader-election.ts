@@ -10,7 +10,7 @@ export type RingMessage = { kind: "Candidate"; number: number } | { kind: "Elect
 export interface RingNode {
   begin(): RingMessage[];
   receive(message: RingMessage): RingMessage[];
-  /** The number that it takes for the leader's, as soon as it knows. */
+  /** The leader's number, at the latest when the announcement has arrived. */
   leader(): number | null;
 }
 

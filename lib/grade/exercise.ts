@@ -70,6 +70,8 @@ export interface Check {
   readonly schedule?: { readonly wrong: SimulateOptions };
   /** What is shown instead of a total or a long run, if the answer fails there too. */
   readonly smallCase?: SmallCase;
+  /** Tried once the rest of the check has passed: more requests, keys or time than a fixed window would hold. */
+  readonly largeCase?: (answer: Answer) => void;
   /** Judges. What it throws, an AnswerError or a Wrong among them, has failed the check. */
   run(answer: Answer, setting: Setting): Outcome;
   /** Plays what an earlier failure has left to `keep`. Undefined where it cannot be played any more. */

@@ -1,5 +1,5 @@
 /**
- * A number that returns to its own node has passed all other nodes, so it is the highest. A node knows the leader only
+ * A number that returns to its own node has passed all other nodes, so it is the highest. Every node records the leader
  * when the `Elected` message has reached it.
  */
 import type { RingNode } from "distlab";

@@ -37,6 +37,13 @@ describe.each(ids)("%s", (id) => {
     expect(results.map(({ message }) => message).join("\n")).not.toMatch(/TypeError|Cannot |is not iterable/);
   });
 
+  if (exercise.kind === "write" && exercise.stages === undefined) {
+    test("a check's fixed hint asks a question, since it cannot know the mistake", () => {
+      const hints = exercise.checks.flatMap(({ hint, smallCase }) => [hint, smallCase?.hint]);
+      expect(hints.filter((hint) => hint !== undefined && !hint.includes("?"))).toEqual([]);
+    });
+  }
+
   test("two right answers or more that are written differently, each saying how", () => {
     const variants = variantsOf(root, id);
     expect(variants.length).toBeGreaterThanOrEqual(2);

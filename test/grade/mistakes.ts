@@ -35,8 +35,11 @@ export const exercisesWithCode = (): readonly string[] =>
     return kind === "write" && stages === undefined;
   });
 
+/** Without those named `large-…`: only a large case catches them, and its calls are not shown. */
 export const wrongAnswersTo = (id: string): readonly WrongAnswer[] =>
-  readMutants(root, id).mutants.map((mutant) => ({ ...mutant, id }));
+  readMutants(root, id)
+    .mutants.filter(({ name }) => !name.startsWith("large-"))
+    .map((mutant) => ({ ...mutant, id }));
 
 const solutionOf = (id: string): string => readFileSync(grading.exerciseFiles(root, id).solution, "utf8");
 

@@ -31,6 +31,8 @@ export interface CheckOptions {
   readonly hint?: string;
   /** What is shown instead of a total or a long run, if the answer fails there too. */
   readonly smallCase?: SmallCase;
+  /** Tried once the rest of the check has passed: more requests, keys or time than a fixed window would hold. */
+  readonly largeCase?: (answer: Answer) => void;
 }
 
 /** A check by example. */

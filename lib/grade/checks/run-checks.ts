@@ -74,7 +74,7 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
       const [outcome, known] = reviewed(one, first, log, answer, memory, brief);
       memory = known;
       if (!outcome.passed) failedLog = log.trimmed();
-      return outcome;
+      return outcome.passed ? (largeFailure(one, answer, setting) ?? outcome) : outcome;
     };
     const again = (): Outcome | undefined => keptFailure(check, options.kept?.[check.name], (one) => tried(one, false));
     const outcome = (isQuick ? again() : undefined) ?? tried(check, isBrief);
@@ -170,6 +170,17 @@ function orSmaller({ name, points, smallCase }: Check, outcome: Outcome, tried: 
     ...(outcome.coverage === undefined ? {} : { coverage: outcome.coverage }),
     ...(outcome.points === undefined ? {} : { points: outcome.points }),
   };
+}
+
+const largeHint =
+  "This check's smaller cases pass. Does the task set any limit on how many or how large things may be?";
+
+/** A large case has its own budget of steps. It asks for no speed, so an answer that uses them up has not failed. */
+function largeFailure({ name, points, largeCase }: Check, answer: Answer, setting: Setting): Outcome | undefined {
+  if (largeCase === undefined) return undefined;
+  const log = new CallLog();
+  const outcome = judged(example({ name, points, run: largeCase }), answer, setting, () => true, log);
+  return outcome.passed || log.isCutOff ? undefined : { hint: largeHint, ...outcome };
 }
 
 /** With a budget in steps, for the answer and for whatever searches its runs. */

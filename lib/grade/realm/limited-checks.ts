@@ -13,18 +13,20 @@ export function withLimits(
   limited: <Result>(run: () => Result) => Result,
   onUnfinished: (name: string, why: string) => void,
 ): Exercise {
+  function reporting<Result>(name: string, run: () => Result): Result {
+    try {
+      return limited(run);
+    } catch (error) {
+      if (error instanceof TakesTooLong || error instanceof OutOfMemory) onUnfinished(name, error.message);
+      throw error;
+    }
+  }
   const checks = exercise.checks.map((check): Exercise["checks"][number] => ({
     ...check,
     ...(check.smallCase && { smallCase: withinLimit(check.smallCase, limited) }),
     ...(check.again && { again: (answer, kept) => limited(() => check.again!(answer, kept)) }),
-    run(answer, setting) {
-      try {
-        return limited(() => check.run(answer, setting));
-      } catch (error) {
-        if (error instanceof TakesTooLong || error instanceof OutOfMemory) onUnfinished(check.name, error.message);
-        throw error;
-      }
-    },
+    ...(check.largeCase && { largeCase: (answer) => reporting(check.name, () => check.largeCase!(answer)) }),
+    run: (answer, setting) => reporting(check.name, () => check.run(answer, setting)),
   }));
   return { ...exercise, checks };
 }

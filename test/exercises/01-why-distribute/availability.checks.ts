@@ -96,7 +96,7 @@ export default grading.exercise({
     grading.generated({
       name: "up to seven parts that differ",
       points: 2,
-      hint: "List the situations in which enough of these parts work, and compare their probability with your result.",
+      hint: "List the situations in which enough of these parts work. What is their probability together?",
       count: 400,
       tolerance,
       input: (random) => {

@@ -149,11 +149,20 @@ export default grading.exercise({
         const expected = { to: "ann", message: { kind: "Taken", id: 1, left: stock - 1 } };
         grading.expectEqual(again.sent[0] ?? null, expected, "the answer to a repeated request");
       },
+      largeCase(answer) {
+        let state = opened(answer);
+        for (let till = 0; till < 300; till++) state = receive(answer, state, `t${till}`, 1, 1).state;
+        grading.expectEqual(
+          receive(answer, state, "t0", 1, 1).state.left,
+          stock - 300,
+          "what is left after 300 tills have sold one bicycle each, and a copy of the first request",
+        );
+      },
     }),
     grading.seeds({
       name: "on a perfect network, each sale takes one request and one answer",
       points: 1,
-      hint: "Follow the messages in the run. Where does a till stop, or send more than it needs to?",
+      hint: "What does the task ask a till to send, and to note, for each sale? Compare that with the run.",
       seeds: 5,
       simulate: (answer) => ({
         ...storm(answer, { timeoutMs: 100, attempts: 5 }, { network: { latencyMs: 20 } }),
@@ -166,7 +175,7 @@ export default grading.exercise({
     grading.seeds({
       name: "on a bad network, each sale is done once and gets its answer",
       points: 2,
-      hint: "Follow one sale through the run. Which sale does each request and each answer belong to, and how does its receiver treat it?",
+      hint: "Follow one sale through the run. What should the store do with each request, and what should the till note for each answer?",
       seeds: 60,
       simulate: (answer) => ({
         ...storm(
@@ -184,7 +193,7 @@ export default grading.exercise({
     grading.generated({
       name: "the store handles any sequence of requests and copies correctly",
       points: 1,
-      hint: "Look at the marked request. Is it new, a copy of this till's last one, or older?",
+      hint: "By the task's rules, what should the store take and answer for the marked request?",
       count: 200,
       input: (random) => [requestsOf(random)] as const,
       call(answer, [requests]) {
@@ -205,7 +214,7 @@ export default grading.exercise({
     grading.example({
       name: "without answers, the till makes all attempts, waits, and goes on",
       points: 2,
-      hint: "Two sales with three attempts each take six messages and six time-outs. Does each sale get all its attempts?",
+      hint: "When does a sale end, after how many requests, and with which outcome? Compare the task's rules with the run.",
       run(answer) {
         const protocol = shop(answer, { timeoutMs: 100, attempts: 3 });
         const run = grading.simulation({ protocol, network: { loss: 1 }, untilMs: 30_000 });
@@ -231,6 +240,17 @@ export default grading.exercise({
           outcomesOf(seen(late), "ann"),
           [stock - 1, stock - 11],
           "the outcomes of ann's sales of 1 and 10, with three attempts each, when her requests 1, 2, 4 and 5 are lost",
+        );
+        const slow = grading.simulation({
+          protocol: shop(answer, { timeoutMs: 100, attempts: 3 }, { ann: [1, 10] }),
+          network: { latencyMs: 175 },
+          untilMs: 620,
+        });
+        const requests = slow.trace.events.filter((event) => event.kind === "send" && event.node === "ann");
+        grading.expectEqual(
+          [requests.length, outcomesOf(seen(slow), "ann")],
+          [6, [null, null]],
+          "the number of requests and the outcomes after 620 ms, for two sales with three attempts of 100 ms each, when every answer takes 350 ms",
         );
       },
     }),

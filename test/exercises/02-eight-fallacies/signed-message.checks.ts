@@ -156,7 +156,7 @@ export default grading.exercise({
     grading.example({
       name: "a message that was changed on the way is refused",
       points: 2,
-      hint: "Compare the message that was sealed with the one that was opened. Why does `open` not notice the difference?",
+      hint: "Compare the message that was sealed with the one that was opened. What must the code depend on?",
       run(answer) {
         const good = honest(answer);
         const changes: readonly (readonly [Partial<SealedMessage>, string])[] = [
@@ -193,7 +193,7 @@ export default grading.exercise({
     grading.example({
       name: "repeated and older messages are refused",
       points: 2,
-      hint: "Compare the message's sender and number with the last numbers that `open` is given.",
+      hint: "Given these last numbers, which numbers may `open` accept from this sender?",
       run(answer) {
         const good = honest(answer);
         expectRefused(answer, good, "a message that has been accepted already", { till: 3 });
@@ -272,7 +272,7 @@ export default grading.exercise({
     grading.generated({
       name: "a change anywhere in the body is noticed",
       points: 1,
-      hint: "Where do the two bodies differ, and why does `open` not notice it?",
+      hint: "Which parts of a body must the code depend on?",
       count: 300,
       input: (random) => {
         const body = nestedBody(random);
@@ -285,11 +285,20 @@ export default grading.exercise({
       expected: (body, other) => [true, JSON.stringify(body) === JSON.stringify(other)],
       describe: ([body, other]) =>
         `whether a message with the body ${JSON.stringify(body)} is accepted, and whether it is with the body changed to ${JSON.stringify(other)}`,
+      largeCase(answer) {
+        const half = "x".repeat(2500);
+        const long = sealed(answer, { ...order, body: `${half}a${half}` });
+        grading.expectEqual(
+          opened(answer, { ...long, body: `${half}b${half}` }).accepted,
+          false,
+          "whether a text of 5,001 letters is accepted after its middle letter was changed",
+        );
+      },
     }),
     grading.example({
       name: "different messages have different codes",
       points: 1,
-      hint: "Write down the text from which you compute the code, once for each of the two messages.",
+      hint: "From which text do you compute the code, for each of the two messages?",
       run(answer) {
         honest(answer);
         for (const [one, other, what] of lookAlikes) {

@@ -226,6 +226,35 @@ export default grading.exercise({
         cache.fill("ann", late, 480);
         cache.hits("cleo", 450, "after ann's late fill has come again");
       },
+      largeCase(answer) {
+        const receive = answer.handler("receive");
+        let state: LeasedCache = { entries: {}, memory: {} };
+        /** Returns the lease in the reply, if there is one. */
+        const send = (message: Data): Data => {
+          const tried = grading.attempt(receive, state, (out) => [message, "ann", out]);
+          state = tried.state;
+          return (tried.sent[0]?.message as { lease?: number } | undefined)?.lease ?? null;
+        };
+        const first = send({ kind: "Get", key: "bike" });
+        let lease = first;
+        for (let round = 1; round <= 300; round++) {
+          send({ kind: "Delete", key: "bike" });
+          lease = send({ kind: "Get", key: "bike" });
+          if (lease === first) send({ kind: "Fill", key: "bike", lease, value: 1 });
+          grading.expectEqual(
+            state.entries,
+            {},
+            `the entries after ${round} deletions, each followed by a Get, and then a fill with the very first lease`,
+          );
+        }
+        for (let key = 0; key < 300; key++) send({ kind: "Get", key: `k${key}` });
+        send({ kind: "Fill", key: "bike", lease, value: 2 });
+        grading.expectEqual(
+          state.entries,
+          { bike: 2 },
+          "the entries after a valid fill that arrives after misses of 300 other keys",
+        );
+      },
     }),
     grading.example({
       name: "a late fill does not end another reader's lease",
@@ -245,7 +274,7 @@ export default grading.exercise({
     grading.example({
       name: "keys do not affect each other",
       points: 1,
-      hint: "Which call about one key has changed what the cache says about the other?",
+      hint: "What should the cache say about each key, going only by the calls about that key?",
       run(answer) {
         const cache = cacheOf(answer);
         const bike = cache.misses("ann", "while nobody reads the bike");

@@ -68,7 +68,7 @@ export default grading.exercise({
     grading.example({
       name: "two caches do not share entries",
       points: 1,
-      hint: "How did one cache learn what was set in the other?",
+      hint: "What should each cache hold, going only by its own calls?",
       run(answer) {
         const [one, other] = [answer.create("createCache", 2), answer.create("createCache", 2)];
         one.call("set", "a", 1);
@@ -99,17 +99,27 @@ export default grading.exercise({
         expectStory(answer, 2, [set("a", 1), set("b", 2), set("c", 3, "a"), get("a", null), get("b", 2), get("c", 3)]);
         expectStory(answer, 1, [set("a", 1), set("b", 2, "a"), get("b", 2), get("a", null)]);
       },
+      largeCase(answer) {
+        const cache = answer.create("createCache", 1100);
+        for (let key = 1; key <= 1101; key++) {
+          grading.expectEqual(
+            cache.call("set", `k${key}`, key),
+            key > 1100 ? "k1" : null,
+            `what a cache with capacity 1100 evicts for its key number ${key}`,
+          );
+        }
+      },
     }),
     grading.example({
       name: "get makes an entry recently used",
       points: 2,
-      hint: "Write down the entries in order of use after each call.",
+      hint: "In which order have the entries been used, after each call?",
       run: (answer) => expectStory(answer, 2, [set("a", 1), set("b", 2), get("a", 1), set("c", 3, "b"), get("a", 1)]),
     }),
     grading.example({
       name: "setting a key again makes it recently used and evicts nothing",
       points: 2,
-      hint: "Write down the entries in order of use after each call.",
+      hint: "In which order have the entries been used, after each call?",
       run: (answer) =>
         expectStory(answer, 2, [
           set("a", 1),
@@ -152,7 +162,7 @@ export default grading.exercise({
     grading.generated({
       name: "any sequence of operations gives the right results",
       points: 2,
-      hint: "Write down the entries in order of use after each call.",
+      hint: "In which order have the entries been used, after each call?",
       count: 500,
       input: (random) =>
         [1 + random.index(4), Array.from({ length: 1 + random.index(25) }, () => stepOf(random))] as const,

@@ -142,7 +142,7 @@ export default grading.exercise({
     grading.example({
       name: "a single server gets every request",
       points: 1,
-      hint: "Follow `pick` by hand for a single server.",
+      hint: "What should `pick` return for these servers?",
       run: (answer) => grading.expectEqual(picks(answer, [7], 20, 1), [20], "requests for the only server, of 20"),
     }),
     grading.example({

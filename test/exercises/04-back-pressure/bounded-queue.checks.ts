@@ -208,7 +208,7 @@ export default grading.exercise({
     grading.example({
       name: "jobs are done in the order in which they arrived",
       points: 1,
-      hint: "Write down the worker's job and the waiting jobs after each call.",
+      hint: "After each call, which job should the worker have, and which jobs should wait?",
       run: (answer) =>
         expectSaid(answer, 3, [
           [["ann", "upload", 1], "work 1 to studio"],
@@ -242,6 +242,24 @@ export default grading.exercise({
           [["bob", "upload", 3], "work 3 to studio"],
         ]);
       },
+      largeCase(answer) {
+        const receive = answer.handler("receive");
+        let state = empty();
+        for (let video = 1; video <= 302; video++) {
+          const tried = grading.attempt(receive, state, (out) => [
+            { kind: "upload", video },
+            "ann",
+            { places: 300, worker: "studio" },
+            out,
+          ]);
+          state = tried.state;
+          grading.expectEqual(
+            tried.sent.some(({ to }) => to === "ann"),
+            video === 302,
+            `whether upload ${video} is refused, with 300 places and no job finished`,
+          );
+        }
+      },
     }),
     grading.example({
       name: "refused jobs are never done, and places become free again",
@@ -263,7 +281,7 @@ export default grading.exercise({
     grading.generated({
       name: "any sequence of uploads and finished jobs is answered correctly",
       points: 1,
-      hint: "Write down the worker's job and the waiting jobs after each call.",
+      hint: "After each call, which job should the worker have, and which jobs should wait?",
       count: 300,
       input: (random) => {
         const places = random.index(4);
@@ -296,7 +314,7 @@ export default grading.exercise({
     grading.example({
       name: "the state does not grow with the number of finished jobs",
       points: 1,
-      hint: "What is still in your state about jobs that are over?",
+      hint: "What does the queue still need to know about a job that is over?",
       smallCase: { run: expectNoGrowth },
       run(answer) {
         const story = Array.from({ length: 300 }, (_, index): readonly Arrival[] => {

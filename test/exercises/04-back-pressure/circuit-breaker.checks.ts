@@ -134,10 +134,20 @@ export default grading.exercise({
     grading.example({
       name: "after three failures in a row, no call is allowed",
       points: 1,
-      hint: "Write down the state of the breaker after each call, and since when it has been in it.",
+      hint: "After each call, which state should the breaker be in, and since when?",
       run(answer) {
         play(answer, [...failing(3), [20, "x?", "no"], [500, "y?", "no"], [1019, "z?", "no"]]);
         play(answer, [...failing(1), [1, "x?", "no"]], { failuresMax: 1, restMs: 1000 });
+      },
+      largeCase(answer) {
+        const breaker = answer.create("createBreaker", { failuresMax: 3, restMs: 1000 });
+        const tickets = Array.from({ length: 1100 }, () => breaker.call("ask", 0));
+        for (const ticket of tickets.slice(0, 3)) breaker.call("report", ticket, false, 1);
+        grading.expectEqual(
+          breaker.call("ask", 2),
+          null,
+          "the result of ask, after the first three of 1,100 open calls have failed",
+        );
       },
     }),
     grading.example({
@@ -150,7 +160,7 @@ export default grading.exercise({
     grading.example({
       name: "after the rest, exactly one trial call is allowed",
       points: 2,
-      hint: "Write down the state of the breaker after each call, and since when it has been in it.",
+      hint: "After each call, which state should the breaker be in, and since when?",
       run: (answer) =>
         play(answer, [
           ...failing(3),
@@ -261,7 +271,7 @@ export default grading.exercise({
     grading.generated({
       name: "any sequence of calls and results is handled correctly",
       points: 1,
-      hint: "Write down the state of the breaker after each call.",
+      hint: "After each call, which state should the breaker be in?",
       count: 500,
       input: (random) => {
         const options = { failuresMax: 1 + random.index(3), restMs: 100 };

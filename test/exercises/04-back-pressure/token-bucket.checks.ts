@@ -65,6 +65,15 @@ export default grading.exercise({
         expectVerdicts(answer, { capacity: 1, perSecond: 2 }, [100, 100], "yes no");
         expectVerdicts(answer, { capacity: 1, perSecond: 0.125 }, [0, 4000, 7999, 8000], "yes no no yes");
       },
+      largeCase(answer) {
+        const bucket = answer.create("createBucket", { capacity: 1, perSecond: 0.00001 });
+        bucket.call("take", 0);
+        grading.expectEqual(
+          (bucket.call("take", 172_800_000) as { taken: boolean }).taken,
+          true,
+          "whether there is a token after two days, if one arrives every 100,000 seconds",
+        );
+      },
     }),
     grading.example({
       name: "after a long pause, the bucket holds no more than its capacity",
@@ -121,7 +130,7 @@ export default grading.exercise({
     grading.example({
       name: "two buckets do not share tokens",
       points: 1,
-      hint: "How did a request to one bucket affect the other?",
+      hint: "How many tokens should each bucket hold, going only by its own requests?",
       run(answer) {
         const one = bucketOf(answer, { capacity: 1, perSecond: 1 });
         const other = bucketOf(answer, { capacity: 1, perSecond: 1 });
@@ -133,7 +142,7 @@ export default grading.exercise({
     grading.generated({
       name: "any sequence of requests gets the right answers",
       points: 2,
-      hint: "Write down the number of tokens after each request.",
+      hint: "How many tokens should the bucket hold after each request?",
       count: 500,
       tolerance: 1e-3,
       input: (random) => {

@@ -1,5 +1,5 @@
 /** Judges `05-two-generals/exactly-once-effect`: amounts are powers of ten, so that the balance shows what was taken. */
-import { always, crash, grading, sometimes } from "distlab";
+import { always, crash, delay, grading, sometimes } from "distlab";
 import type { AnyProtocol, BankState, Data, PayerState, Property, SimulateOptions, World } from "distlab";
 
 type Accounts = { readonly [payer: string]: readonly number[] };
@@ -129,6 +129,20 @@ export default grading.exercise({
       hint: "Follow one payment through the run. What do the bank and the payer make of each copy of a message?",
       seeds: 80,
       simulate: (answer) => inTheEnd(answer, { network: { latencyMs: [10, 150], loss: 0.2, duplication: 0.2 } }),
+      largeCase(answer) {
+        const { states } = grading.simulation({
+          protocol: system(answer, { ann: Array<number>(300).fill(1) }),
+          network: { latencyMs: 5 },
+          faults: [delay({ from: "ann", to: "bank", nth: 1, byMs: 100_000 })],
+          untilMs: 110_000,
+          trace: false,
+        });
+        grading.expectEqual(
+          (states["bank"] as BankState).balance,
+          300,
+          "the balance after 300 payments of 1, when the first request is delayed until all are paid",
+        );
+      },
     }),
     grading.exhaustive({
       name: "wherever the bank crashes, no amount is taken twice or lost",

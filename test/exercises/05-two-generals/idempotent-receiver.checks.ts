@@ -112,7 +112,7 @@ export default grading.exercise({
     grading.example({
       name: "a request inserts a row and is answered",
       points: 1,
-      hint: "Compare the table and the reply with what the task describes.",
+      hint: "What should the table and the reply be after one request?",
       run(answer) {
         const { state, sent } = receiveOnce(answer, empty, "ann", 0, "10 Bob");
         grading.expectEqual(state.rows, ["10 Bob"], "the table after one request");
@@ -130,11 +130,22 @@ export default grading.exercise({
         grading.expectEqual(again.state.rows, ["10 Bob", "11 Eve"], "the table after a copy of the first request");
         expectReply(again.sent, { to: "ann", id: 0, result: 1 });
       },
+      largeCase(answer) {
+        let state = empty;
+        for (let id = 0; id < 300; id++) state = receiveOnce(answer, state, "ann", id, 0).state;
+        for (const id of [0, 299]) {
+          grading.expectEqual(
+            receiveOnce(answer, state, "ann", id, 0).state.rows.length,
+            300,
+            `the number of rows after ann's requests 0 to 299, and a copy of request ${id}`,
+          );
+        }
+      },
     }),
     grading.example({
       name: "two clients may use the same id",
       points: 1,
-      hint: "These are two different requests. Why does your code treat the second one differently from the first?",
+      hint: "What makes two requests the same, according to the task?",
       run(answer) {
         const first = receiveOnce(answer, empty, "ann", 0, "10 Bob");
         const second = receiveOnce(answer, first.state, "bob", 0, "11 Eve");
@@ -163,7 +174,7 @@ export default grading.exercise({
     grading.generated({
       name: "any sequence of requests and copies fills the table correctly",
       points: 1,
-      hint: "Which of these requests are new, and which are copies?",
+      hint: "After each of these requests, what exactly should the table hold, and which number should the reply name?",
       count: 400,
       input: (random) => [requestsOf(random)] as const,
       call(answer, [requests]) {

@@ -63,7 +63,7 @@ function expectEachAlarm(answer: grading.Answer): void {
 }
 
 const eachAlarm: grading.SmallCase = {
-  hint: "Compare the state before and after the marked call with what the task says about that call.",
+  hint: "What does the task say that the marked call changes?",
   run: expectEachAlarm,
 };
 
@@ -82,7 +82,7 @@ export default grading.exercise({
     grading.example({
       name: "a silent node is suspected, and no other",
       points: 1,
-      hint: "Compare the suspected nodes before and after the call.",
+      hint: "Which nodes should be suspected after the call?",
       run(answer) {
         grading.expectEqual(
           silent(answer, given(), "C").state.suspected,
@@ -135,7 +135,7 @@ export default grading.exercise({
     grading.example({
       name: "a false alarm raises that node's limit at once, and the limits are saved",
       points: 2,
-      hint: "Compare the limits before and after the call, and `growthMs`, with the timer and with what is saved.",
+      hint: "After a false alarm, what should the limit, the timer and the saved limits be?",
       run(answer) {
         const quiet = silent(answer, given(), "C").state.timeoutsMs;
         grading.expectEqual(quiet, given().timeoutsMs, "the limits after C's silence, before its next heartbeat");
@@ -151,6 +151,14 @@ export default grading.exercise({
           tried.saved.at(-1) ?? null,
           { timeoutsMs: learned },
           "what is saved after a false suspicion of C",
+        );
+      },
+      largeCase(answer) {
+        const { state } = heard(answer, { ...given(["B"]), timeoutsMs: { B: 86_400_000, C: 330, D: 370 } }, "B");
+        grading.expectEqual(
+          state.timeoutsMs["B"] ?? null,
+          86_400_040,
+          "a limit of 86400000 ms after a false alarm, with growthMs 40",
         );
       },
     }),

@@ -151,6 +151,16 @@ export default grading.exercise({
           "window 40, 40 intervals of 900 and 1100 ms in turn, then 40 of 4900 and 5100 ms: phi after a silence of 5232.63 ms",
         );
       }),
+      largeCase(answer) {
+        const detector = answer.create("createDetector", { window: 1200, minStdDevMs: 1 });
+        for (let beat = 0; beat <= 1200; beat++) detector.call("heartbeat", 100 * beat + 1200 * Math.min(beat, 100));
+        grading.expectBetween(
+          detector.call("phi", 240_200),
+          0.28,
+          0.32,
+          "phi after a silence of 200 ms, with window 1200, after 100 intervals of 1300 ms and 1100 of 100 ms",
+        );
+      },
     }),
     grading.example({
       name: "the deviation is at least minStdDevMs",
@@ -171,7 +181,7 @@ export default grading.exercise({
     grading.example({
       name: "phi counts from the last heartbeat, and asking for it changes nothing",
       points: 1,
-      hint: "What does your detector remember after each call, and which call has changed it?",
+      hint: "Which of these calls may change what the detector remembers?",
       run(answer) {
         const phi = after(answer, usual, restless);
         grading.expectEqual(phi(1200), phi(1200), `${afterRestless} 1200 ms, asked for the second time`);
@@ -205,7 +215,7 @@ export default grading.exercise({
     grading.generated({
       name: "phi is right for any heartbeats",
       points: 1,
-      hint: "Compute the mean and the deviation of the last intervals by hand, and compare them with yours.",
+      hint: "What are the mean and the deviation of the last intervals, and which phi follows from them?",
       count: 400,
       input: (random) => {
         // Heartbeats every few milliseconds, or every few seconds; regular or not.

@@ -117,7 +117,7 @@ export default grading.exercise({
     grading.example({
       name: "a round begins with one ping and a timer",
       points: 2,
-      hint: "Compare what the call does with what the task says about the beginning of a round.",
+      hint: "What does the task ask for at the beginning of a round?",
       run(answer) {
         const rule = answer.handler<SwimProbe["probe"]>("probe");
         const tried = grading.attempt(rule, given({ probing: null }), (out) => ["D", out, config]);
@@ -240,6 +240,11 @@ export default grading.exercise({
         for (const [asker, round, target, probed, suspected] of everyAck()) {
           const happened = received(answer, given({ probing: probed, suspected }), ack(target, round, asker), "D");
           const isAnswer = asker === "A" && round === 7 && target === probed;
+          const changesTimer = happened.cancelled.includes("answer") || "answer" in happened.timers;
+          grading.expectTrue(
+            isAnswer || probed === null || !changesTimer,
+            `A probes ${probed} in round 7, and changes its timer "answer" after an Ack with asker ${asker}, round ${round} and target ${target}`,
+          );
           grading.expectEqual(
             [happened.state.probing, happened.state.suspected, happened.sent.length],
             [isAnswer ? null : probed, suspected, asker === "A" ? 0 : 1],
@@ -255,7 +260,7 @@ export default grading.exercise({
       points: 3,
       hint: "A and B cannot reach each other, so their pings need a helper. Look at the last round of the run: which message was not sent, not answered or not forwarded?",
       smallCase: {
-        hint: "Compare what the marked call does with what the task says about that call.",
+        hint: "What does the task ask of the marked call?",
         run: expectEachRound,
       },
       seeds: 30,

@@ -246,6 +246,19 @@ export default grading.exercise({
           grading.expectEqual(texts(heard), ["one", "two", "three"], what);
         }
       },
+      largeCase(answer) {
+        let speaker = fresh("A");
+        const [first, ...later] = Array.from({ length: 150 }, () => {
+          const said = say(answer, speaker, "hi");
+          speaker = said.state;
+          return lineOf(said, "hi");
+        });
+        grading.expectEqual(
+          hear(answer, fresh("B"), ...later, first!).seen.length,
+          150,
+          "the number of lines that B has seen, when the first of A's 150 lines arrives last",
+        );
+      },
     }),
     grading.exhaustive({
       name: "a question, an answer and a reply to it, in every order of arrival",

@@ -134,7 +134,7 @@ export default grading.exercise({
     grading.example({
       name: "an arrival is later than its sending and than earlier events of the receiver",
       points: 2,
-      hint: "Compare the stamp of the arrival with the message's stamp and with the receiver's last one.",
+      hint: "How must the stamp of an arrival compare with the message's stamp, and with the receiver's last one?",
       run(answer) {
         for (const [mine, theirs] of [
           [100, 150],
@@ -174,6 +174,18 @@ export default grading.exercise({
         const said = [last!, clock.call("tick", 1)].map((stamp) => read(answer, stamp).wallMs);
         grading.expectEqual(said, [year, year + 1], "wallMs of the 5,000th event, and of one after the next");
       },
+      largeCase(answer) {
+        const clock = answer.create("createClock");
+        let last = clock.call("tick", 5);
+        for (let event = 2; event <= 1100; event++) {
+          const next = clock.call("tick", 5);
+          grading.expectTrue(
+            Number(answer.call("compare", last, next)) < 0,
+            `while the physical clock shows 5, the stamp of event ${event} is not later than that of event ${event - 1}`,
+          );
+          last = next;
+        }
+      },
     }),
     grading.example({
       name: "in any history, what happened before is earlier",
@@ -202,7 +214,7 @@ export default grading.exercise({
     grading.example({
       name: "a stamp stays small",
       points: 1,
-      hint: "What in your stamp grows with each message?",
+      hint: "What does a stamp have to hold, however many messages came before it?",
       smallCase: {
         run(answer) {
           const [here, there] = [answer.create("createClock"), answer.create("createClock")];

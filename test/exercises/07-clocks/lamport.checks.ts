@@ -67,6 +67,15 @@ export default grading.exercise({
           [1, 2, 3, 2, 2],
         );
       },
+      largeCase(answer) {
+        const sends = Array.from({ length: 1100 }, (_, index) => send("A", `m${index}`));
+        const numbers = answer.call("stamp", [...sends, receive("B", "m0")]) as number[];
+        grading.expectEqual(
+          numbers.at(-1) ?? null,
+          2,
+          "the number of B's first event, in which it receives the first of A's 1,100 messages",
+        );
+      },
     }),
     grading.example({
       name: "in any history, numbers grow with happened-before and are as small as possible",

@@ -58,7 +58,7 @@ export default grading.exercise({
     grading.example({
       name: "the branch records its money and sends each other branch one marker",
       points: 2,
-      hint: "Compare what the call does with what the task says about recording.",
+      hint: "What does the task ask a branch to store and to send when it records?",
       run(answer) {
         const { state, sent } = recordIt(answer, branch(70));
         grading.expectEqual(state.recorded?.money ?? null, 70, "recorded.money of A, which has 70");
@@ -100,6 +100,15 @@ export default grading.exercise({
         const poor = pay(answer, recorded(answer, 0), 10, "B");
         const what = "recorded.money and the sum of recorded.links.B of A, which had 0 and then gets 10";
         grading.expectEqual([poor.recorded?.money ?? null, onItsWay(poor, "B")], [0, 10], what);
+      },
+      largeCase(answer) {
+        let state = recorded(answer, 70);
+        for (let count = 0; count < 300; count++) state = pay(answer, state, 1, "B");
+        grading.expectEqual(
+          onItsWay(state, "B"),
+          300,
+          "the money in transit from B, after 300 payments of 1 before B's marker",
+        );
       },
     }),
     grading.example({

@@ -160,7 +160,7 @@ export default grading.exercise({
     grading.example({
       name: "in any history, compare agrees with happened-before",
       points: 2,
-      hint: "These clocks were made by your own `tick` and `receive`, starting from `{}`. Find out which of the two clocks shown is wrong.",
+      hint: "These clocks were made by your own `tick` and `receive`, starting from `{}`. What should each of them be, and how do they compare?",
       smallCase: {
         hint: "For each node, how many of its events happened before the marked event? For the node of the marked event, add 1.",
         run: expectCounts,

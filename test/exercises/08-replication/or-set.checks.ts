@@ -172,6 +172,17 @@ export default grading.exercise({
           "the elements after lamp is removed, and the set is merged with the one from before the removal, in either order",
         );
       },
+      largeCase(answer) {
+        const old = answer.call("add", answer.call("empty"), "0", "A");
+        let set = answer.call("remove", old, "0");
+        for (let element = 1; element <= 150; element++)
+          set = answer.call("remove", answer.call("add", set, `${element}`, "A"), `${element}`);
+        grading.expectEqual(
+          answer.call("elements", answer.call("merge", set, old)),
+          [],
+          'the elements after A has added and removed "0" to "150", and merged its old set with "0"',
+        );
+      },
     }),
     grading.example({
       name: "a removed element can be added again, as often as you like",

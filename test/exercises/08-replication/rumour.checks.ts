@@ -143,7 +143,7 @@ export default grading.exercise({
     grading.example({
       name: "as in the paper: with k = 2, about 4% of 400 nodes never hear the rumour, after about 3.3 calls per node",
       points: 3,
-      hint: "If too few nodes hear the rumour, your nodes stop too early. If there are too many calls, they stop too late.",
+      hint: "When should a node lose interest? Stopping earlier reaches fewer nodes, and stopping later takes more calls.",
       smallCase: {
         hint: "Go through the calls one by one. What does each of them change in your node?",
         run: expectEachStory,

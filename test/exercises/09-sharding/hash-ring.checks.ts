@@ -135,6 +135,31 @@ function expectOthersStay(answer: grading.Answer, copies: number): void {
 const balanceMost = 1.45;
 const rings = 4;
 
+/** Few keys lie beyond the last place of a ring, so these are chosen for the lowest and the highest hashes. */
+function expectEndsToMeet(answer: grading.Answer): void {
+  const keys = [undefined, 1].flatMap((seed) => {
+    const sorted = keysOf(5000, 0)
+      .map((key) => ({ key, at: hashUnit(key, seed) }))
+      .toSorted((left, right) => left.at - right.at);
+    return [sorted[0]!.key, sorted.at(-1)!.key];
+  });
+  for (let ring = 0; ring < 6; ring++) {
+    const nodes = machinesOf(4, ring);
+    for (const [index, before] of find(answer, nodes, keys, 2).entries()) {
+      const [key, left] = [keys[index]!, nodes.filter((node) => node !== before[0])];
+      const after = owners(answer, left, [key]);
+      grading.expectTrue(
+        after[0] === before[1],
+        `"${key}" is on ${before.join(", ")}. Without ${before[0]}, its owner must be ${before[1]}, but it is ${after[0]}`,
+        {
+          calls: grading.numberedSteps([callText(nodes, key, 2, before), `${callText(left, key, 1, after)}   ✗ wrong`]),
+          ...hashNote(key),
+        },
+      );
+    }
+  }
+}
+
 export default grading.exercise({
   kind: "write",
   stateless: true,
@@ -234,7 +259,7 @@ export default grading.exercise({
     grading.example({
       name: "a new machine takes its share, and no other key moves",
       points: 2,
-      hint: "Print the places of one old machine, before and after the new one has come.",
+      hint: "What may change for an old machine when a new one is added?",
       smallCase: {
         run: (answer) =>
           expectFitting(
@@ -345,6 +370,7 @@ export default grading.exercise({
         find(answer, nodes, keys.slice(0, 50), 9);
         // Between the last places of a machine and the end of the circle there is no other machine.
         for (const pair of machinesOf(5, seedOffset)) find(answer, [pair, "another one"], keys, 2);
+        expectEndsToMeet(answer);
         return "500 keys";
       },
     }),

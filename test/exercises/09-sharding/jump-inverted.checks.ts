@@ -223,7 +223,7 @@ export default grading.exercise({
     grading.example({
       name: "arrivals does not change the lists that it is given",
       points: 1,
-      hint: "The lists are frozen here. Which of your lines tries to change one?",
+      hint: "The lists are frozen here. What should the call return, and what must it leave as it is?",
       run(answer) {
         const before = shardsOf(keysOf(120), 5, 15);
         const place = grading.code(placement, { seed: 15, asksMax: 1e6 });

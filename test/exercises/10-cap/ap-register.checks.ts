@@ -176,6 +176,19 @@ export default grading.exercise({
           "what A and Z read after Z has written 12 times, A has heard from Z and written the newest, and both have told each other",
         );
       },
+      largeCase(answer) {
+        const [writer, reader] = [answer.create("createReplica", "A"), answer.create("createReplica", "B")];
+        for (let write = 1; write <= 1100; write++) {
+          writer.call("write", `text ${write}`);
+          if (write % 90 !== 0) continue;
+          reader.call("hear", writer.call("tell"));
+          grading.expectEqual(
+            reader.call("read"),
+            `text ${write}`,
+            `what B reads after A's write number ${write}, if it hears of every 90th`,
+          );
+        }
+      },
     }),
     grading.example({
       name: "after two concurrent writes, all replicas read the same text",

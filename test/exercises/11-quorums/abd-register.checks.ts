@@ -140,7 +140,7 @@ export default grading.exercise({
     grading.example({
       name: "a write comes after all earlier writes, with a tag of its own",
       points: 2,
-      hint: "Compare the new tag with every tag that may be in use: those in the answers, and the client's own from before a crash.",
+      hint: "Which tags may be in use already, in the answers or from before the client's crash?",
       run(answer, { seedOffset }) {
         queries(answer, write("red"));
         for (let seed = 1; seed <= 200; seed++) {

@@ -283,7 +283,7 @@ export default grading.exercise({
     grading.generated({
       name: "any node, whatever it waits for and whoever leads",
       points: 2,
-      hint: "Find the rule in the task for a node in this phase, and compare it with what the call does.",
+      hint: "What does the task's rule ask of a node in this phase?",
       count: 500,
       input: anyEvent,
       expected: (...given) => byTheBook(given),

@@ -9,7 +9,8 @@
  * `createNode(number)` returns one node:
  * - `begin()`: called once, before any message arrives. Return the messages for the next node, in order.
  * - `receive(message)`: called for each message that arrives. Return the messages for the next node, in order.
- * - `leader()`: return the leader's number, or `null` as long as the node cannot know it.
+ * - `leader()`: return the leader's number, or `null` until the announcement has reached this node. The winner may
+ *   return its own number earlier, as soon as it knows that it has won.
  *
  * There are two kinds of messages: `{ kind: "Candidate", number }`, and `{ kind: "Elected", number }` to announce the
  * leader. The messages must come to an end. With n nodes, n(n + 1)/2 messages are enough to find the leader, and n more

@@ -58,6 +58,14 @@ export default grading.exercise({
         grading.expectEqual(learns(answer, [a], three), null, "only A, one of three, accepted Ann");
         grading.expectEqual(learns(answer, [a, b], four), null, "A and B, two of four, accepted Ann");
       },
+      largeCase(answer) {
+        const later = Array.from({ length: 1100 }, (_, index) => heard("A", index + 2, "Ann"));
+        grading.expectEqual(
+          learns(answer, [heard("A", 1, "Ann"), ...later, heard("B", 1, "Ann")], three),
+          { value: "Ann" },
+          "A accepted Ann in rounds 1 to 1101, and then B is heard for round 1",
+        );
+      },
     }),
     grading.example({
       name: "an acceptor that is heard twice counts once",

@@ -53,6 +53,15 @@ export default grading.exercise({
           [[], [], ["a", "b", "c"], [], ["d", "e"]],
           "what chosen returns for slots 2 (b), 3 (c), 1 (a), 5 (e) and 4 (d)",
         ),
+      largeCase(answer) {
+        const log = answer.create("createLog");
+        for (let slot = 2; slot <= 1100; slot++) log.call("chosen", slot, "x");
+        grading.expectEqual(
+          (log.call("chosen", 1, "x") as string[]).length,
+          1100,
+          "the number of commands that are applied when slot 1 is learned after slots 2 to 1100",
+        );
+      },
     }),
     grading.example({
       name: "a slot that is learned again is not applied again",

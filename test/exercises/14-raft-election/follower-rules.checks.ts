@@ -121,6 +121,11 @@ export default grading.exercise({
           [4],
           "the term in the reply, when a server in term 4 receives a heartbeat from term 3",
         );
+        grading.expectEqual(
+          heartbeat(answer, candidate(), 3).state.votesGranted,
+          ["n2"],
+          "the votes of a candidate of term 4 after a heartbeat from term 3",
+        );
       },
     }),
     grading.example({
@@ -155,7 +160,7 @@ export default grading.exercise({
       {
         name: "any server adopts and saves a higher term, and replies to every heartbeat",
         points: 1,
-        hint: "Compare the term in the message with the server's own, and find the rule in the task for that case.",
+        hint: "How does the term in the message compare with the server's own, and what does the task ask for in that case?",
       },
       ([before, kind], tried) => {
         const { role, currentTerm, votedFor } = tried.state;

@@ -79,7 +79,7 @@ export default grading.exercise({
     grading.example({
       name: "the first candidate of a term gets the vote",
       points: 1,
-      hint: "Compare what the call does with what the task says about giving a vote.",
+      hint: "What does the task ask a server to do when it gives its vote?",
       run(answer) {
         const tried = ask(answer, {}, {});
         expectVote(tried, true, "a server that has not voted in this term, and equal logs");
@@ -93,7 +93,7 @@ export default grading.exercise({
     grading.example({
       name: "the log with the later last term is more up to date, even if it is shorter",
       points: 2,
-      hint: "Section 5.4.1 of the paper defines which of two logs is more up to date.",
+      hint: "Which of these two logs is more up to date, by the rule in the task?",
       run(answer) {
         expectVote(ask(answer, {}, {}), true, "equal logs");
         const longer = { lastLogTerm: 1, lastLogIndex: 9 };
@@ -143,13 +143,21 @@ export default grading.exercise({
         const term = (tried.sent[0]?.message as { term?: number } | undefined)?.term ?? 5;
         grading.expectEqual(term, 5, "the term in the reply of a server in term 5");
         expectVote(ask(answer, {}, {}), true, "a request for the server's own term");
+        for (const theirs of [1, 2]) {
+          const { state } = ask(answer, { role: "candidate", votedFor: "n2", votesGranted: ["n2"] }, { term: theirs });
+          grading.expectEqual(
+            state.votesGranted,
+            ["n2"],
+            `the votes of a candidate of term 2 after a request for term ${theirs}`,
+          );
+        }
       },
     }),
     generated(
       {
         name: "any candidate gets the vote if figure 2 says so, and only then",
         points: 1,
-        hint: "Go through the conditions in the task for this server and this candidate.",
+        hint: "Which of the task's conditions hold for this server and this candidate?",
       },
       // A refusal may also be silence.
       ([, , candidate], { state, sent }) => {
@@ -181,7 +189,7 @@ export default grading.exercise({
     grading.seeds({
       name: "with crashes and lost messages, no term has two leaders, and a leader is elected in the end",
       points: 1,
-      hint: "If two servers lead one term, find the server that voted twice: what had it forgotten? If no server leads, find the one without an election timer.",
+      hint: "Follow the requests in the run. After each, what should the server have saved, and which timers should be running?",
       seeds: 30,
       simulate: (answer) => ({
         run: (seed) => ({

@@ -105,6 +105,18 @@ export default grading.exercise({
           "the terms in the log and `success`, for a log with terms 1, 1 and new entries with terms 3, 3 after entry 2",
         );
       },
+      largeCase(answer) {
+        const { server } = ask(answer, follower("11"), {
+          prevLogIndex: 2,
+          prevLogTerm: 1,
+          entries: entries("3".repeat(1100), 3),
+        });
+        grading.expectEqual(
+          server.log.length,
+          1102,
+          "the length of a log with 2 entries, after a request with 1,100 more",
+        );
+      },
     }),
     grading.example({
       name: "a follower without the entry at `prevLogIndex` refuses",
@@ -213,7 +225,7 @@ export default grading.exercise({
     grading.generated({
       name: "any follower, and any message from a leader: late, repeated or out of order",
       points: 3,
-      hint: "Work through the failed case by hand, in the order of the rules: term, previous entry, new entries, commit index.",
+      hint: "What does each rule ask for in this case: term, previous entry, new entries, commit index?",
       input: anyMessage,
       expected: (...given) => outcome(given, byTheBook(...given)),
       call: (answer, given) => outcome(given, answer.call("appendEntries", ...given) as unknown as AppendResult),

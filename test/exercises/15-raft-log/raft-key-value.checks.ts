@@ -292,6 +292,15 @@ export default grading.exercise({
           "b",
           'the value after x\'s command 2 puts "a" and y\'s command 1 puts "b"',
         ),
+      largeCase(answer) {
+        const commands = Array.from({ length: 300 }, (_, client) => by(`c${client}`, 1, put(client)));
+        const { results } = after(answer, ...commands, commands[0]!, by("x", 1, get));
+        grading.expectEqual(
+          results.at(-1) ?? null,
+          299,
+          "the value after 300 clients have put 0 to 299, and a copy of the first command",
+        );
+      },
     }),
     grading.generated({
       name: "any log, with any values and repeated commands",

@@ -193,7 +193,7 @@ export default grading.exercise({
       grading.exhaustive({
         name: `three generals decide correctly, whatever a traitorous ${traitor === "A" ? "commander" : "lieutenant"} does`,
         points: 2,
-        hint: "Look for the message that a loyal general accepted although it was not valid, or did not pass on.",
+        hint: "Which messages in the run should a loyal general accept, and which should he pass on?",
         explore: (answer) => council(answer, 3, [traitor]),
       }),
     ),

@@ -169,6 +169,17 @@ export default grading.exercise({
           "the answers about T1 (committed and ended), T2 (aborted) and T9 (not in the log), and about T1 with an empty log",
         );
       },
+      largeCase(answer) {
+        const log = Array.from({ length: 600 }, (_, index) => [
+          begun(`T${index}`, "P1"),
+          line("commit", `T${index}`),
+        ]).flat();
+        grading.expectEqual(
+          inquired(answer, log, "T0"),
+          "commit",
+          "the outcome of the first of 600 committed transactions",
+        );
+      },
     }),
     grading.generated({
       name: "after a crash at any moment, and another during the recovery, all are told the same",

@@ -137,6 +137,8 @@ export default grading.exercise({
           const done = asked(answer, "commit", canCommit);
           const keeps = done.state.phase === "commit" && !(votes(done) as boolean[]).includes(false);
           grading.expectTrue(keeps, `after a commit it votes no or changes its phase, ${when}`);
+          const { record } = (done.saved.at(-1) ?? { record: "commit" }) as { record: string };
+          grading.expectEqual(record, "commit", `what is saved after a commit, ${when}`);
         }
       },
     }),

@@ -19,6 +19,8 @@ const warehouse = (...seen: string[]): OutboxConsumer => ({
   parcels: seen.length,
 });
 
+const manyOrders = Array.from({ length: 1100 }, (_, index) => `order-${index + 1}`);
+
 const rulesOf = (answer: grading.Answer): OutboxAnswer => ({
   place: answer.handler<OutboxAnswer["place"]>("place"),
   relay: answer.handler<OutboxAnswer["relay"]>("relay"),
@@ -190,6 +192,17 @@ export default grading.exercise({
         const isSaved = first < 0 || tried.effects.slice(0, first).some(({ kind }) => kind === "save");
         grading.expectTrue(isSaved, "a message is sent before the order is saved");
       },
+      largeCase(answer) {
+        const { state } = grading.attempt(rulesOf(answer).place, shop([...manyOrders], [...manyOrders]), (out) => [
+          "order-1101",
+          out,
+        ]);
+        grading.expectEqual(
+          state.outbox.length,
+          1101,
+          "the length of an outbox with 1,100 orders, after one more is placed",
+        );
+      },
     }),
     grading.example({
       name: "the relay sends every waiting order, and a lost message does not lose the order",
@@ -211,7 +224,7 @@ export default grading.exercise({
     grading.example({
       name: "a confirmed order leaves the outbox, in memory and on disk, and no other order does",
       points: 1,
-      hint: "Compare the outbox before and after the call, in memory and on disk.",
+      hint: "What should the outbox hold after the call, in memory and on disk?",
       run(answer) {
         const rule = rulesOf(answer).confirmed;
         const both = shop(["order-1", "order-2"], ["order-1", "order-2"]);
@@ -259,11 +272,17 @@ export default grading.exercise({
           "the number of parcels and the reply, when order-1 arrives again",
         );
       },
+      largeCase(answer) {
+        let state = warehouse(...manyOrders);
+        for (const order of ["order-1101", "order-1"])
+          state = grading.attempt(rulesOf(answer).consume, state, (out) => [order, out]).state;
+        grading.expectEqual(state.parcels, 1101, "the number of parcels after 1,101 orders and a copy of the first");
+      },
     }),
     grading.generated({
       name: "any order and any confirmation, whatever came before",
       points: 1,
-      hint: "Compare the state before and after the call. What has changed, besides the order that it is about?",
+      hint: "What should this call change, and what must stay as it is?",
       count: 300,
       input: anyEvent,
       expected: (...given) => outcome(right, ...given),
@@ -276,7 +295,7 @@ export default grading.exercise({
     grading.example({
       name: "saved lists and records are replaced, not changed",
       points: 1,
-      hint: "What was saved is frozen. Which of your lines tries to change it?",
+      hint: "What was saved is frozen. What does the task say about changing it?",
       run(answer) {
         const placed = grading.attempt(rulesOf(answer).place, shop([], []), (given) => ["order-1", given]);
         grading.expectTrue(placed.saved.length > 0, "`place` saves nothing");

@@ -312,7 +312,7 @@ export default grading.exercise({
     grading.example({
       name: "a leader that crashes is replaced within a second",
       points: 2,
-      hint: "The others notice the silence after up to twice `electionTimeoutMs`. Two of them may then become candidates at the same time, and need a second election.",
+      hint: "The others notice the silence after up to twice `electionTimeoutMs`. Two of them may then become candidates at the same time, and need a second election. How long can that take?",
       run(answer) {
         const faults = [crash("A", { atMs: 1000 })];
         for (const seed of tenSeeds) {

@@ -186,7 +186,7 @@ export default grading.exercise({
     grading.seeds({
       name: "in a storm of failures, every request is answered, and every answer is right",
       points: 4,
-      hint: "Read the run backwards: its last answer does not fit the others.",
+      hint: "Read the run backwards. Which answers could the last customer rightly get?",
       seeds: 20,
       simulate: (answer) => storms(transfers(answer)),
       wrongAtMs,

@@ -219,7 +219,7 @@ export default grading.exercise({
     grading.seeds({
       name: "after a storm of failures no money is missing, and every answer was right",
       points: 4,
-      hint: "Either the run ends with an answer that does not fit the others, or the balances do not add up. Which command was applied twice, or to the lock of another transfer?",
+      hint: "Follow one account through the run. What should each command do to its balance and its lock?",
       seeds: 20,
       simulate: (answer) => storms(shard(answer)),
       wrongAtMs,

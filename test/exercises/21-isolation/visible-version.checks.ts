@@ -75,6 +75,14 @@ export default grading.exercise({
       points: 1,
       hint: "Which commits had happened when this reader began?",
       run: (answer) => sees(answer, balance, { name: "Leo", snapshot: 4 }, "snapshot", second),
+      largeCase(answer) {
+        const versions = Array.from({ length: 1100 }, (_, index) => version(index, `T${index}`, index + 1));
+        grading.expectEqual(
+          answer.call("visibleVersion", versions, { name: "Leo", snapshot: 1 }, "snapshot"),
+          versions[0]!,
+          "what Leo, whose snapshot is 1, sees of a row with commits 1 to 1100",
+        );
+      },
     }),
     grading.example({
       name: "a removed row does not come back, and a row that is not there yet is not seen",

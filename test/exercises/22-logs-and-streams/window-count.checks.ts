@@ -47,7 +47,7 @@ export default grading.exercise({
     grading.example({
       name: "two counters at the same time do not disturb each other",
       points: 1,
-      hint: "How did an order for one counter affect the other?",
+      hint: "What should each counter publish, going only by its own orders?",
       run(answer) {
         const first = answer.create("createCounter", 10, 0);
         first.call("receive", 1);
@@ -78,6 +78,15 @@ export default grading.exercise({
           );
         // Late by a thousand windows.
         expectPublished(answer, [10, 0, [1, 10_000, 2]], [[], [{ from: 0, count: 1 }], [{ from: 0, count: 2 }]]);
+      },
+      largeCase(answer) {
+        const counter = answer.create("createCounter", 10, 0);
+        for (let window = 0; window < 1100; window++) counter.call("receive", window * 10);
+        grading.expectEqual(
+          counter.call("receive", 5),
+          [{ from: 0, count: 2 }],
+          "what a late order for the first window publishes, after one order in each of 1,100 windows",
+        );
       },
     }),
     grading.example({

@@ -114,6 +114,10 @@ const charges = ({ B }: { B: Account }): number => B.charges;
 const endsRight = (faults: object, options: object): boolean =>
   String(distlab.endings(system, faults, charges, options).values) === "1";
 
+/** A server that never answers. */
+const silent = () => ({ name: "silent", start: () => ({}), onMessage() {} });
+const silentStore = { server: silent, view: () => ({ leads: null, compacted: 0, committed: [] }) };
+
 const subjects: Record<string, Passes> = {
   simulate: (options) => readsAsPass(distlab.simulate({ ...simulation, properties: [chargedOnce], ...options })),
   checkSeeds: (options) => seeds({}, options),
@@ -134,6 +138,8 @@ const subjects: Record<string, Passes> = {
   crashEverywhere: (options) => isPlain(distlab.crashEverywhere(system, "A", charges, options)),
   endings: (options) => endsRight(bounds, options),
   "endings faults": (options) => endsRight({ ...bounds, ...options }, {}),
+  judgeStore: (options) => distlab.judgeStore(silentStore, { shrink: false, ...options }).passed,
+  judgeChallenge: (options) => distlab.judgeChallenge("unique-ids", silent, { shrink: false, ...options }).passed,
   checkLinearizable: (options) => isAccepted(distlab.checkLinearizable(history, undefined, options)),
   checkSequential: (options) => isAccepted(distlab.checkSequential(history, undefined, options)),
   checkCausal: (options) => isAccepted(distlab.checkCausal(history, options)),
@@ -176,6 +182,13 @@ async function optionsOf(passes: Passes): Promise<string[]> {
   expect(refusal).toContain("use one of ");
   return String(refusal).split("use one of ")[1]!.split(", ");
 }
+
+test("every function that is named for a verdict is a subject", () => {
+  // `check` is tested by the wrong answers, and judgeStoreStage through judgeStore. The others take no options.
+  const exempt = ["check", "checkPlain", "judgeRescue", "judgeStoreStage", "judgeTrace"];
+  const named = Object.keys(distlab).filter((name) => /^(?:check|judge|explore)(?:[A-Z]|$)/.test(name));
+  expect(named.filter((name) => !(name in subjects)).toSorted()).toEqual(exempt);
+});
 
 describe.each(Object.entries(subjects))("%s", (name, passes) => {
   test("finds the bug", async () => expect(await passes({})).toBe(false));

@@ -45,6 +45,10 @@ const history: Operation[] = [
   { client: "bob", operation: { kind: "read" }, invoked: 20, returned: 30, result: 1 },
 ];
 
+/** A server that never answers. */
+const silent = () => ({ name: "silent", start: () => ({}), onMessage() {} });
+const silentStore = { server: silent, view: () => ({ leads: null, compacted: 0, committed: [] }) };
+
 const words = [
   "asynchronous",
   "synchronous",
@@ -72,6 +76,7 @@ const values: Record<string, unknown> = {
   simulation: () => simulation,
   nodes: ["A", "B"],
   seeds: [1, 2, 3],
+  "seed of a lab": distlab.judgeStore(silentStore, { shrink: false }).failure!.seed,
   guards: ["save"],
   assumptions: ["saves"],
   bounds,
@@ -113,10 +118,6 @@ const seeds = (run: object, options: object = {}): boolean =>
 const charges = ({ B }: { B: Account }): number => B.charges;
 const endsRight = (faults: object, options: object): boolean =>
   String(distlab.endings(system, faults, charges, options).values) === "1";
-
-/** A server that never answers. */
-const silent = () => ({ name: "silent", start: () => ({}), onMessage() {} });
-const silentStore = { server: silent, view: () => ({ leads: null, compacted: 0, committed: [] }) };
 
 const subjects: Record<string, Passes> = {
   simulate: (options) => readsAsPass(distlab.simulate({ ...simulation, properties: [chargedOnce], ...options })),

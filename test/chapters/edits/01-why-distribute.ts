@@ -11,4 +11,11 @@ export const edits: Edit[] = [
   { invited: "luck", cell: "a-year", replace: [["seed: 1", "seed: 2"]], shows: /day +(?!300)\d+/ },
   { invited: "fifty", cell: "chain", replace: [["slider(99,", "slider(99.9,"]], shows: /50 +95\.1%/ },
   { invited: "pairs", cell: "usl", replace: [["0.001", "0"]], shows: /92 +16\.58\n +100 +16\.81/ },
+  // The summary's checks catch a broken mechanism.
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["withSpare * withSpare", "withSpare"]],
+    shows: /✗ formula/,
+  },
 ];

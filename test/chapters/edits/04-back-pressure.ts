@@ -19,4 +19,27 @@ export const edits: Edit[] = [
     run: "cures",
     shows: /60 +0 +0 +800 +0 +800/,
   },
+  {
+    invited: "what-cured-it",
+    cell: "two-repairs",
+    replace: [["nowMs + 100", "nowMs"]],
+    run: "cures",
+    shows: /60 +0 +0 +800 +800 +0\b/,
+  },
+  // The summary's checks catch a broken mechanism.
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [
+      ["nowMs + 100", "nowMs"],
+      ["slice(0, 800)", "slice(0)"],
+    ],
+    shows: /✗ after a stall of 5 s/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code-helpers",
+    replace: [["Math.min(capacity, ", "Math.min(Infinity, "]],
+    shows: /✗ \d+ differences/,
+  },
 ];

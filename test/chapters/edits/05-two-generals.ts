@@ -23,4 +23,11 @@ export const edits: Edit[] = [
     replace: [["euros: 30, key", "euros: 30"]],
     shows: /charges: 1 or 2 or 3/,
   },
+  // The summary's checks catch a broken mechanism.
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["out.save(state);", "out.save({ ...state, replies: {} });\nout.save(state);"]],
+    shows: /Bobs: 1 or 2/,
+  },
 ];

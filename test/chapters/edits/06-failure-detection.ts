@@ -8,4 +8,6 @@ export const edits: Edit[] = [
     replace: [["slider(940,", "slider(640,"]],
     shows: /^(?![^]*silence of B)[^]*B paused/,
   },
+  // The summary's checks catch a broken mechanism.
+  { invited: "summary-text", cell: "summary-code", replace: [["+= growthMs", "+= 0"]], shows: /✗ no false alarm/ },
 ];

@@ -19,4 +19,21 @@ export const edits: Edit[] = [
     replace: [["Math.max(lastMs, clockMs)", "clockMs"]],
     shows: /200 ids, 50 repeated/,
   },
+  // The summary's checks catch a broken mechanism.
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [
+      ["Math.max(own, sent)", "own"],
+      ["Math.max(count, sent[node])", "count"],
+      ["own.ms, sent.ms,", "own.ms,"],
+    ],
+    shows: /✗ Lamport[^]*✗ hybrid[^]*✗ vector/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code-snapshot",
+    replace: [[".push(amount)", ".push(0)"]],
+    shows: /all the money: violated/,
+  },
 ];

@@ -25,4 +25,20 @@ export const edits: Edit[] = [
     replace: [["ours + theirs", "(ours + theirs) / 2"]],
     shows: /sum +✓ +✗ +✓/,
   },
+  // The summary's checks catch a broken mechanism.
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["node.first(1,", "node.first(0,"]],
+    shows: /write: violated/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code-merging",
+    replace: [
+      ["Math.max(n, b[at])", "n + b[at]"],
+      ["union(a.gone, b.gone)", "b.added"],
+    ],
+    shows: /✗ the counter[^]*✗ the set[^]*✗ a concurrent/,
+  },
 ];

@@ -1,5 +1,6 @@
 /** Why a finished run may show less than it seems to. */
 import { nothingHappens, remarksOnProperties, remarksOnProtocols } from "../options/remarks";
+import type { CheckedOptions } from "./options";
 import type { Run } from "./run";
 
 /** @param isChecked whether a verdict depends on the run */
@@ -21,5 +22,18 @@ function remarksOnEnding({ why, endedAtMs, options: { faults = [] } }: Run): rea
   return isTooShort ? ["No fault began before the run ended. Let it run longer, or schedule the faults earlier."] : [];
 }
 
-export const noFaultInjected =
+const noFaultInjected =
   "No fault was injected by the function given as faults. What such a function returns is ignored.";
+const unordered =
+  "The contract card assumes ordered links, but this network may reorder. Add network: { ordered: true }.";
+
+export function remarksOnAdversary(
+  run: Run,
+  { adversary, properties, network, protocols }: CheckedOptions,
+): readonly string[] {
+  if (!adversary || properties.length === 0 || run.failure) return [];
+  if (!run.violation) return run.options.faults?.length === 0 ? [noFaultInjected] : [];
+  // A function that wraps `adversary()` hides its `keepsOrder`.
+  const needsOrder = Object.values(protocols).some(({ contract }) => contract?.links?.reordering === false);
+  return needsOrder && !adversary.keepsOrder && network.ordered === undefined ? [unordered] : [];
+}

@@ -11,7 +11,7 @@ import { SimulationFailure } from "./run";
 import type { ScaleFault } from "./faults";
 import type { PlannedOptions, SimulateOptions } from "./options";
 import type { Counts } from "./recording";
-import { noFaultInjected, remarksOnRun } from "./remarks";
+import { remarksOnAdversary, remarksOnRun } from "./remarks";
 import { describeRun } from "./run-text";
 import { checkOptions } from "./validate";
 import type { Run } from "./run";
@@ -93,9 +93,7 @@ class FinishedRun implements Run {
     const { cluster, timeStopped } = engine;
     if (timeStopped !== undefined) this.timeStopped = timeStopped;
     const isCutShort = this.violation !== undefined || this.failure !== undefined;
-    const { adversary, properties } = engine.options;
-    if (adversary && properties.length > 0 && options.faults?.length === 0 && !isCutShort)
-      cluster.remarks.add(noFaultInjected);
+    for (const remark of remarksOnAdversary(this, engine.options)) cluster.remarks.add(remark);
     this.#noticed = [...cluster.remarks, ...cluster.sharedParts.remarks, ...(isCutShort ? [] : unmetGuards)];
   }
 

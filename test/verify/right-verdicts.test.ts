@@ -29,6 +29,15 @@ test("the adversary keeps the order that a card assumes, unless the network says
   expect(simulate(run.options).trace.events).toEqual(run.trace.events);
 });
 
+test("a function of one's own that wraps the adversary gets a remark about the order", () => {
+  const { remarks } = checkSeeds({
+    seeds: 10,
+    shrink: false,
+    run: () => ({ protocol: chandyLamport(), faults: (run) => adversary()(run) }),
+  });
+  expect(remarks).toEqual([expect.stringContaining("ordered: true")]);
+});
+
 test("slips with the adversary are named", () => {
   expect(() => simulate({ protocol: ring, faults: adversary as never })).toThrow("faults: adversary()");
   const { remarks } = simulate({ protocol: ring, faults: adversary({ card: { spared: ["a"] } }) });

@@ -289,7 +289,7 @@ export default grading.exercise({
         const half = "x".repeat(2500);
         const long = sealed(answer, { ...order, body: `${half}a${half}` });
         grading.expectEqual(
-          opened(answer, { ...long, body: `${half}b${half}` }).accepted,
+          opened(answer, { ...long, body: `${half}b${half}` })?.accepted ?? null,
           false,
           "whether a text of 5,001 letters is accepted after its middle letter was changed",
         );

@@ -7,6 +7,7 @@ import type {
   CacheLease,
   CacheReply,
   ExploreOptions,
+  Data,
   LeasedCache,
   NodeId,
   Random,

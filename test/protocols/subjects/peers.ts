@@ -64,7 +64,7 @@ export const peers: { readonly [name: string]: Subject } = {
   causalBroadcast: () => ({ protocol: causalBroadcast({ script }), attack: during(400) }),
   chandyLamport: (random) => ({
     protocol: chandyLamport({ members: 4, payments: 15, initiators: random.pick([["A"], ["B", "D"]]) }),
-    network: { latencyMs: [1, 100] },
+    network: { latencyMs: [1, 100], ordered: true },
     attack: during(300),
   }),
   changRoberts(random) {

@@ -82,6 +82,7 @@ const afterStart = {
       "player/(?:page-player|picture)",
       "state/(?:copy-link|linked)",
       "views/(?:evening|summaries|exercise-measures|first-run|notes|questions|report|search|stage|stepped-case)",
+      "workbench/workbench",
     ];
     onLoad(
       { filter: new RegExp(`[\\\\/]app[\\\\/]page[\\\\/](?:${later.join("|").replaceAll("/", "[\\\\/]")})\\.tsx?$`) },

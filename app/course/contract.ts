@@ -209,6 +209,16 @@ export interface ExerciseState {
   readonly last?: LastCheck | null;
   /** Of an exercise with stages: the one that the last check has reached. The hints and the solution are this stage's. */
   readonly stage?: { readonly number: number; readonly count: number; readonly title: string };
+  /** The titles of all stages. */
+  readonly stageTitles?: readonly string[];
+  /** The checks of an exercise with stages, oldest first. Their texts are among the answer's earlier versions. */
+  readonly checked?: readonly CheckedVersion[];
+}
+
+export interface CheckedVersion {
+  /** The text's fingerprint, which is the same on a disk and in a browser. */
+  readonly fingerprint: string;
+  readonly stagesPassed: number;
 }
 
 export interface LastCheck {

@@ -14,7 +14,7 @@ import { coursePicture, withPreview } from "./link-preview";
 /** An exercise as somebody finds it who has not begun. */
 function untouched(
   id: string,
-  { stub, task, kind, maxScore, hints, choices }: SiteExercise,
+  { stub, task, kind, maxScore, hints, choices, stages }: SiteExercise,
 ): KnownChapter["exercises"] {
   if (stub === null) return [];
   const file = { id, path: `exercises/${id}.ts`, content: stub, version: fingerprintOf(stub), pristine: true, task };
@@ -27,6 +27,7 @@ function untouched(
     hints: [],
     hintCount: hints.length,
     ...(choices && { choices }),
+    ...(stages && { stage: { number: 1, count: stages.length, title: stages[0]!.title } }),
   };
   return [{ file: { ...file, keptCount: 0 }, state: { ...state, solutionShown: false, last: null } }];
 }

@@ -2,10 +2,12 @@
 import type { StagedHow } from "../../lib/grade/processes/messages";
 import type { MeasuredAttempt } from "../../lib/grade/result";
 import { continuedFrom, stageReached, type Stage } from "../../lib/grade/stages";
-import type { ExerciseResult, ExerciseState, LastCheck, ShownSolution } from "../course/contract";
+import { fingerprintOf } from "../notebook/needs/fingerprint";
+import type { CheckedVersion, ExerciseResult, ExerciseState, LastCheck, ShownSolution } from "../course/contract";
 import type { Answers } from "./answers";
+import { keepText } from "./kept";
 import { fieldsIn, WorkRecord, type Unsaved } from "./record";
-import { Missing, type Store } from "./store";
+import { errorCode, Missing, type Store } from "./store";
 
 export const attemptsPath = ".distlab/exercises.json";
 
@@ -26,6 +28,7 @@ export interface AttemptRecord {
   readonly kept?: StagedHow["kept"];
   /** The figures of each version of the answer that had any, oldest first. */
   readonly attempts?: readonly (MeasuredAttempt & { readonly version: string })[];
+  readonly checked?: readonly CheckedVersion[];
 }
 
 const attemptsMost = 50;
@@ -65,7 +68,7 @@ export class Attempts<How = void> {
   private readonly record: WorkRecord;
 
   constructor(
-    store: Store,
+    private readonly store: Store,
     private readonly answers: Answers,
     private readonly checks: Checks<How>,
     unsaved: Unsaved = () => {},
@@ -86,20 +89,26 @@ export class Attempts<How = void> {
     const shown = { hints: hints.slice(0, hintsShown), hintCount: hints.length, solutionShown, last };
     const isThere = ((await this.stageSolution(id, stage)) ?? (await this.checks.solution(id))) !== null;
     const more = { ...(isThere ? {} : { hasSolution: false }), ...(choices === undefined ? {} : { choices }) };
-    return { id, kind, best, maxScore, passed: best >= maxScore, ...shown, ...more, ...(stage && { stage }) };
+    const staged = stage && {
+      stage,
+      stageTitles: about.stages!.map(({ title }) => title),
+      checked: record.checked ?? [],
+    };
+    return { id, kind, best, maxScore, passed: best >= maxScore, ...shown, ...more, ...staged };
   }
 
   /** Checks the answer and notes the result. */
   async check(id: string, how: How): Promise<ExerciseResult> {
-    const { content, version } = await this.answers.file(id);
+    const { path, content, version, pristine } = await this.answers.file(id);
     const result = await this.checks.check(id, content, how, (await this.all())[id]?.kept);
     const { score, maxScore, checks, stages, isQuick } = result;
     // Another check shows the failing runs again.
     const told = checks.map(({ run: _run, replay: _replay, stepped: _stepped, keep: _keep, ...rest }) => rest);
     const at = new Date().toISOString();
+    if (stages !== undefined && !pristine) await this.keepVersion(path, content);
     let measured: Pick<ExerciseResult, "attempts"> = {};
     await this.change(id, (old) => {
-      const staged = stages === undefined ? {} : stagesAfter(old, result, { at, version });
+      const staged = stages === undefined ? {} : stagesAfter(old, result, { at, version }, content);
       if (staged.attempts?.length) measured = { attempts: staged.attempts.map(({ version: _version, ...one }) => one) };
       const last = { at, version, result: { ...result, ...measured, checks: told } };
       const counted = result.unjudged ? Math.max(old.score, score) : score;
@@ -111,6 +120,15 @@ export class Attempts<How = void> {
       };
     });
     return { ...result, ...measured };
+  }
+
+  private async keepVersion(path: string, content: string): Promise<void> {
+    try {
+      await this.store.inTurn(() => keepText(this.store, path, content));
+    } catch (error) {
+      // The result counts on a full or read-only disk, too. Saving the record reports that problem.
+      if (errorCode(error) === null) throw error;
+    }
   }
 
   /** Opens the next hint, or all. */
@@ -166,7 +184,10 @@ function stagesAfter(
   old: AttemptRecord,
   result: ExerciseResult,
   now: Pick<LastCheck, "at" | "version">,
-): Pick<AttemptRecord, "stage" | "kept" | "attempts"> {
+  content: string,
+): Pick<AttemptRecord, "stage" | "kept" | "attempts" | "checked"> {
+  const stagesPassed = result.stages!.filter(({ passed }) => passed).length;
+  const checked = [...(old.checked ?? []), { fingerprint: fingerprintOf(content), stagesPassed }];
   const failing = result.checks.flatMap(({ name, keep }) => (keep === undefined ? [] : [[name, keep] as const]));
   const measures = result.checks.flatMap((check) => check.measures ?? []);
   const { attempts: earlier = [] } = old;
@@ -174,7 +195,7 @@ function stagesAfter(
   const before = earlier.at(-1)?.version === now.version ? earlier.slice(0, -1) : earlier;
   return {
     // An answer that does not load, or a check that was stopped, says nothing of the stage.
-    ...(result.problems.length > 0 ? {} : { stage: stageReached(result) }),
+    ...(result.problems.length > 0 ? {} : { stage: stageReached(result), checked }),
     kept: { ...old.kept, ...Object.fromEntries(failing) },
     attempts: measures.length === 0 ? earlier : [...before, { ...now, measures }].slice(-attemptsMost),
   };

@@ -1,4 +1,4 @@
-/** An exercise with stages in the page: both checks, a failing run beside the code, going on from a solution, and a chart. */
+/** An exercise with stages in its workbench: both checks, a failing run beside the code, going on from a solution, and a chart. */
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
@@ -32,7 +32,7 @@ afterAll(async () => {
   course.remove();
 });
 
-const exerciseOf = (page: Page): Locator => page.locator("[data-exercise]");
+const exerciseOf = (page: Page): Locator => page.getByRole("main", { name: "Workbench" });
 const press = (page: Page, name: string) => exerciseOf(page).getByRole("button", { name, exact: true }).click();
 const says = (page: Page, text: string | RegExp) =>
   exerciseOf(page).getByText(text).first().waitFor({ timeout: 30_000 });
@@ -44,33 +44,49 @@ async function write(page: Page, text: string): Promise<void> {
   await page.keyboard.insertText(text);
 }
 
+async function showFirstSolution(page: Page): Promise<void> {
+  await page.getByRole("link", { name: "Open the workbench" }).click();
+  for (const name of ["Hints", "Show the solution for stage 1", "Show it"]) await press(page, name);
+}
+
 async function picture(page: Page, name: string): Promise<void> {
-  if (pictures !== undefined) await exerciseOf(page).screenshot({ path: `${pictures}/${name}.png` });
+  if (pictures !== undefined) await page.screenshot({ path: `${pictures}/${name}.png` });
 }
 
 // A site has only the exercises that its kernel was built with.
 test.runIf(hasServer)(
   "is taken from the first stage to a figure at par",
   async () => {
-    const context = await newContext(browser, server, { viewport: { width: 1280, height: 2000 } });
+    const context = await newContext(browser, server, { viewport: { width: 1366, height: 768 } });
     const { page, faults } = await open(context, server, chapter);
-    await press(page, "Show the solution for stage 1");
-    await press(page, "Show it");
+    await showFirstSolution(page);
     await write(page, "// mine");
     await press(page, "Go on from this solution");
     await poll(() => readFileSync(course.exercise(id), "utf8")).toContain(forgetful);
     await press(page, "Check");
     await says(page, "Quick check: 2 of 3 stages passed");
+    await says(page, "Next is stage 3: Cost");
     await says(page, "goes on from the course's solution of stage 1");
-    expect(await server.ask(`course/exercises/${id}/kept`)).toMatchObject([{ content: "// mine" }]);
+    expect(await server.ask(`course/exercises/${id}/kept`)).toMatchObject([
+      { content: expect.stringContaining(forgetful) },
+      { content: "// mine" },
+    ]);
     expect(await exerciseOf(page).locator(".points").textContent()).toBe("0 of 10 points");
 
     await press(page, "Check thoroughly");
+    await says(page, "Broken rule: the sum survives a rare crash");
+    await press(page, "Hints");
     await says(page, "Hint 1 of 2 for stage 2");
     await poll(() => exerciseOf(page).locator(".points").textContent()).toBe("2 of 10 points");
-    await poll(() => exerciseOf(page).locator(".code-values").textContent()).toMatch(
-      /printed the sum becomes 1.*next = 1/,
-    );
+    await says(page, "printed the sum becomes 1");
+    await exerciseOf(page).locator(".step-line", { hasText: "state.sum = next" }).click();
+    await page.keyboard.press("End");
+    await page.keyboard.press("ArrowLeft");
+    await says(page, "next = 1");
+    await page.keyboard.press("F12");
+    await poll(() =>
+      page.evaluate("getSelection().anchorNode.parentElement.closest('.cm-line').textContent"),
+    ).toContain("const next");
     await picture(page, "stages-failing");
 
     // This one does not come to an end after a crash, and takes no steps meanwhile.
@@ -82,9 +98,7 @@ test.runIf(hasServer)(
     await picture(page, "stages-progress");
     await press(page, "Stop");
     await says(page, "the check was stopped before its end");
-    expect(await exerciseOf(page).locator(".stages > .is-stopped summary").textContent()).toBe(
-      "Stage 2: Crash stopped",
-    );
+    await exerciseOf(page).getByRole("button", { name: "Stage 2: Crash, stopped" }).waitFor();
 
     await write(page, `/(a+)+b/.test("a".repeat(60));\n${solution}`);
     await press(page, "Check");
@@ -106,6 +120,12 @@ test.runIf(hasServer)(
     await exerciseOf(page).locator(".measures .chart-place svg").waitFor();
     await poll(() => exerciseOf(page).locator(".points").textContent()).toBe("✓ 10 of 10 points");
     await picture(page, "stages-passed");
+    await press(page, "Changes since stage 3 passed");
+    await exerciseOf(page).locator(".cm-deletedLine", { hasText: "amount: 0" }).waitFor();
+    await picture(page, "stages-versions");
+    await page.goBack();
+    await page.locator("[data-exercise]").getByText("10 of 10 points").waitFor();
+    await picture(page, "stages-chapter");
     expect(faults).toEqual([]);
     await context.close();
   },
@@ -118,15 +138,14 @@ test.runIf(hasServer)(
   async () => {
     const files = await serveFolder(await siteWith("24"), "/some/course/");
     onTestFinished(() => files.close());
-    const context = await browser.newContext({ viewport: { width: 1280, height: 2000 } });
+    const context = await browser.newContext({ viewport: { width: 1366, height: 768 } });
     const site = { origin: files.address.replace(/\/$/, ""), enter: () => Promise.resolve() };
     const { page, faults } = await open(context, site, "24-build-a-store");
-    await press(page, "Show the solution for stage 1");
-    await press(page, "Show it");
+    await showFirstSolution(page);
     await press(page, "Go on from this solution");
     await says(page, "Continued from the course's solution of stage 1");
     await press(page, "Check thoroughly");
-    await exerciseOf(page).getByText("Hint 1 of 3 for stage 2").waitFor({ timeout: 120_000 });
+    await exerciseOf(page).getByText("No two servers ever lead the same epoch").waitFor({ timeout: 120_000 });
     await poll(() => exerciseOf(page).locator(".points").textContent()).toBe("10 of 100 points");
     await picture(page, "stages-site");
 

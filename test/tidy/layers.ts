@@ -155,6 +155,7 @@ function libraryByPath(file: TextFile, to: string, page: boolean): string | unde
   // The page's types come with the contract's, and must not bring Node's along, as all of the library would.
   const isShared = /^app\/(?:course\/contract|work\/attempts|site\/contents)\.ts$/.test(file.path);
   if ((page || isShared) && /^lib\/grade\/(?:result|stages|processes\/messages)$/.test(to)) return undefined;
+  if (page && to === "lib/labs/evidence") return undefined;
   // The run on the first page needs no kernel.
   if (file.path === "app/page/model/first-run.ts" && /^lib\/(?:sim|protocols)\//.test(to)) return undefined;
   if (

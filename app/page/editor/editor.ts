@@ -51,6 +51,7 @@ export interface EditorOptions {
   /** An exercise's task, which stands beside the editor: the comment that says the same is folded. */
   readonly task?: string | null;
   readonly help?: KernelHelp;
+  readonly extensions?: Extension;
   /** Keys that come before the editor's own. */
   readonly keys: readonly KeyBinding[];
   onChange(text: string): void;
@@ -122,6 +123,7 @@ function extensionsOf(options: EditorOptions): Extension {
     languageOf(options),
     look,
     visibleCaret,
+    options.extensions ?? [],
     options.lineNumbers === true ? forFiles : [],
     typeof options.task === "string" ? canFoldTask : [],
     options.help === undefined ? [] : kernelHelp(options.help),

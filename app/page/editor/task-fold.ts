@@ -7,11 +7,11 @@ import type { EditorState } from "@codemirror/state";
 import { taskOf } from "../../course/task";
 
 export const canFoldTask = codeFolding({
-  placeholderDOM: (_view, open) => {
+  placeholderDOM: (view, open) => {
     const button = document.createElement("button");
     button.type = "button";
     button.className = "task-fold";
-    button.textContent = "the task, as above";
+    button.textContent = view.dom.closest(".workbench") === null ? "the task, as above" : "the task";
     button.title = "Show the comment";
     button.addEventListener("click", open);
     return button;

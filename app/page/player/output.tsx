@@ -48,6 +48,8 @@ interface Properties {
   readonly run?: Changeable | undefined;
   /** The lines of its steps, where they are known without a kernel: the player then opens with the code. */
   readonly lines?: RunLines | undefined;
+  /** Gets the index of each event that the player shows. */
+  readonly onEvent?: ((event: number) => void) | undefined;
   /** More buttons above a future. */
   readonly actions?: ComponentChildren;
   /** What stands in for the player. */
@@ -213,7 +215,7 @@ interface Code {
   readonly beside: (player: PagePlayer | null) => JSX.Element | null;
 }
 
-function useCode({ value, run, lines }: Properties, whole: RefObject<HTMLDivElement | null>): Code {
+function useCode({ value, run, lines, onEvent: onShown }: Properties, whole: RefObject<HTMLDivElement | null>): Code {
   const whatIf = run?.whatIf;
   const [shown, ofGiven] = [useSignal(0), useSignal(true)];
   const showsCode = lines ? ofGiven : whatIf?.showsCode;
@@ -223,6 +225,7 @@ function useCode({ value, run, lines }: Properties, whole: RefObject<HTMLDivElem
   const onEvent = (event: number, at: number): void => {
     whatIf?.noteMoment(event, at);
     shown.value = event;
+    onShown?.(event);
   };
   const onCode = (): void => {
     isAsked.current = !showsCode!.peek();
@@ -271,12 +274,12 @@ function WholeRun({ onClick }: { onClick: () => void }): JSX.Element {
 }
 
 /** A player, and above it what has come of its reader's changes. */
-export function PlayerOutput({ value, run, lines, actions, children }: Properties): JSX.Element {
+export function PlayerOutput({ value, run, lines, onEvent, actions, children }: Properties): JSX.Element {
   const whole = useRef<HTMLDivElement>(null);
   const host = useRef<HTMLDivElement>(null);
   const [clicked, setClicked] = useState<Clicked | null>(null);
   const whatIf = run?.whatIf;
-  const code = useCode({ value, run, lines }, whole);
+  const code = useCode({ value, run, lines, onEvent }, whole);
   const shown = usePlayer({ value, run }, whole, host, setClicked, code.told);
   const player = typeof shown === "string" ? null : shown;
   useLayoutEffect(() => code.makeRoom(player), [player, code.isShown]);

@@ -3,7 +3,7 @@
  * `14-raft-election.html#section-split-votes`, `14-raft-election.html#cell-first-vote`, and
  * `14-raft-election.html#cell-first-vote/term` for the words "term" that stand out in that cell. Behind
  * `#code-4-first-vote_` stands code for that cell, and behind `#run-4-first-vote_` a run (see ../model/link.ts). Each
- * famous failure has a page, too: `failure-github.html`.
+ * famous failure has a page, too: `failure-github.html`. A lab's workbench is at `24-build-a-store.html#workbench-store`.
  *
  * The first page shows everything else: `#/` the list of chapters, `#evening` the route of one evening,
  * `#summaries` all summaries, `#questions` all questions, `#predictions` the
@@ -23,11 +23,14 @@ export interface Route {
   readonly section: string | null;
   readonly cell: string | null;
   readonly text: string | null;
+  /** The exercise whose workbench covers the chapter: its id after the slash. */
+  readonly workbench?: string;
 }
 
 export type PlaceIn = { readonly section: string } | { readonly cell: string; readonly text?: string | undefined };
 
 const cellMark = "cell:";
+const workbenchMark = "workbench:";
 
 /** The chapter whose page this is; null on the first page. */
 export const pageOf: string | null = document.documentElement.dataset["chapter"] ?? null;
@@ -75,6 +78,12 @@ export function addressOf(chapter: string, place: PlaceIn | null = null): string
   return `${start}/${cellMark}${encodeURIComponent(place.cell)}${text}`;
 }
 
+/** @param exercise its id, or the part after the slash */
+export function workbenchAddress(chapter: string, exercise: string): string {
+  const [start, name] = [addressOf(chapter), encodeURIComponent(exercise.split("/").at(-1)!)];
+  return start.includes("#") ? `${start}/${workbenchMark}${name}` : `${start}#workbench-${name}`;
+}
+
 /** Where something is that the search has found. */
 export function addressOfEntry({ kind, detail, chapter, cell, section, text }: Findable): string {
   // A paragraph is known by its first words.
@@ -112,6 +121,8 @@ function readFirst(hash: string): Route {
   const chapter = decode(first);
   if (chapter === null) return { view: "home", ...nowhere };
   const place = decode(second);
+  if (place?.startsWith(workbenchMark) === true)
+    return { ...nowhere, view: "chapter", chapter, workbench: place.slice(workbenchMark.length) };
   const isCell = place?.startsWith(cellMark) === true;
   return {
     view: "chapter",
@@ -129,7 +140,7 @@ export function readRoute(hash: string, chapter: string | null = pageOf): Route 
     return { ...nowhere, view: "stage", chapter: known };
   if (chapter === null) return readFirst(hash);
   if (code !== null) return { ...nowhere, view: "chapter", chapter, cell: code.cell };
-  const [, kind, name = "", text = ""] = /^#(section|cell)-([^/]*)\/?(.*)$/.exec(hash) ?? [];
+  const [, kind, name = "", text = ""] = /^#(section|cell|workbench)-([^/]*)\/?(.*)$/.exec(hash) ?? [];
   const place = decode(name);
   return {
     view: "chapter",
@@ -137,6 +148,7 @@ export function readRoute(hash: string, chapter: string | null = pageOf): Route 
     section: kind === "section" ? place : null,
     cell: kind === "cell" ? place : null,
     text: kind === "cell" ? decode(text) : null,
+    ...(kind === "workbench" && place !== null && { workbench: place }),
   };
 }
 
@@ -144,9 +156,10 @@ export function readRoute(hash: string, chapter: string | null = pageOf): Route 
 export function otherPage(hash: string): string | null {
   // A chapter's page was given an address of the first page.
   if (pageOf !== null) return hash.startsWith("#/") || viewIn(hash) !== undefined ? `${firstPage}${hash}` : null;
-  const { chapter, section, cell, text } = readRoute(hash);
+  const { chapter, section, cell, text, workbench } = readRoute(hash);
   // "Q and A" may be the reader's own, and that is not known yet. The first page shows either kind.
   if (chapter === null || !hasPages || !hasPage(chapter) || isShortAnswer(chapter)) return null;
+  if (workbench !== undefined) return workbenchAddress(chapter, workbench);
   if (cell !== null) return addressOf(chapter, { cell, ...(text === null ? {} : { text }) });
   return addressOf(chapter, section === null ? null : { section });
 }

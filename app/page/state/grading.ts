@@ -73,9 +73,9 @@ export class ExerciseGrading {
         this.phase.value = { kind: "idle" };
         return "no grader";
       }
+      await this.load();
       this.phase.value = { kind: "checked", result, asked };
       announce(verdict(result), "assertive");
-      await this.load();
       return result;
     } catch (error) {
       this.phase.value = { kind: "failed", reason: reasonOf(error) };

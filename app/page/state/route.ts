@@ -19,7 +19,8 @@ addEventListener("hashchange", () => {
 /** Names the section in the address without leaving a step in the browser's history. */
 export function noteSection(chapter: string, section: string | null): void {
   // The address holds what the reader has not kept anywhere else.
-  if (linkIn(hashOf()) === null) noteAddress(chapter, section === null ? null : { section });
+  if (linkIn(hashOf()) === null && readRoute(hashOf()).workbench === undefined)
+    noteAddress(chapter, section === null ? null : { section });
 }
 
 /** Names a place in the address, as a step of its own: Back returns to where the reader was. */

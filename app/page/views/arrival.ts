@@ -132,7 +132,7 @@ export function useArrival(chapter: OpenChapter, ready: boolean): void {
   useEffect(() => {
     if (!ready) return;
     const { arrived, acted } = takeEarlier();
-    if (acted) return;
+    if (acted || arrival.workbench !== undefined) return;
     const { section, cell, text } = arrival;
     const left = takePlaceLeft();
     if (left !== null && elementOf(left.cell) !== null) return holdInView(() => elementOf(left.cell), left.below);

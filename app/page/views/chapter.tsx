@@ -20,6 +20,7 @@ import { BelowInGallery } from "./gallery";
 import { HeldBack } from "./held-back";
 import { KeySheet } from "./key-sheet";
 import { later } from "./later";
+import { LabWorkbench } from "./lab";
 import { LeftToDo } from "./left-to-do";
 import { LinkedCell, useLinkedCode } from "./linked";
 import { OneCell } from "./one-cell";
@@ -203,6 +204,7 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
         {chapter.keySheetShown.value ? <KeySheet onClose={() => (chapter.keySheetShown.value = false)} /> : null}
         {reported === null ? null : <ReportDialog chapter={chapter} about={reported} />}
       </main>
+      {ready ? <LabWorkbench chapter={chapter} /> : null}
       <Outline chapter={chapter} />
       {ready && presenting.value ? <Presenter chapter={chapter} /> : null}
     </div>

@@ -1,7 +1,6 @@
 /** Below an exercise's editor, in view for as long as one works on it: Check, the points, and the next exercise. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
-import { progressText } from "../../../lib/grade/stages";
 import { exerciseOf } from "../../notebook/exercise";
 import { outline } from "../../notebook/outline";
 import type { OpenChapter } from "../state/chapter";
@@ -38,7 +37,7 @@ function nextExercise({ document, id }: OpenChapter, cellId: string): Next | nul
   return { what: "exercise", title: known?.title ?? heading.text, address: addressOf(id, { section: heading.slug }) };
 }
 
-function Points({ grading }: { grading: ExerciseGrading }): JSX.Element | null {
+export function Points({ grading }: { grading: ExerciseGrading }): JSX.Element | null {
   const state = grading.state.value;
   if (state === null) return null;
   const { best, maxScore, passed, last } = state;
@@ -53,28 +52,28 @@ function Points({ grading }: { grading: ExerciseGrading }): JSX.Element | null {
   );
 }
 
-/** The thorough check of an exercise with stages: its button, which is Stop while either check runs, and how far that is. */
-function Thorough({ grading, onCheck }: { grading: ExerciseGrading; onCheck: () => void }): JSX.Element | null {
-  const phase = grading.phase.value;
-  const stopper = phase.kind === "checking" ? phase.stopper : undefined;
-  if (grading.state.value?.stage === undefined) return null;
-  const progress = grading.progress.value ?? { share: 0, check: "" };
+export function NextLink({ chapter, cellId }: { chapter: OpenChapter; cellId: string }): JSX.Element | null {
+  const { shape } = chapter.document;
+  const next = useComputed(() => (shape.value === "" ? null : nextExercise(chapter, cellId))).value;
+  return next === null ? null : (
+    <a class="next-exercise" href={next.address}>
+      Next {next.what}
+      <span>: {next.title}</span> →
+    </a>
+  );
+}
+
+interface CheckProperties {
+  readonly grading: ExerciseGrading;
+  readonly onCheck: () => void;
+}
+
+export function CheckButton({ grading, onCheck }: CheckProperties): JSX.Element {
+  const checking = grading.phase.value.kind === "checking";
   return (
-    <>
-      <button
-        type="button"
-        title={stopper === undefined ? "Tries many more runs, and awards the points" : undefined}
-        onClick={stopper === undefined ? onCheck : () => stopper.abort()}
-      >
-        {stopper === undefined ? "Check thoroughly" : "Stop"}
-      </button>
-      {stopper === undefined ? null : (
-        <span class="check-progress">
-          <progress value={progress.share} aria-label="Checking" />
-          <span class="soft">{progressText(progress)}</span>
-        </span>
-      )}
-    </>
+    <button type="button" class="primary" aria-disabled={checking} onClick={onCheck} title="Check (Ctrl-Enter)">
+      {checking ? "Checking …" : "Check"}
+    </button>
   );
 }
 
@@ -83,31 +82,13 @@ export function CheckBar({
   chapter,
   cellId,
   onCheck,
-  onThorough,
-}: {
-  grading: ExerciseGrading;
-  chapter: OpenChapter;
-  cellId: string;
-  onCheck: () => void;
-  onThorough: () => void;
-}): JSX.Element {
-  const checking = grading.phase.value.kind === "checking";
-  const { shape } = chapter.document;
-  const next = useComputed(() => (shape.value === "" ? null : nextExercise(chapter, cellId))).value;
+}: CheckProperties & { chapter: OpenChapter; cellId: string }): JSX.Element {
   return (
     <div class="check-bar">
-      <button type="button" class="primary" aria-disabled={checking} onClick={onCheck} title="Check (Ctrl-Enter)">
-        {checking ? "Checking …" : "Check"}
-      </button>
-      <Thorough grading={grading} onCheck={onThorough} />
+      <CheckButton grading={grading} onCheck={onCheck} />
       <Points grading={grading} />
       <span class="grow" />
-      {next === null ? null : (
-        <a class="next-exercise" href={next.address}>
-          Next {next.what}
-          <span>: {next.title}</span> →
-        </a>
-      )}
+      <NextLink chapter={chapter} cellId={cellId} />
     </div>
   );
 }

@@ -53,17 +53,25 @@ function Choose({ exercise }: { exercise: OpenExercise }): JSX.Element | null {
   );
 }
 
-/** The versions that a reset or a choice has replaced. */
-function Earlier({
-  exercise,
-  texts,
-  onClose,
-}: {
-  exercise: OpenExercise;
-  texts: readonly course.KeptText[];
-  onClose: () => void;
-}): JSX.Element {
-  const [at, setAt] = useState(0);
+/** What the workbench knows about a lab's versions. */
+interface History {
+  /** Added to a version's date. */
+  readonly labelOf: (content: string) => string;
+  /** A version that has a button of its own. */
+  readonly shortcut?: { readonly label: string; readonly matches: (content: string) => boolean } | undefined;
+}
+
+interface EarlierProperties {
+  readonly exercise: OpenExercise;
+  readonly texts: readonly (course.KeptText & { readonly label: string })[];
+  /** The index of the version that is shown first. */
+  readonly first: number;
+  readonly onClose: () => void;
+}
+
+/** The versions that a reset or a choice has replaced, and in a lab those that were checked. */
+function Earlier({ exercise, texts, first, onClose }: EarlierProperties): JSX.Element {
+  const [at, setAt] = useState(first);
   const chosen = texts[at];
   return (
     <div class="other-version" role="group" aria-label="Earlier versions">
@@ -72,7 +80,7 @@ function Earlier({
         <select value={at} onChange={(event) => setAt(Number(event.currentTarget.value))}>
           {texts.map((text, index) => (
             <option key={text.at} value={index}>
-              {when(text.at)}
+              {text.label}
             </option>
           ))}
         </select>
@@ -80,8 +88,8 @@ function Earlier({
       {chosen === undefined ? null : (
         <>
           <Difference
-            before={{ name: "your text", text: exercise.text.value }}
-            after={{ name: "the earlier version", text: chosen.content }}
+            before={{ name: "the earlier version", text: chosen.content }}
+            after={{ name: "your text", text: exercise.text.value }}
           />
           <button
             type="button"
@@ -99,12 +107,24 @@ function Earlier({
   );
 }
 
-export function FileBar({ exercise, children }: { exercise: OpenExercise; children: ComponentChildren }): JSX.Element {
-  const [earlier, setEarlier] = useState<readonly course.KeptText[] | null>(null);
+interface BarProperties {
+  readonly exercise: OpenExercise;
+  /** Default: the file's path. */
+  readonly name?: string;
+  readonly history?: History | undefined;
+  readonly children?: ComponentChildren;
+}
+
+export function FileBar({ exercise, name, history, children }: BarProperties): JSX.Element {
+  const [earlier, setEarlier] = useState<Pick<EarlierProperties, "texts" | "first"> | null>(null);
   const { path = "", keptCount = 0, pristine = true } = exercise.file.value ?? {};
-  const open = async (): Promise<void> => {
+  const shortcut = earlier === null ? history?.shortcut : undefined;
+  const open = async (matches = (content: string): boolean => content !== exercise.text.peek()): Promise<void> => {
     try {
-      setEarlier(await course.keptTexts(exercise.id));
+      const kept = await course.keptTexts(exercise.id);
+      const texts = kept.map((one) => ({ ...one, label: when(one.at) + (history?.labelOf(one.content) ?? "") }));
+      const found = texts.findIndex(({ content }) => matches(content));
+      setEarlier({ texts, first: Math.max(0, found) });
       exercise.trouble.value = null;
     } catch (error) {
       exercise.trouble.value = `The earlier versions cannot be read: ${reasonOf(error)}.`;
@@ -113,11 +133,18 @@ export function FileBar({ exercise, children }: { exercise: OpenExercise; childr
   return (
     <>
       <div class="cell-bar exercise-bar">
-        <span class="exercise-path">{path}</span>
+        <span class="exercise-path" title={path}>
+          {name ?? path}
+        </span>
         <span class="grow" />
         <SaveNote state={exercise.state.value} />
         {children}
-        {keptCount === 0 || earlier !== null ? null : (
+        {shortcut === undefined ? null : (
+          <button type="button" class="small" onClick={() => void open(shortcut.matches)}>
+            {shortcut.label}
+          </button>
+        )}
+        {(keptCount === 0 && history === undefined) || earlier !== null ? null : (
           <button type="button" class="small" onClick={() => void open()}>
             Earlier versions
           </button>
@@ -137,7 +164,7 @@ export function FileBar({ exercise, children }: { exercise: OpenExercise; childr
         </p>
       )}
       <Choose exercise={exercise} />
-      {earlier === null ? null : <Earlier exercise={exercise} texts={earlier} onClose={() => setEarlier(null)} />}
+      {earlier === null ? null : <Earlier exercise={exercise} {...earlier} onClose={() => setEarlier(null)} />}
     </>
   );
 }

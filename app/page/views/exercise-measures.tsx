@@ -1,31 +1,21 @@
-/** The figures of an answer, each as a chart of the learner's attempts and the par. */
+/** The figures of an answer in words, and one chart of the learner's attempts. */
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import { figureOf } from "../../../lib/draw/chart/build";
-import { specOf } from "../../../lib/draw/chart/spec";
-import { measureChart, measureHistories, measureText } from "../../../lib/grade/feedback/measures";
-import type { JsonObject } from "../../notebook/json";
+import { measureHistories, measureText } from "../../../lib/grade/feedback/measures";
 import type { ExerciseResult } from "../client/course";
+import { attemptsChart } from "../model/attempts-chart";
 import { Chart } from "../output/chart";
 
-export function Measures({ result }: { readonly result: ExerciseResult }): JSX.Element {
-  const charts = useMemo(
-    () =>
-      measureHistories(result).map((history) => ({
-        text: measureText(history),
-        spec: specOf(figureOf("bar", ...measureChart(history))) as unknown as JsonObject,
-      })),
-    [result],
-  );
-  return (
+export function Measures({ result }: { readonly result: ExerciseResult }): JSX.Element | null {
+  const spec = useMemo(() => attemptsChart(result), [result]);
+  const texts = measureHistories(result).map(measureText);
+  return spec === null ? null : (
     <div class="measures" role="group" aria-label="Your figures">
-      {charts.map(({ text, spec }) => (
-        <div key={text}>
-          <p>{text}</p>
-          <Chart spec={spec} mode="vega-lite" description={text}>
-            {null}
-          </Chart>
-        </div>
+      <Chart spec={spec} mode="vega-lite" description={texts.join(". ")}>
+        {null}
+      </Chart>
+      {texts.map((text) => (
+        <p key={text}>{text}</p>
       ))}
     </div>
   );

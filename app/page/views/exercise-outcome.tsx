@@ -8,8 +8,7 @@ import {
   shortened,
   tellingFailures,
 } from "../../../lib/grade/feedback/explain";
-import { wasStopped } from "../../../lib/grade/processes/messages";
-import { isStopped, stageResults, standing, startedFromText } from "../../../lib/grade/stages";
+import { isStopped, standing } from "../../../lib/grade/stages";
 import { openingComment } from "../../course/task";
 import type { ExerciseResult, LastCheck } from "../client/course";
 import { when } from "../model/dates";
@@ -28,14 +27,14 @@ const CaseWithCode = later(async () => (await import("./stepped-case")).CaseWith
 const RunWithCode = later(async () => (await import("./stepped-case")).RunWithCode);
 const Measures = later(async () => (await import("./exercise-measures")).Measures);
 
-type Check = ExerciseResult["checks"][number];
+export type Check = ExerciseResult["checks"][number];
 
 interface Place {
   readonly chapter: OpenChapter;
   readonly cellId: string;
 }
 
-function Replay({ code, chapter, cellId }: Place & { readonly code: string }): JSX.Element {
+export function Replay({ code, chapter, cellId }: Place & { readonly code: string }): JSX.Element {
   const [copied, setCopied] = useState(false);
   const copy = async (): Promise<void> => {
     await navigator.clipboard.writeText(code);
@@ -69,7 +68,7 @@ function runTitle(size: number, kind: Check["kind"]): string {
 }
 
 /** A case in words. */
-function Lines({ title, lines }: { readonly title: string; readonly lines: readonly string[] }): JSX.Element {
+export function Lines({ title, lines }: { readonly title: string; readonly lines: readonly string[] }): JSX.Element {
   return (
     <div class="failing-calls" role="group" aria-label={title}>
       <p class="kicker">{title}</p>
@@ -94,7 +93,7 @@ function FailingRun({ check, chapter, cellId }: Place & { readonly check: Check 
   );
 }
 
-function Failure({ check, chapter, cellId }: Place & { readonly check: Check }): JSX.Element {
+export function Failure({ check, chapter, cellId }: Place & { readonly check: Check }): JSX.Element {
   const { kind, message, expected, happened, calls, note, run, replay, hint, stepped } = check;
   const isCaseWithCode = stepped?.kind === "calls" || stepped?.kind === "retold";
   return (
@@ -120,7 +119,7 @@ function Failure({ check, chapter, cellId }: Place & { readonly check: Check }):
       )}
       {hint === undefined ? null : (
         <p class="soft">
-          Where to look: <Words text={hint} />
+          Hint: <Words text={hint} />
         </p>
       )}
       <FailingRun check={check} chapter={chapter} cellId={cellId} />
@@ -143,14 +142,18 @@ function Why(place: Place & { readonly check: Check }): JSX.Element {
   );
 }
 
-function CheckRow({
+export function CheckRow({
   check,
   result,
   ...place
 }: Place & { readonly check: Check; readonly result: ExerciseResult }): JSX.Element {
   const { name, passed, points, maxPoints, coverage, note } = check;
   if (isStopped(check)) return <li class="check soft">{name} · stopped</li>;
-  const open = tellingFailures(result.checks).includes(check) && !result.problems.includes(check.message);
+  // The workbench shows a stage's first failure above these rows.
+  const open =
+    result.stages === undefined &&
+    tellingFailures(result.checks).includes(check) &&
+    !result.problems.includes(check.message);
   return (
     <li class={passed ? "check is-right" : "check is-wrong"}>
       <div class="check-line">
@@ -173,43 +176,7 @@ function CheckRow({
   );
 }
 
-/** A result's checks; with stages, those that have passed are folded, and those ahead are only named. */
-function Checks({ result, ...place }: Place & { readonly result: ExerciseResult }): JSX.Element {
-  const list = (checks: readonly Check[]): JSX.Element => (
-    <ul class="checks">
-      {checks.map((check) => (
-        <CheckRow key={check.name} check={check} result={result} {...place} />
-      ))}
-    </ul>
-  );
-  if (result.stages === undefined) return list(result.checks);
-  return (
-    <ol class="stages" aria-label="Stages">
-      {stageResults(result).map(({ number, title, state, checks, points, maxPoints }) => {
-        const name = `Stage ${number}: ${title}`;
-        const facts = result.isQuick === true || state === "stopped" ? state : `${state} · ${points}/${maxPoints}`;
-        return (
-          <li key={number} class={`is-${state}`}>
-            {state === "ahead" ? (
-              <p>
-                {name} <span>not checked yet</span>
-              </p>
-            ) : (
-              <details open={state === "failed" || checks.some(({ note }) => note?.includes("still fails"))}>
-                <summary>
-                  {name} <span>{facts}</span>
-                </summary>
-                {list(checks)}
-              </details>
-            )}
-          </li>
-        );
-      })}
-    </ol>
-  );
-}
-
-function Remarks({ title, lines }: { title: string; lines: readonly string[] }): JSX.Element | null {
+export function Remarks({ title, lines }: { title: string; lines: readonly string[] }): JSX.Element | null {
   if (lines.length === 0) return null;
   return (
     <div class="remarks">
@@ -235,35 +202,26 @@ function Predicted({ result }: { result: ExerciseResult }): JSX.Element {
 }
 
 function Result({ result, ...place }: Place & { readonly result: ExerciseResult }): JSX.Element {
-  const { passed, checks, problems, typeErrors, printed, difference, stages, isQuick } = result;
+  const { passed, checks, problems, typeErrors, printed, difference } = result;
   const counted = `${checks.filter((check) => check.passed).length} of ${checks.length} checks passed`;
-  const ofStages =
-    isQuick === true ? "“Check thoroughly” awards the points" : passed ? "no run that was tried fails" : counted;
   if (result.prediction !== undefined) return <Predicted result={result} />;
   return (
     <div class="result">
       <p class={passed ? "verdict is-right" : "verdict"}>
         <strong>{standing(result)}</strong>
         {" · "}
-        {problems.includes(wasStopped)
-          ? "stopped"
-          : stages !== undefined
-            ? ofStages
-            : passed
-              ? "everything holds"
-              : counted}
+        {passed ? "everything holds" : counted}
       </p>
-      {startedFromText(result).map((line) => (
-        <p key={line} class="soft">
-          {line}
-        </p>
-      ))}
       {problems.map((problem) => (
-        <p key={problem} class={problem === wasStopped ? "soft" : "bad"}>
+        <p key={problem} class="bad">
           {problem}
         </p>
       ))}
-      <Checks result={result} {...place} />
+      <ul class="checks">
+        {checks.map((check) => (
+          <CheckRow key={check.name} check={check} result={result} {...place} />
+        ))}
+      </ul>
       {checks.some(({ measures }) => measures !== undefined) ? <Measures result={result} /> : null}
       <Remarks title="TypeScript says" lines={typeErrors} />
       <Remarks title="Your code printed" lines={printed} />
@@ -277,7 +235,7 @@ function Result({ result, ...place }: Place & { readonly result: ExerciseResult 
 }
 
 /** The code is compared; what the solution says of itself stands above it, as text. */
-function Solution({
+export function Solution({
   exercise,
   grading,
   chapter,
@@ -338,7 +296,7 @@ function Sure({ onNo, onYes }: { onNo: () => void; onYes: () => void }): JSX.Ele
   );
 }
 
-function Help({ grading, onReport }: { grading: ExerciseGrading; onReport: () => void }): JSX.Element | null {
+export function Help({ grading, onReport }: { grading: ExerciseGrading; onReport: () => void }): JSX.Element | null {
   const [asking, setAsking] = useState(false);
   // A room begins without the hints that the teacher has opened at home.
   const [onTheWall, setOnTheWall] = useState(0);
@@ -396,15 +354,14 @@ function Last({
   changed,
   ...place
 }: Place & { readonly last: LastCheck; readonly changed: boolean }): JSX.Element {
-  const { checks, problems, stages, isQuick } = last.result;
+  const { checks, problems } = last.result;
   const hasFailure = problems.length === 0 && checks.some(({ passed, kind }) => !passed && kind !== "prediction");
-  const button = stages === undefined || isQuick === true ? "Check" : "Check thoroughly";
   return (
     <section aria-label="The last check">
       <p class="soft">
         Last checked on {when(last.at)}.{changed ? " Your answer has changed since." : ""}
       </p>
-      {hasFailure ? <p class="soft">Failing runs are not kept here. Press “{button}” to see them again.</p> : null}
+      {hasFailure ? <p class="soft">Failing runs are not kept here. Press “Check” to see them again.</p> : null}
       <Result result={last.result} {...place} />
     </section>
   );
@@ -439,9 +396,7 @@ export function ExerciseOutcome({
   const last = phase.kind === "idle" && !presenting.value ? state?.last : null;
   return (
     <div class="outcome" aria-busy={phase.kind === "checking"} ref={element}>
-      {phase.kind === "checking" && phase.stopper === undefined ? (
-        <div class="checking" role="progressbar" aria-label="Checking" />
-      ) : null}
+      {phase.kind === "checking" ? <div class="checking" role="progressbar" aria-label="Checking" /> : null}
       {phase.kind === "failed" ? <p class="bad">The check failed: {phase.reason}</p> : null}
       {phase.kind === "checked" ? (
         <section aria-label={verdict(phase.result)}>

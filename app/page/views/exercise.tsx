@@ -1,80 +1,31 @@
 /** An exercise in a chapter: its task, the file with the answer, the check, and what came of it. */
-import type { EditorView } from "@codemirror/view";
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { perform, showMarks } from "../editor/editor";
 import { predictedIn, taskForButtons } from "../model/predicted";
 import type { OpenChapter } from "../state/chapter";
 import { isSchedule } from "../player/answer-moves";
 import { PlayedExercise, PlayExercise } from "../player/play-exercise";
 import type { OpenExercise } from "../state/exercise";
 import { sessionOf } from "../state/exercise-session";
-import type { ExerciseGrading } from "../state/grading";
 import { presenting } from "../state/presenting";
 import { NotLoaded } from "./banners";
 import { CheckBar } from "./exercise-check";
 import { FileBar } from "./exercise-file";
 import { ExerciseOutcome } from "./exercise-outcome";
 import { PredictionForm } from "./exercise-prediction";
+import { LabBar } from "./lab";
 import { Prose } from "./prose";
-import { useEditor } from "./use-editor";
-
-const lookAfterMs = 400;
-
-interface Parts {
-  readonly exercise: OpenExercise;
-  readonly grading: ExerciseGrading;
-  readonly chapter: OpenChapter;
-}
-
-/** Underlines what TypeScript objects to, a moment after the last key. */
-function useTypeMarks(view: { readonly current: EditorView | null }, { exercise, grading }: Parts): void {
-  const text = exercise.text.value;
-  useEffect(() => {
-    const timer = setTimeout(() => void grading.lookAtTypes(text), lookAfterMs);
-    return () => clearTimeout(timer);
-  }, [text]);
-  const faults = grading.faults.value;
-  useEffect(() => {
-    // Marks of an older text would stand in the wrong place.
-    if (view.current === null || view.current.state.doc.toString() !== faults.text) return;
-    showMarks(view.current, faults.marks);
-  }, [faults, view.current]);
-}
+import { useAnswerEditor, type Parts } from "./use-answer-editor";
 
 function Editor({ onCheck, ...parts }: Parts & { readonly onCheck: () => void }): JSX.Element {
-  const { exercise, chapter } = parts;
+  const { document } = parts.chapter;
   const place = useRef<HTMLDivElement>(null);
-  const keys = useMemo(() => {
-    return [
-      { key: "Shift-Enter", run: perform(onCheck) },
-      { key: "Mod-Enter", run: perform(onCheck) },
-      { key: "Ctrl-Enter", run: perform(onCheck) },
-      { key: "Mod-s", run: perform(() => void exercise.save()) },
-      {
-        key: "Escape",
-        run: () => {
-          const id = chapter.document.selected.peek();
-          if (id !== null) chapter.document.select(id, { scroll: false });
-          return id !== null;
-        },
-      },
-    ];
-  }, [exercise]);
-  const { path = "", task = null } = exercise.file.value ?? {};
-  const view = useEditor(place, exercise.text.value, () => exercise.text.peek(), {
-    language: "typescript",
-    label: `File ${path}`,
-    lineNumbers: true,
-    task,
-    help: chapter.kernel,
-    keys,
-    onChange: (text) => exercise.edit(text),
-    // On a site, the compiler is sent for only now.
-    onFocus: () => void parts.grading.lookAtTypes(exercise.text.peek()),
-  });
-  useTypeMarks(view, parts);
+  const onLeave = (): void => {
+    const id = document.selected.peek();
+    if (id !== null) document.select(id, { scroll: false });
+  };
+  useAnswerEditor(place, parts, { onCheck, onLeave });
   return <div class="cell-editor exercise-editor" ref={place} />;
 }
 
@@ -162,9 +113,9 @@ export function ExerciseEditor({
   const { exercise, grading } = session;
   const played = useMemo(() => new PlayedExercise(exercise, chapter), [exercise, chapter]);
   useEffect(() => session.open(), [session]);
-  const check = (asked = true, isThorough = false): Promise<void> => {
+  const check = (asked = true): Promise<void> => {
     if (asked) played.handIn();
-    return session.check(asked, isThorough);
+    return session.check(asked);
   };
   // What the chapter's cell finds counts, too: by itself a kernel cannot note any points.
   const ran = useComputed(() => chapter.runner.runs.value.get(cellId)?.kind === "done").value;
@@ -179,19 +130,20 @@ export function ExerciseEditor({
     const reason = exercise.trouble.value;
     return reason === null ? null : <NotLoaded what="This exercise" reason={reason} load={session.reload} />;
   }
+  const isLab = grading.state.value?.stage !== undefined;
   const parts = { exercise, grading, chapter, onCheck: () => void check() };
   return (
     <div class="code-cell exercise" role="group" aria-label={`Exercise file ${file.path}`} data-exercise={id}>
-      {isRehearsed ? (
+      {isRehearsed || isLab ? (
         <>
           <Task exercise={exercise} chapter={chapter} cellId={cellId} />
-          <Rehearsed exercise={exercise} onShow={showAnswer} />
+          {isRehearsed ? <Rehearsed exercise={exercise} onShow={showAnswer} /> : <LabBar session={session} />}
         </>
       ) : (
         <>
           <Answer {...parts} cellId={cellId} />
           {isSchedule(file.content) ? <PlayExercise played={played} /> : null}
-          <CheckBar {...parts} cellId={cellId} onThorough={() => void check(true, true)} />
+          <CheckBar {...parts} cellId={cellId} />
           <ExerciseOutcome exercise={exercise} grading={grading} chapter={chapter} cellId={cellId} />
         </>
       )}

@@ -11,13 +11,14 @@ export function measureHistories({
   checks,
   attempts,
 }: Pick<ExerciseResult, "checks" | "attempts">): readonly MeasureHistory[] {
-  const all = attempts?.flatMap(({ measures }) => measures);
-  return checks
-    .flatMap(({ measures = [] }) => measures)
-    .map((measure) => {
-      const values = all?.filter(({ name }) => name === measure.name).map(({ value }) => value) ?? [];
-      return { ...measure, values: values.length === 0 ? [measure.value] : values };
-    });
+  // Several stages may report the same figure; the last one counts.
+  const latest = new Map(checks.flatMap(({ measures = [] }) => measures).map((measure) => [measure.name, measure]));
+  return [...latest.values()].map((measure) => {
+    const values = attempts?.flatMap(
+      ({ measures }) => measures.findLast(({ name }) => name === measure.name)?.value ?? [],
+    );
+    return { ...measure, values: values?.length ? values : [measure.value] };
+  });
 }
 
 const figure = (value: number): string => String(value >= 100 ? Math.round(value) : Number(value.toPrecision(3)));
@@ -33,7 +34,10 @@ export function measureText({ name, value, unit, par, values }: MeasureHistory):
 
 const drawnMost = 12;
 
-/** What `chart.bar` is given: a bar for each of the last attempts, and the par as a mark on each. */
+/**
+ * The arguments for `chart.bar`: a bar for each of the last attempts, and the par as a mark on each.
+ * @public
+ */
 export function measureChart({
   name,
   unit,

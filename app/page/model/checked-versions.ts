@@ -1,0 +1,17 @@
+/** What the history of a lab's checks says: which version to compare with, and whether a stage is new to the learner. */
+import type { CheckedVersion } from "../../course/contract";
+
+/** After a regression, the last version that passed more stages. Otherwise, the first that passed as many as now. */
+export function milestoneOf(checked: readonly CheckedVersion[]): CheckedVersion | undefined {
+  const now = checked.at(-1);
+  if (now === undefined) return undefined;
+  const better = checked.findLast((one) => one.stagesPassed > now.stagesPassed && one.fingerprint !== now.fingerprint);
+  return better ?? checked.find(({ stagesPassed }) => stagesPassed > 0 && stagesPassed === now.stagesPassed);
+}
+
+/** Whether the last version is the first to get this far. Its failure in the next stage is then no news. */
+export function hasJustPassed(checked: readonly CheckedVersion[]): boolean {
+  const { fingerprint, stagesPassed = 0 } = checked.at(-1) ?? {};
+  const isSame = (one: CheckedVersion): boolean => one.fingerprint === fingerprint && one.stagesPassed === stagesPassed;
+  return stagesPassed > 0 && checked.every((one) => one.stagesPassed < stagesPassed || isSame(one));
+}

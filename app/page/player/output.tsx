@@ -12,6 +12,7 @@ import { whenIdleAfterRun } from "../near";
 import { useNear } from "../output/use-near";
 import { isNotLoaded } from "../client/connected";
 import { isPrerendering } from "../state/address";
+import { holdTextBelow } from "../state/place";
 import type { Errand, Future, Place, WhatIf } from "../state/what-if";
 import { later } from "../views/later";
 import { FutureHead, FutureMenu } from "./future";
@@ -95,6 +96,8 @@ function usePlayer(
 ): PagePlayer | "waiting" | "failed" {
   const near = useNear(whole);
   const [shown, setShown] = useState<PagePlayer | "waiting" | "failed">("waiting");
+  const restoreScroll = useRef<() => void>(undefined);
+  useLayoutEffect(() => (shown === "failed" ? undefined : restoreScroll.current?.()), [shown]);
   const ownPlaces = useRef(new Map<string, Place>());
   const { player = "", whatIf } = run ?? {};
   useLayoutEffect(() => {
@@ -117,6 +120,7 @@ function usePlayer(
       const element = host.current;
       if (cancelled || element === null) return;
       if (typeof model === "string") return setShown("failed");
+      restoreScroll.current = holdTextBelow(whole.current!);
       const place = document.createElement("div");
       (element.shadowRoot ?? element.attachShadow({ mode: "open" })).replaceChildren(place);
       // Shown first: the player measures itself.
@@ -125,12 +129,8 @@ function usePlayer(
       const additions = { ...told, onKeyed, ...(whatIf ? { ...additionsFor(model, whatIf), onThing } : {}) };
       // A cell that was run to answer the reader shows the same run, though a saved result may have had another name.
       const isAsked = whatIf && (whatIf.isBusy || whatIf.errands.peek().length > 0 || whatIf.offer.peek() !== null);
-      mounted = new page.PagePlayer(
-        place,
-        model,
-        additions,
-        places.get(player) ?? (isAsked ? places.get("") : undefined),
-      );
+      const left = places.get(player) ?? (isAsked ? places.get("") : undefined);
+      mounted = new page.PagePlayer(place, model, additions, left);
       setShown(mounted);
     };
     mount().catch((error: unknown) => {

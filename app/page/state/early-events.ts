@@ -17,7 +17,8 @@ export function isText(event: KeyboardEvent): boolean {
 }
 
 /** Whether keys write something where the focus is. */
-export const isWriting = (): boolean => document.activeElement?.matches(".cm-content, input, textarea") === true;
+export const isWriting = (): boolean =>
+  document.activeElement?.matches(".cm-content, input:not([type=range], [type=radio]), textarea") === true;
 
 /** Longer than it takes to render what an event has changed. */
 const tickMs = 10;

@@ -69,3 +69,17 @@ export function takePlaceLeft(): Place | null {
   if (left !== null) history.replaceState(null, "");
   return left;
 }
+
+/**
+ * Call it before an element changes its height. If the reader is past the element, the text below it then stays put.
+ * Browsers do that by themselves only for an element that is wholly out of view, and Safari never does.
+ * @returns what to call after the change
+ */
+export function holdTextBelow(element: HTMLElement): () => void {
+  const { top, bottom } = element.getBoundingClientRect();
+  const isPast = top < headBottom() && bottom <= innerHeight - leastInView;
+  return () => {
+    const by = isPast ? element.getBoundingClientRect().bottom - bottom : 0;
+    if (Math.abs(by) >= 1) scrollBy({ top: by, behavior: "instant" });
+  };
+}

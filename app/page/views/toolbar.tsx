@@ -5,7 +5,7 @@ import type { KernelState } from "../client/kernel";
 import { numberOf } from "../client/course";
 import type { OpenChapter } from "../state/chapter";
 import { openSessions, type ExerciseSession } from "../state/exercise-session";
-import { elementOf } from "../state/place";
+import { elementOf, putInView } from "../state/place";
 import { codeShown, showCode } from "../state/folding";
 import { outcomesShown, showOutcomes } from "../state/predictions";
 import { present } from "../state/presenting";
@@ -48,8 +48,8 @@ function KernelDot({ state }: { state: KernelState }): JSX.Element {
 }
 
 function showUnsaved({ cellId }: ExerciseSession): void {
-  const cell = elementOf(cellId);
-  cell?.querySelector(".other-version, .run-note.bad")?.scrollIntoView({ block: "center" });
+  const bar = elementOf(cellId)?.querySelector<HTMLElement>(".exercise-bar, .lab-bar");
+  if (bar) putInView(bar);
 }
 
 /** "Saved" only if the notebook and all of the chapter's answers are. */

@@ -2,13 +2,13 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { parser } from "@lezer/javascript";
 import { expect, test } from "vitest";
-import { grading } from "distlab";
 import { exerciseOf } from "../../../app/notebook/exercise";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { attemptsChart } from "../../../app/page/model/attempts-chart";
 import { hasJustPassed, milestoneOf } from "../../../app/page/model/checked-versions";
 import { definitionOf, nameAt, valueOf } from "../../../app/page/model/code-names";
 import { specificationCells, stageSpecification } from "../../../app/page/model/specification";
+import { grading } from "../../grade/both-ways";
 
 test("a stage's specification is its section, its row of a table, or else the task", () => {
   const source =

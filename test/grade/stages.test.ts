@@ -90,6 +90,8 @@ test("a failing run opens where it first goes wrong, with lines, local variables
   expect(run!.printed!.flatMap(({ lines }) => lines)).toEqual([1, 1, 2].map((sum) => `the sum becomes ${sum}`));
   expect(stepped!.steps[stepped!.opening]).toMatchObject({
     locals: ['onMessage: message = { kind: "Add", amount: 1 }', 'onMessage: from = "ann"', "onMessage: next = 1"],
+    state: ["sum = 0"],
+    stateNames: ["onMessage: state"],
     printed: ["the sum becomes 1"],
     changes: [{ field: "sum", before: "0", after: "1" }],
   });

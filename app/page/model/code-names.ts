@@ -1,7 +1,7 @@
 /** What a name in an answer refers to, by the editor's syntax tree: its definition, and its value in a step of a run. */
 import type { SyntaxNode, Tree } from "@lezer/common";
 import { parser } from "@lezer/javascript";
-import type { StepLines } from "../../../lib/lines/model";
+import type { CheckResult } from "../../../lib/grade/result";
 
 const textOf = (code: string, { from, to }: SyntaxNode): string => code.slice(from, to);
 const ancestorsOf = ({ parent }: SyntaxNode): readonly SyntaxNode[] => (parent ? [parent, ...ancestorsOf(parent)] : []);
@@ -93,8 +93,10 @@ function ownerOf(code: string, node: SyntaxNode): string | undefined {
 const valuesAfter = (lines: readonly string[], start: string): readonly string[] =>
   lines.filter((line) => line.startsWith(start)).map((line) => line.slice(start.length));
 
-/** What a step has recorded. `state` has one line per field, as it was before the step. */
-export type StepValues = Pick<StepLines, "locals" | "changes"> & { readonly state?: readonly string[] };
+export type StepValues = Pick<
+  NonNullable<CheckResult["stepped"]>["steps"][number],
+  "locals" | "changes" | "state" | "stateNames"
+>;
 
 /** A local variable as the step left it, or a field of the node's state with its changes. Empty if neither is known. */
 export function valueOf(tree: Tree, code: string, name: SyntaxNode, step: StepValues): readonly string[] {
@@ -102,11 +104,9 @@ export function valueOf(tree: Tree, code: string, name: SyntaxNode, step: StepVa
   if (root === undefined) return [];
   const variable = fields.length === 0 ? name : nameAt(tree, name.parent!.from);
   const owner = ownerOf(code, (variable && definitionOf(tree, code, variable)) ?? name);
-  const { locals = [], state = [] } = step;
-  // The grader records a variable that holds the state as `state`.
-  const values = root === "this" ? ["state"] : valuesAfter(locals, `${owner}: ${root} = `);
-  if (values[0] !== "state")
-    return values
+  const { locals = [], state = [], stateNames = [] } = step;
+  if (root !== "this" && !stateNames.includes(`${owner}: ${root}`))
+    return valuesAfter(locals, `${owner}: ${root} = `)
       .flatMap((value) => partOf(value, fields) ?? [])
       .map((value) => `${[root, ...fields].join(".")} = ${value}`);
   const [field, ...rest] = fields.slice(root === "this" ? 1 : 0);

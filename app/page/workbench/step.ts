@@ -31,7 +31,7 @@ function marksOf({ actions }: StoryFrame): readonly LineMark[] {
   const located = actions.filter(({ line }) => line !== undefined);
   return located.flatMap((action, at) => {
     const label = located.length > 1 ? `${at + 1}. ${action.text}` : action.text;
-    const caller = action.kind === "note" || action.kind === "change" ? undefined : action.calledFrom;
+    const caller = action.calledFrom;
     return [action.line!, ...(caller === undefined ? [] : [caller])].map((line) => ({
       line,
       label,

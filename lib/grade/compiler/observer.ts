@@ -27,6 +27,8 @@ export interface Seen {
 export interface SeenInStep {
   readonly hits: readonly Hit[];
   readonly locals: Variables;
+  /** The variables that hold the node's state, which is the first hidden value. */
+  readonly stateNames: readonly string[];
   readonly origins: Origins;
 }
 
@@ -145,8 +147,12 @@ function makeObserver(hits: Hits, inWords: (value: unknown) => string, origins: 
       const locals = [...scopes.values()].flatMap(([owner, readers]) =>
         read(readers(), ...hidden).map(([name, value]) => [`${owner}: ${name}`, value] as const),
       );
+      const stateNames = [...scopes.values()].flatMap(([owner, readers]) => {
+        const tests = readers().map(([name, reader]) => [name, () => reader() === hidden[0]] as const);
+        return read(tests, false).map(([name]) => `${owner}: ${name}`);
+      });
       scopes.clear();
-      return { hits: hits.take(), locals, origins: origins.take(probe) };
+      return { hits: hits.take(), locals, stateNames, origins: origins.take(probe) };
     },
     /** An object is first looked at when it has just been made, by the first function that was entered. */
     look(object: object): Seen {

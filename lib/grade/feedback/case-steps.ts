@@ -8,6 +8,7 @@ import { timeText } from "../../draw/words";
 import { changesBetween } from "../../lines/hits";
 import type { FieldChange, Hit } from "../../lines/model";
 import type { NodeId } from "../../protocol";
+import { ownFields } from "../../sequential/own-fields";
 import type { Traced } from "../../trace/replay";
 import { AnswerError } from "../realm/answer";
 import { argumentsOf, CallLog, failingCalls, logged, recentMost, replyOf } from "./call-log";
@@ -216,6 +217,7 @@ function runPlan(run: Traced, wanted: ReadonlySet<number>): Plan {
       node: isOneNode ? node : "",
       when: timeText(run.trace.time, first.at),
       title: text,
+      ...(ofNodes.length === 1 && { state: fieldsOf(before) }),
       given: [
         ...(before === null || calls.length + ofNodes.length === 0 ? [] : [`state = ${codeText(before)}`]),
         ...calls.slice(0, 4).flatMap((call) => written(call)),
@@ -239,6 +241,9 @@ function runPlan(run: Traced, wanted: ReadonlySet<number>): Plan {
     isPart: from > 0,
   };
 }
+
+const fieldsOf = (state: Data): readonly string[] =>
+  Object.entries(ownFields(state) ?? {}).map(([name, value]) => `${name} = ${codeText(value as Data)}`);
 
 /** Counters make a step many times slower, and a case needs few steps. */
 const stepsInCase = 5_000_000;
@@ -269,7 +274,10 @@ function playedByNodes({ ofNodes = [], ...step }: Planned, counted: JudgedAnswer
   const hits = new Map(seen.flatMap((one) => one.hits).map((hit) => [String(hit), hit]));
   const locals = seen.length === 1 ? seen[0]!.locals.map(([name, value]) => `${name} = ${value}`) : [];
   const printed = ofNodes.flatMap((one) => one.printed);
-  return boundedStep({ ...step, hits: [...hits.values()], locals: [...new Set(locals)], printed }, Infinity);
+  return boundedStep(
+    { ...step, hits: [...hits.values()], locals: [...new Set(locals)], stateNames: seen[0]?.stateNames, printed },
+    Infinity,
+  );
 }
 
 interface ObservedCall {

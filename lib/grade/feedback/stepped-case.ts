@@ -7,6 +7,10 @@ export interface CaseStep extends StepLines {
   readonly title: string;
   /** What the code was given, apart from what the title says: `state = { … }`. */
   readonly given: readonly string[];
+  /** In a whole system: each field of the node's state before the step, as in `term = 3`. */
+  readonly state?: readonly string[];
+  /** In a whole system: the variables that hold this state, as in `onMessage: state`. */
+  readonly stateNames?: readonly string[];
   /** What was sent, saved or thrown. */
   readonly effects: readonly string[];
   /** Only where it goes wrong: what was expected, or else an empty text. */
@@ -91,6 +95,8 @@ export function boundedStep(step: Unknown<CaseStep>, sites: number): CaseStep {
     given: listOf(step.given, linesMost).map((line) => textOf(line)),
     effects: listOf(step.effects, linesMost).map((line) => textOf(line)),
     ...(step.locals === undefined ? {} : { locals: listOf(step.locals, localsMost).map((line) => textOf(line)) }),
+    ...(step.state === undefined ? {} : { state: listOf(step.state, localsMost).map(textOf) }),
+    ...(step.stateNames === undefined ? {} : { stateNames: listOf(step.stateNames, localsMost).map(textOf) }),
     ...(step.printed === undefined ? {} : { printed: listOf(step.printed, localsMost).map((line) => textOf(line)) }),
     ...(step.wrong === undefined ? {} : { wrong: textOf(step.wrong) }),
   };

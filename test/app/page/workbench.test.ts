@@ -112,7 +112,8 @@ test.each([
   ["log.pop", ["state.log = [] before this step"]],
 ])("the name at %j shows %j", (text, expected) => {
   const step = {
-    locals: ["append: index = 7", "append: m = { entries: [{ term: 1 }, null] }", "onTimer: memory = state"],
+    locals: ["append: index = 7", "append: m = { entries: [{ term: 1 }, null] }"],
+    stateNames: ["onTimer: memory"],
     state: ["commit = 1", "log = []"],
     changes: [{ field: "commit", before: "1", after: "2" }],
   };

@@ -14,7 +14,7 @@ import type { LocalEntry, ThrownErrors } from "./local";
 import { callId, noteResult, replyTo } from "./messages";
 import type { Answered, CallRequest } from "./messages";
 import { isSteps, remark, watchingOperations } from "./operation";
-import type { Steps, StepWish } from "./operation";
+import type { Steps, StepWish } from "./steps";
 
 /** The main code has no request. */
 export type Task = { readonly from: NodeId; readonly request: CallRequest | null; journal: Journal };

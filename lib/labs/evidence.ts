@@ -54,6 +54,8 @@ export interface StoryFrame {
   readonly actions: readonly StoryAction[];
   /** The columns after this step. */
   readonly cells: readonly StoryCell[];
+  /** Whether the message and some actions are left out for lack of room. */
+  readonly isShort?: boolean;
   /** Of a step that repeats: how often. The frame shows the last time. */
   readonly times?: number;
 }
@@ -94,6 +96,8 @@ export interface StoryBox {
 export interface StoryEnding {
   /** The last step that changed something about the subject. Missing if no step did. */
   readonly lastProgress?: number;
+  /** In a shrunk run, messages and timers may be late up to this step. */
+  readonly lastFaulty?: number;
   /** The steps that repeat since then. */
   readonly repeats: readonly StoryFrame[];
   /** The servers' timers and states at the end of the run. */

@@ -76,7 +76,7 @@ export function shownFailure(staged: Staged, replayed: Replayed, isShrunk: boole
   const own = kind === "error" || kind === "flood" ? undefined : scene.story?.(finding, steps);
   const story = own ?? { subject: about === undefined ? "" : briefData(about, 60) };
   const frames = new Frames(traced.trace, steps, story);
-  const storyboard = storyboardOf({ steps, story, frames, clients, kind, about });
+  const storyboard = storyboardOf({ steps, story, frames, clients, kind, about, needed: replayed.moves });
   const size = replayed.size ?? storyboard.steps;
   const run = { traced, sentence, lines: runLines(steps, frames), size, wrongAt: storyboard.frames.at(-1)?.event ?? 0 };
   const brief = briefFailure(staged, finding);

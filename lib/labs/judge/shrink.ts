@@ -122,8 +122,9 @@ export function withFewerSteps(played: Played): KeptSchedule | undefined {
 export interface Replayed {
   readonly traced: Traced;
   readonly finding: Finding;
-  /** Of a stall, the events before the faults end. */
+  /** Of a stall, the events and the moves before the faults end. */
   readonly size?: number;
+  readonly moves?: number;
 }
 
 /** Undefined where the schedule cannot be played, or no longer fails. */
@@ -146,7 +147,7 @@ function replayOf(source: SimulateOptions | Traced, rules: Rules, more: ShrinkOp
   const { kind, run, size, sentence } = failure;
   const finding: Finding | undefined =
     kind === "fail" ? { kind: "error", rule: errorRule, sentence } : rules.found(kind);
-  return finding && { traced: run, finding, size };
+  return finding && { traced: run, finding, size, moves: failure.schedule.moves.length };
 }
 
 /** A scene's rules as `shrinkRun` takes them. It remembers the last problem, of which `shrinkRun` knows only the words. */

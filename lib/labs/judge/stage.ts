@@ -135,7 +135,7 @@ function failureOf(first: Played, shrink: boolean, seedStep?: number): LabVerdic
   const { kind } = first.finding!;
   if (!shrink || kind === "over par" || kind === "undecided")
     return { ...briefFailure(first, first.finding!), scores: first.scores };
-  const [one = first, other] = seedStep === undefined || kind === "flood" ? [] : similarFailures(first, seedStep);
+  const [one = first, other] = seedStep === undefined ? [] : similarFailures(first, seedStep);
   let best = shrunk(one);
   const moves = best.schedule?.moves.length ?? 0;
   const second = other && moves > shortMax ? shrunk(other) : undefined;

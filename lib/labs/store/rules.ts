@@ -46,8 +46,11 @@ export function storeRules(
 }
 
 const linearizability: LabRule = ({ history }) => {
-  const { verdict, why: sentence } = checkLinearizable(history, model);
+  const { verdict, why } = checkLinearizable(history, model);
   if (verdict !== "violation" && verdict !== "unknown") return undefined;
+  // A shrunk run has no times, so the sentence names none.
+  const untimed = verdict === "violation" ? checkLinearizable(history, model, { time: "order" }) : undefined;
+  const sentence = untimed?.verdict === verdict ? untimed.why : why;
   return {
     rule: "the answers are linearizable",
     sentence,

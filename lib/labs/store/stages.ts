@@ -5,15 +5,17 @@ import type { Director, Steps } from "./director";
 import { noSnapshots } from "./ledger";
 import { fewMessages, onlyReads, smallDisk } from "./situations/budgets";
 import { blackout, lostReply, tornSteps } from "./situations/crashes";
-import { lateVotes, loneMinority, lostLeader, steadyLeader, twoCandidates } from "./situations/elections";
+import { lateRival, lateVotes, loneMinority, lostLeader, steadyLeader, twoCandidates } from "./situations/elections";
 import { deposedLeader, freshLeader } from "./situations/reads";
 import {
   afterLongLog,
   figure8,
+  installedSnapshot,
   lateAcknowledgements,
   lateCopies,
   noFaults,
   serverAway,
+  sharedBacklog,
   troubledReturn,
   withBacklog,
 } from "./situations/replication";
@@ -70,6 +72,9 @@ const scripts = {
   "acknowledgements of a backlog arrive an epoch too late": withBacklog(lateAcknowledgements, 1),
   "a server returns with a long tail of other entries": withBacklog(troubledReturn, 2),
   "one leader after another is cut off with a backlog": withBacklog(succession, 3),
+  "a rival's request for votes arrives after the election": lateRival,
+  "logs diverge after a backlog that they share": withBacklog(sharedBacklog, 2),
+  "a server restarts, or gets late copies, after it has received a snapshot": installedSnapshot,
   "long logs diverge": afterLongLog(figure8, troubledReturn, troubledReturn, succession),
   "retries with an unusual mix of operations": (director) => director.random.pick([lostReply, lateCopies])(director),
   "leaders change under an unusual mix of operations": (director) =>
@@ -175,6 +180,8 @@ export const stages: readonly Stage[] = [
         backlogs: [6, 6, 20, 20, 60],
       },
       { ...trial("long logs diverge", [3], [slow], 0, 6), backlogs: [70, 150] },
+      trial("a rival's request for votes arrives after the election", [3], [slow], 8, 60),
+      { ...trial("logs diverge after a backlog that they share", [3], [slow], 3, 16), backlogs: [10, 60, 140] },
     ],
   },
   {
@@ -199,6 +206,7 @@ export const stages: readonly Stage[] = [
       },
       { ...trial("one leader after another is cut off with a backlog", [3], [slow], 2, 40), backlogs: [6, 20, 60] },
       trial("retries with an unusual mix of operations", [1, 3], unusualMixes, 4, 40),
+      trial("a server restarts, or gets late copies, after it has received a snapshot", [3], [usual], 8, 80),
     ],
   },
   {

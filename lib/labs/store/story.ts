@@ -25,7 +25,12 @@ export function storeStory(problem: LabProblem, steps: readonly LabStep[], serve
     nodes: dispute.servers.length > 0 && about.connected ? dispute.servers : servers,
     notes: (step) =>
       servers.includes(step.node) && step.number > 0
-        ? [...leaderNotes(step), ...positionNotes(step, dispute), ...commandNotes(step, dispute)]
+        ? [
+            ...leaderNotes(step),
+            ...positionNotes(step, dispute),
+            ...commandNotes(step, dispute),
+            ...snapshotNotes(step, dispute),
+          ]
         : [],
     abbreviate,
     involves: (step) => (parts.length === 0 && latest.includes(step)) || cutsList(step),
@@ -79,14 +84,14 @@ function positionNotes(step: LabStep, { position }: Dispute): readonly LabNote[]
     notes.push({ text: `commits ${is!.name} at ${position}`, field: "view.committed" });
   if (wasCommitted && !isCommitted && step.kind !== "start")
     notes.push({ text: `no longer shows ${position} as committed`, field: "view.committed" });
-  if (isCompacted && old.compacted !== now.compacted) {
-    notes.push({
-      text: `has a snapshot up to ${now.compacted}`,
-      field: "view.compacted",
-      isMinor: old.compacted >= position,
-    });
-  }
   return notes;
+}
+
+function snapshotNotes({ view, viewBefore }: LabStep, { position = 0 }: Dispute): readonly LabNote[] {
+  const [old, now] = [asView(viewBefore).compacted, asView(view).compacted];
+  if (old === now) return [];
+  const isMinor = now > old && (position <= old || position > now);
+  return [{ text: now === 0 ? "has no snapshot" : `has a snapshot up to ${now}`, field: "view.compacted", isMinor }];
 }
 
 function commandNotes(step: LabStep, { commands, position = 0 }: Dispute): readonly LabNote[] {

@@ -12,33 +12,69 @@ const statesMax = 3;
 /** A step that happens this often repeats. */
 const timesMin = 3;
 
+/** Steps of one shape at one node. */
+interface Repeat {
+  readonly first: RunStep;
+  readonly last: RunStep;
+  readonly times: number;
+}
+
+const isServerStep = ({ isAtServer, kind }: RunStep): boolean => isAtServer && kind !== "lose" && kind !== "duplicate";
+
 /** @param nodes those that matter most */
-export function endingOf(
+export function repeatsOf(
   steps: readonly RunStep[],
   lastProgress: number | undefined,
   nodes: readonly NodeId[],
-  frames: Frames,
-): StoryEnding {
-  const atServers = steps.filter(({ isAtServer, kind }) => isAtServer && kind !== "lose" && kind !== "duplicate");
-  const groups = new Map<string, { readonly last: RunStep; readonly times: number }>();
+): readonly Repeat[] {
+  const atServers = steps.filter(isServerStep);
+  const groups = new Map<string, Repeat>();
   for (const last of atServers.filter(({ number }) => number > (lastProgress ?? 0))) {
     const key = `${last.node} ${last.sentIn?.isAtServer === true ? last.from : ""} ${shapeOf(last)}`;
-    groups.set(key, { last, times: (groups.get(key)?.times ?? 0) + 1 });
+    groups.set(key, { first: groups.get(key)?.first ?? last, last, times: (groups.get(key)?.times ?? 0) + 1 });
   }
   const matters = ({ node, from = "" }: RunStep): number => Number(nodes.includes(node)) + Number(nodes.includes(from));
   const halfway = ((lastProgress ?? 0) + (steps.at(-1)?.number ?? 0)) / 2;
-  const repeats = [...groups.values()]
+  return [...groups.values()]
     .filter(({ times, last }) => times >= timesMin && last.number > halfway)
     .toSorted((one, other) => matters(other.last) - matters(one.last) || other.times - one.times)
     .filter(({ last }, place, all) => all.findIndex((other) => shapeOf(other.last) === shapeOf(last)) === place)
-    .slice(0, repeatsMax)
+    .slice(0, repeatsMax);
+}
+
+/** Where the two main repeats begin, and where a node last changed what it keeps under the name of its partner in a repeat. */
+export function originsOfRepeats(steps: readonly RunStep[], repeats: readonly Repeat[]): ReadonlySet<RunStep> {
+  const halfway = steps.at(-1)!.number / 2;
+  const frozen = repeats.flatMap(({ last: { node, from = "", after } }) =>
+    Object.keys(fieldsOf(after)).flatMap((field) => {
+      const valueIn = (state: Data): Data | undefined => fieldsOf(fieldsOf(state)[field] ?? null)[from];
+      if (valueIn(after) === undefined) return [];
+      return steps.findLast((step) => step.node === node && valueIn(step.before) !== valueIn(step.after)) ?? [];
+    }),
+  );
+  return new Set([
+    ...repeats.slice(0, 2).map(({ first }) => first),
+    ...frozen.filter(({ number }) => number > 0 && number < halfway),
+  ]);
+}
+
+export function endingOf(
+  steps: readonly RunStep[],
+  found: readonly Repeat[],
+  nodes: readonly NodeId[],
+  frames: Frames,
+): StoryEnding {
+  const atServers = steps.filter(isServerStep);
+  const repeats = found
     .toSorted((one, other) => one.last.number - other.last.number)
     .map(({ last, times }) => ({ ...frames.of(last, [], "repeating"), times }));
-  const states = [...new Set([...nodes, ...atServers.map(({ node }) => node)])].flatMap((node) => {
+  const states = [
+    ...new Set([...nodes, ...found.map(({ last }) => last.node), ...atServers.map(({ node }) => node)]),
+  ].flatMap((node) => {
     const own = atServers.filter((step) => step.node === node);
     return own.length === 0 ? [] : { node, text: stateText(own) };
   });
-  return { ...(lastProgress !== undefined && { lastProgress }), repeats, states: states.slice(0, statesMax) };
+  return { repeats, states: states.slice(0, statesMax) };
 }
 
 /** Steps of one shape take and send the same kinds of messages. Flags count, so a refusal differs from an acceptance. */

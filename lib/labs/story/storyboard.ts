@@ -2,7 +2,7 @@
 import type { Data, NodeId } from "../../protocol";
 import { kindOf } from "../../step";
 import type { LabEvidence, Storyboard, StoryFrame } from "../evidence";
-import { endingOf } from "./ending";
+import { endingOf, originsOfRepeats, repeatsOf } from "./ending";
 import { goesBack } from "./frames";
 import type { Frames } from "./frames";
 import type { RunStep } from "./steps";
@@ -11,13 +11,14 @@ import type { LabNote, LabStory } from "./story";
 import { framesLines } from "./text";
 
 /** How much a step deserves a frame. */
-const weights = { last: 100, note: 70, restart: 60, involved: 40, minor: 35, change: 15, other: 5 };
+const weights = { last: 100, note: 70, restart: 60, involved: 40, minor: 35, linked: 25, change: 15, other: 5 };
 /** What is added if a step's message is a copy or was overtaken, or if its state goes back. */
 const unusual = 12;
 /** The share of a step's weight that the sender of its message gets. */
 const inherited = 0.6;
-/** Lines of text for all frames, for those before an ending, and for the steps with notes. */
-const room = { frames: 34, beforeEnding: 22, notes: 40 };
+/** Lines of text for all frames, and for those before an ending. */
+const room = { frames: 34, beforeEnding: 24 };
+const framesMax = 16;
 /** In a longer run, a step needs a link to the subject. */
 const shortRun = 80;
 
@@ -29,26 +30,56 @@ export interface StorySource {
   readonly clients: ReadonlySet<NodeId>;
   readonly kind: LabEvidence["kind"];
   readonly about: Data | undefined;
+  /** Of a schedule that was shrunk: how many steps it has. In a stall, a healthy network follows them. */
+  readonly needed: number | undefined;
 }
 
 export function storyboardOf(source: StorySource): Storyboard {
-  const { steps, story, frames, kind } = source;
+  const { steps, story, frames, kind, needed } = source;
   const notes = new Map(steps.map((step) => [step, notesOf(story, step)]));
-  const { weighed, lastProgress } = weigh(source, notes);
-  const columns = (story.columns ?? []).map(({ cell: _cell, ...column }) => column);
+  const lastProgress = lastProgressOf(source, notes);
   const hasEnding = kind === "stall" || kind === "flood";
-  const least = steps.at(-1)!.number > shortRun && story.subject !== "" ? weights.change + 1 : 1;
-  const candidates = [...weighed]
-    .filter(([, weight]) => weight >= least)
-    .toSorted(([one, its], [other, others]) => others - its || (other.number - one.number) * (hasEnding ? -1 : 1));
+  const repeats = hasEnding ? repeatsOf(steps, lastProgress, story.nodes ?? []) : [];
+  const total = steps.at(-1)!.number;
+  const isInShortPart = ({ number }: RunStep): boolean => (needed ?? total) <= shortRun && number <= (needed ?? total);
+  const least = kind === "flood" ? weights.minor : story.subject === "" ? weights.change : weights.linked;
+  const candidates = [...weigh(source, notes, originsOfRepeats(steps, repeats))]
+    .filter(([step, weight]) => weight >= (isInShortPart(step) ? 1 : least))
+    .toSorted(([one, its], [other, others]) => others - its || (other.number - one.number) * (hasEnding ? -1 : 1))
+    .slice(0, framesMax)
+    .map(([step, weight]) => ({ weight, frame: frames.of(step, notes.get(step)!, "brief") }));
+  const columns = (story.columns ?? []).map(({ cell: _cell, ...column }) => column);
+  const chosen = fitted(candidates, columns, hasEnding ? room.beforeEnding : room.frames);
+  const ending = hasEnding && {
+    ...endingOf(steps, repeats, story.nodes ?? [], frames),
+    ...(lastProgress !== undefined && { lastProgress }),
+    ...(needed !== undefined && needed > 0 && { lastFaulty: needed }),
+  };
+  return { subject: story.subject, steps: total, columns, frames: chosen, ...(ending && { ending }) };
+}
+
+/** Every candidate first gets a short frame, and then the weightiest get their whole one, while the lines last. */
+function fitted(
+  candidates: readonly { readonly frame: StoryFrame; readonly weight: number }[],
+  columns: Storyboard["columns"],
+  lines: number,
+): readonly StoryFrame[] {
   let chosen: readonly StoryFrame[] = [];
-  for (const [step, weight] of candidates.slice(0, kind === "flood" ? 3 : 24)) {
-    const more = [...chosen, frames.of(step, notes.get(step)!, "brief")].toSorted((a, b) => a.event - b.event);
-    const lines = weight >= weights.note ? room.notes : hasEnding ? room.beforeEnding : room.frames;
-    if (framesLines({ frames: more.map(withAnyLines), columns, file: "answer.ts" }).length <= lines) chosen = more;
-  }
-  const ending = hasEnding && endingOf(steps, lastProgress, story.nodes ?? [], frames);
-  return { subject: story.subject, steps: steps.at(-1)!.number, columns, frames: chosen, ...(ending && { ending }) };
+  const offer = (frame: StoryFrame): void => {
+    const more = [...chosen.filter(({ event }) => event !== frame.event), frame].toSorted(
+      (one, other) => one.event - other.event,
+    );
+    if (framesLines({ frames: more.map(withAnyLines), columns, file: "store.ts" }).length <= lines) chosen = more;
+  };
+  for (const { frame, weight } of candidates) offer(weight >= weights.last ? frame : shortened(frame));
+  for (const { frame } of candidates) offer(frame);
+  return chosen;
+}
+
+/** Without the message's fields, and with only the notes, or else the first two actions. */
+function shortened({ message: _message, actions, ...frame }: StoryFrame): StoryFrame {
+  const main = actions.filter(({ kind }) => kind === "note" || kind === "crash" || kind === "error");
+  return { ...frame, actions: main.length > 0 ? main : actions.slice(0, 2), isShort: true };
 }
 
 const notesOf = (story: LabStory, step: RunStep): readonly LabNote[] =>
@@ -62,52 +93,63 @@ const withAnyLines = (frame: StoryFrame): StoryFrame => ({
   ),
 });
 
-function weigh(
-  source: StorySource,
-  notes: ReadonlyMap<RunStep, readonly LabNote[]>,
-): { readonly weighed: ReadonlyMap<RunStep, number>; readonly lastProgress: number | undefined } {
-  const { steps, clients, kind, story } = source;
+type Notes = ReadonlyMap<RunStep, readonly LabNote[]>;
+
+/** The last step with a note that its node has not had before; without notes, the last change that involves the subject. */
+function lastProgressOf(source: StorySource, notes: Notes): number | undefined {
+  const seen = new Set<string>();
+  const isProgress = (step: RunStep): boolean => {
+    if (!source.story.notes) return step.before !== step.after && plainWeight(source, step) === weights.involved;
+    const { size } = seen;
+    for (const { text, isMinor = false } of notes.get(step)!) if (!isMinor) seen.add(`${step.node} ${text}`);
+    return seen.size > size;
+  };
+  return source.steps
+    .map((step) => (isProgress(step) ? step.number : undefined))
+    .findLast((number) => number !== undefined);
+}
+
+/** @param clues the steps in which what repeats at the end took its final form */
+function weigh(source: StorySource, notes: Notes, clues: ReadonlySet<RunStep>): ReadonlyMap<RunStep, number> {
+  const { steps, clients, kind } = source;
   const weighed = new Map<RunStep, number>();
   const counts = new Map<string, number>();
-  let lastProgress: number | undefined;
   for (const step of steps) {
     const own = notes.get(step)!;
     const isNoted = own.some(({ isMinor }) => isMinor !== true);
     const base = Math.max(isNoted ? weights.note : own.length > 0 ? weights.minor : 0, plainWeight(source, step));
     const isUnusual = base > weights.other && (step.arrival !== undefined || goesBack(step.before, step.after));
     // A step that only repeats an earlier one says less each time.
-    const key = JSON.stringify([
-      step.node,
-      step.kind,
-      own.length === 0 && [step.from, kindOf(step.message)],
-      base,
-      isUnusual,
-      own.map(({ text }) => text),
-    ]);
+    const input = [step.node, clients.has(step.from ?? "") || step.from, kindOf(step.message)];
+    const key = JSON.stringify([step.kind, base, isUnusual, isNoted ? own.map(({ text }) => text) : input]);
     const count = counts.get(key) ?? 0;
     counts.set(key, count + 1);
-    const fading = count < 2 || (step.kind === "start" && count < 4) ? 1 : 1.5 / count;
-    weighed.set(step, (base + (isUnusual ? unusual : 0)) * fading);
-    const isChange = story.notes ? isNoted && count === 0 : base === weights.involved && step.before !== step.after;
-    if (isChange) lastProgress = step.number;
+    const fading = count < 2 || (step.kind === "start" && count < 4) ? 1 : 1.2 / count;
+    weighed.set(step, Math.max((base + (isUnusual ? unusual : 0)) * fading, clues.has(step) ? weights.note : 0));
   }
-  const last = steps.at(-1)!;
+  const last = steps.findLast((step) => step.kind !== "lose" && step.kind !== "duplicate")!;
   const final = clients.has(last.node) && !last.error ? last.sentIn : last;
   if (final && (kind === "violation" || kind === "error")) weighed.set(final, weights.last);
+  // A step depends on the step that sent its message, and on the last change of its node.
+  const owed = new Map<NodeId, number>();
   for (const step of steps.toReversed()) {
-    const { sentIn } = step;
-    if (sentIn === undefined || clients.has(sentIn.node)) continue;
-    weighed.set(sentIn, Math.max(weighed.get(sentIn)!, weighed.get(step)! * inherited));
+    const { sentIn, node } = step;
+    const isChange = step.isAtServer && step.number > 0 && step.before !== step.after;
+    if (isChange) weighed.set(step, Math.max(weighed.get(step)!, owed.get(node) ?? 0));
+    const share = weighed.get(step)! * inherited;
+    if (step.kind !== "lose") owed.set(node, Math.max(share * 0.8, isChange ? 0 : (owed.get(node) ?? 0)));
+    if (sentIn && !clients.has(sentIn.node)) weighed.set(sentIn, Math.max(weighed.get(sentIn)!, share));
   }
-  return { weighed, lastProgress };
+  return weighed;
 }
 
-function plainWeight({ story, clients, about }: StorySource, step: RunStep): number {
+function plainWeight({ story, clients, about, steps }: StorySource, step: RunStep): number {
   if (clients.has(step.node) || step.number === 0 || step.kind === "duplicate") return 0;
   const matters = story.nodes?.includes(step.node) ?? true;
   if (step.kind === "start" || step.effectsKept !== undefined) return matters ? weights.restart : weights.minor;
   if (story.involves ? story.involves(step) : about !== undefined && contains(step, about)) return weights.involved;
-  if (step.kind === "crash") return weights.change + 1;
+  // A restart stands for its crash.
+  if (step.kind === "crash") return steps.at(-1)!.state(step.node) === null ? weights.minor : 0;
   return step.before === step.after ? weights.other : weights.change;
 }
 

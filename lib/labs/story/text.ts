@@ -39,11 +39,12 @@ function storyboardLines(storyboard: Storyboard): readonly string[] {
   const title = `${shown} of ${counted(steps, "step")}${subject && `, about ${subject}`}${hasTicks ? " (✓ is committed)" : ""}:`;
   const lines = frames.length === 0 ? [] : [...paragraph(title), ...framesLines(storyboard)];
   if (ending === undefined) return lines;
-  const { lastProgress, repeats, states } = ending;
+  const { lastProgress, lastFaulty, repeats, states } = ending;
   const progress = lastProgress === undefined ? "" : `The last progress is in step ${lastProgress}. `;
   const since = lastProgress === undefined ? "" : " since";
   return [
     ...lines,
+    ...(lastFaulty === undefined ? [] : [`  After step ${lastFaulty}, messages and timers are on time.`]),
     `  ${progress}${repeats.length === 0 ? `No server repeats a step${since}.` : `These steps repeat${since}:`}`,
     ...framesLines({ ...storyboard, frames: repeats }),
     ...states.flatMap(({ node, text }) => paragraph(`At the end, ${node} ${text}`)),
@@ -79,7 +80,7 @@ export function framesLines({
 
 const boxText = (box: StoryBox | null): string => `[${box?.text ?? " "}]${box?.isCommitted === true ? "✓" : ""}`;
 
-function frameLines({ step, title, message, when, actions, times }: StoryFrame, file: string): string[] {
+function frameLines({ step, title, message, when, actions, times, isShort }: StoryFrame, file: string): string[] {
   const facts = [...(times === undefined ? [] : [`${times} times`]), ...(when === undefined ? [] : [when])];
   const head = `${title}${facts.length === 0 ? "" : ` (${facts.join(", ")})`}${message === undefined ? "" : `: ${message}`}`;
   const firstWithLine = actions.find(({ line }) => line !== undefined);
@@ -87,6 +88,8 @@ function frameLines({ step, title, message, when, actions, times }: StoryFrame, 
     (action, place) =>
       `${action.text}${placeText(action, action === firstWithLine ? file : "")}${place < actions.length - 1 ? ";" : ""}`,
   );
+  if (isShort === true)
+    return filled([`${head}${parts.length > 0 ? ":" : ""}`, ...parts], `${String(step).padStart(4)}. `, `${indent} `);
   return [
     ...filled(head.split(" "), `${String(step).padStart(4)}. `, `${indent}    `),
     ...filled(parts, `${indent} `, `${indent} `),

@@ -121,3 +121,43 @@ export function* twoCandidates(director: Director): Steps {
   yield* director.wait(100);
   yield* calm(director);
 }
+
+/**
+ * Two candidates of one epoch, in a cluster that has a log. The loser's request arrives after the voter, whose log is
+ * short, has heard from the winner, or after one of the two has restarted.
+ */
+export function* lateRival(director: Director): Steps {
+  const { random, servers } = director;
+  const leader = yield* director.establishedLeader();
+  if (leader === undefined) return yield* calm(director);
+  const voter = random.pick(director.others(leader));
+  const [first, second] = random.shuffled(director.others(voter)) as [NodeId, NodeId];
+  director.crash(voter);
+  yield* director.commitBy(leader);
+  director.cut(director.clients, servers);
+  yield* director.linger(100);
+  director.crash(first, second);
+  yield* director.wait(16);
+  director.cut([first], [second]);
+  director.hold([first, second], [first, voter]);
+  director.restart(first, second);
+  const silent = new Set([first, second]);
+  yield* director.until(() => {
+    const { step } = director;
+    if (step?.effects.some(({ kind }) => kind === "send") === true) silent.delete(step.node);
+    return silent.size === 0;
+  }, director.paced(1000));
+  director.restart(voter);
+  yield* director.wait(0.1);
+  director.release([first], [voter]);
+  director.hasReached = (yield* director.newLeader([first, voter])) === first;
+  yield* director.until(() => director.step?.node === voter, random.pick([0.1, 16, 16]));
+  director.connect([second, first], [second, voter]);
+  director.cut([first], [second]);
+  yield* director.reboot(...random.pick([[], [], [voter], [first]]));
+  yield* director.wait(16);
+  if (director.ledger.leads(first) === null) director.heal([first], [second]);
+  director.release([second], servers);
+  yield* director.wait(50);
+  yield* calm(director);
+}

@@ -129,6 +129,67 @@ export function* troubledReturn(director: Director): Steps {
   yield* calm(director, random.chance(0.6) ? [leader] : []);
 }
 
+/**
+ * A leader's backlog reaches its followers, but their answers are lost. It adds more entries alone, and returns when the
+ * others have committed different ones there. The repair of its log may then begin far before the first conflict.
+ */
+export function* sharedBacklog(director: Director): Steps {
+  const { servers, clients, random, ledger } = director;
+  const first = yield* director.establishedLeader();
+  if (first === undefined) return yield* calm(director);
+  const rest = director.others(first);
+  director.cut(rest, [first]);
+  yield* director.letThrough(first);
+  yield* director.linger(60);
+  director.connect(rest);
+  yield* director.letThrough(first);
+  const second = yield* director.newLeader(rest);
+  if (second === undefined) return yield* calm(director);
+  yield* director.commitBy(second);
+  yield* director.linger(50, 200);
+  // A further leader begins its search for the conflict at the end of a longer log.
+  director.connect();
+  if (director.scene.restarts) yield* director.reboot(second, ...(random.chance(0.5) ? [first] : []));
+  director.connect(rest);
+  const third = yield* director.newLeader(rest);
+  if (third !== undefined) yield* director.commitBy(third);
+  director.hasReached = ledger.top > ledger.topOf(first);
+  if (random.chance(0.5)) director.cut(clients, servers);
+  director.connect(servers);
+  yield* director.commitBy(first);
+  yield* calm(director);
+}
+
+/**
+ * A server gets a snapshot because it was down, and restarts right after that step; or because its link is slow, so that
+ * snapshots and entries overtake each other. Then the leader depends on it.
+ */
+export function* installedSnapshot(director: Director): Steps {
+  const { random, ledger } = director;
+  const leader = yield* director.establishedLeader();
+  if (leader === undefined) return yield* calm(director);
+  const away = random.pick(director.others(leader));
+  const rest = director.others(leader, away);
+  if (random.chance(0.7)) {
+    const late = { duplication: 0.5, reordering: 0.7, reorderingMs: random.pick([100, 300]) };
+    director.alter([leader, away], [leader, away], 1200, late);
+    yield* director.wait(900);
+    director.hasReached = ledger.compactedOf(away) > 0;
+    director.connect([leader, away]);
+    yield* director.wait(300);
+    return yield* calm(director, rest);
+  }
+  director.crash(away);
+  const { top } = ledger;
+  yield* director.until(() => ledger.compactedOf(leader) > top + 3, 2000);
+  director.connect([leader, away]);
+  director.restart(away);
+  yield* director.wait(0.1);
+  director.hasReached = yield* director.snapshotBy([away]);
+  yield* director.reboot(away);
+  yield* calm(director, rest);
+}
+
 type Script = (director: Director) => Steps;
 
 /** The script lets the backlog through, in so many waves. */

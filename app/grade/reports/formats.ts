@@ -1,8 +1,8 @@
 /** The result of a submission in the formats that other programs read. Each is a pure function from our own model. */
-import { evidenceLines } from "../../../lib/labs/story/text";
 import {
   caseLines,
   cutInTheMiddle,
+  evidenceLines,
   expectation,
   plainHint,
   printedLines,

@@ -1,13 +1,11 @@
 /** `lab`: an exercise in which the learner writes a whole system, stage by stage, against the judge of lib/labs. */
 import type { LabVerdict, StoredFailure } from "../../labs/judge/report";
+import { withOwnFields } from "../../labs/judge/report";
 import { judgeStage, replayFailure, stageSeeds } from "../../labs/judge/stage";
 import type { StagePlan } from "../../labs/judge/stage";
 import type { LabSystems, LabTrial } from "../../labs/scene";
 import type { Data } from "../../model/data";
 import { checkCount, OptionError, optionNames, refuseUnknown } from "../../options/errors";
-import type { AnyProtocol } from "../../protocol";
-import { ownFields } from "../../sequential/own-fields";
-import { viewOf } from "../../trace/replay";
 import { staged } from "../exercise";
 import type { Check, Exercise, Outcome } from "../exercise";
 import type { Answer } from "../realm/answer";
@@ -129,8 +127,7 @@ function checkOf(stage: LabStage, number: number, options: LabOptions): Check {
 function systemsOf(answer: Answer, { hasView = false, prepare = (same) => same }: LabOptions): LabSystems {
   return prepare((config) => {
     const system = systemFrom(answer, "server", [config], { peers: config.servers, ...(hasView && { view: "view" }) });
-    const view: AnyProtocol["view"] = (state) => viewOf(system.withStates, ownFields(state));
-    return { ...system, withStates: { ...system.withStates, view } };
+    return { ...system, withStates: withOwnFields(system.withStates) };
   });
 }
 

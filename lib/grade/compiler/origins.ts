@@ -5,8 +5,8 @@
 import type ts from "@tslab/typescript-for-tslab";
 import type { Compiler } from "./types";
 
-/** For each of `effect 0`, `state.log`, `view.leads` and `error`: the site that did it, and the site that called it. */
-export type Origins = { [what: string]: readonly [site: number, caller: number] };
+/** For each of `effect 0`, `state.log`, `view.leads` and `error`: the site that did it, its caller, and when. */
+export type Origins = { [what: string]: readonly [site: number, caller: number, order?: number] };
 
 /** What a node is like at the moment: its number of effects so far, and the values whose fields are watched. */
 export type Probe = () => { readonly effects: number; readonly state: unknown; readonly view: unknown };
@@ -64,7 +64,7 @@ export function makeOrigins() {
   const look = (): boolean => {
     if (now.probe === undefined || isLooking || now.left < 0) return false;
     isLooking = true;
-    const origin = [now.site, now.callers.at(-1) ?? -1] as const;
+    const origin = [now.site, now.callers.at(-1) ?? -1, -now.left] as const;
     try {
       const { effects, state, view } = now.probe();
       while (now.effects < effects) now.found[`effect ${now.effects++}`] = origin;

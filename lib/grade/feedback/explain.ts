@@ -5,6 +5,8 @@ import { counted } from "../../text/plural";
 import { isStopped, stageResults, standing, startedFromText } from "../stages";
 import { measureHistories, measureText } from "./measures";
 
+export { evidenceLines };
+
 /** How words are set off; plain by default. */
 export interface Emphasis {
   good(text: string): string;

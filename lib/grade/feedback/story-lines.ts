@@ -24,16 +24,25 @@ export function withLines(
     const rule = typeof site === "number" ? rules[sites[site]?.rule ?? -1] : undefined;
     return rule !== undefined && rule.to - rule.from < helperLines;
   };
+  const foundFor = (origin: StoryAction["origin"]): unknown =>
+    origin && (origins as { [event: number]: { [what: string]: unknown } } | undefined)?.[origin[0]]?.[origin[1]];
+  /** Whether a save came before a change matters, so actions are put in the order in which they happened. */
+  const orderOf = ({ origin, kind }: StoryAction): number => {
+    const order = (foundFor(origin) as readonly unknown[] | undefined)?.[2];
+    return kind === "crash" ? Infinity : typeof order === "number" ? order : Number.MAX_SAFE_INTEGER;
+  };
   const located = ({ origin, ...action }: StoryAction): StoryAction => {
-    const found =
-      origin && (origins as { [event: number]: { [what: string]: unknown } } | undefined)?.[origin[0]]?.[origin[1]];
+    const found = foundFor(origin);
     const [line, calledFrom = line] = Array.isArray(found)
       ? [lineOf(found[0]), isInHelper(found[0]) ? lineOf(found[1]) : undefined]
       : [];
     return line === undefined ? action : { ...action, line, ...(calledFrom !== line && { calledFrom: calledFrom! }) };
   };
   const of = (frames: readonly StoryFrame[]): readonly StoryFrame[] =>
-    frames.map((frame) => ({ ...frame, actions: frame.actions.map(located) }));
+    frames.map((frame) => ({
+      ...frame,
+      actions: frame.actions.toSorted((one, other) => orderOf(one) - orderOf(other)).map(located),
+    }));
   const { frames, ending } = storyboard;
   return {
     ...storyboard,

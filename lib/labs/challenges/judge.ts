@@ -1,9 +1,7 @@
 /** `judgeChallenge`: the judges of chapter 25, for any servers that speak a challenge's messages. */
 import { checkOneOf, OptionError, optionNames, refuseUnknown } from "../../options/errors";
 import type { AnyProtocol } from "../../protocol";
-import { ownFields } from "../../sequential/own-fields";
-import { viewOf } from "../../trace/replay";
-import { verdictLines } from "../judge/report";
+import { verdictLines, withOwnFields } from "../judge/report";
 import type { LabRun, LabVerdict } from "../judge/report";
 import { checkStageOptions, judgeStage } from "../judge/stage";
 import type { LabEvidence } from "../evidence";
@@ -132,8 +130,12 @@ export const systemsOf =
   (servers: Servers): LabSystems =>
   (config) => {
     const { protocol, withStates } = servers(config);
-    const drawn: AnyProtocol = { view: (state) => viewOf(withStates, ownFields(state)), ...withStates };
-    return { protocol, withStates: drawn, viewOf: () => null, sizeOf: (saved) => JSON.stringify(saved).length };
+    return {
+      protocol,
+      withStates: withOwnFields(withStates),
+      viewOf: () => null,
+      sizeOf: (saved) => JSON.stringify(saved).length,
+    };
   };
 
 export function kindOfFailure({ kind, rule }: Pick<LabEvidence, "kind" | "rule">): NonNullable<LevelReport["kind"]> {

@@ -1,7 +1,9 @@
 /** The verdict on a stage of a lab, and how a run becomes its evidence. */
-import type { NodeId } from "../../protocol";
+import type { AnyProtocol, NodeId } from "../../protocol";
 import type { KeptSchedule } from "../../seeds";
+import { ownFields } from "../../sequential/own-fields";
 import { briefData } from "../../trace/brief";
+import { viewOf } from "../../trace/replay";
 import type { Traced } from "../../trace/replay";
 import type { LabEvidence } from "../evidence";
 import type { LabScore, LabStall } from "../scene";
@@ -57,6 +59,12 @@ export function verdictLines(stage: number, title: string, verdict: LabVerdict):
   if (evidence === undefined) return [`✓ Stage ${stage}. ${title}: ${sentence}`];
   return [`✗ Stage ${stage}. ${title}`, ...evidenceLines(evidence, sentence, seed)];
 }
+
+/** The protocol, drawn without the fields that `sequential` keeps for itself. */
+export const withOwnFields = (protocol: AnyProtocol): AnyProtocol => ({
+  view: (state) => viewOf(protocol, ownFields(state)),
+  ...protocol,
+});
 
 /** A failure without its run. */
 export function briefFailure(

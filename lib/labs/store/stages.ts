@@ -74,7 +74,7 @@ const scripts = {
   "one leader after another is cut off with a backlog": withBacklog(succession, 3),
   "a rival's request for votes arrives after the election": lateRival,
   "logs diverge after a backlog that they share": withBacklog(sharedBacklog, 2),
-  "a server restarts, or gets late copies, after it has received a snapshot": installedSnapshot,
+  "the leader depends on a server that has just received a snapshot": installedSnapshot,
   "long logs diverge": afterLongLog(figure8, troubledReturn, troubledReturn, succession),
   "retries with an unusual mix of operations": (director) => director.random.pick([lostReply, lateCopies])(director),
   "leaders change under an unusual mix of operations": (director) =>
@@ -206,7 +206,7 @@ export const stages: readonly Stage[] = [
       },
       { ...trial("one leader after another is cut off with a backlog", [3], [slow], 2, 40), backlogs: [6, 20, 60] },
       trial("retries with an unusual mix of operations", [1, 3], unusualMixes, 4, 40),
-      trial("a server restarts, or gets late copies, after it has received a snapshot", [3], [usual], 8, 80),
+      trial("the leader depends on a server that has just received a snapshot", [3], [usual, crowd], 8, 80),
     ],
   },
   {

@@ -27,9 +27,10 @@ export function storeStory(problem: LabProblem, steps: readonly LabStep[], serve
       servers.includes(step.node) && step.number > 0
         ? [
             ...leaderNotes(step),
+            ...oldMessageNotes(step, servers),
             ...positionNotes(step, dispute),
             ...commandNotes(step, dispute),
-            ...snapshotNotes(step, dispute),
+            ...snapshotNotes(step, dispute, steps.at(-1)!),
           ]
         : [],
     abbreviate,
@@ -52,13 +53,24 @@ function abbreviate(command: Data): string | undefined {
     .join(" ")}`;
 }
 
-/** Whether a list of objects gets shorter on a server that is no leader, without a snapshot. */
+/** Whether a list of objects loses or replaces items on a server that is no leader afterwards, without a snapshot. */
 function cutsList({ before, after, view, viewBefore }: LabStep): boolean {
-  if (asView(viewBefore).leads !== null || asView(view).compacted !== asView(viewBefore).compacted) return false;
+  if (asView(view).leads !== null || asView(view).compacted !== asView(viewBefore).compacted) return false;
   return Object.entries(fieldsOf(before)).some(([field, old]) => {
     const now = fieldsOf(after)[field];
-    return Array.isArray(old) && Array.isArray(now) && now.length < old.length && typeof old[0] === "object";
+    return (
+      Array.isArray(old) && Array.isArray(now) && old.some((item, at) => typeof item === "object" && item !== now[at])
+    );
   });
+}
+
+/** A leader changes its state for another server's message that is older than its own election. */
+function oldMessageNotes(step: LabStep, servers: readonly NodeId[]): readonly LabNote[] {
+  const { sentIn, node, before, after } = step;
+  const { leads } = asView(step.view);
+  if (leads === null || leads !== asView(step.viewBefore).leads || before === after) return [];
+  if (sentIn === undefined || !servers.includes(sentIn.node) || asView(sentIn.viewOf(node)).leads === leads) return [];
+  return [{ text: `acts on a message from before it led epoch ${leads}` }];
 }
 
 function leaderNotes({ view, viewBefore, kind }: LabStep): readonly LabNote[] {
@@ -87,10 +99,15 @@ function positionNotes(step: LabStep, { position }: Dispute): readonly LabNote[]
   return notes;
 }
 
-function snapshotNotes({ view, viewBefore }: LabStep, { position = 0 }: Dispute): readonly LabNote[] {
+function snapshotNotes(
+  { node, view, viewBefore }: LabStep,
+  { position = 0 }: Dispute,
+  last: LabStep,
+): readonly LabNote[] {
   const [old, now] = [asView(viewBefore).compacted, asView(view).compacted];
   if (old === now) return [];
-  const isMinor = now > old && (position <= old || position > now);
+  const isFinal = position === 0 && now === asView(last.viewOf(node)).compacted;
+  const isMinor = !isFinal && now > old && (position <= old || position > now);
   return [{ text: now === 0 ? "has no snapshot" : `has a snapshot up to ${now}`, field: "view.compacted", isMinor }];
 }
 

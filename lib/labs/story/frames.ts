@@ -141,15 +141,20 @@ export function goesBack(before: Data | undefined, after: Data | undefined): boo
   return Object.entries(before).some(([field, part]) => goesBack(part, (after as { [field: string]: Data })[field]));
 }
 
-/** What goes back comes first, then what is short. A field that a note covers is left out. */
+/** First come the saved fields that a restart changes, then what goes back, then what is short. A field that a note covers is left out. */
 function changesOf(step: RunStep, event: number, width: number, notes: readonly LabNote[]): readonly StoryAction[] {
   if (step.number === 0) return [];
   const [old, now] = [fieldsOf(step.before), fieldsOf(step.after)];
+  const saved = fieldsOf(step.first.kind === "start" ? step.first.saved : null);
   const changes = Object.keys({ ...old, ...now })
     .filter((field) => old[field] !== now[field] && !notes.some((note) => note.field === `state.${field}`))
     .map((field) => {
       const text = changeText(field, old[field], now[field], Math.max(48, width / 2));
-      return { field, text, rank: text.length - (goesBack(old[field], now[field]) ? 100 : 0) };
+      return {
+        field,
+        text,
+        rank: text.length - (goesBack(old[field], now[field]) ? 100 : 0) - (field in saved ? 300 : 0),
+      };
     })
     .toSorted((one, other) => one.rank - other.rank);
   let left = width;

@@ -11,11 +11,11 @@ import type { LabNote, LabStory } from "./story";
 import { framesLines } from "./text";
 
 /** How much a step deserves a frame. */
-const weights = { last: 100, note: 70, restart: 60, involved: 40, minor: 35, linked: 25, change: 15, other: 5 };
+const weights = { last: 100, note: 70, restart: 60, involved: 40, minor: 35, linked: 20, change: 15, other: 5 };
 /** What is added if a step's message is a copy or was overtaken, or if its state goes back. */
 const unusual = 12;
 /** The share of a step's weight that the sender of its message gets. */
-const inherited = 0.6;
+const inherited = 0.5;
 /** Lines of text for all frames, and for those before an ending. */
 const room = { frames: 34, beforeEnding: 24 };
 const framesMax = 16;
@@ -76,10 +76,10 @@ function fitted(
   return chosen;
 }
 
-/** Without the message's fields, and with only the notes, or else the first two actions. */
+/** Without the message's fields, and with only the first two actions and the notes. */
 function shortened({ message: _message, actions, ...frame }: StoryFrame): StoryFrame {
   const main = actions.filter(({ kind }) => kind === "note" || kind === "crash" || kind === "error");
-  return { ...frame, actions: main.length > 0 ? main : actions.slice(0, 2), isShort: true };
+  return { ...frame, actions: actions.filter((action, place) => place < 2 || main.includes(action)), isShort: true };
 }
 
 const notesOf = (story: LabStory, step: RunStep): readonly LabNote[] =>

@@ -24,12 +24,14 @@ const oneClient = grading.example({
   run(answer) {
     const servers = ["A"];
     const ann = storeClient({ servers, operations: conversation.map(([operation]) => operation) }) as AnyProtocol;
-    const { history } = grading.simulation({
+    const { history, failure } = grading.simulation({
       protocol: { A: systemsOf(answer)({ servers, snapshotEvery: 1000 }).withStates, ann },
       untilMs: 6000,
       maxEvents: 5000,
+      onFailure: "report",
       until: (world) => world.history[conversation.length - 1]?.returned !== undefined,
     });
+    if (failure) throw new grading.Wrong({ message: failure.message.split("\n")[0]!, hint: throwing });
     const wrong = conversation.findIndex(([, value], place) => history[place]?.result !== value);
     const [operation, value] = conversation[wrong] ?? [];
     const result = history[wrong]?.result;

@@ -161,8 +161,8 @@ export function* sharedBacklog(director: Director): Steps {
 }
 
 /**
- * A server gets a snapshot because it was down, and restarts right after that step; or because its link is slow, so that
- * snapshots and entries overtake each other. Then the leader depends on it.
+ * A server gets a snapshot because it was down, and restarts right after that step; or because its answers are late, so
+ * that it already has later entries. Then the leader depends on it.
  */
 export function* installedSnapshot(director: Director): Steps {
   const { random, ledger } = director;
@@ -171,18 +171,21 @@ export function* installedSnapshot(director: Director): Steps {
   const away = random.pick(director.others(leader));
   const rest = director.others(leader, away);
   if (random.chance(0.7)) {
-    const late = { duplication: 0.5, reordering: 0.7, reorderingMs: random.pick([100, 300]) };
-    director.alter([leader, away], [leader, away], 1200, late);
-    yield* director.wait(900);
-    director.hasReached = ledger.compactedOf(away) > 0;
+    yield* director.wait(0, 400);
+    director.hold([away], [leader]);
+    yield* director.snapshotBy([leader], 1500);
     director.connect([leader, away]);
-    yield* director.wait(300);
+    director.hasReached = yield* director.snapshotBy([away]);
+    yield* director.linger(0, 60);
     return yield* calm(director, rest);
   }
   director.crash(away);
   const { top } = ledger;
   yield* director.until(() => ledger.compactedOf(leader) > top + 3, 2000);
   director.connect([leader, away]);
+  // No second copy of the snapshot is to be on its way.
+  director.cut(director.clients, director.servers);
+  yield* director.wait(16);
   director.restart(away);
   yield* director.wait(0.1);
   director.hasReached = yield* director.snapshotBy([away]);

@@ -119,6 +119,8 @@ function writeAt(tokens: readonly string[], at: number, parameters: readonly str
     return { name, isWhole, isNewValue: next !== "=" || value === "{" || value === "[" };
   }
   if (isWhole || next !== "(") return undefined;
+  // A handler whose whole body is `jobs.add({ video })` returns a call to a service.
+  if (at === 1 && before === "=>" && value === "{" && setChanges.has(last)) return undefined;
   // `clocks.add(state.clock, 1)` and `const sum = vectors.add(…)` call helpers, and change no Set.
   const isStatement = [";", "{", "}", ")", "else", "=>"].includes(before);
   const isHelper = value === parameters[0] && (last !== "add" || tokens.slice(end, after(tokens, end)).includes(","));

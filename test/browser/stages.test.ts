@@ -1,5 +1,6 @@
 /** An exercise with stages in its workbench: both checks, a failing run beside the code, going on from a solution, and a chart. */
 import { readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { addTally, forgetful, id, solution, stub, wasteful } from "../grade/tally";
@@ -130,6 +131,49 @@ test.runIf(hasServer)(
     await context.close();
   },
   180_000,
+);
+
+/** Runs in the page: how many of these elements are in the window, with nothing in front of them. */
+const inView = (selector: string): string => `[...document.querySelectorAll(".workbench ${selector}")].filter((one) => {
+  const { left, top, bottom } = one.getBoundingClientRect();
+  return [top + 2, bottom - 2].every((y) => one.contains(document.elementFromPoint(left + 5, y)));
+}).length`;
+
+test.runIf(hasServer)(
+  "at 1366 × 768, thirty lines, the broken rule and the storyboard are in view together",
+  async () => {
+    const store = "24-build-a-store/store";
+    const right = readFileSync(`${course.path}/solutions/${store}.ts`, "utf8");
+    writeFileSync(course.exercise(store), right.replace("if (entries.length > 0) save(state, out);", ""));
+    const context = await newContext(browser, server, { viewport: { width: 1366, height: 768 } });
+    onTestFinished(() => context.close());
+    const page = await context.newPage();
+    await page.goto(`${server.origin}/24-build-a-store.html#workbench-store`);
+    await press(page, "Check");
+    await press(page, "Show how your code fails stage 4");
+    await page.locator(".story-frame", { hasText: "gets Request from" }).first().click();
+    const marked = page.locator(".step-line", { hasText: "state.log.push" });
+    await marked.hover({ position: { x: 80, y: 8 } });
+    await page
+      .locator(".step-value")
+      .getByText(/^state\.log = .* before this step/)
+      .waitFor();
+    await picture(page, "stages-storyboard");
+    await page.mouse.move(0, 0);
+    await poll(() => page.evaluate(inView(".cm-line"))).toBeGreaterThanOrEqual(30);
+    expect(await page.evaluate(inView(".broken-rule"))).toBe(1);
+    expect(await page.evaluate(inView(".story-frame"))).toBeGreaterThanOrEqual(5);
+    await page.evaluate(readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8"));
+    const violations = "axe.run('.workbench').then((all) => all.violations.map((one) => [one.id, one.nodes[0].html]))";
+    expect(await page.evaluate(violations)).toEqual([]);
+
+    // The marks follow an edit above them, also into the whole run.
+    await marked.click();
+    for (const key of ["ArrowUp", "End", "Enter"]) await page.keyboard.press(key);
+    await press(page, "Open the whole run");
+    await exerciseOf(page).getByRole("slider", { name: "Moment" }).waitFor();
+    await marked.waitFor();
+  },
 );
 
 // It brings its own site, so one place is enough.

@@ -25,11 +25,13 @@ export function attemptsChart({ checks, attempts }: Pick<ExerciseResult, "checks
   // If several stages report a figure, the last one has the par to aim for.
   const latest = (all: readonly Measure[], like?: Measure): Measure | undefined =>
     all.findLast(({ name }) => name === like?.name);
-  const cost = latest(now, now.find(({ unit }) => unit !== "ms") ?? now[0]);
+  // A figure that misses par comes first: a failing attempt must not lie in the green area.
+  const ranked = [...now.filter(({ value, par }) => value > par), ...now];
+  const cost = latest(now, ranked.find(({ unit }) => unit !== "ms") ?? ranked[0]);
   if (cost === undefined) return null;
   const time = latest(
     now,
-    now.find(({ unit, name }) => unit === "ms" && name !== cost.name),
+    ranked.find(({ unit, name }) => unit === "ms" && name !== cost.name),
   );
   const points = (attempts ?? [{ measures: now }]).flatMap(({ measures }, at, all) => {
     const [x, y] = [time ? latest(measures, time)?.value : at + 1, latest(measures, cost)?.value];

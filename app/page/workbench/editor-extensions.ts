@@ -52,8 +52,10 @@ const markedStep = StateField.define<Marked | null>({
 /** About as many lines as a small window shows. */
 const linesInView = 24;
 
-/** The middle of the screenful that has the most marks. */
+/** The line of an error or a crash, or else the middle of the screenful that has the most marks. */
 function centreOf({ marks, ran }: ShownStep): number | undefined {
+  const bad = marks.findLast(({ isBad }) => isBad);
+  if (bad !== undefined) return bad.line;
   const lines = marks.length > 0 ? marks.map(({ line }) => line) : ran.toReversed();
   const groups = lines.map((first) => lines.filter((line) => first <= line && line < first + linesInView));
   const [best] = groups.toSorted((one, other) => other.length - one.length);

@@ -65,22 +65,41 @@ function WholeRun({
   );
 }
 
+/** A longer message is set as plain text. */
+const headlineLength = 200;
+
 function factsOf({ evidence, seed }: Check): string {
   const { storyboard: story, isShrunk, situation } = evidence ?? {};
   const count = story?.frames.filter(({ step }) => step > 0).length;
-  const found = situation && `${isShrunk ? "shrunk from" : "found in"}: ${situation}`;
+  const found = situation && `${isShrunk ? "shrunk from" : "found in"} the run “${situation}”`;
   return [count && `${count} of ${story!.steps} steps`, seed !== undefined && `seed ${seed}`, found]
     .filter(Boolean)
     .join(" · ");
 }
 
-/** @param source the text that was checked; undefined if it is not known, and then no line is marked */
-export function StageFailure({
-  session,
-  shown,
-  check,
-  source,
-}: PaneProperties & { check: Check; source: string | undefined }): JSX.Element {
+interface FailureProperties extends PaneProperties {
+  readonly check: Check;
+  /** The text that was checked. If it is not known, no line is marked. */
+  readonly source: string | undefined;
+}
+
+export function StageFailure(properties: FailureProperties): JSX.Element {
+  const { check, session } = properties;
+  // A check of single calls is shown as in any other exercise.
+  const hasCalls = check.run === undefined && (check.calls ?? check.stepped ?? check.expected) !== undefined;
+  return (
+    <>
+      <h2 class="broken-rule">Broken rule: {check.evidence?.rule ?? check.name}</h2>
+      {hasCalls ? (
+        <Failure check={check} chapter={session.chapter} cellId={session.cellId} />
+      ) : (
+        <Evidence {...properties} />
+      )}
+    </>
+  );
+}
+
+function Evidence({ session, shown, check, source }: FailureProperties): JSX.Element {
   const { evidence, run, stepped, hint, note, replay } = check;
   const story = evidence?.storyboard;
   const frames = [...(story?.frames ?? []), ...(story?.ending?.repeats ?? [])];
@@ -97,19 +116,14 @@ export function StageFailure({
     if (first !== undefined) choose(first);
     return () => void (shown.value = null);
   }, []);
+  const toggle = ({ currentTarget }: Event): void => {
+    (currentTarget as Element).closest(".outcome")?.scrollTo(0, 0);
+    setWhole(!isWhole);
+  };
   const place = { chapter: session.chapter, cellId: session.cellId };
-  const rule = <h2 class="broken-rule">Broken rule: {evidence?.rule ?? check.name}</h2>;
-  if (evidence === undefined && run === undefined)
-    return (
-      <>
-        {rule}
-        <Failure check={check} {...place} />
-      </>
-    );
   return (
     <>
-      {rule}
-      <p class="failure-sentence">
+      <p class={check.message.length > headlineLength ? "failure-sentence is-long" : "failure-sentence"}>
         <Message text={check.message} shown={shown} />
       </p>
       {note === undefined ? null : <p class="soft">{note}</p>}
@@ -121,7 +135,7 @@ export function StageFailure({
       <div class="story-foot">
         <span class="soft grow">{factsOf(check)}</span>
         {hasStory && run ? (
-          <button type="button" class="quiet" onClick={() => setWhole(!isWhole)}>
+          <button type="button" class="quiet" onClick={toggle}>
             {isWhole ? "Back to the storyboard" : "Open the whole run"}
           </button>
         ) : null}

@@ -161,7 +161,9 @@ export function StagePane({
   const [isNewTask, setNewTask] = useState(result?.problems.length === 0 && !result.passed && hasJustPassed(history));
   const states = stages.map(({ state }) => (isNewTask && state === "failed" ? "ahead" : state));
   const checks = (states[chosen - 1] ?? "ahead") === "ahead" ? [] : stages[chosen - 1]!.checks;
-  const failure = checks.find((one) => !one.passed && !isStopped(one) && !result!.problems.includes(one.message));
+  const failed = checks.filter((one) => !one.passed && !isStopped(one) && !result!.problems.includes(one.message));
+  // An exception fails every check, and the judge has the best report of it.
+  const failure = failed.find(({ evidence }) => evidence?.kind === "error") ?? failed[0];
   const hasMeasures = stages[chosen - 1]?.checks.some(({ measures }) => measures !== undefined) === true;
   const passed = result?.passed || (isNewTask && chosen === current) ? states.lastIndexOf("passed") + 1 : 0;
   return (

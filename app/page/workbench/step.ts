@@ -26,17 +26,12 @@ export interface ShownStep {
 
 export const isBad = ({ kind }: StoryAction): boolean => kind === "crash" || kind === "error";
 
-/** Numbered in the order of the actions. A helper's line says little by itself, so its caller is marked too. */
+/** A helper's line says little by itself, so its caller is marked too, unless that line has an action of its own. */
 function marksOf({ actions }: StoryFrame): readonly LineMark[] {
-  const located = actions.filter(({ line }) => line !== undefined);
-  return located.flatMap((action, at) => {
-    const label = located.length > 1 ? `${at + 1}. ${action.text}` : action.text;
-    const caller = action.calledFrom;
-    return [action.line!, ...(caller === undefined ? [] : [caller])].map((line) => ({
-      line,
-      label,
-      isBad: isBad(action),
-    }));
+  return actions.flatMap((action) => {
+    const caller =
+      action.kind === "error" || actions.some(({ line }) => line === action.calledFrom) ? undefined : action.calledFrom;
+    return [action.line ?? [], caller ?? []].flat().map((line) => ({ line, label: action.text, isBad: isBad(action) }));
   });
 }
 

@@ -35,15 +35,13 @@ function Cell({
   cell,
   before,
   column,
-  acts,
 }: {
   cell: StoryCell;
   before: StoryCell | undefined;
   column: number;
-  acts: boolean;
 }): JSX.Element {
   return (
-    <td class={acts ? "story-cell is-acting" : "story-cell"} style={{ "--node": colourOf(column) }}>
+    <td class="story-cell" data-caption={cell.caption} style={{ "--node": colourOf(column) }}>
       <div>
         {cell.boxes.map((box, at) => (
           <Box key={at} box={box} before={before && (before.boxes[at] ?? null)} />
@@ -104,13 +102,7 @@ function Row({
         ))}
       </td>
       {frame.cells.map((cell, at) => (
-        <Cell
-          key={at}
-          cell={cell}
-          before={before?.cells[at]}
-          column={at}
-          acts={story.columns[at]?.node === frame.node}
-        />
+        <Cell key={at} cell={cell} before={before?.cells[at]} column={at} />
       ))}
     </tr>
   );
@@ -169,7 +161,7 @@ export function StoryboardTable(properties: Properties): JSX.Element {
           {ending.states.map(({ node, text }) =>
             note(
               <>
-                {coloured(node, columns)} at the end: <code>{text}</code>
+                At the end, {coloured(node, columns)} <code>{text}</code>
               </>,
             ),
           )}

@@ -57,6 +57,7 @@ test("each attempt is a point of cost against time, also far above par", () => {
     at: "",
     measures: [
       { name: "messages", unit: "", par: 20, value: cost },
+      { name: "longest", unit: "ms", par: 2000, value: 2 * time },
       { name: "median", unit: "ms", par: 400, value: time },
     ],
   });

@@ -76,7 +76,7 @@ const afterStart = {
     const beginning = `import ${JSON.stringify(join(source, "start.ts"))};\n`;
     const later = [
       "client/(?:server|site/(?:chapters|offline|readers-work|work))",
-      "editor/difference",
+      "editor/(?:difference|find)",
       "lines/(?:beside|panel|reader)",
       "model/earlier-chapters",
       "player/(?:page-player|picture)",

@@ -6,6 +6,7 @@ import { compilerOf } from "../../lib/grade/compiler/bundle";
 import { compileAnswer } from "../../lib/grade/compiler/compile";
 import { faultsBy } from "../../lib/grade/compiler/type-service";
 import { realmAnswer } from "../../lib/grade/realm/realm";
+import { grading as built } from "./both-ways";
 
 const root = process.cwd();
 const compiler = compilerOf(root);
@@ -74,3 +75,17 @@ export const wrong: number = "";`;
     expect.stringContaining("8 Type 'string'"),
   ]);
 });
+
+test(
+  "the store's report gives a remedy once, although two checks fail and TypeScript objects",
+  { tags: "long" },
+  async () => {
+    const source = `export const view = () => null;
+export const server = () => ({ start: () => setTimeout(() => {}, 5), onMessage() {} });`;
+    const report = built.explainResult(
+      await built.checkFile({ root, id: "24-build-a-store/store", source, isQuick: true }),
+    );
+    expect(report.match(/out\.cancelTimer/g)).toHaveLength(1);
+    expect(report).toContain("store.ts:2");
+  },
+);

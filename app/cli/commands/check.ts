@@ -131,8 +131,13 @@ function explained(result: grading.ExerciseResult, flags: Flags, { out }: Contex
   const manner = { emphasis: emphasis(out), full: flags.full === true };
   const replayed = flags.replay && checks[flags.replay[0] - 1];
   if (replayed) return grading.explainCheck(replayed, manner);
+  if (flags.file !== undefined) {
+    // A notebook's `replay` would run the learner's answer instead of this file.
+    const ofFile = { ...result, checks: checks.map(({ replay: _replay, ...check }) => check) };
+    return grading.explainResult(ofFile, { ...manner, seeAll: "the same command with --full" });
+  }
   const told = grading.explainResult(result, manner);
-  if (flags.solutions === true || flags.file !== undefined) return told;
+  if (flags.solutions === true) return told;
   const failing = checks.findIndex((check) => !check.passed);
   const { seed, stage } = checks[failing] ?? {};
   const again =

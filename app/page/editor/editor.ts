@@ -21,7 +21,6 @@ import {
 import { javascriptLanguage, typescriptLanguage } from "@codemirror/lang-javascript";
 import { bracketMatching, indentOnInput, indentUnit } from "@codemirror/language";
 import type { Diagnostic } from "@codemirror/lint";
-import { highlightSelectionMatches, search, searchKeymap } from "@codemirror/search";
 import { Annotation, EditorState, Prec, type Extension } from "@codemirror/state";
 import {
   drawSelection,
@@ -101,12 +100,12 @@ function languageOf(options: EditorOptions): Extension {
   ];
 }
 
-/** A file can have hundreds of lines: one can search and replace in it, go to a line, and see where else a name stands. */
+/** Find and replace is loaded when a file first gets the focus. Without it, the browser's own search still works. */
 const forFiles: Extension = [
   lineNumbers(),
-  search({ top: true }),
-  highlightSelectionMatches({ wholeWords: true }),
-  Prec.highest(keymap.of(searchKeymap)),
+  EditorView.domEventObservers({
+    focus: (_event, view) => void import("./find").then(({ addFind }) => addFind(view)).catch(() => undefined),
+  }),
 ];
 
 function extensionsOf(options: EditorOptions): Extension {

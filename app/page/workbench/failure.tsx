@@ -71,7 +71,7 @@ const headlineLength = 200;
 function factsOf({ evidence, seed }: Check): string {
   const { storyboard: story, isShrunk, situation } = evidence ?? {};
   const count = story?.frames.filter(({ step }) => step > 0).length;
-  const found = situation && `${isShrunk ? "shrunk from" : "found in"} the run “${situation}”`;
+  const found = situation && `${isShrunk ? "shrunk from" : "found by"} “${situation}”`;
   return [count && `${count} of ${story!.steps} steps`, seed !== undefined && `seed ${seed}`, found]
     .filter(Boolean)
     .join(" · ");

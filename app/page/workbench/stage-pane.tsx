@@ -1,6 +1,7 @@
 /** The workbench's right side: the stages as tabs, the chosen stage's specification, and its result. */
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
+import { tellingFailures } from "../../../lib/grade/feedback/explain";
 import { wasStopped } from "../../../lib/grade/processes/messages";
 import { isStopped, stageResults, standing, startedFromText, type StageResult } from "../../../lib/grade/stages";
 import type { ExerciseResult } from "../client/course";
@@ -162,8 +163,7 @@ export function StagePane({
   const states = stages.map(({ state }) => (isNewTask && state === "failed" ? "ahead" : state));
   const checks = (states[chosen - 1] ?? "ahead") === "ahead" ? [] : stages[chosen - 1]!.checks;
   const failed = checks.filter((one) => !one.passed && !isStopped(one) && !result!.problems.includes(one.message));
-  // An exception fails every check, and the judge has the best report of it.
-  const failure = failed.find(({ evidence }) => evidence?.kind === "error") ?? failed[0];
+  const [failure] = tellingFailures(failed);
   const hasMeasures = stages[chosen - 1]?.checks.some(({ measures }) => measures !== undefined) === true;
   const passed = result?.passed || (isNewTask && chosen === current) ? states.lastIndexOf("passed") + 1 : 0;
   return (

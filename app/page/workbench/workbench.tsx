@@ -13,6 +13,7 @@ import { Help, Solution } from "../views/exercise-outcome";
 import { CodePane } from "./code-pane";
 import { StagePane, type Checked } from "./stage-pane";
 import type { ShownStep } from "./step";
+import style from "./workbench.css" with { type: "text" };
 
 function Header({
   session,
@@ -122,6 +123,7 @@ function Loaded({ session, isOpen }: Properties): JSX.Element {
   }, [phase]);
   return (
     <main class="workbench exercise" ref={element} tabIndex={-1} aria-label="Workbench">
+      <style>{style}</style>
       <Header session={session} hasHints={hasHints} onHints={() => setHasHints(!hasHints)} />
       <CodePane session={session} shown={shown} />
       <StagePane key={checked?.key} {...{ session, shown, checked }}>

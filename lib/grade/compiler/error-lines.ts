@@ -30,7 +30,7 @@ export function makeErrorLines(file: string): ErrorLines {
       const [first, ...callers] = error === last ? lines : [];
       lines = [];
       if (first === undefined) return "";
-      return ` (${file}:${first}${callers.length === 0 ? "" : `, called from line ${callers.join(", from ")}`})`;
+      return ` (${file}:${first}${callers.length === 0 ? "" : `, called from line ${callers.join(", line ")}`})`;
     },
   };
 }

@@ -90,6 +90,9 @@ const eventsAddedMost = 12;
  */
 export function tellingFailures(checks: readonly CheckResult[]): readonly CheckResult[] {
   const wrong = checks.filter(({ passed }) => !passed);
+  // An exception fails every check of a lab's stage, and is reported once.
+  const thrown = wrong.find(({ evidence }) => evidence?.kind === "error");
+  if (thrown !== undefined) return [thrown];
   const most = wrong[0]?.calls === undefined ? eventsReadMost : eventsAddedMost;
   const shown = wrong.find(({ run }) => run?.bundle !== undefined && run.size <= most);
   return wrong.filter((check) => check === wrong[0] || check === shown);

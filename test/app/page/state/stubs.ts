@@ -185,6 +185,7 @@ export class StubKernel {
   ) {}
 
   async start() {}
+  release() {}
   prepare = () => sleep(this.arrivesIn).then(() => true);
   close() {}
 

@@ -79,7 +79,9 @@ test("the first player has at most five controls, Tab reaches the others, and it
   const crashedAt = parseFloat(await momentOf(cell));
   await cell.getByRole("button", { name: /^shop: / }).press("Enter");
   await chooseFromMenu(cell, "crashes");
-  expect(await cell.locator(".future-first").innerText()).toMatch(/^\d+ of \d+ “order” requests .* get no answer/);
+  expect(await cell.locator(".future-first").innerText()).toBe(
+    "Now: 2 customers get their bicycle. Before: 20 customers get their bicycle.",
+  );
   await poll(async () => parseFloat(await momentOf(cell))).toBeGreaterThan(crashedAt + 20);
   await button(cell, "Undo").click();
 });

@@ -19,7 +19,7 @@ function queueRun(): Run {
   const sources = ["queue", "the-others", "pushed-back"].map((id) =>
     text(cells.find((cell) => cell.id === id)!.source),
   );
-  const { code } = transformSync(sources.join("\n").replace(/^(?:import|show)\b.*/gm, ""), { loader: "ts" });
+  const { code } = transformSync(sources.join("\n").replace(/^import\b.*|^show\([^]*/gm, ""), { loader: "ts" });
   return new Function("simulate", `${code}; return sixVideos;`)(simulate) as Run;
 }
 

@@ -58,7 +58,9 @@ describe.each([
     await cell.getByRole("button", { name: "Step forward" }).click();
     await cell.getByRole("button", { name: "Reply is on its way from replica to primary" }).click();
     await chooseFromMenu(cell, "is lost");
-    expect(await cell.locator(".future-first").innerText()).toContain("“insert: 10 Bob” returns 2 instead of 1.");
+    expect(await cell.locator(".future-first").innerText()).toContain(
+      "Now: Bob is stored twice. Before: Bob is stored once.",
+    );
     expect(await answerIsInWindow(cell)).toEqual(allInView);
   }, 180_000);
 

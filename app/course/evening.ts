@@ -1,4 +1,4 @@
-/** One evening: a route of two hours through the course, for the first page with and without scripts. */
+/** One evening: a route of two and a half hours through the course, for the first page with and without scripts. */
 
 import type { Notebook } from "../notebook/notebook";
 import { outline } from "../notebook/outline";
@@ -26,7 +26,7 @@ const stops: readonly Stop[] = [
     place: { section: "one-row" },
     title: "A message is lost",
     why: "One database sends a row to another, hears nothing, and has to decide whether to send it again.",
-    minutes: 20,
+    minutes: 30,
     until: "The same id, while the first request is still running",
   },
   {
@@ -42,7 +42,7 @@ const stops: readonly Stop[] = [
     place: { section: "heartbeats-and-a-timeout" },
     title: "A server is silent",
     why: "Retrying does not help if the server has crashed, so you try to find out whether it has.",
-    minutes: 10,
+    minutes: 15,
     until: "What a timeout costs",
   },
   {
@@ -50,7 +50,7 @@ const stops: readonly Stop[] = [
     place: { section: "one-leader" },
     title: "A backup takes over",
     why: "An operator replaces the silent server with a backup, and you check what happens to the last write.",
-    minutes: 10,
+    minutes: 15,
     until: "Reading from a backup",
   },
   {
@@ -58,7 +58,7 @@ const stops: readonly Stop[] = [
     place: { section: "the-leader-crashes" },
     title: "The servers vote",
     why: "With Raft, the servers choose a new leader without an operator, and you repair their rule for voting.",
-    minutes: 20,
+    minutes: 30,
     until: "How many servers?",
   },
   {
@@ -102,7 +102,7 @@ const next: readonly Link[] = [
 
 export const evening = {
   title: "One evening",
-  summary: "Only two hours? Follow this route from a lost message to a cluster that survives a crash.",
+  summary: "In two and a half hours, this route leads from a lost message to a cluster that survives a crash.",
   stops,
   ending:
     "At the end of the evening, you can make a request safe to repeat, and explain why a timeout does not prove that a server has crashed. " +

@@ -3,7 +3,7 @@ import { OptionError } from "../options/errors";
 import type { Data, NodeId, Operation } from "../protocol";
 import { historyOf } from "./history";
 import type { Traced } from "./replay";
-import { snapshots } from "./replay";
+import { snapshots, stepAgain } from "./replay";
 import type { TraceEvent } from "./trace";
 
 type ByNode = { readonly [node: NodeId]: Data };
@@ -45,6 +45,10 @@ export function momentsOf<Run extends Traced>(run: Run): (event: number) => RunM
   const changes = snapshots(run).filter(({ event }) => trace.events[event]!.kind !== "crash");
   const changeAt = new Map(changes.map((change) => [change.event, change]));
   const first = new Map(changes.toReversed().map(({ node, state }) => [node, state]));
+  // A node that crashes at 0 ms never starts. It gets the state with which it would have started.
+  for (const event of trace.events)
+    if (event.kind === "crash" && !first.has(event.node) && Object.hasOwn(run.protocols, event.node))
+      first.set(event.node, stepAgain(run, null, { kind: "start", at: 0, node: event.node, saved: null }).state);
   const nodes = trace.nodes.filter((node) => first.has(node));
   const start = () => ({
     next: 0,

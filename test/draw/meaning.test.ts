@@ -38,6 +38,12 @@ test("a moment has the states and disks of its time, and the last state of a nod
   expect(() => figure.moment(run, { event: 1000 })).toThrow('at is {"event":1000}');
 });
 
+test("a node that crashes before it starts has a state too", () => {
+  const early = simulate({ protocol: { A: counter, B: counter }, faults: [crash("B", { atMs: 0 })], untilMs: 15 });
+  const { states, isDown } = figure.moment(early, "end");
+  expect([states, isDown("B")]).toEqual([{ A: { count: 1 }, B: { count: 0 } }, true]);
+});
+
 test("frames look for a condition from the frame before on, and say when it never holds", () => {
   const strip = figure.frames(run, draw, [
     { at: 20 },

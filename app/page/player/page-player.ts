@@ -159,6 +159,8 @@ export class PagePlayer extends Player {
   /** Turns to the other run, at the same time. */
   turnTo(side: Side): void {
     if (side === this.side) return;
+    // A part of this run that is still on its way would turn the player back.
+    this.parts.cancel();
     this.pause();
     const { events } = this.runs.long ?? {};
     // That run has ended before this part begins.

@@ -54,6 +54,8 @@ export const pageStyle = `
 .dlp-figure{flex:none;display:flex;justify-content:center;max-height:100%}
 .dlp-figure svg{width:100%;height:auto;max-height:calc(.85*var(--player-height))}
 .dlp[data-figure]:not([data-offer]) .dlp-body{--side:min(42%,26em)}
+.dlp[data-figure] .dlp-side{overflow-y:auto;scrollbar-width:thin}
+.dlp[data-figure] .dlp-nodes{flex:none;border-top:1px solid var(--dl-line)}
 .dlp[data-figure] .dlp-log,.dlp[data-figure][data-machines] .dlp-nodes{display:none}
 @container (min-width:621px){.dlp[data-figure] .dlp-panes{height:var(--player-height)}}
 .dlp-offer{display:none;position:absolute;inset:0 0 0 auto;width:var(--offer);border-left:1px solid var(--dl-line);background:var(--dl-panel)}

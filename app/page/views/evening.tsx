@@ -42,7 +42,7 @@ export function EndOfStep({ step }: { step: number }): JSX.Element {
   return (
     <nav class="evening-end" aria-label={`${evening.title}: end of step ${step + 1}`}>
       <StepCard step={step + 1} finishes={step}>
-        {evening.title}: step {step + 1} of {stops.length} ends here. Next:
+        {evening.title}: step {step + 1} of {stops.length} ends here
       </StepCard>
       <button type="button" class="link" onClick={() => goToStep(null)}>
         Leave the route and read on

@@ -93,10 +93,16 @@ interface TaskProperties extends Omit<Parts, "grading"> {
 function Task({ exercise, chapter, cellId, hasButtons = false }: TaskProperties): JSX.Element | null {
   const task = exercise.file.value?.task ?? null;
   if (task === null) return null;
+  const prose = (
+    <Prose source={hasButtons ? taskForButtons(task) : task} cellId={`${cellId}-task`} folder={chapter.folder} />
+  );
+  if (hasButtons) return <div class="task">{prose}</div>;
+  // The chapter has just stated the task in short.
   return (
-    <div class="task">
-      <Prose source={hasButtons ? taskForButtons(task) : task} cellId={`${cellId}-task`} folder={chapter.folder} />
-    </div>
+    <details class="task">
+      <summary>Before you start: the exact rules</summary>
+      {prose}
+    </details>
   );
 }
 

@@ -34,7 +34,7 @@ test.each(evening.stops.filter(({ until }) => until !== null))(
     ].map((heading) => notebook.cells.findIndex(({ id }) => id === heading?.cellId));
     expect(from).toBeGreaterThan(0);
     expect(to).toBeGreaterThan(from!);
-    expect(minutesOf(parseNotebook(read(`notebooks/${chapter}.ipynb`)).cells.slice(from, to), false)).toBe(minutes);
+    expect(minutesOf(parseNotebook(read(`notebooks/${chapter}.ipynb`)).cells.slice(from, to))).toBe(minutes);
   },
 );
 
@@ -46,9 +46,9 @@ test.each(exercises)("$title: it exists, and has the time that teachers allow", 
   expect(read("docs/instructor.md")).toContain(`\`${exercise!.split("/")[1]}\` ${minutes},`);
 });
 
-test("it takes two hours, with two exercises", () => {
+test("it takes two and a half hours, with two exercises", () => {
   const minutes = evening.stops.reduce((sum, stop) => sum + stop.minutes, 0);
-  expect(Math.abs(minutes - 120)).toBeLessThanOrEqual(5);
+  expect(Math.abs(minutes - 150)).toBeLessThanOrEqual(5);
   expect(exercises).toHaveLength(2);
 });
 

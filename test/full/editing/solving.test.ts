@@ -91,6 +91,7 @@ describe("an exercise in the page", () => {
     await exerciseOf(page).getByText("0 of 11 points").waitFor();
 
     // The task is text, and its comment does not push the function out of sight.
+    await exerciseOf(page).getByText("the exact rules").click();
     await exerciseOf(page).locator(".task").getByText("Clients send requests to insert a row").waitFor();
     const code = exerciseOf(page).locator(".exercise-editor");
     expect(await code.getByText("Clients send requests to insert a row").count()).toBe(0);

@@ -15,6 +15,8 @@ import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { writeHandout } from "../../../../app/grade/portable/handout";
+import { parseNotebook } from "../../../../app/notebook/nbformat";
+import { answeredBy } from "../../../../app/notebook/summary";
 import { exerciseIds } from "../../../../lib/grade/loader";
 import { right, root } from "../submissions/class";
 
@@ -43,6 +45,17 @@ test("it has every exercise as it was, every chapter, and no solution, known mis
   expect(readFileSync(join(out, "docs/instructor.md"), "utf8")).toMatch(
     /The guide for teachers is in the complete course\.\n$/,
   );
+});
+
+test("its chapters have every cell but those that answer an exercise", () => {
+  const cellsIn = (course: string) =>
+    filesIn(join(out, "notebooks"))
+      .filter((name) => name.endsWith(".ipynb"))
+      .flatMap((name) => parseNotebook(readFileSync(join(course, "notebooks", name), "utf8")).cells);
+  const all = cellsIn(root);
+  const others = all.filter((cell) => answeredBy(cell).length === 0);
+  expect(others.length).toBeLessThan(all.length);
+  expect(cellsIn(out).map(({ source }) => source)).toEqual(others.map(({ source }) => source));
 });
 
 test("a teacher's new exercise is in it before it is committed, and a class's grades are not", async () => {

@@ -62,7 +62,7 @@ describe("on a site", () => {
 
   test("an answer is readable without scripts", () => isReadable("q-bulkheads"));
 
-  test.each(shortAnswers())("%s reproduces its outputs, with the picture on the first two screens", async (id) => {
+  test.each(shortAnswers())("%s reproduces its outputs, with its idea on the first screen", async (id) => {
     const opened = await open(context, server, id);
     const { page } = opened;
     await runsWhole(opened, id);
@@ -79,9 +79,12 @@ describe("on a site", () => {
     };
     await poll(differences).toEqual([]);
     await page.evaluate("scrollTo(0, 0)");
+    const idea = await outputOf(page, "idea").locator("svg:visible").first().boundingBox();
+    expect(idea!.y + idea!.height).toBeLessThanOrEqual(phone.viewport.height);
+    const ideaCell = await cellOf(page, "idea").boundingBox();
     const box = await outputOf(page, "picture").boundingBox();
     expect(await outputOf(page, "picture").locator("svg text").count()).toBeGreaterThan(0);
-    expect(box!.y + box!.height).toBeLessThanOrEqual(2 * phone.viewport.height);
+    expect(box!.y + box!.height - (ideaCell!.y + ideaCell!.height)).toBeLessThanOrEqual(2 * phone.viewport.height);
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(phone.viewport.width);
     await page.close();
   });

@@ -98,7 +98,7 @@ function shortAnswerFaults(about: JsonObject, name: string, { cells }: Notebook)
   ];
   return [
     ...rules.flatMap(([holds, fault]) => (holds ? [] : [`metadata.distlab.${fault}`])),
-    ...["answer", "picture", "real-systems", "read-on"].flatMap((cell) =>
+    ...["answer", "idea", "picture", "real-systems", "read-on"].flatMap((cell) =>
       ids.includes(cell) ? [] : [`cell ${cell} is missing`],
     ),
   ];

@@ -29,4 +29,10 @@ export const edits: Edit[] = [
     replace: [[`${vote}\n    ${record}`, `${record}\n    ${vote}`]],
     shows: /holds in all/,
   },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["yield* node.local((_, out) => out.save({ decision }));", ""]],
+    shows: /70 \+ 50/,
+  },
 ];

@@ -25,4 +25,11 @@ export const edits: Edit[] = [
     ],
     shows: /broker\.append +0 +1 +✗/,
   },
+  { invited: "summary-text", cell: "summary-code", replace: [["yield* sagaLog.save({ step });", ""]], shows: /only / },
+  {
+    invited: "summary-text",
+    cell: "summary-code-outbox",
+    replace: [["if (!packed.includes(order)) ", ""]],
+    shows: /parcels: 1 or 2/,
+  },
 ];

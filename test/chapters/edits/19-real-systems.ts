@@ -13,4 +13,18 @@ export const edits: Edit[] = [
     replace: [[" && isUpToDate && missesLeader", ""]],
     shows: /^[1-9]\.\d +\d+ +\d+ +B/m,
   },
+  {
+    invited: "keep-or-lose",
+    cell: "redis-patched",
+    replace: [
+      ["cutFor(400)", '[partition([["n1", "n2", "old"], ["n3", "n4", "new"], ["n5"]], { atMs: 150, healAtMs: 550 })]'],
+    ],
+    shows: /consensus +0 +0/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["holders.length >= 3", "holders.length >= 2"]],
+    shows: /acknowledged write': 10\b/,
+  },
 ];

@@ -4,7 +4,7 @@ import type { Edit } from "../edits";
 export const edits: Edit[] = [
   { invited: "lost-update", cell: "deposits", replace: [["slider(5,", "slider(41,"]], shows: /Bob: 180/ },
   {
-    invited: "lost-update",
+    invited: "simplest-repair",
     cell: "deposit",
     replace: [
       ["seen + 30", "balance + 30"],
@@ -54,5 +54,14 @@ export const edits: Edit[] = [
     cell: "workers",
     replace: [["for update", "for update skip locked"]],
     shows: /from 0 to 60 ms.*W3 decides committed at 60 ms.*job = \[\]/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [
+      [" for update", ""],
+      ['"serializable"', '"snapshot"'],
+    ],
+    shows: /Bob: 130 or[^]*on call: 0/,
   },
 ];

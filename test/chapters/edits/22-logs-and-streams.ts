@@ -40,4 +40,11 @@ export const edits: Edit[] = [
     replace: [["slider(240,", "slider(380,"]],
     shows: /12:00:00 +12:08:20 +14/,
   },
+  { invited: "summary-text", cell: "summary-code", replace: [[", { key: order }", ""]], shows: /emails 2/ },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["if (generation < row.generation) return false;", ""]],
+    shows: /in 3 saves/,
+  },
 ];

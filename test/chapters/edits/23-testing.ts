@@ -25,4 +25,10 @@ export const edits: Edit[] = [
     replace: [["{ append: append }", "{ append: appendOnce }"]],
     shows: /^holds/,
   },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["known >= 0 ? known : ", ""]],
+    shows: /idempotentAppend +[1-9]\d* +violated/,
+  },
 ];

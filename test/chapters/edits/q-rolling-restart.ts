@@ -2,7 +2,7 @@
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
-  { invited: "why", cell: "picture", replace: [["slider(10,", "slider(40,"]], shows: /stalled for 0 s/ },
+  { invited: "why", cell: "picture", replace: [["slider(10,", "slider(40,"]], shows: /delayed during 0 s/ },
   {
     invited: "why",
     cell: "picture",
@@ -10,13 +10,13 @@ export const edits: Edit[] = [
       ["slider(10,", "slider(40,"],
       ["writesPerSecond = 100", "writesPerSecond = 120"],
     ],
-    shows: /stalled for 78 s/,
+    shows: /delayed during 78 s/,
   },
   {
     invited: "why",
     cell: "mechanism",
     replace: [["yield* wait(pause);", "while (members.some(({ log }) => log > member.log)) yield;"]],
     run: "picture",
-    shows: /stalled for 0 s/,
+    shows: /delayed during 0 s/,
   },
 ];

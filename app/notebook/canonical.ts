@@ -6,12 +6,12 @@
  * - every cell has a readable id that is unique in its notebook;
  * - execution counts run 1, 2, 3 … in the order of the cells, and results repeat their cell's count;
  * - streams that follow each other are one; nothing tells when or on which machine a cell ran;
- * - outputs that answer a prediction are folded, and no others.
+ * - no output is folded: in the file, a heading hides what follows a prediction (`jupyter-cells.ts`).
  *
  * Making a canonical notebook canonical changes nothing.
  */
 import type { Cell, Notebook } from "./nbformat";
-import { foldAnswers, foldCode, unfolded } from "./folded";
+import { foldCode, unfolded } from "./folded";
 import type { Json, JsonObject } from "./json";
 import { isObject } from "./json";
 
@@ -49,7 +49,7 @@ export function canonicalNotebook(notebook: Notebook): Notebook {
     return canonicalCell(cell, ids[index]!, executed ? count : null);
   });
   const metadata = { ...without(notebook.metadata, notebookNoise), kernelspec, language_info: languageInfo };
-  return { cells: foldAnswers(cells).map(foldCode), metadata, nbformat: 4, nbformat_minor: 5 };
+  return { cells: cells.map(foldCode), metadata, nbformat: 4, nbformat_minor: 5 };
 }
 
 /** Readable ids stay, the first of two alike keeps it; the others are made from what their cell says. */

@@ -3,6 +3,7 @@
 // only in what the person changed.
 import { isObject } from "./json";
 import type { Json, JsonObject } from "./json";
+import { isJupyterCell, withJupyterCells } from "./jupyter-cells";
 
 export interface Notebook extends JsonObject {
   readonly nbformat: number;
@@ -196,12 +197,14 @@ export function parseNotebook(text: string): Notebook {
 export function checkNotebook(value: unknown): Notebook {
   const fault = notebookFault(value);
   if (fault !== null) throw new Error(`This is not a notebook: ${fault}.`);
-  return mapNotebook(value as Notebook, join, (mime) => !isJsonMime(mime));
+  const notebook = mapNotebook(value as Notebook, join, (mime) => !isJsonMime(mime));
+  return { ...notebook, cells: notebook.cells.filter((cell) => !isJupyterCell(cell)) };
 }
 
 /** The text of a notebook's file: lists of lines, sorted keys, one space of indent, a newline at the end. */
 export function formatNotebook(notebook: Notebook): string {
-  return `${stringify(mapNotebook(notebook, split, isSplitMime), "\n")}\n`;
+  const inLines = mapNotebook(notebook, split, isSplitMime);
+  return `${stringify({ ...inLines, cells: withJupyterCells(inLines.cells) }, "\n")}\n`;
 }
 
 /** JSON with sorted keys. JSON.stringify cannot sort keys that look like numbers: engines always list those first. */

@@ -6,6 +6,7 @@
  */
 import type { Json, JsonObject } from "./json";
 import { isObject } from "./json";
+import { isJupyterCell } from "./jupyter-cells";
 
 export type CellKind = "code" | "markdown" | "raw";
 
@@ -129,7 +130,9 @@ export function readNotebook(raw: unknown): Notebook {
     throw new Error(`this notebook has format ${String(raw["nbformat"])}; only format 4 is supported`);
   const taken = new Set<string>();
   return {
-    cells: raw["cells"].map((cell: Json, position: number) => readCell(cell, position, taken)),
+    cells: raw["cells"]
+      .filter((cell: Json) => !isJupyterCell(cell))
+      .map((cell: Json, position: number) => readCell(cell, position, taken)),
     metadata: isObject(raw["metadata"]) ? raw["metadata"] : {},
     formatMinor: Math.max(5, numberOrNull(raw["nbformat_minor"]) ?? 5),
   };

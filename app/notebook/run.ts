@@ -2,6 +2,7 @@
  * Runs a notebook's code cells in a kernel, in order, and gathers what they put out. The notebook that is given stays
  * as it is; the executed copy is part of the report.
  */
+import { isDeepStrictEqual } from "node:util";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Cell, Notebook } from "./nbformat";
 import { canonicalNotebook, canonicalOutputs, text } from "./canonical";
@@ -209,7 +210,11 @@ export function keepUnchanged(committed: Notebook, executed: Notebook, cleanPath
     const old = before.get(cell["id"]);
     if (cell.cell_type !== "code" || old?.cell_type !== "code" || old["execution_count"] === null) return cell;
     const difference = compareOutputs(old["outputs"], cell["outputs"], { mode: "exact", cleanPaths, withChecks: true });
-    return difference === undefined ? { ...cell, outputs: cleaned(old["outputs"] as Json[], cleanPaths) } : cell;
+    const isSame = difference === undefined && isDeepStrictEqual(outputMetadata(old), outputMetadata(cell));
+    return isSame ? { ...cell, outputs: cleaned(old["outputs"] as Json[], cleanPaths) } : cell;
   });
   return canonicalNotebook({ ...executed, cells });
 }
+
+const outputMetadata = (cell: Cell): readonly Json[] =>
+  canonicalOutputs(cell["outputs"], null).map((output) => output["metadata"] ?? {});

@@ -1,6 +1,6 @@
 /**
- * `slider` and `choice`: a value that the reader may change. In the course's page it is a control, and what depends on
- * the value is redrawn while it moves; everywhere else the function returns the value that stands in the code.
+ * `slider` and `choice`: a value that the reader may change. In the course's page and in JupyterLab it is a control, and
+ * the cell runs again while it moves; everywhere else the function returns the value that stands in the code.
  */
 import {
   checkBoolean,
@@ -113,9 +113,14 @@ function place(control: Control, allowed: string): void {
 
 function controlDrawing(control: Control, allowed: string): Drawing {
   const { label = "Value", value, unit } = control;
+  const text = `${label}: ${written(value, unit)} (${allowed})`;
+  const advice = `Run this cell to change the value. If no control appears, edit the first argument of \`${control.control}\`.`;
   return textual(
-    () => ({ "application/vnd.distlab.control+json": control }),
-    () => `${label}: ${written(value, unit)} (${allowed})`,
+    () => ({
+      "application/vnd.distlab.control+json": control,
+      "text/markdown": `${text.replace(/[\\`*_[\]<>&#$~]/g, "\\$&")}. *${advice}*`,
+    }),
+    () => text,
   );
 }
 

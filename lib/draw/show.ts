@@ -3,6 +3,7 @@
  * time) and in the course's kernel; prints its text form anywhere else.
  */
 import { createRequire } from "node:module";
+import { chartMetadata } from "./chart/jupyter";
 import type { Drawing, MimeBundle } from "./drawing";
 
 interface DisplayData {
@@ -20,8 +21,9 @@ export function show(drawing: Drawing): void {
     throw new TypeError(`show got ${describe(drawing)}; it must be a drawing, such as spaceTime(run) or chart.line(…)`);
   }
   const write = kernelWriter();
-  if (write) write({ data: drawing.toMimeBundle(), metadata: {}, transient: {} }, false);
-  else console.log(drawing.toString());
+  if (!write) return console.log(drawing.toString());
+  const data = drawing.toMimeBundle();
+  write({ data, metadata: chartMetadata(data), transient: {} }, false);
 }
 
 function describe(value: unknown): string {

@@ -1,5 +1,5 @@
 /**
- * `predict`: a question before a run whose answer will surprise. The page shows it as buttons and keeps the answer;
+ * `predict`: a question before a run whose answer will surprise. The page and JupyterLab show it as buttons;
  * elsewhere the reader writes the answer into the cell. It never waits for anybody, so that a chapter also runs alone.
  */
 import { textual } from "../draw/drawing";
@@ -29,6 +29,9 @@ export interface Prediction {
 export function predict(prediction: Prediction): void {
   show(predictionDrawing(prediction));
 }
+
+const notebookHint =
+  "*Run this cell to answer. If no buttons appear, add `mine: 1` (the number of your answer) and `confidence: 70` (in per cent).*";
 
 /** The question as a drawing. */
 export function predictionDrawing(prediction: Prediction): Drawing {
@@ -65,7 +68,7 @@ export function predictionDrawing(prediction: Prediction): Drawing {
         ...choices.map((choice, index) => `${index + 1}. ${choice === mine ? `**${choice}**` : choice}`),
         "",
         ...answered,
-        ...hint,
+        ...(mine === undefined ? [notebookHint] : []),
       ].join("\n"),
     }),
     () => [`Predict. ${question}`, ...lines, ...answered, ...hint].join("\n"),

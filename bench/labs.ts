@@ -1,6 +1,7 @@
 /**
  * `npm run bench -- labs`: how many seeds of chapter 24 are judged in a second of processor time, in the answer's realm and
- * natively, and how long both checks take for a right store at stage 5.
+ * natively, and how long both checks take for a right store at stage 5. The checks of chapters 26 and 27 are
+ * compared with those two times.
  */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -35,21 +36,35 @@ const stage = 5;
 const hour = 3_600_000;
 
 export async function run(): Promise<BenchmarkRow[]> {
-  const source = readFileSync(grading.stageSolution(root, id, stage), "utf8");
-  const bundled = await bundleAnswer({ source, name: "store.ts", root, exports: exercise.exports });
-  if (bundled.kind === "refused") throw new Error(bundled.problems.join("; "));
-  const answer = realmAnswer(bundled.script);
+  const script = await scriptOf(exercise, grading.stageSolution(root, id, stage));
+  const answer = realmAnswer(script);
   const inRealm = preparedSystems((config) =>
     grading.systemFrom(answer, "server", [config], { view: "view", peers: config.servers }),
   );
   const native = preparedSystems((config) => systemOf(store, config));
   // The first rounds warm up.
   const [own, baseline] = withTimeLimit(hour, () => [1, 2, 3, 4].map(() => perSecond([inRealm, native]))).at(-1)!;
-  return [
+  const [quick, thorough] = [checkSeconds(exercise, script, true, stage), checkSeconds(exercise, script, false, stage)];
+  const rows = [
     row("seeds in the realm, with the view", own!, "per s", baseline!),
-    row("the quick check, to stage 5", checkSeconds(bundled.script, true), "s", 5),
-    row("the thorough check, to stage 5", checkSeconds(bundled.script, false), "s", 60),
+    row("the quick check, to stage 5", quick, "s", 5),
+    row("the thorough check, to stage 5", thorough, "s", 60),
   ];
+  for (const other of ["26-a-checkout/checkout", "27-shards-that-move/shards"]) {
+    const lab = grading.loadExercise(root, other);
+    const solution = await scriptOf(lab, grading.exerciseFiles(root, other).solution);
+    rows.push(
+      row(`${other}, quick`, checkSeconds(lab, solution, true), "s", quick),
+      row(`${other}, thorough`, checkSeconds(lab, solution, false), "s", thorough),
+    );
+  }
+  return rows;
+}
+
+async function scriptOf({ exports, imports = [] }: distlab.grading.Exercise, path: string): Promise<string> {
+  const bundled = await bundleAnswer({ source: readFileSync(path, "utf8"), name: "answer.ts", root, exports, imports });
+  if (bundled.kind === "refused") throw new Error(bundled.problems.join("; "));
+  return bundled.script;
 }
 
 /** Of the processor. */
@@ -80,13 +95,13 @@ function fails(systems: distlab.LabSystems, seed: number): boolean {
   return play({ systems, trial, seed, omitted: [] }).finding !== undefined;
 }
 
-function checkSeconds(script: string, isQuick: boolean): number {
-  const judgement = { script, seedOffset: 0, drawings: "none", checkMsMax: hour, stage, isQuick } as const;
+function checkSeconds(lab: distlab.grading.Exercise, script: string, isQuick: boolean, upTo?: number): number {
+  const judgement = { script, seedOffset: 0, drawings: "none", checkMsMax: hour, stage: upTo, isQuick } as const;
   return secondsOf(() =>
-    judgeScript(exercise, judgement, (told) => {
+    judgeScript(lab, judgement, (told) => {
       const isWrong =
         told.kind === "result" ? !told.result.passed : told.kind === "problem" || told.kind === "unfinished";
-      if (isWrong) throw new Error(`the store does not pass: ${JSON.stringify(told)}`);
+      if (isWrong) throw new Error(`the solution does not pass: ${JSON.stringify(told)}`);
     }),
   );
 }

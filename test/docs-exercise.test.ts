@@ -6,6 +6,8 @@ import { transformSync } from "esbuild";
 import { expect, test } from "vitest";
 import * as distlab from "distlab";
 import type { IdempotentReceiver, ReplicaTable } from "distlab";
+import { bundleAnswer } from "../lib/grade/compiler/bundle";
+import { judgeScript } from "../lib/grade/processes/judge";
 import { keptPrograms } from "./formats/programs/read";
 
 const { grading } = distlab;
@@ -35,8 +37,8 @@ type Range = { readonly from: string; readonly server: string };
 
 const guides = [{ release: "today", files: ofToday }, ...ofEarlier.filter(({ files }) => files.length > 0)];
 
-test("today's guide has two exercises, and so had three earlier ones", () => {
-  expect(guides.map(({ files }) => files.length)).toEqual([2, 2, 2, 2]);
+test("today's guide has three exercises, and three earlier ones had two", () => {
+  expect(guides.map(({ files }) => files.length)).toEqual([3, 2, 2, 2]);
 });
 
 test.each(guides)("a function, as $release", ({ files: [file = ""] }) => {
@@ -58,4 +60,37 @@ test.each(guides)("a message handler, as $release", ({ files: [, file = ""] }) =
     };
   expect(points(file, { receive: answering(true) })).toEqual([3, 2]);
   expect(points(file, { receive: answering(false) })).toEqual([0, 0]);
+});
+
+test("a lab", { tags: "long" }, async () => {
+  const solution = /^```ts\n(\/\*\* Solves .*?)^```$/ms.exec(guide)![1]!;
+  async function messages(source: string): Promise<string[]> {
+    const bundled = await bundleAnswer({
+      source,
+      name: "numbers.ts",
+      root,
+      exports: ["server"],
+      imports: ["sequential"],
+    });
+    if (bundled.kind === "refused") throw new Error(bundled.problems.join("; "));
+    const found: string[] = [];
+    const judgement = {
+      script: bundled.script,
+      seedOffset: 0,
+      drawings: "none",
+      checkMsMax: 60_000,
+      isQuick: true,
+    } as const;
+    judgeScript(
+      exerciseOf(ofToday[2]!),
+      judgement,
+      (told) => told.kind === "result" && found.push(told.result.message),
+    );
+    return found;
+  }
+  expect(await messages(solution)).toEqual(["as expected", "as expected"]);
+  expect(await messages(solution.replace("if (swapped) ", ""))).toEqual([
+    "as expected",
+    "two invoices have the number 1",
+  ]);
 });

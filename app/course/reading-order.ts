@@ -38,6 +38,16 @@ export const partOf = (id: string): string => parts.findLast(({ first }) => firs
 const labs = new Map([
   ["24-build-a-store", "several evenings"],
   ["25-four-challenges", "four evenings"],
+  ["26-a-checkout", "two evenings"],
+  ["27-shards-that-move", "two evenings"],
+]);
+
+/** Which lab suits whom. The first page shows it after the chapter's question. */
+export const labAdvice: ReadonlyMap<string, string> = new Map([
+  ["24-build-a-store", "Choose this lab to write consensus yourself."],
+  ["25-four-challenges", "Choose this lab for small tasks with a score."],
+  ["26-a-checkout", "Choose this lab if you write services at work."],
+  ["27-shards-that-move", "Choose this lab if you build or run databases."],
 ]);
 
 /** How long a chapter takes, for a list of chapters. */

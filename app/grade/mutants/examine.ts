@@ -57,7 +57,12 @@ export async function examine(root: string, id: string, isExplained = false): Pr
     const first = await judge(mutant.source, how);
     const needsMore = stages !== undefined && !isCaughtBy(mutant.caughtBy, failedIn(first));
     const result = needsMore ? await judge(mutant.source, { ...how, isQuick: false }) : first;
-    wrong.push({ where: `${id} ${mutant.name}`, mutant, result, ...faultOf(mutantFault(mutant, result, kind)) });
+    wrong.push({
+      where: `${id} ${mutant.name}`,
+      mutant,
+      result,
+      ...faultOf(mutantFault(mutant, result, kind === "break" || stages !== undefined)),
+    });
   }
   const right: Judged[] = [];
   const variants = variantsOf(root, id);
@@ -99,14 +104,14 @@ export function variantsOf(root: string, id: string): readonly string[] {
 function mutantFault(
   { mistake, caughtBy }: Mutant,
   result: grading.ExerciseResult,
-  kind: grading.ExerciseKind,
+  mayFailAll: boolean,
 ): string | undefined {
   const failed = failedIn(result);
   if (result.passed) return `is caught by no check: ${mistake}`;
   if (result.problems.length > 0) return `could not be judged: ${result.problems[0]}`;
   if (!isCaughtBy(caughtBy, failed)) return `is not caught by "${caughtBy}" but by: ${failed.join(" · ")}`;
-  // Of a schedule one impossible move is a mistake that people make, and then nothing of it can be played.
-  if (failed.length < result.checks.length || kind === "break") return undefined;
+  // One impossible move fails all checks of a schedule, and a mistake in the first stage fails all stages.
+  if (failed.length < result.checks.length || mayFailAll) return undefined;
   // An answer that remembers something carries it from check to check, and may be right when it is tried once.
   if (result.checks.some(({ message, note = "" }) => `${message} ${note}`.includes("remembers something")))
     return undefined;

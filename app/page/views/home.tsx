@@ -6,7 +6,7 @@ import { isSite } from "../client/site/site";
 import { allNeeds, nearestNeeds } from "../model/needs";
 import { evening, hasEvening } from "../../course/evening";
 import { isNumbered } from "../../course/numbered";
-import { partOf, timeFor } from "../../course/reading-order";
+import { labAdvice, partOf, timeFor } from "../../course/reading-order";
 import { standingOf } from "../../course/standing";
 import {
   chapterOf,
@@ -106,6 +106,7 @@ function Row({
           </a>
         </h3>
         {chapter.question === null ? null : <p>{chapter.question}</p>}
+        {labAdvice.has(chapter.id) ? <p>{labAdvice.get(chapter.id)}</p> : null}
       </div>
       <div class="map-facts">
         {chapter.minutes === null ? null : <span>{timeFor(chapter.id, chapter.minutes)}</span>}

@@ -1,0 +1,62 @@
+/** Stage 5: one row in db decides between shipping and cancelling. */
+import { sequential } from "distlab";
+import type { CallRequest, SequentialNode, Steps } from "distlab";
+
+type Order = { order: string; customer: string; amount: number };
+
+/** "unknown" is no answer, so ask again with the same key. */
+function* callPay(node: SequentialNode, request: CallRequest): Steps<string> {
+  for (;;) {
+    const result = yield* node.call<string>("pay", request);
+    if (result !== "unknown") return result;
+    yield* node.sleep(50);
+  }
+}
+
+/** The first proposal wins, and every later caller learns it. */
+function* decide(node: SequentialNode, order: string, proposal: "ship" | "cancel"): Steps<string> {
+  const key = `decision/${order}`;
+  yield* node.call("db", { kind: "commit", expect: { [key]: null }, set: { [key]: proposal } });
+  return yield* node.call<string>("db", { kind: "get", key });
+}
+
+/** A repeat gets the same answers from the services, so it takes the same path. */
+function* fulfil(node: SequentialNode, { order, amount }: Order): Steps<void> {
+  const key = order;
+  const held = (yield* node.call("stock", { kind: "reserve", key, order })) === "held";
+  const paid = held && (yield* callPay(node, { kind: "charge", key, order, amount })) === "paid";
+  const mayShip = paid && (yield* decide(node, order, "ship")) === "ship";
+  const shipped = mayShip && (yield* node.call("carrier", { kind: "ship", key, order })) === "shipped";
+  if (paid && !shipped) yield* callPay(node, { kind: "refund", key });
+  if (held && !shipped) yield* node.call("stock", { kind: "release", key });
+  yield* node.call("mail", { kind: "notify", order, outcome: shipped ? "shipped" : "failed" });
+}
+
+export const server = () =>
+  sequential({
+    retryMs: 200,
+    // The relay of the outbox. A crash between its two calls publishes a job twice, which is harmless.
+    *main(node) {
+      for (;;) {
+        yield* node.sleep([200, 400]);
+        for (const [key, body] of yield* node.call<[string, Order][]>("db", { kind: "scan", prefix: "outbox/" })) {
+          yield* node.call("queue", { kind: "publish", body });
+          yield* node.call("db", { kind: "commit", set: { [key]: null } });
+        }
+      }
+    },
+    requests: {
+      *place({ order, customer, amount }: Order, node) {
+        const body = { order, customer, amount };
+        const set = { [`order/${order}`]: body, [`outbox/${order}`]: body };
+        yield* node.call("db", { kind: "commit", expect: { [`order/${order}`]: null }, set });
+        return "accepted";
+      },
+      *job({ body }: { body: Order }, node) {
+        yield* fulfil(node, body);
+      },
+      *cancel({ order }: { order: string }, node) {
+        return (yield* decide(node, order, "cancel")) === "cancel" ? "cancelled" : "too late";
+      },
+    },
+  });

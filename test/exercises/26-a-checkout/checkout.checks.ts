@@ -1,0 +1,222 @@
+/** Judges `26-a-checkout/checkout`: its stages, and the orders and faults of their runs. */
+import { crash, cutLinks, grading } from "distlab";
+import type { LabDraw, LabScene, LabTrial } from "distlab";
+import { forEveryOrder, orderStory, rules, slowAnswer, unanswered, unfinished, violation } from "../checkout-rules";
+import { browserOf, customerFor, servicesFor } from "../checkout-services";
+import type { Doubt, OrderPlan } from "../checkout-services";
+import { interruptAtStep, randomFaults } from "../lab-faults";
+
+const calmAtMs = 2000;
+const workers = ["A", "B"];
+const outside = ["queue", "stock", "pay", "carrier", "mail"];
+
+function plansOf({ random, shrinkable }: LabDraw, stage: number, orders: number): readonly OrderPlan[] {
+  const doubts = (): Doubt[] =>
+    Array.from({ length: stage < 2 ? 0 : random.pick([0, 0, 0, 1, 1, 2, 5]) }, () =>
+      random.pick<Doubt>(["done", "later", "never"]),
+    );
+  const commonAmount = 10 + random.index(90);
+  const plans = ["Ann", "Ann", "Bob"].slice(0, orders).map((customer, place) => {
+    const placeAtMs = 1 + random.index(place === 0 ? 50 : random.pick([50, 900]));
+    return {
+      order: `${customer.toLowerCase()}-${place + 1}`,
+      customer,
+      amount: random.pick([commonAmount, 10 + random.index(90)]),
+      placeAtMs,
+      repeatAtMs: stage >= 4 && random.chance(0.4) ? placeAtMs + 1 + random.index(random.pick([5, 1100])) : null,
+      cancelAfterMs:
+        stage >= 5 && random.chance(stage === 5 ? 0.85 : 0.4) ? 1 + random.index(random.pick([150, 500, 1000])) : null,
+      refusedBy: random.pick([null, null, null, null, "stock", "pay", "carrier", "carrier"]),
+      doubts: { charge: doubts(), refund: doubts() },
+      pendingMs: stage >= 6 ? random.pick([null, 0, 0, 0, 30, 200, 600, 3000]) : null,
+    };
+  });
+  return shrinkable(plans);
+}
+
+function shop(draw: LabDraw, stage: number, orders = 3, goal = unfinished): LabScene {
+  const plans = plansOf(draw, stage, orders);
+  const servers = stage < 4 ? ["A"] : workers;
+  return {
+    config: { servers },
+    services: servicesFor(plans, servers),
+    clients: Object.fromEntries(plans.map((plan) => [browserOf(plan.order), customerFor(plan, servers)])),
+    minMs: 3000,
+    deadlineMs: 20_000,
+    limits: { perSecond: 1000, events: 20_000 },
+    isAsynchronous: stage >= 4,
+    safety: forEveryOrder(plans, violation),
+    liveness: forEveryOrder(plans, goal),
+    story: orderStory,
+  };
+}
+
+type Runs = LabTrial["runs"];
+
+const healthy = (stage: number, runs: Runs): LabTrial => ({
+  title: "three orders arrive, and no message is lost",
+  runs,
+  scene: (draw) => ({ ...shop(draw, stage), network: { latencyMs: [1, stage < 4 ? 15 : draw.random.pick([15, 60])] } }),
+});
+
+const onlyDatabase = (stage: number): LabTrial => ({
+  title: "every service except db is unreachable",
+  runs: [2, 6],
+  scene(draw) {
+    const scene = shop(draw, stage, 3, unanswered);
+    return {
+      ...scene,
+      deadlineMs: 5000,
+      needsAllFaults: true,
+      wholeRun: slowAnswer,
+      faults: (run) => void run.inject(cutLinks(scene.config.servers, outside, { atMs: 0 })),
+    };
+  },
+});
+
+const outage = (stage: number, runs: Runs): LabTrial => ({
+  title: "one service is unreachable for seconds",
+  runs,
+  scene(draw) {
+    const { random } = draw;
+    const scene = shop(draw, stage);
+    const [{ servers }, away] = [scene.config, [random.pick(outside)]];
+    const when = { atMs: random.pick([0, random.index(600)]), healAtMs: random.pick([2000, 8000]) };
+    const cut = random.pick([cutLinks(servers, away, when), cutLinks(away, servers, when)]);
+    return { ...scene, calmAtMs: when.healAtMs, minMs: when.healAtMs + 1000, faults: (run) => void run.inject(cut) };
+  },
+});
+
+const idle: LabTrial = {
+  title: "one order arrives in ten seconds",
+  runs: [1, 1],
+  scene: (draw) => ({
+    ...shop(draw, 1, 1),
+    minMs: 10_000,
+    scores: (run) => [
+      { name: "messages for one order in ten seconds", value: run.counts.sent, unit: "messages", par: 1000 },
+    ],
+  }),
+};
+
+const interrupted = (stage: number, runs: Runs): LabTrial => ({
+  title: "a worker crashes or pauses once",
+  runs,
+  scene(draw) {
+    const how = draw.random.pick(["restart", "stop", "pause"] as const);
+    const nth = 3 + draw.random.index(draw.random.pick([10, 40]));
+    return { ...shop(draw, stage, 2), calmAtMs, faults: interruptAtStep(workers, nth, how, calmAtMs) };
+  },
+});
+
+const stormy = (stage: number, runs: Runs): LabTrial => ({
+  title: "workers crash on a bad network",
+  runs,
+  scene(draw) {
+    const [lost, atMs] = [draw.random.pick([null, null, ...workers]), 100 + draw.random.index(1100)];
+    return {
+      ...shop(draw, stage),
+      calmAtMs,
+      faults(run) {
+        if (lost !== null) run.inject(crash(lost, { atMs }));
+        randomFaults(
+          workers,
+          workers.filter((worker) => worker !== lost),
+          calmAtMs,
+        )(run);
+      },
+    };
+  },
+});
+
+const ruleHints = {
+  [rules.charge]: "Compare the entries at pay with the order. How would pay recognise a repeat?",
+  [rules.parcel]: "Compare the keys of the two parcels. How would the carrier recognise a repeat?",
+  [rules.covered]: "What did the worker know about the money and the stock, and was it still true?",
+  [rules.truth]: "When the customer was told, what made that outcome final?",
+  [rules.reason]: "What did the worker take for a refusal?",
+  [rules.cancel]: "What had happened to the order that could not be stopped?",
+  [rules.answer]: "What is the request waiting for, and does the customer need it?",
+  [rules.outcome]: "After the last step shown, what would make a worker continue this order?",
+  [rules.leftovers]: "Find the entry that is never undone. Which worker knew about it?",
+};
+
+export default grading.lab({
+  imports: ["sequential"],
+  difference:
+    "The solution stores no progress: it repeats every step with the same key. A state machine in db makes fewer calls, and shows where each order is.",
+  stages: [
+    {
+      title: "Refusals",
+      claim: "an order is shipped, or undone after a refusal",
+      points: 10,
+      ruleHints,
+      hints: [
+        "Only a parcel cannot be undone. Which step has to come last?",
+        "Reserve, charge and ship, with the order's id as the key. After a refusal, undo the steps that succeeded. Then notify the customer.",
+      ],
+      trials: [healthy(1, [10, 30])],
+    },
+    {
+      title: "Unknown results",
+      claim: "a payment with an unknown result is neither lost nor repeated",
+      points: 15,
+      ruleHints,
+      hints: [
+        'After "unknown", a charge may still happen, even after your refund.',
+        "Repeat the request with the same key until the answer is clear. Do the same for refunds.",
+      ],
+      trials: [healthy(2, [20, 80])],
+    },
+    {
+      title: "Outages",
+      claim: "orders are accepted during an outage, and finished after it",
+      points: 15,
+      ruleHints,
+      hints: [
+        '"accepted" promises only that the order will not be forgotten.',
+        "Let `place` write the order to db and return. In `main`, scan for such rows, and publish or fulfil them.",
+      ],
+      trials: [onlyDatabase(3), outage(3, [6, 40]), idle],
+    },
+    {
+      title: "Crashes",
+      claim: "two workers finish every order despite crashes",
+      points: 20,
+      ruleHints,
+      hints: [
+        "Imagine a crash after each `yield*`. What tells the other worker that work is left?",
+        "Write the order and its outbox row in one commit. Delete that row only after publishing, and reply to a job only after the work. With the same keys, two workers can safely run the same job.",
+      ],
+      trials: [interrupted(4, [20, 120]), stormy(4, [15, 150])],
+    },
+    {
+      title: "Cancelling",
+      claim: "an order is cancelled or shipped, never both",
+      points: 20,
+      ruleHints,
+      hints: [
+        "One worker wants to ship while the other wants to cancel. Which service can choose between them?",
+        'Write "ship" or "cancel" to one row, only if it is empty, and obey what it then holds. Try "ship" after the payment. A cancelled order may still need a refund and a release.',
+      ],
+      trials: [
+        onlyDatabase(5),
+        healthy(5, [20, 150]),
+        interrupted(5, [10, 80]),
+        stormy(5, [15, 150]),
+        outage(5, [0, 15]),
+      ],
+    },
+    {
+      title: "Webhooks",
+      claim: "webhooks may come early, late or twice",
+      points: 20,
+      ruleHints,
+      hints: [
+        "A webhook can reach the other worker, before your charge has returned. Where can its news wait?",
+        'Store "paid" or "refused" in a row of its own before you reply, and let no other status overwrite it. A job whose charge is pending waits for that row.',
+      ],
+      trials: [healthy(6, [15, 80]), interrupted(6, [10, 80]), stormy(6, [10, 120])],
+    },
+  ],
+});

@@ -1,0 +1,294 @@
+/** Judges `27-shards-that-move/shards`: its stages, and the moves, operations and faults of their runs. */
+import { crash, cutLinks, grading, linkFault } from "distlab";
+import type { LabDraw, LabScene, LabTrial, Random } from "distlab";
+import { interruptAtStep, randomFaults } from "../lab-faults";
+import type { Faults } from "../lab-faults";
+import { clientFor, controllerFor, first, mapsOf } from "../shards-nodes";
+import type { Move, Task } from "../shards-nodes";
+import {
+  allAnswered,
+  clients,
+  diskMax,
+  groups,
+  onlyOwnerStores,
+  rightAnswers,
+  rules,
+  shardStory,
+} from "../shards-rules";
+
+const calmAtMs = 2000;
+const shards = Object.keys(first);
+const othersThan = (group: string, among = groups): string[] => among.filter((other) => other !== group);
+
+const timesOf = (random: Random, count: number): number[] =>
+  Array.from({ length: count }, () => 20 + random.index(calmAtMs - 200)).toSorted((one, other) => one - other);
+
+/** s1 moves most, and often back to where it came from. */
+function movesOf(random: Random, count: number, among = random.pick([["A", "B"], groups])): Move[] {
+  const now = { ...first };
+  return timesOf(random, count).map((atMs) => {
+    const moved = shards.filter((shard) => random.chance(shard === "s1" ? 0.85 : 0.25));
+    const owners = Object.fromEntries(moved.map((shard) => [shard, random.pick(othersThan(now[shard]!, among))]));
+    Object.assign(now, owners);
+    return { atMs, owners };
+  });
+}
+
+/** Random operations, and at the end a read of every key from its last owner. */
+function tasksOf(random: Random, used: readonly string[], finalAtMs = calmAtMs + random.index(1000)): Task[] {
+  const tasks = timesOf(random, 24).map((atMs, place): Task => {
+    const [client, shard] = [random.pick(clients), random.pick(used)];
+    const key = `${shard}/${random.pick(["x", "x", "x", "y"])}`;
+    return { client, atMs, shard, key, ...(random.chance(0.55) && { token: `${client[0]}${place + 1};` }) };
+  });
+  const keys = [...new Map(tasks.map(({ key, shard }) => [key, shard]))];
+  return [
+    ...tasks,
+    ...keys.map(([key, shard]) => ({ client: random.pick(clients), atMs: finalAtMs, shard, key, isFinal: true })),
+  ];
+}
+
+function cluster(moves: readonly Move[], tasks: readonly Task[]): LabScene {
+  const maps = mapsOf(moves);
+  return {
+    config: { servers: groups, first },
+    services: { controller: controllerFor(moves) },
+    clients: Object.fromEntries(clients.map((name) => [name, clientFor(name, tasks, maps, name === "ann")])),
+    calmAtMs,
+    deadlineMs: 10_000,
+    limits: { perSecond: 3000, events: 30_000 },
+    costlySafety: rightAnswers(tasks),
+    liveness: allAnswered(tasks, maps.at(-1)!),
+    story: (problem) => shardStory(problem, tasks, maps),
+  };
+}
+
+function anyCluster({ random, shrinkable }: LabDraw): LabScene {
+  const used = random.pick([["s1"], ["s1", "s1", "s2"], shards]);
+  return cluster(shrinkable(movesOf(random, random.pick([2, 4, 6]))), shrinkable(tasksOf(random, used)));
+}
+
+const under = (title: string, runs: LabTrial["runs"], faultsOf: (random: Random) => Faults): LabTrial => ({
+  title,
+  runs,
+  scene: (draw) => ({ ...anyCluster(draw), isAsynchronous: true, faults: faultsOf(draw.random) }),
+});
+
+/** A group that only forwards requests fails here. */
+function apart({ random, shrinkable }: LabDraw): LabScene {
+  const atMs = calmAtMs + 3000 + random.index(1000);
+  return {
+    ...cluster(shrinkable(movesOf(random, 3)), shrinkable(tasksOf(random, shards, atMs + 50))),
+    needsAllFaults: true,
+    faults: (run) => groups.forEach((group) => run.inject(cutLinks([group], othersThan(group), { atMs }))),
+  };
+}
+
+function oneWayCut(random: Random): Faults {
+  const [group, atMs] = [random.pick(["A", "A", "B"]), random.index(800)];
+  const when = { atMs, healAtMs: Math.min(calmAtMs, atMs + 400 + random.index(2000)) };
+  const cut = random.pick([
+    cutLinks(othersThan(group), [group], when),
+    cutLinks([group], othersThan(group), when),
+    cutLinks(["controller"], [group], when),
+    cutLinks([group], [random.pick(clients)], when),
+  ]);
+  return (run) => void run.inject(cut);
+}
+
+const echoing = { atMs: 0, untilMs: calmAtMs, duplication: 0.9, reordering: 0.5, reorderingMs: 1000 };
+
+function echoes(random: Random): Faults {
+  const [one, other] = random.pick([
+    ["A", "B"],
+    ["B", "A"],
+  ] as const);
+  const third = random.pick([null, "controller", ...clients]);
+  return (run) => {
+    run.inject(linkFault(one, other, { atMs: 0, untilMs: calmAtMs, loss: 0.4 }));
+    run.inject(linkFault(other, one, echoing));
+    if (third !== null) run.inject(linkFault(third, groups, echoing));
+  };
+}
+
+const backAndForth = (runs: LabTrial["runs"], more?: (random: Random) => Faults): LabTrial => ({
+  title: `a shard moves back and forth while old messages arrive${more ? " and groups restart" : ""}`,
+  runs,
+  scene({ random, shrinkable }) {
+    const all = [echoes(random), more?.(random)];
+    return {
+      ...cluster(shrinkable(movesOf(random, 8, ["A", "B"])), shrinkable(tasksOf(random, ["s1"]))),
+      isAsynchronous: true,
+      faults: (run) => all.forEach((faults) => faults?.(run)),
+    };
+  },
+});
+
+/** Bob only reads, so he stays with the old owner for as long as it answers, while Ann writes at the new one. */
+const staleReader = (runs: LabTrial["runs"], more?: (random: Random) => Faults): LabTrial => ({
+  title: `a client with an old map reads during a slow move${more ? ", and groups restart" : ""}`,
+  runs,
+  scene({ random, shrinkable }) {
+    const fromMs = random.pick([0, 1200]);
+    const tasks = tasksOf(random, ["s1"])
+      .filter(({ token, atMs }) => token || atMs > fromMs)
+      .map((task) => ({ ...task, client: task.token ? "ann" : "bob" }));
+    const slow = random.pick([
+      linkFault("B", "A", { atMs: 0, untilMs: calmAtMs, latencyMs: [500, 900] }),
+      cutLinks([random.pick(["B", "controller"])], ["A"], { atMs: random.index(600), healAtMs: calmAtMs }),
+    ]);
+    const others = more?.(random);
+    return {
+      ...cluster([{ atMs: 50 + random.index(300), owners: { s1: "B" } }], shrinkable(tasks)),
+      isAsynchronous: true,
+      faults(run) {
+        run.inject(slow);
+        others?.(run);
+      },
+    };
+  },
+});
+
+function restarts(random: Random): Faults {
+  const times = [0, 650, 1300].map((fromMs) => fromMs + 50 + random.index(600));
+  const crashes = times.flatMap((atMs) =>
+    groups.filter(() => random.chance(0.7)).map((group) => crash(group, { atMs, restartAtMs: atMs + 10 })),
+  );
+  return (run) => crashes.forEach((fault) => run.inject(fault));
+}
+
+/** Crashes a group between a send and a save of one step, and once more at a random step. */
+function midStep(random: Random): Faults {
+  const [every, nth] = [1 + random.index(3), 4 + random.index(100)];
+  return (run) => {
+    let chances = 0;
+    interruptAtStep(groups, nth, "restart", calmAtMs)(run);
+    run.beforeEffect(({ node, effects }, { kind }) => {
+      const isLate = kind === "save" && groups.includes(node) && effects.some((effect) => effect.kind === "send");
+      return isLate && run.nowMs + 50 < calmAtMs && ++chances % every === 0 ? { restartAfterMs: 30 } : undefined;
+    });
+  };
+}
+
+/** One shard is stuck on its way to C, and one on its way from C. Clients use the other two. */
+function stuck({ random, shrinkable }: LabDraw): LabScene {
+  const lost = random.pick(["s1", "s2", "s3"]);
+  const used = othersThan(lost, ["s1", "s2", "s3"]);
+  const moved = random.pick(used);
+  const owners = { [lost]: "C", s4: random.pick(["A", "B"]), [moved]: first[moved] === "A" ? "B" : "A" };
+  return {
+    ...cluster([{ atMs: 100 + random.index(900), owners }], shrinkable(tasksOf(random, used))),
+    needsAllFaults: true,
+    faults: (run) => void run.inject(crash("C", { atMs: 1 })),
+  };
+}
+
+/** s1 gets a random value that is larger than the allowance of a disk. */
+const emptied = (title: string, runs: LabTrial["runs"], faultsOf: (random: Random) => Faults): LabTrial => ({
+  title,
+  runs,
+  scene({ random, shrinkable }) {
+    const padding = Array.from({ length: diskMax / 4 }, () => random.index(36 ** 5).toString(36)).join("");
+    const large = { client: "ann", atMs: 1, shard: "s1", key: "s1/large", token: "a0;", padding };
+    const read = { client: "ann", atMs: 3000, shard: "s1", key: "s1/large", isFinal: true };
+    const moves = shrinkable(movesOf(random, random.pick([1, 3, 5])));
+    const scene = cluster(moves, [large, ...shrinkable([...tasksOf(random, ["s1"]), read])]);
+    const deleted = onlyOwnerStores("s1", mapsOf(moves).at(-1)!["s1"]!);
+    return {
+      ...scene,
+      isAsynchronous: true,
+      faults: faultsOf(random),
+      liveness: (world, system) => scene.liveness!(world, system) ?? deleted(world, system),
+    };
+  },
+});
+
+const storm = (): Faults => randomFaults(groups, groups, calmAtMs);
+
+const ruleHints = {
+  [rules.once]: "Find the second time that the append is applied. What did that group know about the first?",
+  [rules.linearizable]: "Which group had the newest copy of the shard, and which copy gave the answer?",
+  [rules.answer]: "Where is the shard at the end, and what is its owner waiting for?",
+  [rules.deleted]: "What would tell this group that its copy is no longer needed?",
+};
+
+export default grading.lab({
+  imports: ["sequential"],
+  difference:
+    "The solution pushes each shard by itself. A new owner can also pull, or go through the maps one at a time.",
+  stages: [
+    {
+      title: "Moves",
+      claim: "a shard's values follow it to its new owner",
+      points: 20,
+      ruleHints,
+      hints: [
+        "Groups learn of a map at different times. Let the possession of a shard decide who serves it.",
+        "Store a map number with each shard. When a later map names another owner, stop serving the shard, and send it there with that map's number.",
+      ],
+      trials: [
+        { title: "shards move, and nothing fails", runs: [8, 40], scene: anyCluster },
+        { title: "the groups are cut off from each other after the moves", runs: [3, 10], scene: apart },
+      ],
+    },
+    {
+      title: "A bad network",
+      claim: "lost, late and repeated messages do no harm",
+      points: 25,
+      ruleHints,
+      hints: [
+        "A client's retry may reach the next owner, and a copy of a handover may arrive after the shard has left again.",
+        "Move each client's highest `seq` with the shard. Resend a handover until it is acknowledged, put the map number in both messages, and remember the highest number that you installed for each shard.",
+      ],
+      trials: [
+        staleReader([6, 30]),
+        under("some links fail in one direction", [15, 80], oneWayCut),
+        backAndForth([15, 120]),
+        under("the network fails at random", [10, 100], () => randomFaults(groups, [], calmAtMs)),
+      ],
+    },
+    {
+      title: "Crashes",
+      claim: "a crash neither loses a shard nor gives it two owners",
+      points: 25,
+      ruleHints,
+      hints: [
+        "Each message is a promise. Would the group still keep it after a restart?",
+        "Save before you acknowledge an append, before you send a shard, and before you acknowledge one. Resume open handovers after a restart.",
+      ],
+      trials: [
+        under("groups restart", [8, 50], restarts),
+        under("a group crashes in the middle of its work", [8, 50], midStep),
+        staleReader([4, 30], restarts),
+        backAndForth([8, 60], restarts),
+        under("groups crash on a bad network", [10, 120], storm),
+      ],
+    },
+    {
+      title: "Others go on",
+      claim: "a stuck move does not block other shards",
+      points: 15,
+      ruleHints,
+      hints: [
+        "Does anything in your group wait for all moves of a map?",
+        "Keep a status for each shard, run the handovers side by side, and serve a shard as soon as it arrives.",
+      ],
+      trials: [{ title: "C is down for good", runs: [8, 30], scene: stuck }],
+    },
+    {
+      title: "Old copies",
+      claim: "a group deletes the shards that it has handed over",
+      points: 15,
+      ruleHints,
+      hints: [
+        "When is an old copy certainly not the only one?",
+        "Delete and save when the new owner acknowledges this very handover. Acknowledge repeats too, since the first acknowledgement can be lost.",
+      ],
+      trials: [
+        emptied("a large shard moves while links fail in one direction", [6, 25], oneWayCut),
+        emptied("a large shard moves while groups restart", [2, 25], restarts),
+        emptied("a large shard moves while groups crash on a bad network", [6, 50], storm),
+      ],
+    },
+  ],
+});

@@ -1,0 +1,168 @@
+/** The rules of `27-shards-that-move/shards`, and the story of one shard. No rule reads a group's state. */
+import { checkLinearizable, models } from "distlab";
+import type { Data, LabNote, LabProblem, LabRule, LabStep, LabStory, Operation, World } from "distlab";
+import { fieldsOf } from "./shards-nodes";
+import type { Client, Controller, ShardMap, Task } from "./shards-nodes";
+
+export const groups = ["A", "B", "C"];
+export const clients = ["ann", "bob"];
+/** How many characters a group may keep for maps and bookkeeping. */
+export const diskMax = 4000;
+
+export const rules = {
+  once: "an append takes effect once",
+  linearizable: "the answers are linearizable",
+  answer: "every request is answered",
+  deleted: "old copies are deleted",
+} as const;
+
+const model = models.keyValue({ initial: "" });
+
+/** The two common violations, in plainer words than a search for a linearization can give. */
+function wrongRead(read: Operation, history: readonly Operation[]): LabProblem | undefined {
+  if (typeof read.result !== "string") return undefined;
+  const seen = `${read.client} reads ${JSON.stringify(read.result.slice(0, 80))} from ${fieldsOf(read.operation)["key"] as string}`;
+  for (const { client, operation, returned = Infinity } of history) {
+    const { value } = fieldsOf(operation);
+    if (typeof value !== "string") continue;
+    const copies = read.result.split(value).length - 1;
+    if (copies > 1) return { rule: rules.once, sentence: `${seen}, but ${client} appended "${value}" only once` };
+    if (copies === 0 && returned < read.invoked)
+      return {
+        rule: rules.linearizable,
+        sentence: `${seen}, but ${client}'s append of "${value}" was already acknowledged`,
+      };
+  }
+  return undefined;
+}
+
+function wrongHistory(history: readonly Operation[]): LabProblem | undefined {
+  for (const read of history) {
+    const problem = wrongRead(read, history);
+    if (problem) return problem;
+  }
+  const { verdict, why } = checkLinearizable(history, model);
+  if (verdict !== "violation" && verdict !== "unknown") return undefined;
+  return { rule: rules.linearizable, sentence: why, isUndecided: verdict === "unknown" };
+}
+
+export function rightAnswers(tasks: readonly Task[]): LabRule {
+  const shardOf = new Map(tasks.map(({ key, shard }) => [key, shard]));
+  // Shrinking asks after every event, but only a finished read can break the rule.
+  const checkedReads = new WeakMap<World, number>();
+  return (world) => {
+    const reads = world.history.filter(({ result }) => typeof result === "string").length;
+    if (reads === (checkedReads.get(world) ?? 0)) return undefined;
+    for (const [key, about] of shardOf) {
+      const problem = wrongHistory(world.history.filter(({ operation }) => fieldsOf(operation)["key"] === key));
+      if (problem) return { ...problem, about };
+    }
+    checkedReads.set(world, reads);
+    return undefined;
+  };
+}
+
+export const allAnswered =
+  (tasks: readonly Task[], last: ShardMap): LabRule =>
+  (world) => {
+    for (const client of clients) {
+      const open = tasks.filter((task) => task.client === client)[(world.state(client) as Client).done];
+      if (!open) continue;
+      const sentence = `${client}'s ${open.token ? "append to" : "read of"} ${open.key} never succeeds; the newest map gives ${open.shard} to ${last[open.shard]}`;
+      return { rule: rules.answer, sentence, about: open.shard };
+    }
+    return undefined;
+  };
+
+/** For a run in which only `shard` holds values. */
+export const onlyOwnerStores =
+  (shard: string, owner: string): LabRule =>
+  (world, system) => {
+    for (const group of groups) {
+      const size = group === owner ? 0 : system.sizeOf(world.saved(group));
+      if (size <= diskMax) continue;
+      const sentence = `all values are in ${shard}, which belongs to ${owner}, but ${group} still has ${size} characters on its disk (at most ${diskMax})`;
+      return { rule: rules.deleted, sentence, about: shard };
+    }
+    return undefined;
+  };
+
+const isRecord = (data: Data | undefined): boolean => typeof data === "object" && data !== null && !Array.isArray(data);
+
+/** The changes to fields that are named after the shard, such as `slots.s1.status`. Its values are shown separately. */
+function changesTo(
+  shard: string,
+  before: Data | undefined,
+  after: Data | undefined,
+  path: readonly string[] = [],
+): LabNote[] {
+  const depth = path.findIndex((name) => name.includes(shard));
+  if (before === after || path.at(-1)?.includes(`${shard}/`) || (depth >= 0 && path.length > depth + 2)) return [];
+  if (isRecord(before) && isRecord(after)) {
+    const [old, now] = [fieldsOf(before), fieldsOf(after)];
+    return Object.keys({ ...old, ...now }).flatMap((name) => changesTo(shard, old[name], now[name], [...path, name]));
+  }
+  const [was, is] = [before, after].map((value = null) =>
+    typeof value === "object" && value ? "{…}" : String(value ?? "none").slice(0, 30),
+  );
+  return depth < 0 || was === is ? [] : [{ text: `${path.join(".")} ${was} → ${is}`, field: `state.${path[0]}` }];
+}
+
+/** A shard is recognised by its appended texts, wherever a design keeps or sends them. */
+export function shardStory({ about }: LabProblem, tasks: readonly Task[], maps: readonly ShardMap[]): LabStory {
+  if (typeof about !== "string") return { subject: "the run" };
+  const tokens = tasks.flatMap(({ shard, token }) => (shard === about && token ? token : []));
+  function tokensIn(data: Data): string[] {
+    const text = JSON.stringify(data);
+    return tokens.filter((token) => text.includes(token));
+  }
+  function sentNotes(sent: LabStep["sent"][number]): LabNote[] {
+    const { to, message } = sent;
+    if (groups.includes(to)) {
+      const carried = tokensIn(message).join("");
+      return carried ? [{ text: `sends "${carried}" to ${to}`, sent }] : [];
+    }
+    const { id, result } = fieldsOf(message);
+    const { ok, value } = fieldsOf(result);
+    const task = tasks.filter(({ client }) => client === to)[Number(id) - 1];
+    if (!task || task.shard !== about || ok !== true) return [];
+    const text = task.token
+      ? `acknowledges ${to}'s append of "${task.token}"`
+      : `answers ${to}'s read with ${JSON.stringify(value)?.slice(0, 60)}`;
+    return [{ text, sent }];
+  }
+  function groupNotes({ before, after, sent }: LabStep): (string | LabNote)[] {
+    const [old, now] = [tokensIn(before), tokensIn(after)];
+    const gained = now.filter((token) => !old.includes(token)).join("");
+    const lost = old.filter((token) => !now.includes(token)).join("");
+    return [
+      ...(gained ? [`now holds "${gained}"`] : []),
+      ...(lost && after !== null ? [`no longer holds "${lost}"`] : []),
+      ...sent.flatMap(sentNotes),
+    ];
+  }
+  const newestAt = (step: LabStep): number => (step.state("controller") as Controller | null)?.newest ?? 0;
+  return {
+    subject: `shard ${about}`,
+    notes(step) {
+      if (step.kind === "lose" || step.kind === "duplicate") return [];
+      if (groups.includes(step.node))
+        return [...changesTo(about, step.before, step.after).slice(0, 2), ...groupNotes(step)];
+      if (step.node !== "controller" || step.kind !== "timer") return [];
+      const number = newestAt(step);
+      const [from, to] = [maps[number - 1]![about], maps[number]![about]];
+      return from === to ? [] : [`map ${number} moves ${about} from ${from} to ${to}`];
+    },
+    involves: ({ node, from = "", message }) =>
+      groups.includes(node) && groups.includes(from) && JSON.stringify(message).includes(about),
+    nodes: [...new Set(maps.map((map) => map[about]!).toReversed())],
+    columns: groups.map((node) => ({
+      title: `${node} holds`,
+      node,
+      cell: (step) => ({
+        boxes: tokensIn(step.state(node)).map((text) => ({ text })),
+        ...(maps[newestAt(step)]![about] === node && { caption: `owner in map ${newestAt(step)}` }),
+      }),
+    })),
+  };
+}

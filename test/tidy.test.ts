@@ -43,7 +43,9 @@ test("app/ imports downwards only and the library by its name, the page nothing 
 
 test("exercises, solutions and variants import only the library", () => {
   const files = below("exercises", "solutions", "test/variants", "test/exercises");
-  expect(told(files.filter(({ path }) => !path.endsWith(".checks.ts")).flatMap(learnerLayers))).toEqual([]);
+  // The files directly in test/exercises are parts of checks.
+  const ofChecks = /\.checks\.ts$|^test\/exercises\/[^/]+$/;
+  expect(told(files.filter(({ path }) => !ofChecks.test(path)).flatMap(learnerLayers))).toEqual([]);
 });
 
 test("lib/ calls nothing whose result depends on the machine, the language, the version or the moment", () => {

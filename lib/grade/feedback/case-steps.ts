@@ -8,7 +8,6 @@ import { timeText } from "../../draw/words";
 import { changesBetween } from "../../lines/hits";
 import type { FieldChange, Hit } from "../../lines/model";
 import type { NodeId } from "../../protocol";
-import { ownFields } from "../../sequential/own-fields";
 import type { Traced } from "../../trace/replay";
 import { AnswerError } from "../realm/answer";
 import { argumentsOf, CallLog, failingCalls, logged, recentMost, replyOf } from "./call-log";
@@ -243,7 +242,7 @@ function runPlan(run: Traced, wanted: ReadonlySet<number>): Plan {
 }
 
 const fieldsOf = (state: Data): readonly string[] =>
-  Object.entries(ownFields(state) ?? {}).map(([name, value]) => `${name} = ${codeText(value as Data)}`);
+  Object.entries(state ?? {}).map(([name, value]) => `${name} = ${codeText(value as Data)}`);
 
 /** Counters make a step many times slower, and a case needs few steps. */
 const stepsInCase = 5_000_000;

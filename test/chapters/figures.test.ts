@@ -15,12 +15,9 @@ const notebooks = new Map(
     .map((name) => [name.replace(".ipynb", ""), readNotebook(JSON.parse(readFileSync(join(folder, name), "utf8")))]),
 );
 /** The later chapters are labs. */
-const summarised = [...notebooks].filter(
-  ([id, { cells }]) => !/^\d/.test(id) || cells.some((cell) => cell.source.includes("## Summary")),
-);
-const lessons = summarised.filter(([id]) => Number(id.slice(0, 2)) <= 23);
+const lessons = [...notebooks].filter(([id]) => Number(id.slice(0, 2)) <= 23);
 
-test.each(summarised)("%s has legible figures, working links and independent predictions", (_, notebook) => {
+test.each([...notebooks])("%s has legible figures, working links and independent predictions", (_, notebook) => {
   const faults = [figureFaults, answerFaults, predictionsAfterSliders].flatMap((rule) => rule(notebook));
   expect([...faults, ...linkFaults(notebook, notebooks)]).toEqual([]);
 });

@@ -144,6 +144,7 @@ test("minutes are counted from words, results and controls, without exercises an
       ),
     );
   expect(minutes(prose("One", 3000))).toBe(20);
+  expect(minutes(prose("One", 3000), `%% ts -\n${"step();\n".repeat(90)}`)).toBe(30);
   expect(minutes(prose("One", 3000), "%% ts -\nshow(player(run, slider(1)));")).toBe(25);
   expect(minutes(prose("One", 1500), prose("Exercises", 3000), prose("Two", 750))).toBe(15);
   expect(minutes(prose("One", 1500), prose("Beyond the hour", 20), prose("Two", 3000))).toBe(10);

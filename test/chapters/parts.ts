@@ -69,10 +69,7 @@ export function chapterOf(notebook: Notebook): Chapter {
   return {
     id: text(id),
     minutes,
-    minutesNeeded: minutesOf(
-      cells,
-      textsOf("markdown").some((source) => /^## Summary$/m.test(source)),
-    ),
+    minutesNeeded: minutesOf(cells),
     prerequisites: isList(prerequisites) ? prerequisites.filter(isText) : [],
     exercises: listed.filter(isText),
     prose: textsOf("markdown"),
@@ -87,7 +84,7 @@ const linesPerMinute = 10;
 const minutesToPlay = 2;
 
 /** The time for the text, the open code, the cells that show something, the predictions and what can be played with, to five minutes. */
-export function minutesOf(cells: readonly Cell[], countsCode = true): number {
+export function minutesOf(cells: readonly Cell[]): number {
   let minutes = 0;
   let heading = "";
   for (const cell of cells) {
@@ -98,7 +95,7 @@ export function minutesOf(cells: readonly Cell[], countsCode = true): number {
     if (heading === "Exercises") continue;
     if (isProse) minutes += matches(/(\S+)/g, source).length / wordsPerMinute;
     else minutes += minutesToPlay * matches(/\b(slider|choice|player|contractCard)\(/g, source).length;
-    if (countsCode && !isProse && !isFolded(cell)) minutes += matches(/(\S.*)/g, source).length / linesPerMinute;
+    if (!isProse && !isFolded(cell)) minutes += matches(/(\S.*)/g, source).length / linesPerMinute;
     if (isList(cell["outputs"]) && cell["outputs"].length > 0) minutes += /\bfigure\.\w+\(/.test(source) ? 0.5 : 1;
   }
   return 5 * Math.round(minutes / 5);

@@ -44,7 +44,11 @@ export function storyboardOf(source: StorySource): Storyboard {
   const isInShortPart = ({ number }: RunStep): boolean => (needed ?? total) <= shortRun && number <= (needed ?? total);
   const least = kind === "flood" ? weights.minor : story.subject === "" ? weights.change : weights.linked;
   const candidates = [...weigh(source, notes, originsOfRepeats(steps, repeats))]
-    .filter(([step, weight]) => weight >= (isInShortPart(step) ? 1 : least))
+    .filter(
+      ([step, weight]) =>
+        weight >=
+        (isInShortPart(step) ? 1 : hasEnding && step.number > (lastProgress ?? total) ? weights.involved : least),
+    )
     .toSorted(([one, its], [other, others]) => others - its || (other.number - one.number) * (hasEnding ? -1 : 1))
     .slice(0, framesMax)
     .map(([step, weight]) => ({ weight, frame: frames.of(step, notes.get(step)!, "brief") }));
@@ -125,7 +129,7 @@ function weigh(source: StorySource, notes: Notes, clues: ReadonlySet<RunStep>): 
     const count = counts.get(key) ?? 0;
     counts.set(key, count + 1);
     const fading = count < 2 || (step.kind === "start" && count < 4) ? 1 : 1.2 / count;
-    weighed.set(step, Math.max((base + (isUnusual ? unusual : 0)) * fading, clues.has(step) ? weights.note : 0));
+    weighed.set(step, Math.max((base + (isUnusual ? unusual : 0)) * fading, clues.has(step) ? weights.restart : 0));
   }
   const last = steps.findLast((step) => step.kind !== "lose" && step.kind !== "duplicate")!;
   const final = clients.has(last.node) && !last.error ? last.sentIn : last;

@@ -1,4 +1,5 @@
 /** Shrinking: from a failing schedule to a small one that fails in the same way. `strategy.ts` has the order of the steps. */
+/** @public */
 export { Shrinker } from "./shrinker";
 export { attempt } from "./trial";
 export { shrinkSmallest } from "./strategy";

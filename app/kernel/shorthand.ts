@@ -1,6 +1,7 @@
 /**
  * tslab writes `exports.x` where a cell uses a variable `x` of an earlier cell, but not in `{ x }`, where the name also
- * is a property's: "x is not defined". This spells such a property out before tslab looks at it.
+ * is a property's: "x is not defined". This spells such a property out before tslab looks at it. tslab also
+ * rewrites the key in `const { x: y } = …` if an earlier cell declares that field, so such a key is quoted.
  */
 import type ts from "@tslab/typescript-for-tslab";
 import type { TypeScript } from "./tslab";
@@ -25,6 +26,14 @@ function spelledOut(typescript: TypeScript, checker: ts.TypeChecker): ts.Transfo
   return (context) => {
     const visit = (node: ts.Node): ts.Node => {
       const visited = typescript.visitEachChild(node, visit, context);
+      if (
+        typescript.isBindingElement(visited) &&
+        visited.propertyName &&
+        typescript.isIdentifier(visited.propertyName)
+      ) {
+        const key = factory.createStringLiteral(visited.propertyName.text);
+        return factory.updateBindingElement(visited, visited.dotDotDotToken, key, visited.name, visited.initializer);
+      }
       if (!typescript.isShorthandPropertyAssignment(node) || !isEarlier(node)) return visited;
       return spell(visited as ts.ShorthandPropertyAssignment);
     };

@@ -103,6 +103,11 @@ describe("streams", () => {
 });
 
 describe("cells", () => {
+  test("can rename a field of an earlier cell's value when they destructure it", async () => {
+    await run("const point = { x: 1, inner: { y: 2 } };");
+    expect(valueText(await run("const { x: left, inner: { y: top = 0 } } = point; left + top"))).toBe("3");
+  });
+
   test("see variables, types, functions and imports of the cells before", async () => {
     await run(
       'import { join } from "node:path";\ntype Pair = [number, number];\nlet count = 1;\nfunction add(pair: Pair) { return pair[0] + pair[1] + count; }',

@@ -16,7 +16,7 @@ async function failureOf(id: string, source: string, how: { verdictOf?: string }
     drawings: "none",
     ...how,
   });
-  return checks.find(({ passed }) => !passed);
+  return checks.find(({ evidence }) => evidence !== undefined);
 }
 
 describe.each([checkout, shards])("%s", (id) => {

@@ -48,10 +48,15 @@ const partsInTab: GraderParts = {
   },
 };
 
+/** Makes `check(id)` in a cell count as progress: see lib/grade/check.ts. */
+const recordedCheck = (_root: string, id: string, _path: string, isQuick: boolean): Promise<unknown> =>
+  askPage({ recordedCheck: id, isQuick });
+
 /** To be called as soon as the grader's files are there. */
 export function prepareGrader(): void {
   for (const path of ["/course/notebooks", "/course/test/exercises"]) mkdirSync(path, { recursive: true });
   (library("./parts") as typeof import("../../lib/grade/parts")).setGraderParts(partsInTab);
+  Reflect.set(globalThis, Symbol.for("distlab.recordedCheck"), recordedCheck);
 }
 
 /** Makes exercises known to `check`, `hint` and `replay`. */

@@ -1,4 +1,5 @@
 /** What the page and its two workers say to each other: one worker compiles cells, the other runs them. */
+import type { ExerciseResult } from "../course/contract";
 import type { BundleOptions, TypedFile, TypeFault } from "../../lib/grade/check-answer";
 import type { Bundled } from "../../lib/grade/compiler/compile";
 import type { Outline } from "../../lib/grade/score";
@@ -71,9 +72,10 @@ export type ToCells =
 export type PageRequest =
   | { readonly compile: BundleOptions }
   | { readonly types: TypedFile }
+  | { readonly recordedCheck: string; readonly isQuick: boolean }
   | { readonly judge: Task; readonly limits: JudgeLimits };
 
-export type PageReply = Bundled | readonly TypeFault[] | Found;
+export type PageReply = Bundled | readonly TypeFault[] | Found | ExerciseResult | null;
 
 export type FromCells =
   /** A message as Jupyter's kernels publish it; the content is JSON. */

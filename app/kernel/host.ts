@@ -21,20 +21,22 @@ import { Interrupted } from "./interrupted";
 import { createMessage } from "./messages";
 import type { Channel, Header, RoutedMessage } from "./messages";
 import { CellModules } from "./modules";
+import { recordChecks } from "./progress";
 import { Shell } from "./shell";
 import { prepareSurroundings } from "./surroundings";
 import type { Numbered, ToMain, ToWire } from "./threads";
 import { setImmediate } from "./timers";
 import { loadTslabDisplay } from "./tslab-display";
+import { Widgets } from "./widgets/widgets";
 import { courseRoot } from "../course/paths";
 import { uncaughtText } from "../notebook/uncaught";
 import { answerInterrupts, cleanUpTo } from "../../lib/step/interrupt";
 
 type Content = { readonly [field: string]: unknown };
 
-/** An execute request, and the socket that its answer goes to. */
+/** An execute request, and the socket that its answer goes to: none if a widget has asked for the run. */
 interface Request {
-  readonly channel: Channel;
+  readonly channel: Channel | null;
   readonly message: RoutedMessage;
 }
 
@@ -45,6 +47,12 @@ interface Running {
   readonly settle: (outcome: () => Outcome) => void;
   /** How the cell ends when it is interrupted while it waits. */
   interrupted: () => Outcome;
+}
+
+interface SendOptions {
+  /** The request that is answered. */
+  readonly to?: RoutedMessage;
+  readonly metadata?: Content | undefined;
 }
 
 export interface HostOptions {
@@ -64,6 +72,9 @@ export class Host {
   readonly #printedBytesMax: number;
   readonly #history = new History();
   readonly #sessionId = randomUUID();
+  readonly #widgets = new Widgets((parent, type, content, metadata) =>
+    this.#send("iopub", type, content, parent, { metadata }),
+  );
   readonly #queue: Request[] = [];
   #running: Running | undefined;
   /** The newest cell; what belongs to no other is told there. */
@@ -99,6 +110,7 @@ export class Host {
       textBytesMax: printedBytesMax,
     });
     answerControls();
+    recordChecks();
     answerInterrupts(() => this.#noticeInterrupt());
     prepareSurroundings({
       newest: () => this.#newest,
@@ -143,6 +155,7 @@ export class Host {
       case "answered":
         return this.#stillBusy();
       case "shutdown":
+        this.#widgets.shutDown();
         return this.#tell({ kind: "exit" });
     }
   }
@@ -151,10 +164,17 @@ export class Host {
     this.#port.postMessage(message, []);
   }
 
-  #send(channel: Channel, type: string, content: Content, parent: Header | undefined, to?: RoutedMessage): void {
+  #send(
+    channel: Channel,
+    type: string,
+    content: Content,
+    parent: Header | undefined,
+    { to, metadata = {} }: SendOptions = {},
+  ): void {
     const message = createMessage({
       type,
       content,
+      metadata,
       session: this.#sessionId,
       ...(parent === undefined ? {} : { parent }),
     });
@@ -173,7 +193,7 @@ export class Host {
 
   #reply({ channel, message }: Request, content: Content): void {
     const type = message.header.msg_type.replace(/_request$/, "_reply");
-    this.#send(channel, type, content, message.header, message);
+    if (channel !== null) this.#send(channel, type, content, message.header, { to: message });
   }
 
   #request(request: Request): void {
@@ -189,7 +209,8 @@ export class Host {
   #answer(request: Request): void {
     const { header, content } = request.message;
     this.#status(header, "busy");
-    if (header.msg_type === "comm_open") return this.#comm(header, content);
+    if (this.#widgets.receive(request.message)) this.#later(() => this.#next());
+    else if (header.msg_type === "comm_open") return this.#comm(header, content);
     try {
       const reply = this.#answerTo(header.msg_type, content);
       if (reply !== undefined) this.#reply(request, reply);
@@ -200,7 +221,7 @@ export class Host {
     this.#stillBusy();
   }
 
-  /** A comm is a question of the page's. Others, such as a widget's, have no other half here and must not wait for it. */
+  /** A comm is a question of the page's. Unknown ones have no other half here and must not wait for it. */
   #comm(parent: Header, { comm_id: id, target_name: target, data }: Content): void {
     const end = (answer: unknown): void => {
       if (typeof id === "string") this.#publish(parent, "comm_close", { comm_id: id, data: answer ?? {} });
@@ -242,7 +263,7 @@ export class Host {
       case "history_request":
         return this.#history.reply(content);
       case "comm_info_request":
-        return { status: "ok", comms: {} };
+        return { status: "ok", comms: this.#widgets.comms(content["target_name"]) };
       default:
         // Messages that expect no answer (comm_msg and the like) get none.
         if (!type.endsWith("_request")) return undefined;
@@ -253,7 +274,9 @@ export class Host {
   #next(): void {
     if (this.#running !== undefined) return;
     const request = this.#queue.shift();
-    if (request !== undefined) this.#execute(request);
+    if (request !== undefined) return this.#execute(request);
+    const rerun = this.#widgets.nextRerun();
+    if (rerun !== undefined) this.#execute({ channel: null, message: { ...rerun, identities: [] } });
   }
 
   #execute(request: Request): void {
@@ -266,8 +289,13 @@ export class Host {
     const code = String(content["code"] ?? "");
     this.#status(header, "busy");
     if (!silent) this.#publish(header, "execute_input", { code, execution_count: count });
-    const publish = (parent: Header, type: string, more: Content) => this.#publish(parent, type, more);
-    const print: CellOptions["print"] = (parent, name, text) => this.#tell({ kind: "print", parent, name, text });
+    const widgets = this.#widgets.outputsOf(request.message, count);
+    const publish: CellOptions["publish"] = (parent, type, more) => {
+      if (!widgets?.take(type, more)) this.#publish(parent, type, more);
+    };
+    const print: CellOptions["print"] = (parent, name, text) => {
+      if (!widgets?.take("stream", { name, text })) this.#tell({ kind: "print", parent, name, text });
+    };
     const printedBytesMax = this.#printedBytesMax;
     const cell = new Cell({ parent: header, executionCount: count, silent, printedBytesMax, held, publish, print });
     this.#newest = cell;

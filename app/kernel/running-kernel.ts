@@ -2,6 +2,7 @@
  * The sockets to one kernel process, from its start to its end: for the server, and for client.ts. A kernel that is
  * restarted goes through several of these.
  */
+import { curveKeyPair } from "zeromq";
 import { KernelChannels } from "./channels";
 import { createConnection, writeConnectionFile } from "./connection";
 import type { ConnectionFile } from "./connection";
@@ -57,10 +58,13 @@ export class RunningKernel extends KernelChannels {
 
   /** @param withinMs how long it may take until it answers for the first time */
   static async start(
-    options: Omit<KernelProcessOptions, "connectionFile">,
+    options: Omit<KernelProcessOptions, "connectionFile"> & { readonly encrypted?: boolean },
     withinMs = startMsMax,
   ): Promise<RunningKernel> {
-    const file = await writeConnectionFile(await createConnection());
+    // Without encryption, any user of the machine can subscribe to a kernel's outputs.
+    const pair = options.encrypted === true ? curveKeyPair() : null;
+    const keys = pair && { curve_publickey: pair.publicKey, curve_secretkey: pair.secretKey };
+    const file = await writeConnectionFile({ ...(await createConnection()), ...keys });
     return new RunningKernel(file, new KernelProcess({ ...options, connectionFile: file.path }), withinMs);
   }
 

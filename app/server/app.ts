@@ -21,7 +21,7 @@ import { loginPage } from "./login";
 import { pageRoutes } from "./page-files";
 import { CoursePaths } from "./paths";
 import { parameter, queryField } from "./requests";
-import { commonHeaders, dataPolicy, pagePolicy } from "./security";
+import { commonHeaders, dataPolicy, pagePolicy, pathPrefix } from "./security";
 import type { RequestFacts, Security } from "./security";
 import { Sessions } from "./sessions";
 import { v1Protocol } from "./wire";
@@ -78,8 +78,9 @@ function guard(app: FastifyInstance, options: AppOptions, onUse: () => void): vo
           .send(loginPage(facts.queryToken !== null));
       throw new HttpError(403, "forbidden", "Forbidden: open the address that the server printed, with its token.");
     }
-    if (isPage && facts.queryToken !== null) {
-      return reply.header("Set-Cookie", security.cookie).redirect(withoutToken(request.url), 302);
+    if (isPage && facts.queryToken !== null && security.needsToken) {
+      const prefix = pathPrefix(facts);
+      return reply.header("Set-Cookie", security.cookie(prefix)).redirect(prefix + withoutToken(request.url), 302);
     }
     onUse();
     return undefined;

@@ -31,10 +31,10 @@ function listenToo(app: FastifyInstance, host: string, port: number): Promise<Se
 /** @returns what ends it */
 export async function listenOnFormerPorts(
   app: FastifyInstance,
-  { host, learner, unsaved }: Settings,
+  { host, learner, unsaved, socket }: Settings,
   port: number,
 ): Promise<() => void> {
-  if (unsaved !== null) return () => {};
+  if (unsaved !== null || socket !== null) return () => {};
   const path = join(learner, ".distlab", "ports");
   const former = readPorts(path).filter((one) => one !== port);
   writeFileSync(path, [port, ...former].slice(0, portsKept).join("\n"));

@@ -1,4 +1,5 @@
 // Starts the course's server and, when the process ends in whatever way, leaves nothing of it behind.
+import { lstatSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
 import { errorCode, sweepTemporaries } from "../work/disk/files";
@@ -32,7 +33,8 @@ const spareAfterMs = 150;
 const nextSpareAfterMs = 4000;
 
 /** Listens on the first port that is free, of those that may be used. @throws StartError */
-async function listen(app: FastifyInstance, { host, port }: Settings): Promise<number> {
+async function listen(app: FastifyInstance, { host, port, socket }: Settings): Promise<number> {
+  if (socket !== null) return listenOnSocket(app, socket).then(() => 0);
   const candidates = port === null ? Array.from({ length: portsTried }, (_, index) => defaultPort + index) : [port];
   for (const candidate of candidates) {
     try {
@@ -49,6 +51,14 @@ async function listen(app: FastifyInstance, { host, port }: Settings): Promise<n
   throw new StartError(
     `The ports ${defaultPort} to ${last} are all in use. Name another with --port, or 0 for any free one.`,
   );
+}
+
+async function listenOnSocket(app: FastifyInstance, path: string): Promise<void> {
+  // A server that was killed leaves its socket behind, and the proxy starts the next one with the same path.
+  if (lstatSync(path, { throwIfNoEntry: false })?.isSocket() === true) rmSync(path);
+  await app.listen({ path }).catch((error: unknown) => {
+    throw new StartError(`socket is ${path}, and the server cannot listen there (${errorCode(error)}).`);
+  });
 }
 
 function explainListen(error: unknown, host: string, port: number): unknown {
@@ -98,13 +108,13 @@ interface KernelProcesses {
 }
 
 /** Kernels' processes. Their code, and ZeroMQ with it, is loaded when the first one starts: the page does not wait. */
-function kernelProcesses(root: string): KernelProcesses {
+function kernelProcesses(root: string, encrypted: boolean): KernelProcesses {
   let kill = (): void => {};
   return {
     start: async () => {
       const { killAllKernels, RunningKernel } = await import("../kernel/running-kernel");
       kill = killAllKernels;
-      return RunningKernel.start({ kernel: "course", root });
+      return RunningKernel.start({ kernel: "course", root, encrypted });
     },
     killAll: () => kill(),
   };
@@ -120,7 +130,10 @@ export async function startServer(options: StartServerOptions): Promise<CourseSe
   const say = (line: string): void => {
     if (options.quiet !== true) console.log(line);
   };
-  const processes = kernelProcesses(workingFolder({ course: settings.root, learner: settings.learner }));
+  const processes = kernelProcesses(
+    workingFolder({ course: settings.root, learner: settings.learner }),
+    settings.socket !== null,
+  );
   const kernels = new Kernels({
     start: processes.start,
     spare: settings.spareKernel,
@@ -157,7 +170,7 @@ export async function startServer(options: StartServerOptions): Promise<CourseSe
   const forgetSignals = options.handleSignals === false ? () => {} : closeOnSignals(close, say);
 
   announce(settings, url, say);
-  if (options.openBrowser === true) openInBrowser(url);
+  if (options.openBrowser === true && settings.socket === null) openInBrowser(url);
   const written = ["notebooks", "exercises", copiesFolder];
   void Promise.all(written.map((folder) => sweepTemporaries(join(settings.learner, folder))));
   return { url, port, token: settings.token, close };
@@ -168,7 +181,7 @@ function unready(): never {
 }
 
 function announce(settings: Settings, url: string, say: (line: string) => void): void {
-  say(`\ndistlab is ready: ${url}\n`);
+  say(`\ndistlab is ready: ${settings.socket ?? url}\n`);
   if (settings.unsaved !== null) console.warn(settings.unsaved);
   else if (settings.learner !== settings.root) say(`Your answers and notebooks are saved in ${settings.learner}`);
   if (!isLoopback(settings.host)) {

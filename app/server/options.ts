@@ -1,7 +1,7 @@
 // What can be asked of the server, checked before anything runs.
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { isAbsolute, join, resolve } from "node:path";
+import { dirname, isAbsolute, join, resolve } from "node:path";
 import { errorCode } from "../work/disk/files";
 import { homeVariable } from "../course/places";
 import type { Grader } from "../course/contract";
@@ -19,6 +19,8 @@ export interface StartServerOptions {
   readonly port?: number;
   /** The address to listen on. Default 127.0.0.1: only this machine. */
   readonly host?: string;
+  /** A Unix socket to listen on instead, for a proxy that has its own login. Only its folder's permissions protect it. */
+  readonly socket?: string;
   /** What a request must know. At least 16 characters. Default: a new random one. */
   readonly token?: string;
   /** Opens the page in the browser once the server listens. Default false. */
@@ -49,6 +51,7 @@ export interface Settings {
   readonly host: string;
   /** Null: the first free one from the default on. */
   readonly port: number | null;
+  readonly socket: string | null;
   readonly token: string;
   readonly secret: string;
   readonly origins: readonly string[];
@@ -76,6 +79,15 @@ function checkPort(port: number | undefined): number | null {
   if (port === undefined) return null;
   if (Number.isInteger(port) && port >= 0 && port <= 65_535) return port;
   throw new StartError(`port is ${port}; it must be a whole number from 0 to 65535 (0: any free one).`);
+}
+
+function checkSocket({ socket, port, host }: StartServerOptions): string | null {
+  if (socket === undefined) return null;
+  if (port !== undefined || host !== undefined) throw new StartError("socket cannot be combined with port or host.");
+  const path = resolve(socket);
+  const folder = statSync(dirname(path), { throwIfNoEntry: false });
+  if (folder !== undefined && folder.uid === process.getuid?.() && (folder.mode & 0o077) === 0) return path;
+  throw new StartError(`socket is ${path}; it must be in a folder of yours that no other user can open (mode 700).`);
 }
 
 function checkToken(token: string | undefined): string {
@@ -141,6 +153,7 @@ export function checkOptions(options: StartServerOptions): Settings {
   requireNode(process.versions.node);
   const root = isAbsolute(options.root) ? options.root : resolve(options.root);
   const port = checkPort(options.port);
+  const socket = checkSocket(options);
   const token = checkToken(options.token);
   const origins = (options.origins ?? []).map(checkOrigin);
   requireCourse(root);
@@ -152,6 +165,7 @@ export function checkOptions(options: StartServerOptions): Settings {
     unsaved,
     host: options.host ?? "127.0.0.1",
     port,
+    socket,
     token,
     secret: keptSecret(learner, unsaved),
     origins,

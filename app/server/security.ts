@@ -2,6 +2,7 @@
 // browser beside it; hence three questions for each request. Is it meant for us (Host: a hostile name that was made to
 // point at 127.0.0.1 is refused)? Does it come from our own page (Origin, Sec-Fetch-Site: a page from elsewhere is
 // refused, and so is a sandboxed output, whose origin is "null")? Does it know the token (header, link or cookie)?
+// On a private Unix socket only the second question remains: the proxy that can open it has answered the other two.
 import { createHash, createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { isIP } from "node:net";
 import type { IncomingHttpHeaders } from "node:http";
@@ -13,6 +14,8 @@ export interface SecurityOptions {
   /** The address that the server listens on. */
   readonly host: string;
   readonly port: number;
+  /** The private socket that it listens on instead. */
+  readonly socket?: string | null;
   readonly token: string;
   /** Signs the cookie; the same after a restart, so that an open page can go on. */
   readonly secret: string;
@@ -56,13 +59,21 @@ function isAddress(name: string): boolean {
   return isIP(name.replace(/^\[(.*)\]$/, "$1")) !== 0;
 }
 
+/** The path under which a proxy serves the page, such as "/user/ann/proxy/8800"; empty without one. */
+export function pathPrefix({ headers }: RequestFacts): string {
+  return /^((?:\/[\w.~%@+-]+)+)\/?$/.exec(String(headers["x-forwarded-prefix"]))?.[1] ?? "";
+}
+
 export class Security {
   readonly cookieName: string;
+  /** False on a private socket, where there is no cookie either. */
+  readonly needsToken: boolean;
   private readonly cookieValue: string;
   private readonly hosts: ReadonlySet<string>;
   private readonly anyAddress: boolean;
 
   constructor(private readonly options: SecurityOptions) {
+    this.needsToken = typeof options.socket !== "string";
     // Cookies know no ports: two courses on one machine must not overwrite each other's.
     this.cookieName = `distlab-${options.port}`;
     this.cookieValue = createHmac("sha256", options.secret).update("distlab cookie").digest("hex");
@@ -76,7 +87,7 @@ export class Security {
   refusal(facts: RequestFacts): string | null {
     const host = facts.headers.host ?? "";
     const name = hostName(host);
-    if (name === null || !(this.hosts.has(name) || this.hosts.has(host.toLowerCase()) || this.allowsAddress(name))) {
+    if (name === null || !(this.hosts.has(name) || this.hosts.has(host.toLowerCase()) || this.allowsOtherName(name))) {
       return `This server does not answer to the name ${JSON.stringify(host)}.`;
     }
     const origin = facts.headers.origin;
@@ -86,8 +97,8 @@ export class Security {
     return this.isForeignFetch(facts) ? "Requests from other sites are not accepted." : null;
   }
 
-  private allowsAddress(name: string): boolean {
-    return this.anyAddress && isAddress(name);
+  private allowsOtherName(name: string): boolean {
+    return !this.needsToken || (this.anyAddress && isAddress(name));
   }
 
   private isOwnOrigin(origin: string, host: string): boolean {
@@ -103,6 +114,7 @@ export class Security {
   }
 
   isLoggedIn(facts: RequestFacts): boolean {
+    if (!this.needsToken) return true;
     const header = /^(?:token|bearer)\s+(\S+)$/i.exec(facts.headers.authorization ?? "")?.[1];
     if (header !== undefined) return sameSecret(header, this.options.token);
     if (facts.queryToken !== null) return sameSecret(facts.queryToken, this.options.token);
@@ -118,8 +130,8 @@ export class Security {
   }
 
   /** For `Set-Cookie`. Scripts cannot read it, and other sites' requests do not carry it. */
-  get cookie(): string {
-    return `${this.cookieName}=${this.cookieValue}; Path=/; HttpOnly; SameSite=Lax; Max-Age=31536000`;
+  cookie(prefix = ""): string {
+    return `${this.cookieName}=${this.cookieValue}; Path=${prefix}/; HttpOnly; SameSite=Lax; Max-Age=31536000`;
   }
 }
 

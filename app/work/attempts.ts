@@ -122,6 +122,11 @@ export class Attempts<How = void> {
     return { ...result, ...measured };
   }
 
+  /** For a cell. Null for an unedited stub: running a whole chapter is no attempt at its exercises. */
+  async checkIfEdited(id: string, how: How): Promise<ExerciseResult | null> {
+    return (await this.answers.file(id)).pristine ? null : this.check(id, how);
+  }
+
   private async keepVersion(path: string, content: string): Promise<void> {
     try {
       await this.store.inTurn(() => keepText(this.store, path, content));

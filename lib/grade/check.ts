@@ -22,10 +22,15 @@ export async function check<Id extends ExerciseId>(
 ): Promise<void> {
   const root = courseRoot();
   const how = { isQuick: options.thorough !== true };
-  if (implementation === undefined)
-    return present(await checkFile({ root, id, path: learnersAnswer(root, id), ...how }));
-  present(judgeImplementation(loadExercise(root, id), implementation, how));
+  const exercise = loadExercise(root, id);
+  if (implementation !== undefined) return present(judgeImplementation(exercise, implementation, how));
+  const path = learnersAnswer(root, id);
+  const recorded = Reflect.get(globalThis, Symbol.for("distlab.recordedCheck")) as RecordedCheck | undefined;
+  present((await recorded?.(root, id, path, how.isQuick)) ?? (await checkFile({ root, id, path, ...how })));
 }
+
+/** The course's kernel has a check that also records the learner's points. It returns null if there is nothing to record. */
+type RecordedCheck = (root: string, id: string, path: string, isQuick: boolean) => Promise<ExerciseResult | null>;
 
 function present(result: ExerciseResult): void {
   const [words, ...pictures] = resultBundles(result);

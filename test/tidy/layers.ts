@@ -59,7 +59,7 @@ const appFolders: Readonly<Record<string, readonly string[]>> = {
   cluster: ["etcd"],
   course: ["notebook"],
   work: ["notebook", "course"],
-  kernel: ["notebook", "course"],
+  kernel: ["notebook", "course", "work"],
   "browser-kernel": ["notebook", "course", "kernel"],
   grade: ["notebook", "course", "work"],
   site: ["notebook", "course", "kernel", "browser-kernel"],

@@ -9,6 +9,8 @@ import { CommandError } from "../errors";
 interface Flags {
   readonly port?: number;
   readonly host?: string;
+  readonly socket?: string;
+  readonly origin?: readonly string[];
   readonly open: boolean;
 }
 
@@ -22,18 +24,19 @@ export function define(command: Command, context: Context): void {
   command
     .option("--port <number>", "listen on this port (default: the first free one from 8800 on)", readPort)
     .option("--host <address>", "listen on this address (default: 127.0.0.1, so only this machine can connect)")
+    .option("--origin <url...>", "also answer at this address of a proxy, such as https://name.example")
+    .option("--socket <path>", "listen on a private Unix socket, without a token: for JupyterHub")
     .option("--no-open", "do not open the browser")
     .addHelpText("after", "\nPrints the address, with its token, and serves until Ctrl-C.")
     .action((flags: Flags) => start(flags, context));
 }
 
-async function start({ port, host, open }: Flags, context: Context): Promise<void> {
+async function start({ open, origin = [], ...where }: Flags, context: Context): Promise<void> {
   const { prepareAnswers } = await import("../../work/disk/answers");
   const { grading } = await import("distlab");
   const remarks = await prepareAnswers(placesOf(context), grading.exerciseIds(context.root));
   for (const remark of remarks) context.out.line(remark);
-  const where = { ...(port === undefined ? {} : { port }), ...(host === undefined ? {} : { host }) };
-  await serve({ ...where, openBrowser: open }, context);
+  await serve({ ...where, origins: origin, openBrowser: open }, context);
 }
 
 /** The server goes on after the command has returned; it ends the process itself. */

@@ -32,7 +32,14 @@ let ahead: { readonly path: string; readonly kernel: TabKernel } | null = null;
 
 function tabKernel(path: string): TabKernel {
   const answers = async () => (await import("./site/readers-work")).answerFiles();
-  newest = new TabKernel(siteFiles, { published: compiledCells(path), answers, compiler: chapterCompiler });
+  const recordedCheck = async (id: string, isQuick: boolean) =>
+    (await import("./site/readers-work")).checkForCell(id, isQuick);
+  newest = new TabKernel(siteFiles, {
+    published: compiledCells(path),
+    answers,
+    recordedCheck,
+    compiler: chapterCompiler,
+  });
   for (const event of early) expectEdits(event);
   // Whoever has run a cell may soon edit one. The compiler must not hold up what that run still has to load.
   whenIdleAfterRun(() => newest?.expectEdits());

@@ -37,6 +37,8 @@ export interface TabKernelOptions {
   readonly published?: PublishedCells;
   /** The reader's answers to exercises, by their paths: cells can check them. */
   readonly answers?: () => Promise<Files>;
+  /** Checks one of these answers and records its points. */
+  readonly recordedCheck?: (id: string, isQuick: boolean) => Promise<PageReply>;
   /** One that others use, too. Default: one of its own, which ends with the kernel. */
   readonly compiler?: TabCompiler | undefined;
 }
@@ -152,6 +154,8 @@ export class TabKernel implements ChapterKernel {
   }
 
   async #replyTo(request: PageRequest): Promise<PageReply> {
+    if ("recordedCheck" in request)
+      return this.#options.recordedCheck?.(request.recordedCheck, request.isQuick) ?? null;
     const grader = checkParts(this.#files, this.#compiler);
     if ("compile" in request) return grader.compile(request.compile);
     if ("types" in request) return grader.typeFaults(request.types);

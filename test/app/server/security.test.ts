@@ -87,7 +87,7 @@ describe("the token", () => {
   );
 
   it("becomes a cookie that scripts cannot read and that another port's server does not share", () => {
-    const [pair = "", ...attributes] = local.cookie.split("; ");
+    const [pair = "", ...attributes] = local.cookie().split("; ");
     expect(attributes).toEqual(expect.arrayContaining(["HttpOnly", "SameSite=Lax", "Path=/"]));
     expect(pair).not.toContain(token);
     expect(local.isLoggedIn(facts({ cookie: `other=1; ${pair}` }))).toBe(true);
@@ -103,7 +103,7 @@ describe("the token", () => {
       secret,
       origins: [],
     });
-    expect(restarted.isLoggedIn(facts({ cookie: local.cookie.split(";")[0] }))).toBe(true);
+    expect(restarted.isLoggedIn(facts({ cookie: local.cookie().split(";")[0] }))).toBe(true);
   });
 });
 

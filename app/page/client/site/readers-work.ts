@@ -1,6 +1,6 @@
 /** The reader's work on a site: kept in this browser, and compared with the site's files. */
 import { questionsIn, settledPredictions, withAnswersOf } from "../../../course/questions";
-import type { CheckRequest, CourseMap, KnownChapter, TypeFault } from "../../../course/contract";
+import type { CheckRequest, CourseMap, ExerciseResult, KnownChapter, TypeFault } from "../../../course/contract";
 import type { SiteCourse, SiteExercise } from "../../../site/contents";
 import { Answers, exercisePath } from "../../../work/answers";
 import { Attempts, type Checks } from "../../../work/attempts";
@@ -21,7 +21,7 @@ async function exercise(id: string): Promise<SiteExercise> {
   return found;
 }
 
-const checks: Checks<CheckRequest> = {
+const checks: Checks<CheckRequest & { readonly lines?: boolean }> = {
   about: exercise,
   solution: async (id) => (await exercise(id)).solution,
   stageSolution: async (id, stage) => (await exercise(id)).stageSolutions?.[stage - 1] ?? null,
@@ -36,6 +36,9 @@ const theWork = once(async () => {
   const attempts = new Attempts(store, answers, checks, unsaved);
   return { store, answers, attempts, records: new Records(store, unsaved) };
 });
+
+export const checkForCell = async (id: string, isQuick: boolean): Promise<ExerciseResult | null> =>
+  (await theWork()).attempts.checkIfEdited(id, { isThorough: !isQuick, lines: false });
 
 /** The notebooks that the reader has made, as the map lists them. */
 async function listedNotebooks(): Promise<CourseMap["chapters"]> {

@@ -1,0 +1,23 @@
+/** Makes `check(id)` in a cell count as progress, as a check in the page or the terminal does. */
+import { resolve } from "node:path";
+import type { ExerciseResult } from "../course/contract";
+
+const warnUnsaved = (path: string, code: string): void =>
+  console.warn(`Your points could not be saved in ${path} (${code}).`);
+
+async function recordedCheck(
+  course: string,
+  id: string,
+  path: string,
+  isQuick: boolean,
+): Promise<ExerciseResult | null> {
+  const { learnersWork } = await import("../work/disk/grader");
+  // The answer is LEARNER/exercises/CHAPTER/NAME.ts.
+  const { attempts } = learnersWork({ course, learner: resolve(path, "../../..") }, warnUnsaved);
+  return attempts.checkIfEdited(id, { isQuick });
+}
+
+/** Leaves the function that lib/grade/check.ts looks for. */
+export function recordChecks(): void {
+  Reflect.set(globalThis, Symbol.for("distlab.recordedCheck"), recordedCheck);
+}

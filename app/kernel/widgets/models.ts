@@ -1,0 +1,98 @@
+/** The kernel's half of Jupyter's standard widgets (ipywidgets 8): each model's state, and the comm that syncs it. */
+import { randomUUID } from "node:crypto";
+
+export type Fields = { readonly [field: string]: unknown };
+export type Publish = (type: string, content: Fields, metadata?: Fields) => void;
+
+export const viewMime = "application/vnd.jupyter.widget-view+json";
+export const widgetTarget = "jupyter.widget";
+
+/** The part of an output that shows a model. With the empty id, JupyterLab hides the output. */
+export const viewOf = (id: string): Fields => ({ [viewMime]: { model_id: id, version_major: 2, version_minor: 0 } });
+
+/** How one model's state refers to another model. */
+export const reference = (id: string): string => `IPY_MODEL_${id}`;
+
+export const displayOutput = (data: unknown, metadata: unknown = {}): Fields => ({
+  output_type: "display_data",
+  data,
+  metadata,
+});
+
+/** The fields that name a widget's classes in the browser. */
+export function classFields(name: string): Fields {
+  const module = `@jupyter-widgets/${{ Output: "output", Layout: "base" }[name] ?? "controls"}`;
+  const version = name === "Output" ? "1.0.0" : "2.0.0";
+  const isStyle = name.endsWith("Style");
+  return {
+    _model_name: `${name}Model`,
+    _model_module: module,
+    _model_module_version: version,
+    _view_name: isStyle ? "StyleView" : `${name}View`,
+    _view_module: isStyle ? "@jupyter-widgets/base" : module,
+    _view_module_version: version,
+  };
+}
+
+interface Model {
+  state: Fields;
+  /** The id of the cell that shows it. */
+  readonly cell: string;
+  readonly onChange?: ((state: Fields) => void) | undefined;
+}
+
+export class Models {
+  readonly #models = new Map<string, Model>();
+
+  constructor(private readonly publish: Publish) {}
+
+  get states(): readonly (readonly [id: string, state: Fields])[] {
+    return [...this.#models].map(([id, { state }]) => [id, state]);
+  }
+
+  /** Makes a model here and in the browser. @returns its id */
+  open(cell: string, name: string, fields: Fields, onChange?: Model["onChange"]): string {
+    const [id, state] = [randomUUID(), { ...classFields(name), ...fields }];
+    this.#models.set(id, { state, cell, onChange });
+    const content = { comm_id: id, target_name: widgetTarget, data: { state, buffer_paths: [] } };
+    this.publish("comm_open", content, { version: "2.1.0" });
+    return id;
+  }
+
+  /** The fields that give an input enough room for its label and its choices. */
+  wide(cell: string, width: string): Fields {
+    return {
+      layout: reference(this.open(cell, "Layout", { width, max_width: "98%" })),
+      style: reference(this.open(cell, "DescriptionStyle", { description_width: "initial" })),
+    };
+  }
+
+  update(id: string, state: Fields, method = "update"): void {
+    const model = this.#models.get(id);
+    if (model === undefined) return;
+    model.state = { ...model.state, ...state };
+    this.publish("comm_msg", { comm_id: id, data: { method, state, buffer_paths: [] } });
+  }
+
+  /** Handles the data of a `comm_msg` from the browser. */
+  receive(id: string, { method, state }: Fields): void {
+    const model = this.#models.get(id);
+    if (method === "request_state" && model !== undefined) this.update(id, model.state);
+    if (method !== "update" || model?.onChange === undefined) return;
+    // The echo moves the same input in the reader's other windows.
+    this.update(id, state as Fields, "echo_update");
+    model.onChange(model.state);
+  }
+
+  disableInputs(): void {
+    for (const [id, { onChange }] of this.#models) if (onChange !== undefined) this.update(id, { disabled: true });
+  }
+
+  closeCell(cell: string): void {
+    for (const [id, model] of this.#models) {
+      if (model.cell !== cell) continue;
+      this.#models.delete(id);
+      this.publish("comm_close", { comm_id: id, data: {} });
+    }
+  }
+}

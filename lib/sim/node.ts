@@ -65,6 +65,7 @@ export class Disk {
         return undefined;
       case "lost":
         this.holds = null;
+        this.before = null;
         return "lost";
       case "previous":
         this.holds = this.before;

@@ -158,6 +158,7 @@ function bank(options: { readonly opening?: number } = {}): DeterministicModel<B
       const { kind, key, from, to, amount } = fieldsOf("bank", operation, ["get", "transfer"]);
       if (kind === "get") return { state, result: balance(state, key) };
       if (balance(state, from) < Number(amount)) return { state, result: false };
+      if (from === to) return { state, result: true };
       const moved = {
         [String(from)]: balance(state, from) - Number(amount),
         [String(to)]: balance(state, to) + Number(amount),

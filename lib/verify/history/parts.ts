@@ -1,4 +1,5 @@
 /** The parts of a history that do not influence each other, each as a problem for the search. */
+import { canonical } from "../../model/data";
 import type { Operation } from "../../protocol";
 import { integers } from "./bits";
 import { eventsOf } from "./events";
@@ -78,12 +79,12 @@ export function withoutUnseen(
     const { operation, result } = history[index]!;
     const sees = values.sees(operation, result);
     if (sees === null) return indices;
-    for (const value of sees) seen.add(JSON.stringify(value));
+    for (const value of sees) seen.add(canonical(value ?? null));
   }
   return indices.filter((index) => {
     const { operation, returned } = history[index]!;
     if (returned !== undefined) return true;
     const left = values.leaves(operation);
-    return left === undefined || seen.has(JSON.stringify(left));
+    return left === undefined || seen.has(canonical(left));
   });
 }

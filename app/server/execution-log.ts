@@ -26,9 +26,9 @@ export function sizeOf(message: Message): number {
   const queue: unknown[] = [message.content];
   for (let value = queue.pop(); value !== undefined; value = queue.pop()) {
     if (typeof value === "string") bytes += value.length;
-    else if (typeof value === "object" && value !== null)
-      queue.push(...Object.values(value).filter((v) => v !== undefined));
-    else bytes += 8;
+    else if (typeof value === "object" && value !== null) {
+      for (const part of Object.values(value)) if (part !== undefined) queue.push(part);
+    } else bytes += 8;
   }
   return message.buffers.reduce((sum, buffer) => sum + buffer.byteLength, bytes);
 }

@@ -10,7 +10,7 @@ export type Journal = readonly (readonly Data[])[];
 
 const width = 16;
 
-/** A new object each time. */
+/** Returns a new object each time, since journals are looked up by identity. */
 export const emptyJournal = (): Journal => frozenCopy([[]]);
 
 export function appended(journal: Journal, entry: Data): Journal {
@@ -24,7 +24,7 @@ export function appended(journal: Journal, entry: Data): Journal {
   }
 }
 
-/** Oldest first. */
+/** The journal's entries, oldest first. */
 export function entriesOf(journal: Journal): readonly Data[] {
   const below = (items: readonly Data[], level: number): readonly Data[] =>
     level === 0 ? items : items.flatMap((item) => below(item as readonly Data[], level - 1));

@@ -4,7 +4,7 @@ import { printed } from "../options/errors";
 import type { Data, NodeId } from "../protocol";
 import type { Diagnostics } from "../step/types";
 
-/** What a caller asks for: a kind, and any other fields except `id`. */
+/** A call's request: a kind, and any other fields except `id`. */
 export type CallRequest = { readonly kind: string; readonly [field: string]: Data };
 
 /** The answer to the request with the same `id`. It has no `result` where the result is null. */
@@ -61,7 +61,7 @@ export function isRenewal(older: CallRequest, newer: CallRequest): boolean {
   return isBefore(before, now) && sameData({ ...older, id: null }, { ...newer, id: null });
 }
 
-/** Says so if a message is dropped as a repeat of one with other contents. */
+/** Warns if a message is dropped as a repeat of one with other contents. */
 export function remarkOnReusedId(host: Diagnostics, first: CallRequest, repeat: CallRequest): void {
   if (!host.remark || sameData(first, repeat)) return;
   host.remark(
@@ -74,15 +74,15 @@ export function remarkOnReusedId(host: Diagnostics, first: CallRequest, repeat: 
 type Receipt = {
   readonly id: Data;
   readonly result?: Data;
-  /** For an id of the sender's own making: the whole request. */
+  /** The whole request, stored only if the sender chose the id itself. */
   readonly request?: CallRequest;
   /** For a slot: the ranges of earlier ids that never arrived. ` 1.2<1.5` stands for 1.3 and 1.4. */
   readonly gaps?: string;
 };
 
 /**
- * What `once` remembers: the latest request in each slot of each caller, and every request with an id of another form.
- * Those are in a frozen hash tree, so that a save shares nearly all of it with the save before.
+ * The deduplication table of `once`: the latest request in each slot of each caller, and every request with an id of
+ * another form. Those are in a frozen hash tree, so that a save shares nearly all of it with the save before.
  */
 export type Answered = { [key: string]: Data };
 
@@ -123,9 +123,9 @@ function withoutPosition(gaps: string, position: Position): string | undefined {
 }
 
 /**
- * What to do with a request that may take effect only once, and that the server is not working on. A repeat gets the
- * same reply again, or is `ignored` if its caller has gone on to a later call. Any other is `new` and is recorded: also
- * an abandoned call that arrives late, and one that a crash left unfinished.
+ * Deduplicates a request that may take effect only once, and that the server is not working on. A repeat gets the same
+ * reply again, or is `ignored` if its caller has gone on to a later call. Any other is `new` and is recorded: also an
+ * abandoned call that arrives late, and one that a crash left unfinished.
  */
 export function admit(
   answered: Answered,

@@ -6,7 +6,7 @@ import type { Data, Millis, NodeId, Out } from "../protocol";
 import type { Diagnostics } from "../step/types";
 import type { CallRequest } from "./messages";
 
-/** What `node.local` may do: all that a handler may, except for timers. */
+/** The `out` of `node.local`: a handler's `out` without timers. */
 export type LocalOut = Omit<Out<Data, string, Data>, "setTimer" | "cancelTimer">;
 
 /**
@@ -86,7 +86,10 @@ export function operation<Result>(name: string, body: Steps<Result>): Steps<Resu
   return created as unknown as Steps<Result>;
 }
 
-/** Runs the user's code, and remarks on each operation that it creates and does not start. A later start withdraws that. */
+/**
+ * Runs the user's code, and warns about each operation that it creates and does not start. A later start withdraws the
+ * warning.
+ */
 export function watchingOperations<Result>(host: Diagnostics, run: () => Result): Result {
   const outer = current;
   const { created } = (current = { host, created: [] as Operation[] });
@@ -107,7 +110,10 @@ export function remark(text: string): void {
   current?.host.remark?.(text);
 }
 
-/** What all generators of one realm inherit from. A notebook's cells and the library are in different realms. */
+/**
+ * The prototype that all generators of one realm inherit from. A notebook's cells and the library are in different
+ * realms.
+ */
 const generatorPrototype = (steps: object): Steps<unknown> => Object.getPrototypeOf(Object.getPrototypeOf(steps));
 const ownPrototype = generatorPrototype(refusal(null));
 

@@ -1,9 +1,12 @@
-/** A state as its author wrote it, for reports. */
+/** Removes the library's bookkeeping fields from a state, for reports. */
 import type { Data } from "../model/data";
 
 const has = (value: Data, field: string): boolean => typeof value === "object" && value !== null && field in value;
 
-/** Leaves out what `sequential` and `service` keep for themselves. It goes by shape, since an answer's protocol is opaque. */
+/**
+ * Omits the fields that `sequential` and `service` add. They are recognised by shape, since an answer's protocol is
+ * opaque.
+ */
 export function ownFields(state: Data): Data {
   if (typeof state !== "object" || state === null || Array.isArray(state)) return state;
   if (!("running" in state || "serving" in state)) return state;

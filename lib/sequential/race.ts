@@ -37,7 +37,7 @@ function remarkOnLost(error: unknown): void {
   remark(`an abandoned branch threw ${printed(text)}, which no caller receives. Catch it inside the branch.`);
 }
 
-/** A branch's place in the list, and its result. */
+/** A branch's index in the list, and its result. */
 export type Finished = readonly [place: number, result: unknown];
 
 /**

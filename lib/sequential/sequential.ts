@@ -19,11 +19,14 @@ export type SequentialRequests<State> = {
   readonly [kind: string]: (request: never, node: SequentialNode<State>, from: NodeId) => Steps<unknown>;
 };
 
-/** What a sequential node does. */
+/** Options of `sequential`. */
 export interface SequentialOptions<State, Requests> {
   /** Default: the name of `main`, or `sequential`. */
   readonly name?: string;
-  /** What its code shares through `node.local`, at each boot. `saved` is what it last gave to `out.save`, or null. */
+  /**
+   * Creates, at each boot, the state that `node.local` accesses. `saved` is the last value given to `out.save`, or
+   * null.
+   */
   // oxlint-disable-next-line typescript/no-explicit-any -- only the author knows the type, as with JSON.parse
   readonly state?: (saved: any) => State;
   /** Runs from the top at each boot. */
@@ -45,7 +48,7 @@ type SequentialCalls<Requests> = {
     : never;
 };
 
-/** A protocol whose state has your own fields, and in `running` where its code is. */
+/** A protocol whose state has your own fields, and the execution state of its code in `running`. */
 export type Sequential<State extends InferredFields = {}, Requests = {}> = Protocol<
   Extract<State, StateFields> & { running: Running },
   Data,

@@ -1,4 +1,4 @@
-/** `service`: a server that carries out each request in one atomic step, and keeps its state on its disk. */
+/** `service`: a server that handles each request in one atomic step, and saves its state to disk. */
 import { canonical, frozenCopy, sameData, thawedCopy } from "../model/data";
 import { checkBoolean, OptionError, optionNames, refuseUnknown } from "../options/errors";
 import { withUserCode } from "../options/user-code";
@@ -15,11 +15,11 @@ import type { Callable, TypedCall } from "./typed-calls";
 /** What a service's handler returns, having changed nothing, to hold a request until a later one has changed the state. */
 export const notYet: unique symbol = Symbol("not yet");
 
-/** What a service does. */
+/** Options of `service`. */
 export interface ServiceDefinition<State, Requests> {
   /** Default `service`. */
   readonly name?: string;
-  /** Its state at the first boot. */
+  /** The service's state at the first boot. */
   readonly state: State;
   /** A handler for each kind of request. What it returns is the result of the call. */
   readonly requests: Requests & { readonly [kind: string]: (state: State, request: never, from: NodeId) => unknown };
@@ -42,7 +42,7 @@ type ServiceCalls<Requests> = {
 type Held = { readonly from: NodeId; readonly request: CallRequest };
 type Serving = { held: Held[]; answered: Answered | null };
 
-/** A protocol whose state has the service's own fields, and in `serving` what it remembers of requests. */
+/** A protocol whose state has the service's own fields, and its request bookkeeping in `serving`. */
 export type Service<State extends InferredFields, Calls> = Protocol<
   Extract<State, StateFields> & { serving: Serving },
   Data,
@@ -99,7 +99,7 @@ const cannotWait = "a plain function, since a service answers in one step; to wa
 /** A service that is not durable may have a large state, so only this many retries of held requests are compared. */
 const comparedMax = 32;
 
-/** Carries out, holds and deduplicates the requests of a service. */
+/** Executes, holds and deduplicates the requests of a service. */
 class Server {
   private readonly retries = new WeakMap<Whole, number>();
 
@@ -124,7 +124,7 @@ class Server {
       ];
       return;
     }
-    // Each request that is carried out may let another one through.
+    // Each executed request may unblock a held one.
     const next = (): number => serving.held.findIndex((held) => this.retry(state, held, out));
     for (let place = next(); place >= 0; place = next()) serving.held.splice(place, 1);
   }
@@ -135,7 +135,7 @@ class Server {
     return this.serve(state, held, out, this.durable || retries < comparedMax);
   }
 
-  /** @returns whether the request was carried out */
+  /** @returns whether the request was executed, and not held */
   private serve(state: Whole, { from, request }: Held, out: ServiceOut, isCompared: boolean): boolean {
     const { id, kind } = request;
     const { serving } = state;

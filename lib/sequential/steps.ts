@@ -21,7 +21,7 @@ export type InferredFields = { readonly [field: string]: Widening };
 
 type ResultOf<Branch> = Branch extends Steps<infer Result> ? Result : never;
 
-/** What sequential code is given. Each method is used with `yield*`. See docs/sequential-code.md. */
+/** The `node` argument of sequential code. Each method is used with `yield*`. See docs/sequential-code.md. */
 export interface SequentialNode<State = {}> {
   /** The node's own name. */
   readonly self: NodeId;

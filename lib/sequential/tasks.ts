@@ -1,7 +1,7 @@
 /**
- * Runs a sequential node's generators, one for its main code and one for each request that it serves. A generator cannot
- * be copied, so the state holds a journal of what it was handed, and running it anew on that journal brings it back.
- * That is only needed where a run branches: otherwise the generator itself is still there, and goes on.
+ * Runs a sequential node's generators, one for its main code and one for each request that it serves. A generator
+ * cannot be copied, so the state holds a journal of its inputs, and replaying that journal restores it. That is only
+ * needed where a run branches: otherwise the generator itself is still there, and goes on.
  */
 import { frozenCopy, sameData, thawedCopy } from "../model/data";
 import { printed } from "../options/errors";
@@ -16,7 +16,7 @@ import type { Answered, CallRequest } from "./messages";
 import { isSteps, remark, watchingOperations } from "./operation";
 import type { Steps, StepWish } from "./steps";
 
-/** The main code has no request. */
+/** One running generator. `request` is null for the main code. */
 export type Task = { readonly from: NodeId; readonly request: CallRequest | null; journal: Journal };
 
 /** An open call, or a sleep, which has no request. */
@@ -27,19 +27,21 @@ export type Wait = {
   readonly request: CallRequest | null;
 };
 
-/** What a sequential node keeps about its own code. A free place in a list is null. */
+/** The execution state of a sequential node. Free slots in its lists are null. */
 export type Running = {
   readonly self: NodeId;
   readonly boot: number;
   calls: number;
   tasks: (Task | null)[];
-  /** By slot. */
+  /** The open calls and sleeps, by slot. */
   waits: (Wait | null)[];
-  /** Null unless each request is to take effect once. */
+  /** The deduplication table; null unless `once` is set. */
   answered: Answered | null;
 };
 
-/** Counting boots keeps a reply to the node's earlier life from being taken for a new one. */
+/**
+ * A sequential node's saved data. The boot count prevents a reply to a call before a crash from matching a new call.
+ */
 export type SequentialSaved = { readonly boot: number; readonly data: Data };
 
 /** A generator, and how many tickets it has been given. */
@@ -48,11 +50,13 @@ interface Live {
   tickets: number;
 }
 
-/** What all steps of a protocol's nodes share. */
+/** The code and caches that all nodes of a protocol share. */
 export interface Program {
   readonly retryMs: Millis;
   begin(self: NodeId, task: Task): Steps<unknown>;
-  /** Each waiting generator, by the very journal that led to it. Going on takes it out, so no other branch finds it. */
+  /**
+   * Suspended generators, keyed by the identity of their journals. Resuming removes one, so no other branch finds it.
+   */
   readonly waiting: WeakMap<Journal, Live>;
   readonly errors: ThrownErrors;
 }
@@ -176,7 +180,7 @@ export class Tasks {
     this.out.send(from, replyTo(id, result));
   }
 
-  /** Runs a task's code anew up to where it waits, without any effects. */
+  /** Replays a task's code up to where it waits, without any effects. */
   private replayed(place: number): Live {
     const task = this.running.tasks[place]!;
     const entries = entriesOf(task.journal);
@@ -236,7 +240,7 @@ function freePlace(list: readonly unknown[]): number {
   return place < 0 ? list.length : place;
 }
 
-/** Lists end with a place that is taken, so that equal situations are equal states. */
+/** Frees a slot and trims trailing nulls, so that equal situations are equal states. */
 function release(list: unknown[], place: number): void {
   list[place] = null;
   while (list.at(-1) === null) list.pop();

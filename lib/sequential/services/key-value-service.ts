@@ -15,11 +15,11 @@ export interface KeyValueCalls {
   compareAndSet(key: string, from: Data, to: Data): Steps<boolean>;
 }
 
-/** What a key-value service holds at first, and whether that survives a crash. */
+/** Options of `keyValueService`. */
 export interface KeyValueServiceOptions {
-  /** Default: no keys. */
+  /** The initial values. Default: no keys. */
   readonly values?: { readonly [key: string]: Data };
-  /** As for `service`. Default true. */
+  /** Whether the values survive a crash. Default true. */
   readonly durable?: boolean;
 }
 

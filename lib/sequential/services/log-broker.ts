@@ -17,7 +17,7 @@ export interface LogBrokerCalls {
   committed(): Steps<number>;
 }
 
-/** What a broker holds at first, and how much a poll returns. */
+/** Options of `logBroker`. */
 export interface LogBrokerOptions {
   /** The records, or how many there are: `#0`, `#1` and so on. Default: none. */
   readonly records?: number | readonly string[];
@@ -63,7 +63,7 @@ export function logBroker(options: LogBrokerOptions = {}): Service<Topic, LogBro
   };
 }
 
-/** A reply names its number, so that a drawing says what it is. */
+/** Unwraps the offset. Replies carry it in a named field, so that diagrams label it. */
 function* offsetOf(reply: Steps<{ offset: number }>): Steps<number> {
   return (yield* reply).offset;
 }

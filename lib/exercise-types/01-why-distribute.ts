@@ -1,4 +1,4 @@
-/** What answers to the exercises of chapter 01 look like. */
+/** Types of the answers to the exercises of chapter 01. */
 
 /** An answer to `01-why-distribute/availability`. Availabilities are from 0 to 1, and parts fail independently. */
 export interface AvailabilityAnswer {

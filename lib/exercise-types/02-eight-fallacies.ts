@@ -1,11 +1,11 @@
-/** What answers to the exercises of chapter 02 look like. */
+/** Types of the answers to the exercises of chapter 02. */
 import type { Data } from "../model/data";
 import type { Millis, NodeId, Protocol } from "../protocol";
 import type { Move } from "../seeds";
 
-/** Please take so many bicycles out of the store. */
+/** A request to take this many bicycles out of the store. */
 export type TakeBikes = { kind: "Take"; id: number; bikes: number };
-/** They have been taken; `left` is how many remained. */
+/** The reply to `Take`; `left` is how many remained. */
 export type BikesTaken = { kind: "Taken"; id: number; left: number };
 /** All messages between a till and the store. */
 export type TakeMessage = TakeBikes | BikesTaken;
@@ -40,9 +40,11 @@ export interface ReliableCall {
   store(bikes: number): Protocol<TakingStore, TakeMessage>;
 }
 
-/** A message without its code. Each sender numbers its messages, and uses no number twice. */
+/**
+ * A message without its message authentication code (MAC). Each sender numbers its messages, and uses no number twice.
+ */
 export type Unsealed = { from: NodeId; to: NodeId; number: number; body: Data };
-/** The message with its code, which only nodes with the key can make. */
+/** The message with its authentication code, which only nodes with the key can make. */
 export type SealedMessage = Unsealed & { code: string };
 /** The last number that was accepted from each sender. A sender without an accepted message has no entry. */
 export type LastNumbers = { readonly [from: NodeId]: number };

@@ -1,4 +1,4 @@
-/** What answers to the exercises of chapter 03 look like. */
+/** Types of the answers to the exercises of chapter 03. */
 import type { Data } from "../model/data";
 import type { NodeId, Out } from "../protocol";
 
@@ -38,7 +38,7 @@ export type CacheAsk = { kind: "Get"; key: string };
 export type CacheFill = { kind: "Fill"; key: string; lease: number; value: number };
 /** A writer has changed the database. */
 export type CacheDelete = { kind: "Delete"; key: string };
-/** What the cache answers. Nobody waits for an answer to a fill. */
+/** The cache's replies. A `Fill` gets none. */
 export type CacheReply =
   | { kind: "Hit"; key: string; value: number }
   | { kind: "Miss"; key: string; lease: number }
@@ -46,15 +46,15 @@ export type CacheReply =
   | { kind: "Deleted"; key: string };
 /** The cache's state. */
 export type LeasedCache = {
-  /** What a `Get` is answered with. */
+  /** The cached values, by key. */
   entries: { [key: string]: number };
-  /** Whatever else it wants to remember. */
+  /** Anything else that you need. */
   memory: { [key: string]: Data };
 };
 
 /** An answer to `03-building-blocks/cache-lease`. */
 export interface CacheLease {
   receive(state: LeasedCache, message: CacheAsk | CacheFill | CacheDelete, from: NodeId, out: Out<CacheReply>): void;
-  /** Room is needed: the entry must go. The database has not changed. */
+  /** Evicts the entry to make room. The database has not changed. */
   evict(state: LeasedCache, key: string): void;
 }

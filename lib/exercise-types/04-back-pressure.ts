@@ -1,4 +1,4 @@
-/** What answers to the exercises of chapter 04 look like. */
+/** Types of the answers to the exercises of chapter 04. */
 import type { Data } from "../model/data";
 import type { Millis, NodeId, Out } from "../protocol";
 import type { Move } from "../seeds";
@@ -7,7 +7,7 @@ import type { Move } from "../seeds";
 export type QueueMessage =
   /** From an app to the queue: a new job. */
   | { kind: "upload"; video: number }
-  /** From the queue to the app: there is no place, and the job was not stored. */
+  /** From the queue to the app: the queue is full, and the job was not stored. */
   | { kind: "full"; video: number }
   /** From the queue to the worker: do this job. */
   | { kind: "work"; video: number }
@@ -51,11 +51,11 @@ export interface TokenBucketAnswer {
   createBucket(options: { capacity: number; perSecond: number }): Bucket;
 }
 
-/** How to wait before trying again. */
+/** Options of retries with backoff. */
 export interface RetryOptions {
   /** The longest wait after the first failure. */
   readonly baseMs: Millis;
-  /** No wait that is drawn is longer than this. */
+  /** The upper limit of the random wait. */
   readonly capMs: Millis;
   /** After this many failures, the caller gives up. */
   readonly attemptsMax: number;
@@ -72,7 +72,7 @@ export interface BackoffWithJitter {
   nextWait(failures: number, options: RetryOptions, retryAfterMs: Millis, random: () => number): Millis | null;
 }
 
-/** Stands in front of a service and says whether it may be called. */
+/** A circuit breaker: decides whether a service may be called. */
 export interface Breaker {
   /** Returns a ticket if the service may be called, or null. Times never go back. */
   ask(atMs: Millis): number | null;
@@ -87,6 +87,6 @@ export interface CircuitBreakerAnswer {
 
 /** An answer to `04-back-pressure/retry-storm`. */
 export interface RetryStorm {
-  /** What happens, in order. */
+  /** The moves of the run, in order. */
   readonly schedule: readonly Move[];
 }

@@ -1,4 +1,4 @@
-/** What answers to the exercises of chapter 05 look like. */
+/** Types of the answers to the exercises of chapter 05. */
 import type { Data } from "../model/data";
 import type { Millis, NodeId, Out, Protocol } from "../protocol";
 

@@ -1,4 +1,4 @@
-/** What answers to the exercises of chapter 06 look like. */
+/** Types of the answers to the exercises of chapter 06. */
 import type { Millis, NodeId, Out } from "../protocol";
 import type { HeartbeatConfig, HeartbeatOut, HeartbeatState } from "../protocols/failure-detection/heartbeat";
 
@@ -10,7 +10,7 @@ export interface HeartbeatRules {
   silence(state: HeartbeatState, node: NodeId, out: HeartbeatOut, config: HeartbeatConfig): void;
 }
 
-/** How a detector by phi is set up. */
+/** Options of a phi accrual detector. */
 export type SilenceOptions = {
   /** How many intervals it remembers. */
   window: number;
@@ -31,7 +31,7 @@ export interface PhiAccrualAnswer {
   createDetector(options: SilenceOptions): SilenceDetector;
 }
 
-/** What a member that probes knows. */
+/** The state of a SWIM member. */
 export type ProberState = {
   self: NodeId;
   /** All other members. */
@@ -50,10 +50,10 @@ export type ProbeMessage =
   | { kind: "Ack"; asker: NodeId; round: number; target: NodeId }
   | { kind: "PingRequest"; target: NodeId; round: number };
 
-/** How patient a member is, and how many others it asks. */
+/** A member's ping timeout, and how many other members it asks to probe indirectly. */
 export type ProberConfig = { answerTimeoutMs: Millis; helpers: number };
 
-/** The recorder that a member's rules get. */
+/** The `out` that a member's handlers get. */
 export type ProberOut = Out<ProbeMessage, "answer">;
 
 /** An answer to `06-failure-detection/swim-probe`. */

@@ -1,4 +1,4 @@
-/** What answers to the exercises of chapter 07 look like. */
+/** Types of the answers to the exercises of chapter 07. */
 import type { Data, NodeId } from "../protocol";
 import type { CausalBroadcastHandlers } from "../protocols/messaging/causal-broadcast";
 import type { ChandyLamportHandlers } from "../protocols/messaging/chandy-lamport";
@@ -11,12 +11,12 @@ export type ClockedEvent =
   | { kind: "send"; node: NodeId; message: string }
   | { kind: "receive"; node: NodeId; message: string };
 
-/** An event's number and the node on which it happened. */
+/** An event's Lamport timestamp and the node on which it happened. */
 export type NumberedEvent = { clock: number; node: NodeId };
 
 /** An answer to `07-clocks/lamport`. */
 export interface LamportAnswer {
-  /** The number of each event, in the same order. */
+  /** The Lamport timestamp of each event, in the same order. */
   stamp(events: ClockedEvent[]): number[];
   /** Negative if `left` comes first, positive if `right` does. */
   compare(left: NumberedEvent, right: NumberedEvent): number;
@@ -55,7 +55,7 @@ export interface HybridClockAnswer {
   createClock(): HybridClock;
   /** Negative if `left` is earlier, positive if it is later. */
   compare(left: Data, right: Data): number;
-  /** What a stamp says. */
+  /** Decodes a stamp into its wall-clock time and its counter. */
   read(stamp: Data): { wallMs: number; counter: number };
 }
 

@@ -1,14 +1,14 @@
-/** What answers to the exercises of chapter 08 look like. */
+/** Types of the answers to the exercises of chapter 08. */
 import type { Data, NodeId } from "../protocol";
 import type { Move } from "../seeds";
 
-/** What a client remembers of its own session. A position says how far a replica's log was. */
+/** A client's session state. A position is an index in the replicated log. */
 export interface ClientSession {
-  /** The client's write stands at this position. */
+  /** The client's write has this log position. */
   wrote(position: number): void;
-  /** The client has been answered by a replica that was this far. */
+  /** The client has read from a replica at this log position. */
   read(position: number): void;
-  /** Whether a replica that is this far may answer the client's next read. */
+  /** Whether a replica at this log position may answer the client's next read. */
   accepts(position: number): boolean;
 }
 
@@ -19,11 +19,11 @@ export interface SessionGuarantees {
 
 /** One node's interest in one rumour. */
 export interface Spreader {
-  /** Somebody has told it the rumour. */
+  /** Another node has sent the rumour to this node. */
   hears(): void;
-  /** Whether it calls somebody in the next cycle. */
+  /** Whether this node calls a peer in the next cycle. */
   isInterested(): boolean;
-  /** It has called somebody, who knew the rumour already, or did not. */
+  /** This node has called a peer; `knewAlready` says whether the peer had the rumour. */
   called(knewAlready: boolean): void;
 }
 
@@ -51,6 +51,6 @@ export interface ObservedRemoveSet {
 
 /** An answer to `08-replication/lost-write`. */
 export interface LostWrite {
-  /** What happens, in order. */
+  /** The moves of the run, in order. */
   readonly schedule: readonly Move[];
 }

@@ -1,4 +1,4 @@
-/** What answers to the exercises of chapter 09 look like. */
+/** Types of the answers to the exercises of chapter 09. */
 import type { NodeId } from "../protocol";
 
 /** An answer to `09-sharding/hash-ring`. */
@@ -6,7 +6,7 @@ export interface HashRingAnswer {
   /** Builds what is needed to find the machines of any key. The order in which `nodes` are listed must not matter. */
   createRing(nodes: readonly NodeId[]): KeyRing;
 }
-/** Finds keys. */
+/** Maps keys to machines. */
 export interface KeyRing {
   /** The first `copies` machines of each of these keys, all different; the first one owns the key. */
   find(keys: readonly string[], copies: number): NodeId[][];
@@ -19,16 +19,18 @@ export type Place = (key: string, machines: number) => number;
 export interface JumpInverted {
   /** For each machine the keys that are on it, in the order in which they were given. */
   shards(keys: readonly string[], machines: number, place: Place): string[][];
-  /** What arrives where when there are `machines` instead of `before.length`: for each of them, the keys that it gets. */
+  /**
+   * For each machine, the keys that move to it when the number of machines changes from `before.length` to `machines`.
+   */
   arrivals(before: readonly (readonly string[])[], machines: number, place: Place): string[][];
 }
 
 /** An answer to `09-sharding/rebalance`. */
 export interface Rebalance {
   /**
-   * Shares slots out again.
+   * Reassigns slots to machines.
    * @param owners for each slot the machine that has it
-   * @param machines those that there are now: some owners may be gone, some machines may be new
+   * @param machines the current machines: some owners may be gone, some machines may be new
    * @returns for each slot the machine that is to have it
    */
   rebalance(owners: readonly NodeId[], machines: readonly NodeId[]): NodeId[];

@@ -1,26 +1,26 @@
-/** What answers to the exercises of chapter 10 look like. */
+/** Types of the answers to the exercises of chapter 10. */
 import type { Data, NodeId } from "../protocol";
 import type { Move } from "../seeds";
 
 /** What one replica answered to a read: the value that it holds, and its version, from 0. */
 export type CopyHeard = { from: NodeId; version: number; value: Data };
 
-/** What a client is told. `unknown`: it may have been done, and may not. */
+/** The reply to a client. `unknown`: the operation may or may not have taken effect. */
 export type CpOutcome = { kind: "value"; value: Data } | { kind: "done" } | { kind: "refused" } | { kind: "unknown" };
 
 /** An answer to `10-cap/cp-register`. */
 export interface CpRegister {
-  /** What to tell a reader, after these replicas have answered in time. */
+  /** The reply to a reader, after these replicas have answered in time. */
   read(replicas: NodeId[], heard: CopyHeard[]): CpOutcome;
-  /** What to tell a writer: which replicas were asked to store it, and which have said that they did. */
+  /** The reply to a writer, given the replicas that were asked to store the write and those that acknowledged it. */
   write(replicas: NodeId[], asked: NodeId[], stored: NodeId[]): CpOutcome;
 }
 
-/** A replica that answers always. What it tells the others, and hears from them, is its own business. */
+/** A replica that is always available. You choose the format of the messages between replicas. */
 export interface ApReplica {
   write(value: string): void;
   read(): string | null;
-  /** What it tells the others: plain data. */
+  /** The message to send to the other replicas, as plain data. */
   tell(): Data;
   hear(told: Data): void;
 }
@@ -32,6 +32,6 @@ export interface ApRegister {
 
 /** An answer to `10-cap/stale-read`. */
 export interface StaleRead {
-  /** What happens, in order. */
+  /** The moves of the run, in order. */
   readonly schedule: readonly Move[];
 }

@@ -1,15 +1,15 @@
-/** What answers to the exercises of chapter 11 look like. */
+/** Types of the answers to the exercises of chapter 11. */
 import type { AbdOperation, AbdTag, AbdTagged } from "../protocols/replication/abd-register";
 import type { QuorumHeld, QuorumVersion } from "../protocols/replication/quorum-store";
 import type { Data, NodeId } from "../protocol";
 import type { Move } from "../seeds";
 
-/** What one replica answered: what it holds, or holds after a store; null before the first write. */
+/** One replica's reply to a read or a store, with its current version; `held` is null before the first write. */
 export type HeldBy = { from: NodeId; held: QuorumHeld };
 
-/** What a coordinator does next: wait for more answers, tell the client, or store once more under a higher number. */
+/** A read coordinator's next step: wait for more replies, or return a value to the client. */
 export type ReadStep = { kind: "wait" } | { kind: "value"; value: Data };
-/** What a writer does next. */
+/** A write coordinator's next step: wait for more replies, acknowledge, or store again with a higher counter. */
 export type WriteStep = { kind: "wait" } | { kind: "done" } | { kind: "again"; counter: number };
 
 /** An answer to `11-quorums/quorum-read-write`. */
@@ -24,21 +24,21 @@ export interface ReadRepair {
   repairs(answers: { [replica: NodeId]: QuorumHeld }): { [replica: NodeId]: QuorumVersion };
 }
 
-/** What an ABD client does next: ask a majority, store at a majority, or answer at once. */
+/** An ABD client's first step: query a majority, or store at a majority. */
 export type AbdFirst = { kind: "query" } | { kind: "store"; held: AbdTagged };
-/** What a client of the ABD register does next. */
+/** An ABD client's step after the query: store at a majority, or return a value. */
 export type AbdNext = { kind: "store"; held: AbdTagged } | { kind: "return"; value: Data };
 
 /** An answer to `11-quorums/abd-register`. */
 export interface AbdRegisterRules {
   begin(operation: AbdOperation, self: NodeId, lastNumber: number): AbdFirst;
   afterQuery(operation: AbdOperation, answers: AbdTagged[], self: NodeId, lastNumber: number): AbdNext;
-  /** At a replica: whether it takes the tagged value in place of the one under this tag. */
+  /** Whether a replica replaces its value, tagged `held`, with the one tagged `offered`. */
   keeps(held: AbdTag, offered: AbdTag): boolean;
 }
 
 /** An answer to `11-quorums/overlap-is-not-enough`. */
 export interface OverlapIsNotEnough {
-  /** What happens, in order. */
+  /** The moves of the run, in order. */
   readonly schedule: readonly Move[];
 }

@@ -1,9 +1,9 @@
-/** What answers to the exercises of chapter 12 look like. */
+/** Types of the answers to the exercises of chapter 12. */
 import type { Data, NodeId, Out } from "../protocol";
 import type { BullyMessage, BullyState } from "../protocols/election/bully";
 import type { Move } from "../seeds";
 
-/** What nodes of a ring say to the next one. */
+/** The messages that a node of a ring sends to its successor. */
 export type RingMessage = { kind: "Candidate"; number: number } | { kind: "Elected"; number: number };
 
 /** A node of a ring. Both functions return what it sends to the next one, in order. */
@@ -19,7 +19,7 @@ export interface ChangRobertsAnswer {
   createNode(number: number): RingNode;
 }
 
-/** The recorder that the rules of the bully get. */
+/** The `out` that the bully algorithm's handlers get. */
 export type BullyRulesOut = Out<BullyMessage, "begin" | "answer" | "coordinator">;
 
 /** An answer to `12-leader-election/bully`. */
@@ -28,17 +28,17 @@ export interface BullyRules {
   timedOut(state: BullyState, timer: "begin" | "answer" | "coordinator", members: NodeId[], out: BullyRulesOut): void;
 }
 
-/** What the lock service remembers, and saves. */
+/** The lock service's state, which it also saves. */
 export type TokenLock = { lastToken: number };
 
-/** What the storage remembers, and saves. */
+/** The storage's state, which it also saves. */
 export type TokenStorage = { highest: number; value: Data };
 
 /** An answer to `12-leader-election/fencing`. */
 export interface FencingRules {
-  /** The lock is lent to this client. */
+  /** Grants the lock to this client. */
   grant(lock: TokenLock, client: NodeId, out: Out<{ kind: "Granted"; token: number }, never, TokenLock>): void;
-  /** A client writes. */
+  /** Handles a client's write at the storage. */
   write(
     storage: TokenStorage,
     request: { token: number; value: Data },
@@ -49,6 +49,6 @@ export interface FencingRules {
 
 /** An answer to `12-leader-election/split-brain`. */
 export interface SplitBrain {
-  /** What happens, in order. */
+  /** The moves of the run, in order. */
   readonly schedule: readonly Move[];
 }

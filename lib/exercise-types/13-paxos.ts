@@ -1,4 +1,4 @@
-/** What answers to the exercises of chapter 13 look like. */
+/** Types of the answers to the exercises of chapter 13. */
 import type { Data, NodeId, Out } from "../protocol";
 import type { Ballot } from "../protocols/paxos/paxos";
 import type { Move } from "../seeds";
@@ -6,16 +6,16 @@ import type { Move } from "../seeds";
 /** A value, and the ballot that it was accepted under. */
 export type AcceptedValue = { ballot: Ballot; value: Data };
 
-/** What an acceptor holds, and saves. */
+/** An acceptor's state, which it also saves. */
 export type PaxosAcceptor = { promised: Ballot | null; accepted: AcceptedValue | null };
 
-/** What an acceptor may answer: phase 1b, phase 2b, or nothing. */
+/** An acceptor's replies: phase 1b, phase 2b, or a refusal. */
 export type AcceptorReply =
   | { kind: "Promise"; ballot: Ballot; accepted: AcceptedValue | null }
   | { kind: "Accepted"; ballot: Ballot; value: Data }
   | { kind: "Refused"; ballot: Ballot; promised: Ballot };
 
-/** The recorder that an acceptor's rules get. */
+/** The `out` that an acceptor's handlers get. */
 export type AcceptorOut = Out<AcceptorReply, never, PaxosAcceptor>;
 
 /** An answer to `13-paxos/acceptor`. */
@@ -32,7 +32,7 @@ export type WaitingProposer = { ballot: Ballot; own: Data; acceptors: NodeId[]; 
 
 /** An answer to `13-paxos/proposer`. */
 export interface ProposerRule {
-  /** What to propose now; nothing as long as it must wait. */
+  /** The value to propose now, or null while the proposer must wait. */
   proposal(proposer: WaitingProposer): { value: Data } | null;
 }
 
@@ -45,7 +45,7 @@ export interface LearnerRule {
   chosen(acceptors: NodeId[], heard: AcceptanceHeard[]): { value: Data } | null;
 }
 
-/** A replica's log: it is told what was chosen in which slot, and says which commands it carries out now, in order. */
+/** A replica's log. `chosen` records a slot's command, and returns the commands to apply now, in order. */
 export interface ReplicaLog {
   chosen(slot: number, command: string | null): string[];
 }
@@ -57,6 +57,6 @@ export interface MultiPaxosLog {
 
 /** An answer to `13-paxos/forgetful-acceptor`. */
 export interface ForgetfulAcceptor {
-  /** What happens, in order. */
+  /** The moves of the run, in order. */
   readonly schedule: readonly Move[];
 }

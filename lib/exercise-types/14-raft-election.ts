@@ -1,13 +1,13 @@
-/** What answers to the exercises of chapter 14 look like. */
+/** Types of the answers to the exercises of chapter 14. */
 import type { AppendEntries, AppendEntriesReply, RaftElectionHandlers } from "../protocols/raft/raft-election";
 import type { Move } from "../seeds";
 
 /** An answer to `14-raft-election/request-vote`. */
 export type RequestVoteAnswer = Pick<RaftElectionHandlers, "requestVote">;
 
-/** A leader's word that it lives, and what is answered. */
+/** A leader's heartbeat message. */
 export type Heartbeat = AppendEntries;
-/** What a follower answers to a heartbeat: its term, and whether it follows. */
+/** A follower's reply to a heartbeat: its term, and whether it accepts the leader. */
 export type HeartbeatReply = AppendEntriesReply;
 
 /** An answer to `14-raft-election/follower-rules`. */
@@ -15,6 +15,6 @@ export type FollowerRules = Pick<RaftElectionHandlers, "appendEntries" | "append
 
 /** An answer to `14-raft-election/two-leaders`. */
 export interface TwoLeaders {
-  /** What happens, in order. */
+  /** The moves of the run, in order. */
   readonly schedule: readonly Move[];
 }

@@ -1,9 +1,9 @@
-/** What answers to the exercises of chapter 15 look like. */
+/** Types of the answers to the exercises of chapter 15. */
 import type { Data } from "../model/data";
 import type { Command, Machine } from "../protocols/raft/key-value";
 import type { Move } from "../seeds";
 
-/** One entry of a log: the term of the leader that wrote it, and what it asks for. */
+/** One entry of a log: the term of the leader that wrote it, and its command. */
 export type LogEntry = { term: number; command: string };
 
 /** A server, as far as its log is concerned. Entry 1 is `log[0]`. */
@@ -26,7 +26,9 @@ export interface AppendEntriesAnswer {
   appendEntries(server: LogServer, request: AppendRequest): AppendResult;
 }
 
-/** A leader that counts. `matchIndex` says how far each server's log agrees, its own too. */
+/**
+ * The leader's state for advancing the commit index. `matchIndex` says how far each server's log agrees, its own too.
+ */
 export type CountingLeader = {
   self: string;
   members: string[];
@@ -47,19 +49,19 @@ export type ReadRule = "from its memory, at once" | "when a majority has confirm
 
 /** An answer to `15-raft-log/raft-key-value`. */
 export interface RaftKeyValueAnswer {
-  /** Carries out a committed command: changes the machine, returns the client's result. */
+  /** Applies a committed command: changes the state machine, returns the client's result. */
   apply(machine: Machine, command: Command): Data;
   readonly reads: ReadRule;
 }
 
 /** An answer to `15-raft-log/figure-eight`. */
 export interface FigureEight {
-  /** What happens, in order. */
+  /** The moves of the run, in order. */
   readonly schedule: readonly Move[];
 }
 
 /** An answer to `15-raft-log/late-refusal`. */
 export interface LateRefusal {
-  /** What happens, in order. */
+  /** The moves of the run, in order. */
   readonly schedule: readonly Move[];
 }

@@ -1,29 +1,29 @@
-/** What answers to the exercises of chapter 16 look like. */
+/** Types of the answers to the exercises of chapter 16. */
 import type { NodeId } from "../protocol";
 import type { Order } from "../protocols/byzantine/oral-messages";
 import type { SignedMessagesRules } from "../protocols/byzantine/signed-messages";
 
-/** "The last on the path says that the one before him said that … the commander ordered this." */
+/** A relayed order. `path` lists the generals who passed it on, from the commander to the sender. */
 export type Hearsay = { path: NodeId[]; order: Order };
 
-/** One loyal lieutenant, and what everybody knows. The first of `generals` commands. */
+/** One loyal lieutenant, and the configuration that all generals share. The first of `generals` is the commander. */
 export type Lieutenant = { self: NodeId; generals: NodeId[]; traitorsTolerated: number };
 
 /** An answer to `16-byzantine-generals/oral-messages`. */
 export interface OralMessagesAnswer {
-  /** What to tell whom after a report has come. */
+  /** The messages to send after a report has arrived. */
   relay(lieutenant: Lieutenant, report: Hearsay): { to: NodeId; report: Hearsay }[];
-  /** What to do, once everything has come that will. */
+  /** The order to follow, once no more reports will arrive. */
   decide(lieutenant: Lieutenant, heard: Hearsay[]): Order;
 }
 
 /** An answer to `16-byzantine-generals/signed-messages`. */
 export type SignedMessagesAnswer = SignedMessagesRules;
 
-/** Instead of what he ought to tell `to`, `from` says this. */
+/** A traitor's message: `from` sends `says` to `to` instead of the correct order. */
 export type Lie = { from: NodeId; to: NodeId; says: Order };
 
-/** What the commander was going to order, and every letter that is a lie. */
+/** The commander's intended order, and every false message. */
 export type Treason = { order: Order; lies: Lie[] };
 
 /** An answer to `16-byzantine-generals/three-generals`: a treason for each rule. */

@@ -1,30 +1,30 @@
-/** What answers to the exercises of chapter 17 look like. */
+/** Types of the answers to the exercises of chapter 17. */
 import type { NodeId, Out } from "../protocol";
 import type { Move } from "../seeds";
 
-/** How far a participant of two-phase commit has come. `prepared`: it has voted yes. */
+/** A participant's phase in two-phase commit. `prepared`: it has voted yes. */
 export type ParticipantPhase = "working" | "prepared" | "commit" | "abort";
 
-/** What a participant says to its coordinator. */
+/** A participant's messages to its coordinator. */
 export type ParticipantReply = { kind: "Vote"; yes: boolean } | { kind: "Acknowledgement" } | { kind: "Inquiry" };
 
-/** The recorder that a participant's rules get; what is saved is how far it has come. */
+/** The `out` that a participant's handlers get. It saves the phase. */
 export type ParticipantOut = Out<ParticipantReply, never, { record: ParticipantPhase }>;
 
 /** An answer to `17-two-and-three-phase-commit/participant`. */
 export interface ParticipantRules {
-  /** It is asked to prepare. */
+  /** Handles the coordinator's request to prepare. */
   asked(participant: { phase: ParticipantPhase }, canCommit: boolean, coordinator: NodeId, out: ParticipantOut): void;
-  /** It is told the outcome. */
+  /** Handles the coordinator's decision. */
   told(
     participant: { phase: ParticipantPhase },
     outcome: "commit" | "abort",
     coordinator: NodeId,
     out: ParticipantOut,
   ): void;
-  /** It has heard nothing for a long time. */
+  /** Handles a timeout while waiting for the coordinator. */
   waited(participant: { phase: ParticipantPhase }, coordinator: NodeId, out: ParticipantOut): void;
-  /** It boots again: the phase that it goes on in, from what it saved last, or from nothing. */
+  /** The phase after a restart, given the last saved phase or `nothing`. */
   restarted(record: ParticipantPhase | "nothing"): ParticipantPhase;
 }
 
@@ -34,18 +34,18 @@ export type CoordinatorRecord =
   | { kind: "commit" | "abort" | "ended"; transaction: string }
   | { kind: "acknowledged"; transaction: string; by: NodeId };
 
-/** A message to a participant. */
+/** A message that sends a transaction's outcome to a participant. */
 export type ToldOutcome = { to: NodeId; transaction: string; outcome: "commit" | "abort" };
 
 /** An answer to `17-two-and-three-phase-commit/coordinator-recovery`. */
 export interface CoordinatorRecovery {
   /** What a coordinator does when it boots: first it appends `save` to its log, then it sends `tell`. */
   recover(log: CoordinatorRecord[]): { save: CoordinatorRecord[]; tell: ToldOutcome[] };
-  /** What it answers, afterwards, to a participant that has heard nothing. */
+  /** The coordinator's reply, after recovery, to a participant that asks for the outcome. */
   inquired(log: CoordinatorRecord[], transaction: string): "commit" | "abort";
 }
 
-/** How far a node of three-phase commit has come. `uncertain`: it has voted yes. */
+/** A node's phase in three-phase commit. `uncertain`: it has voted yes. */
 export type CommitPhase = "working" | "uncertain" | "precommitted" | "commit" | "abort";
 
 /** What a participant does when its leader has been silent for too long. */
@@ -62,6 +62,6 @@ export interface ThreePhaseTermination {
 
 /** An answer to `17-two-and-three-phase-commit/three-phase-timeout`. */
 export interface ThreePhaseTimeout {
-  /** What happens, in order. */
+  /** The moves of the run, in order. */
   readonly schedule: readonly Move[];
 }

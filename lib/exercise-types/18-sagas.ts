@@ -1,19 +1,16 @@
-/** What answers to the exercises of chapter 18 look like. */
+/** Types of the answers to the exercises of chapter 18. */
 import type { Out } from "../protocol";
 import type { Deed, SagaStep } from "../protocols/sagas/order-saga";
 import type { OutboxMessage, OutboxState } from "../protocols/sagas/outbox";
 import type { Move } from "../seeds";
 
-/**
- * What a saga knows of a step. `asked`: to do it, and nothing was heard yet. `undoing`: asked to undo it, and nothing was
- * heard yet.
- */
+/** The status of a saga's step. `asked`: `Do` was sent, with no reply yet. `undoing`: the same for `Undo`. */
 export type StepStanding = "unknown" | "asked" | "done" | "refused" | "undoing" | "undone";
 
-/** What a saga knows of an order. */
+/** The status of each step of an order. */
 export type OrderStanding = { [step in SagaStep]: StepStanding };
 
-/** What a saga does next: whom it asks for what, and whether the order has ended. */
+/** A saga's next action: the requests to send, and whether the order has ended. */
 export type SagaNext = {
   requests: { kind: "Do" | "Undo"; step: SagaStep }[];
   ended: "done" | "compensated" | null;
@@ -24,10 +21,10 @@ export interface OrderSagaAnswer {
   next(order: OrderStanding, impatient: boolean): SagaNext;
 }
 
-/** All that an orchestrator remembers of its order. */
+/** An orchestrator's whole state for its order. */
 export type OrderProgress = { direction: "forward" | "back" | "done" | "compensated"; step: number };
 
-/** The recorder that an orchestrator's rules get. */
+/** The `out` that an orchestrator's handlers get. */
 export type OrchestratorOut = Out<{ kind: "Do" | "Undo" }, never, OrderProgress>;
 
 /** An answer to `18-sagas/resumable-orchestrator`. */
@@ -37,13 +34,13 @@ export interface ResumableOrchestrator {
   waited(progress: OrderProgress, out: OrchestratorOut): void;
 }
 
-/** The shop's database: its orders, and which of them the warehouse is not known to have heard of. */
+/** The shop's database: its orders, and which of them the warehouse has not acknowledged. */
 export type OutboxProducer = { role: "producer"; placed: string[]; outbox: string[] };
 
-/** The warehouse's database: what it has heard of, and how many parcels it has packed. */
+/** The warehouse's database: the orders that it has seen, and how many parcels it has packed. */
 export type OutboxConsumer = { role: "consumer"; seen: { [order: string]: true }; parcels: number };
 
-/** The recorder that producer and consumer get. */
+/** The `out` that the producer's and the consumer's handlers get. */
 export type OutboxRulesOut = Out<OutboxMessage, never, OutboxState>;
 
 /** An answer to `18-sagas/outbox`. */
@@ -56,6 +53,6 @@ export interface OutboxAnswer {
 
 /** An answer to `18-sagas/dirty-read`. */
 export interface DirtyRead {
-  /** What happens, in order. */
+  /** The moves of the run, in order. */
   readonly schedule: readonly Move[];
 }

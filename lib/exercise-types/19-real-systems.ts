@@ -1,19 +1,19 @@
-/** What answers to the exercises of chapter 19 look like. */
+/** Types of the answers to the exercises of chapter 19. */
 import type { Millis } from "../protocol";
 
 /** An answer to `19-real-systems/kill-nine`: what is read from the recorded run. */
 export interface KillNine {
-  /** From the kill until somebody else acts as the leader. */
+  /** The time from the kill until another server acts as the leader. */
   readonly leaderMs: Millis;
-  /** How much of that passed before anybody had noticed. */
+  /** The part of `leaderMs` before any server detected the failure. */
   readonly silenceMs: Millis;
-  /** How long the write that was under way had to wait for its answer, from when it was asked for. */
+  /** The latency of the write that was in progress, from request to reply. */
   readonly writeMs: Millis;
   /** How many writes that were answered "done" are not found afterwards. */
   readonly lost: number;
 }
 
-/** Who must have a write before it is acknowledged: replicas, as their mode says, or a majority that also elects. */
+/** When a write is acknowledged: as a primary-backup replication mode requires, or by consensus of a majority. */
 export type Acknowledgement = "asynchronous" | "semi-synchronous" | "synchronous" | "consensus";
 
 /** An answer to `19-real-systems/patch-an-outage`. */
@@ -22,6 +22,6 @@ export interface PatchAnOutage {
   readonly promoteAfterSeconds: number;
   readonly acknowledgement: Acknowledgement;
   readonly preVote: boolean;
-  /** The least election time-out; the greatest is twice as long. */
+  /** The minimum election timeout; the maximum is twice as long. */
   readonly electionTimeoutMs: Millis;
 }

@@ -1,4 +1,4 @@
-/** What answers to the exercises of chapter 20 look like. */
+/** Types of the answers to the exercises of chapter 20. */
 import type { RouterRules } from "../protocols/sharded-bank/routing";
 import type { ShardRules } from "../protocols/sharded-bank/shard";
 import type { Transfer, TransferStep } from "../protocols/sharded-bank/transfer";

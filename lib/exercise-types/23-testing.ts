@@ -1,4 +1,4 @@
-/** What answers to the exercises of chapter 23 look like. */
+/** Types of the answers to the exercises of chapter 23. */
 import type { Data } from "../model/data";
 import type { NodeId, Out } from "../protocol";
 

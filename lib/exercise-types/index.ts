@@ -67,7 +67,7 @@ export type * from "./20-capstone";
 export type * from "./19-real-systems";
 export type * from "./23-testing";
 
-/** What `check(id, implementation)` takes, by id, where it has a type here. */
+/** The type of `implementation` in `check(id, implementation)`, by exercise id. Not every exercise is listed. */
 export interface Answers {
   "01-why-distribute/availability": AvailabilityAnswer;
   "01-why-distribute/scalability-knee": ScalabilityKnee;
@@ -155,8 +155,8 @@ export interface Answers {
   "23-testing/a-thousand-green-runs": Predicted;
 }
 
-/** `NN-slug/name`. Editors offer those that have a type here; the others are as good. */
+/** An exercise's id, `NN-slug/name`. Editors suggest the ids in `Answers`, but the others work too. */
 export type ExerciseId = keyof Answers | (string & Record<never, never>);
 
-/** What an answer's file would export. */
+/** The exports of an answer to the exercise `Id`. */
 export type AnswerTo<Id> = object & (Id extends keyof Answers ? Answers[Id] : unknown);

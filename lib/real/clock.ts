@@ -1,10 +1,10 @@
 /**
  * The clock of a real node: monotonic, and the same for all processes of one machine, so that their traces share one
- * time line. The clock on the wall is never asked: it can be set, and jumps.
+ * time line. The wall clock is never read: it can be set, and jumps.
  */
 import type { Millis } from "../protocol";
 
-/** Tells the time in milliseconds since some moment that is the same for all processes of this machine. */
+/** Returns the time in milliseconds since some moment that is the same for all processes of this machine. */
 export type ClockSource = () => Millis;
 
 /** The machine's monotonic clock. It begins when the machine was started. */

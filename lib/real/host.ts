@@ -1,6 +1,6 @@
 /**
  * The host for real processes: runs one or more nodes in this process, with a TCP listener, save files, real timers and
- * a trace. `app/` starts such processes and tells them what to do; a program of one's own can do the same.
+ * a trace. `app/` starts such processes and controls them; your own program can do the same.
  */
 import { randomBytes } from "node:crypto";
 import { mkdirSync } from "node:fs";
@@ -21,21 +21,21 @@ import type { Directory } from "./network/transport";
 import type { Parcel } from "./network/wire";
 import { OptionError } from "../options/errors";
 
-/** What a process needs to be one node of a protocol: its name and address, its peers, its folder, its disk and clock. */
+/** Options of `RealHost.open`: the process's name, address, nodes, folder, disk and clock. */
 export interface RealHostOptions {
-  /** This process, for example `A` or `clients`. */
+  /** This process's name, for example `A` or `clients`. */
   readonly process: string;
-  /** Processes of another cluster are not listened to. */
+  /** The cluster's name. Connections from other clusters are refused. */
   readonly cluster: string;
-  /** What runs here. */
+  /** The nodes of this process, with their protocols. */
   readonly nodes: { readonly [node: NodeId]: AnyProtocol };
-  /** Where save files and traces are. Made where it is missing. */
+  /** The folder for save files and traces. Created if missing. */
   readonly folder: string;
   /** How often this process has been started on this folder, from 1. */
   readonly life: number;
-  /** Where to listen. Default port 0, any that is free, of 127.0.0.1. */
+  /** The address to listen on. Default: any free port (port 0) of 127.0.0.1. */
   readonly listen?: Address;
-  /** How much is told: everything, what clients did, or nothing. Default "all". */
+  /** Which events are traced: all, the clients' history, or none. Default "all". */
   readonly trace?: "all" | "history" | "none";
   /** Whether saves that wait share one fsync. Default true. */
   readonly groupCommit?: boolean;
@@ -47,17 +47,17 @@ export interface RealHostOptions {
   readonly disk?: Disk;
   /** Called when this process cannot go on: a handler failed, or the disk. */
   readonly onFailure?: (error: Error) => void;
-  /** Called when a peer was hung up on because of what it sent. */
+  /** Called when a peer's connection or message is rejected as invalid. */
   readonly onRefusal?: (why: string) => void;
 }
 
-/** How a host is doing. */
+/** A host's node views and counters. */
 export interface HostStatus {
   readonly process: string;
   readonly nodes: { readonly [node: NodeId]: { readonly view: NodeView; readonly up: boolean } };
   /** For each node that has completed an operation, what the last one returned. */
   readonly results?: { readonly [node: NodeId]: Data };
-  /** Since this process was started. */
+  /** Totals since this process was started. */
   readonly counts: {
     readonly sent: number;
     readonly delivered: number;
@@ -70,7 +70,7 @@ export interface HostStatus {
   };
 }
 
-/** From so many effects that wait for the disk on, nothing more is read; from so few on, it is again. */
+/** High and low watermarks of effects that wait for the disk: reading from the network pauses, and resumes. */
 const waitingMax = 20_000;
 const waitingFew = 5_000;
 
@@ -80,7 +80,7 @@ export class RealHost {
   private readonly transport: Transport;
   private refused = 0;
   private holds = false;
-  /** What has come from processes that were started a moment earlier; undefined after the start. */
+  /** Messages that arrived before `start`; undefined afterwards. */
   private early: Parcel[] | undefined = [];
 
   private constructor(
@@ -126,7 +126,7 @@ export class RealHost {
     const path = join(folder, traceFileName(name, life));
     const head = { process: name, nodes: Object.keys(nodes) };
     const told = options.trace ?? "all";
-    // A node that went on untold would make a trace that is wrong.
+    // A write error is fatal: a node that continued untraced would leave a wrong trace.
     const fail = (error: Error): void => options.onFailure?.(new Error(`${path} cannot be written: ${error.message}`));
     const writer = told === "none" ? noTrace : new TraceWriter(path, head, fail);
     return new RealHost(options, clock, told === "history" ? onlyHistory(writer) : writer, saveFiles);
@@ -160,14 +160,14 @@ export class RealHost {
   }
 
   /**
-   * Takes calls from now on, and says where.
+   * Starts accepting connections, and returns the address.
    * @throws Error that names the port where it is in use
    */
   listen(): Promise<Address> {
     return this.transport.listen(this.options.listen ?? { host: "127.0.0.1", port: 0 });
   }
 
-  /** Says where all nodes are. Needed before `start`; said again when a process has moved. */
+  /** Sets the addresses of all nodes. Call it before `start`, and again when an address changes. */
   route(directory: Directory): void {
     this.transport.route(directory);
   }
@@ -181,12 +181,12 @@ export class RealHost {
     this.trace.flush();
   }
 
-  /** Cuts these links at this process's end, and mends all others. */
+  /** Cuts these links at this process's end, and restores all others. */
   cut(links: readonly (readonly [from: NodeId, to: NodeId])[]): void {
     this.transport.cut(links);
   }
 
-  /** Makes what goes to `node` (and to whoever shares its process) leave later. */
+  /** Delays messages to `node`, and to the other nodes of its process. */
   slow(node: NodeId, delayMs: number): void {
     this.transport.slow(node, delayMs);
   }
@@ -213,7 +213,7 @@ export class RealHost {
     return { process: this.options.process, nodes, results, counts: { ...counts, refused: this.refused } };
   }
 
-  /** Ends everything in good order: as a crash, but with nothing left half-written. */
+  /** Shuts down cleanly: like a crash, but with nothing left half-written. */
   async stop(): Promise<void> {
     for (const node of this.nodes.values()) node.stop();
     await this.transport.close();
@@ -230,7 +230,7 @@ export class RealHost {
     if (node.waiting > waitingMax) this.hold();
   }
 
-  /** The disk is slower than the network: whoever sends has to wait. */
+  /** Back pressure: pauses reading from the network until the disk has caught up. */
   private hold(): void {
     if (this.holds) return;
     this.holds = true;
@@ -258,7 +258,7 @@ export class RealHost {
   }
 }
 
-/** The name of the trace of a process's life. */
+/** The name of the trace file for one start (`life`) of a process. */
 export function traceFileName(process: string, life: number): string {
   return `${process}.${life}.trace`;
 }
@@ -267,7 +267,7 @@ const drawnAtOnce = 512;
 let drawn = new DataView(new ArrayBuffer(0));
 let next = 0;
 
-/** A number from 0 to 1, 1 excluded, that nobody can foresee: real nodes must not draw alike. */
+/** An unseeded random number in [0, 1): real nodes must not share a sequence. */
 function random(): number {
   if (next + 4 > drawn.byteLength) {
     const bytes = randomBytes(4 * drawnAtOnce);

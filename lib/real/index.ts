@@ -1,4 +1,4 @@
-/** Protocols as real processes: the fourth host. */
+/** Runs protocols as real processes, over TCP and with save files. */
 export { machineClock } from "./clock";
 export { decrypt, encrypt } from "./network/encryption";
 export { RealHost, traceFileName } from "./host";

@@ -7,22 +7,22 @@ import { stepAgain } from "../trace/replay";
 import type { Traced } from "../trace/replay";
 import type { TraceEvent } from "../trace/trace";
 
-/** What a trace shows of some properties. */
+/** The result of checking properties on a trace. */
 export interface TraceJudgement {
-  /** After how many events they were looked at: 0 where some node never started. */
+  /** How many times the properties were checked; 0 if some node never started. */
   readonly looks: number;
   /** The first `always` that fails. Later events are not judged. */
   readonly violation: { readonly property: string; readonly what: string; readonly atMs: number } | undefined;
   /** The `sometimes` that never held. */
   readonly neverHeld: readonly string[];
-  /** The `canAlwaysReach`, of which one run shows nothing. */
+  /** The `canAlwaysReach` properties, which a single run cannot decide. */
   readonly notJudged: readonly string[];
 }
 
 /**
- * Runs the handlers again on what the trace says they were given, and looks at the properties as `simulate` does: once
- * all nodes have started, after each step with its effects. In a merged trace no message arrives before it was sent, so
- * each moment is a consistent cut, though perhaps not one that a clock on the wall would have shown.
+ * Replays the trace through the handlers, and checks the properties as `simulate` does: once all nodes have started,
+ * after each step with its effects. In a merged trace no message arrives before it was sent, so each moment is a
+ * consistent cut, though perhaps not one that existed at any wall-clock time.
  * @param nodes those whose states the properties see
  * @example
  * const ring = changRoberts({ members: 3 });
@@ -100,7 +100,7 @@ class TracedWorld implements World {
     try {
       this.states.set(event.node, stepAgain(this.run, this.state(event.node), event).state);
     } catch (error) {
-      // The trace tells of this failure itself.
+      // The trace already records this failure.
       if (!(error instanceof HandlerError)) throw error;
       this.states.set(event.node, null);
     }

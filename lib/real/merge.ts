@@ -1,5 +1,5 @@
 /**
- * One trace of the traces of several processes, in an order that respects cause and effect. Pure.
+ * Merges the traces of several processes in causal order. Pure.
  *
  * Each process's events keep their order, and a message is delivered after it was sent (Lamport, "Time, clocks, and the
  * ordering of events in a distributed system", 1978). Among what both rules allow, the earlier by its own process's
@@ -10,16 +10,13 @@ import type { Millis, NodeId } from "../protocol";
 import type { Trace, TraceEvent } from "../trace/trace";
 import type { ProcessTrace } from "./trace-file";
 
-/** How the traces of several processes become one. */
+/** Options of `mergeTraces`. */
 export interface MergeOptions {
   /** The nodes in the order in which they are drawn; those that are not named come after them. Default: as they come. */
   readonly nodes?: readonly NodeId[];
-  /** For captions. Default `real processes`. */
+  /** The trace's origin, shown in captions. Default `real processes`. */
   readonly origin?: string;
-  /**
-   * Whether messages that never arrived are told as lost, which they are if nothing is under way any more: at once, or
-   * when their receiver crashed or the link was cut. Default true.
-   */
+  /** Whether the run has ended, so that undelivered messages are recorded as lost. Default true. */
   readonly ended?: boolean;
 }
 
@@ -28,7 +25,7 @@ const knownOptions = optionNames<MergeOptions>({ nodes: true, origin: true, ende
 type Delivery = Extract<TraceEvent, { kind: "deliver" }>;
 type Sent = Extract<TraceEvent, { kind: "send" }>;
 
-/** Merges what several processes told, and numbers messages and operations anew, from 1. */
+/** Merges the traces of several processes, and renumbers messages and operations from 1. */
 export function mergeTraces(traces: readonly ProcessTrace[], options: MergeOptions = {}): Trace {
   refuseUnknown("", options, knownOptions);
   const nodes = [...new Set([...(options.nodes ?? []), ...traces.flatMap((trace) => trace.nodes)])];
@@ -42,7 +39,7 @@ export function mergeTraces(traces: readonly ProcessTrace[], options: MergeOptio
   };
 }
 
-/** Where the reader of one process's events stands. */
+/** A cursor in one process's events. */
 interface Head {
   readonly events: readonly TraceEvent[];
   next: number;
@@ -74,7 +71,9 @@ class Merge {
     return this.events;
   }
 
-  /** The earliest event that may come now. Where two traces wait for each other, one is damaged: the earliest of all. */
+  /**
+   * Picks the earliest event that causality allows. If there is none, a trace is damaged: picks the earliest of all.
+   */
   private choose(): Head | undefined {
     let best: Head | undefined;
     let first: Head | undefined;
@@ -118,7 +117,7 @@ class Merge {
     }
   }
 
-  /** A message that nobody tells of having sent was sent all the same: the sender could not write it down. */
+  /** The new id of a delivered message. Adds its send event if the sender failed to record it. */
   private deliveredId({ from, node: to, id, message }: Delivery): number {
     const sent = key(from, id);
     if (!this.messages.has(sent)) {
@@ -145,7 +144,7 @@ class Merge {
 
 const key = (node: NodeId, id: number): string => `${node} ${id}`;
 
-/** Tells of every message that never arrived where it was lost. */
+/** Adds a `lose` event after the send of each message that never arrived. */
 function withLosses(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const arrived = new Set(
     events.flatMap((event) => (event.kind === "deliver" || event.kind === "lose" ? [event.id] : [])),

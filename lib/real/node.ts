@@ -1,9 +1,9 @@
 /**
- * One node of a real process: its state, its timers, its save file, and what waits for the disk.
+ * One node of a real process: its state, its timers, its save file, and the effects that wait for the disk.
  *
- * A handler runs at once; what it asks for happens in the order in which it asked. What comes after a save waits until
- * the disk has confirmed it, and so does everything after that, whichever handler asked: others may learn only what
- * this node will still know after a crash. Handlers go on meanwhile, which is what makes one fsync serve many.
+ * A handler runs at once; its effects happen in order. An effect after a save waits until the disk has confirmed it,
+ * and so does everything after that, whichever handler asked: others may learn only what this node will still know
+ * after a crash. Handlers go on meanwhile, so one fsync serves many saves (group commit).
  */
 import type { Data } from "../model/data";
 import type { AnyProtocol, NodeId, Millis } from "../protocol";
@@ -25,7 +25,7 @@ export interface RealNodeOptions {
   readonly trace: TraceSink;
   readonly send: (parcel: Parcel) => void;
   readonly knows: (node: NodeId) => boolean;
-  /** The first number of this node's messages and operations; others of its lives have used those before. */
+  /** The first id for this node's messages and operations. Lower ids belong to earlier starts. */
   readonly firstId: number;
   /** A handler failed: the node is down. */
   readonly onFailure: (error: Error) => void;
@@ -35,20 +35,20 @@ type Leaving = Exclude<Effect, { kind: "setTimer" | "cancelTimer" }>;
 
 export class RealNode implements EffectSink {
   readonly counts = { sent: 0, delivered: 0, timers: 0, invoked: 0, completed: 0 };
-  /** What the last operation that it completed has returned. */
+  /** The result of the last completed operation. */
   result: Data = null;
   private state: Data = null;
   private up = false;
   private readonly recorder: Recorder;
   private readonly timers: Timers;
-  /** What has been asked for and not happened yet, because the disk has not confirmed the save before it. */
+  /** Effects that are queued until the disk confirms the save before them. */
   private leaving: Leaving[] = [];
-  /** How many of them have happened. */
+  /** How many effects of `leaving` have been performed. */
   private left = 0;
   private nextId: number;
   private nextOperation: number;
   private openOperation = 0;
-  /** What the clock shows to the handler that runs: the same however often it asks, as in a simulation. */
+  /** The local time of the running handler: constant during the step, as in a simulation. */
   private readsMs = 0;
 
   constructor(private readonly options: RealNodeOptions) {
@@ -77,7 +77,7 @@ export class RealNode implements EffectSink {
     this.handle({ kind: "start", saved }, (at) => ({ kind: "start", at, node: this.id, saved }));
   }
 
-  /** No handler runs any more. What waits for the disk is forgotten. */
+  /** Stops the node, and discards the effects that wait for the disk. */
   stop(): void {
     this.up = false;
     this.leaving = [];
@@ -174,7 +174,7 @@ export class RealNode implements EffectSink {
     this.release();
   }
 
-  /** Lets everything happen up to the next save. */
+  /** Performs the queued effects up to the next save. */
   private release(): void {
     const { leaving } = this;
     while (this.left < leaving.length && leaving[this.left]!.kind !== "save") this.carryOut(leaving[this.left++]!);
@@ -215,14 +215,14 @@ export class RealNode implements EffectSink {
 
 interface Running {
   readonly dueMs: Millis;
-  /** How to take back what will look at the clock. */
+  /** Cancels the scheduled wake-up. */
   cancel: () => void;
 }
 
-/** Calls `back` after about so long; returns what takes it back. Real by default, and another in tests. */
+/** Calls `back` after about `afterMs`, and returns a function that cancels it. Tests replace the real one. */
 export type Later = (back: () => void, afterMs: Millis) => () => void;
 
-/** `setTimeout` takes nothing longer. */
+/** The longest delay that `setTimeout` accepts. */
 const waitMsMax = 2 ** 31 - 1;
 
 const realLater: Later = (back, afterMs) => {
@@ -232,13 +232,13 @@ const realLater: Later = (back, afterMs) => {
 
 interface TimersOptions {
   readonly clock: Clock;
-  /** Draws a number from 0 to 1, 1 excluded: the durations. */
+  /** Returns a number in [0, 1), for random durations. */
   readonly random: () => number;
   readonly onTimer: (timer: string) => void;
   readonly later?: Later;
 }
 
-/** A node's timers, in real time: by its own monotonic clock, each once, never early, late where the process stood still. */
+/** A node's real timers, on its monotonic clock. Each fires once: never early, but late if the process was paused. */
 export class Timers {
   private readonly running = new Map<string, Running>();
   private readonly later: Later;
@@ -270,7 +270,9 @@ export class Timers {
     running.cancel = this.later(() => this.look(timer, running), Math.max(0, Math.ceil(leftMs)));
   }
 
-  /** What wakes a process can be early, by rounding, or where another clock jumped. Only this node's own clock counts. */
+  /**
+   * Fires the timer if it is due by the node's clock. A wake-up can be early, by rounding or a jump of another clock.
+   */
   private look(timer: string, running: Running): void {
     if (this.running.get(timer) !== running) return;
     if (this.options.clock.nowMs() < running.dueMs) return this.wait(timer, running);

@@ -1,7 +1,7 @@
 /**
  * Measurements on real processes, for cells: each is a program of the course that starts processes of its own, and that
- * ends, with all of them, when whoever asked is gone. What comes back is plain data. Times are real: they are others in
- * every run, so a cell that shows them has the tag `real-time`, which keeps it out of comparisons.
+ * ends, with all of them, when its parent is gone. Results are plain data. Times are real: they differ in every run, so
+ * a cell that shows them has the tag `real-time`, which keeps it out of comparisons.
  */
 import { optionNames, refuseUnknown, checkWhole } from "../options/errors";
 import { fork } from "node:child_process";
@@ -9,46 +9,46 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Operation } from "../protocol";
 
-/** What a load on etcd gave while its leader was killed. */
+/** The result of `measureEtcd`. */
 export interface EtcdFigures {
-  /** Of etcd. */
+  /** The version of etcd. */
   readonly version: string;
   readonly verdict: "linearizable" | "violation" | "unknown";
   /** The verdict in words. */
   readonly why: string;
-  /** Operations that were answered, and those of which nobody knows what came. */
+  /** How many operations were acknowledged, and how many have an unknown outcome. */
   readonly acknowledged: number;
   readonly unknown: number;
-  /** Each kill, and how long it took from it until a write was acknowledged that was asked for after it; null: never. */
+  /** Each kill. `silentMs` is the time until a write invoked after the kill was acknowledged, or null if none was. */
   readonly kills: readonly { readonly leader: string; readonly atMs: number; readonly silentMs: number | null }[];
   readonly history: readonly Operation[];
 }
 
-/** How `measureEtcd` goes. */
+/** Options of `measureEtcd`. */
 export interface MeasureEtcdOptions {
   /** Default 1. */
   readonly seed?: number;
   /** How long the load lasts, 3 to 60. Default 8: two kills. */
   readonly seconds?: number;
-  /** From 1 to 32. Default 6. */
+  /** How many clients, 1 to 32. Default 6. */
   readonly clients?: number;
-  /** `serializable`: any server answers reads from what it holds, which may be old. Default `linearizable`. */
+  /** `serializable`: any server answers reads from its local state, which may be stale. Default `linearizable`. */
   readonly reads?: "linearizable" | "serializable";
 }
 
 const knownOptions = optionNames<MeasureEtcdOptions>({ seed: true, seconds: true, clients: true, reads: true });
 
-/** What a program is asked for. */
+/** A request to the child process that runs a measurement. */
 export type ProgramRequest = { readonly program: "cluster" | "etcd"; readonly options: object };
-/** What a program answers. */
+/** The reply of the child process that runs a measurement. */
 export type ProgramAnswer =
   | { readonly kind: "measured"; readonly figures: object }
   | { readonly kind: "missing"; readonly why: string }
   | { readonly kind: "failed"; readonly why: string };
 
 /**
- * Three etcd servers on this machine under load, their leader killed with `kill -9`, and the history judged. Null, after
- * a printed word about how to get it, where etcd is not installed.
+ * Three etcd servers on this machine under load, their leader killed with `kill -9`, and the history judged. Prints
+ * installation advice and returns null if etcd is not installed.
  * @throws RangeError where an option is not allowed; Error where etcd does not start or does not come back
  */
 export async function measureEtcd(options: MeasureEtcdOptions = {}): Promise<EtcdFigures | null> {
@@ -69,7 +69,7 @@ function programPath(): string | undefined {
   return [join(__dirname, "../../..", built), join(__dirname, "../..", built)].find((path) => existsSync(path));
 }
 
-/** Runs a program aside. Null, after a printed word, where this machine cannot. */
+/** Runs a measurement in a child process. Prints the reason and returns null if this machine cannot run it. */
 export async function askProgram(request: ProgramRequest): Promise<object | null> {
   const path = programPath();
   const answer: ProgramAnswer =
@@ -84,7 +84,7 @@ export async function askProgram(request: ProgramRequest): Promise<object | null
 
 function answerOf(path: string, request: ProgramRequest): Promise<ProgramAnswer> {
   return new Promise((resolve) => {
-    // The arguments of this Node are a debugger's or a kernel's, and not for others.
+    // The child must not inherit this process's Node options, which belong to a debugger or a kernel.
     const child = fork(path, [], { stdio: ["ignore", "ignore", "inherit", "ipc"], execArgv: [] });
     child.once("message", (answer) => {
       resolve(answer as ProgramAnswer);

@@ -1,9 +1,9 @@
 /**
- * The trace as each process writes it: the simulator's events, one a line, under numbers of its own. Pure, but for the
- * writer at the end. `merge.ts` makes one trace of several.
+ * The trace file of one process: the simulator's events, one per line, with ids local to the process. Pure, except for
+ * `TraceWriter`. `merge.ts` merges several traces.
  *
- * A line is in the file before what it tells of leaves the process. So after `kill -9` the trace holds everything that
- * anybody else can have heard of, and at most its last line is torn.
+ * An event is written before its message leaves the process. So after `kill -9` the trace holds everything that other
+ * processes can have received, and at most its last line is torn.
  */
 import { closeSync, openSync, writeSync } from "node:fs";
 import { frozenCopy } from "../model/data";
@@ -14,8 +14,8 @@ import { difference, withDifference } from "./storage/difference";
 import type { Difference } from "./storage/difference";
 
 /**
- * A save, as a file tells of it: what changed since the node's last save in this file. A whole log at every line would
- * be the longest part of a trace by far.
+ * A save event, stored as the difference from the node's last save in this file. A whole log at every line would be the
+ * longest part of a trace by far.
  */
 interface SaveLine {
   readonly kind: "save";
@@ -27,28 +27,28 @@ interface SaveLine {
 /** The first line of a file. */
 export interface TraceHead {
   readonly format: "distlab trace 1";
-  /** The process that writes, for errors. */
+  /** The name of the writing process, for error messages. */
   readonly process: string;
   readonly nodes: readonly NodeId[];
 }
 
-/** What one process told. Ids of its messages and operations are its own; those it received bear the sender's. */
+/** The trace of one process. Message and operation ids are local to it; received messages have the sender's id. */
 export interface ProcessTrace extends TraceHead {
   readonly events: readonly TraceEvent[];
 }
 
-/** A trace file is none, or is damaged elsewhere than at its end. */
+/** A file is not a trace, or is damaged before its last line. */
 export class TraceFileError extends Error {
   override readonly name = "TraceFileError";
 }
 
 /**
- * What a file holds. A last line that is torn is left out.
+ * Parses a trace file. A last line that is torn is left out.
  * @throws TraceFileError where another line cannot be read
  */
 export function parseTraceFile(text: string, name: string): ProcessTrace {
   const lines = text.split("\n");
-  // After the last whole line stands an empty one, or what a crash left of the next.
+  // The last piece is empty, or a line torn by a crash.
   lines.pop();
   const [head, ...events] = lines.map((line, index) => parseLine(line, `${name}, line ${index + 1}`));
   if ((head as TraceHead | undefined)?.format !== "distlab trace 1") {
@@ -57,7 +57,7 @@ export function parseTraceFile(text: string, name: string): ProcessTrace {
   return { ...(head as TraceHead), events: withSaves(events as readonly (TraceEvent | SaveLine)[]) };
 }
 
-/** Events as lines, each save as what is new in it. The other way round: `withSaves`. */
+/** Serializes events as lines, each save as a difference. `withSaves` is the inverse. */
 export class LineMaker {
   private readonly last = new Map<NodeId, Data>();
 
@@ -98,7 +98,7 @@ export interface TraceSink {
   close(): void;
 }
 
-/** Writes a trace to a new file. If it cannot be written any more, it ends, and this is told once. */
+/** Writes a trace to a new file. After a write error it stops, and calls `onFailure` once. */
 export class TraceWriter implements TraceSink {
   private readonly file: number;
   private lines: string[];
@@ -137,7 +137,7 @@ export class TraceWriter implements TraceSink {
   }
 }
 
-/** A whole trace as the text of such a file. */
+/** Serializes a whole trace as the text of a trace file. */
 export function traceFileText(trace: Omit<ProcessTrace, "format">): string {
   const { process, nodes, events } = trace;
   const maker = new LineMaker();
@@ -145,7 +145,7 @@ export function traceFileText(trace: Omit<ProcessTrace, "format">): string {
   return `${[head, ...events.map((event) => maker.line(event))].join("\n")}\n`;
 }
 
-/** Only what clients did, and how nodes came and went: enough to judge a long run by. */
+/** Passes on only client operations, failures and conditions: enough to check a long run. */
 export function onlyHistory(sink: TraceSink): TraceSink {
   const kinds: ReadonlySet<TraceEvent["kind"]> = new Set(["invoke", "complete", "fail", "condition"]);
   return {
@@ -157,5 +157,5 @@ export function onlyHistory(sink: TraceSink): TraceSink {
   };
 }
 
-/** For who wants no trace. */
+/** A sink that discards all events. */
 export const noTrace: TraceSink = { add: () => undefined, flush: () => undefined, close: () => undefined };

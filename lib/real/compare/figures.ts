@@ -1,15 +1,15 @@
-/** What a run of Raft shows about itself, read from its trace: the same reading for simulated and for real runs. */
+/** Computes fail-over times, latencies and message counts from a Raft trace, simulated or real. */
 import type { Data, Millis, NodeId } from "../../protocol";
 import type { SendEvent, Trace, TraceEvent } from "../../trace/trace";
 
 /** A leader's crash and what followed. */
 export interface FailOver {
-  /** The leader that crashed, and who led next. */
+  /** The leader that crashed, and its successor. */
   readonly from: NodeId;
   readonly to: NodeId;
-  /** From the crash until somebody else, in a higher term, sends as the leader. */
+  /** The time from the crash until another server, in a higher term, sends as the leader. */
   readonly leaderMs: Millis;
-  /** From the crash until the first operation afterwards is answered; null where none was. */
+  /** The time from the crash until the first operation afterwards is answered; null where none was. */
   readonly answerMs: Millis | null;
 }
 
@@ -19,13 +19,13 @@ export interface ClusterFigures {
   /** Operations that were answered before the first crash, and how long each took. */
   readonly operations: number;
   readonly operationMs: readonly Millis[];
-  /** Messages of all nodes, heartbeats too, for each of those operations. */
+  /** Messages per operation before the first crash, including heartbeats. */
   readonly messagesPerOperation: number;
-  /** Messages that carry an operation, or an answer to one, for each of those: what does not depend on the load. */
+  /** Messages per operation that carry an operation or reply to one. This figure does not depend on the load. */
   readonly entryMessagesPerOperation: number;
   /**
-   * A sample of hops: from what the sender handled last until the receiver handles the message. That is the way, the
-   * disk where a save comes first, and waiting for a processor.
+   * A sample of hop times, from the sender's last handler to the receiver's. They include network latency, any save
+   * before the send, and waiting for a processor.
    */
   readonly hopMs: readonly Millis[];
 }
@@ -48,7 +48,7 @@ type Fields = { readonly kind?: Data; readonly term?: Data; readonly entries?: D
 
 const fieldsOf = (message: Data): Fields => (message ?? {}) as Fields;
 
-/** Who leads, and in which term, as far as a message shows it. */
+/** The sender's term if the event sends an AppendEntries, which shows that the sender leads. */
 function leadershipOf(event: TraceEvent): number | undefined {
   if (event.kind !== "send") return undefined;
   const { kind, term } = fieldsOf(event.message);
@@ -59,7 +59,7 @@ function failOversOf(events: readonly TraceEvent[]): readonly FailOver[] {
   const found: { -readonly [Field in keyof FailOver]: FailOver[Field] }[] = [];
   let leader: NodeId | undefined;
   let highest = 0;
-  /** The crash after which nobody leads yet, and the fail-over after which nobody was answered yet. */
+  /** `open`: a crash with no new leader yet. `silent`: a fail-over with no completed operation yet. */
   let open: { readonly at: number; readonly from: NodeId } | undefined;
   let silent: { readonly at: number; readonly index: number } | undefined;
   for (const event of events) {
@@ -107,7 +107,7 @@ function calmFigures(events: readonly TraceEvent[]): Omit<ClusterFigures, "failO
   };
 }
 
-/** Requests and answers of clients, and AppendEntries with entries, each with the reply that it gets. */
+/** Counts client requests and replies, and AppendEntries with entries, each with the reply that it gets. */
 function carriers(sent: readonly SendEvent[]): number {
   return sent.reduce((count, { message }) => {
     const { kind, entries } = fieldsOf(message);
@@ -116,7 +116,7 @@ function carriers(sent: readonly SendEvent[]): number {
   }, 0);
 }
 
-/** Evenly spread over the run, so that a long run does not make a long list. */
+/** Hop times, sampled evenly over the run, so that a long run does not make a long list. */
 function hopsOf(events: readonly TraceEvent[]): readonly Millis[] {
   const handledAt = new Map<NodeId, number>();
   const decidedAt = new Map<number, number>();

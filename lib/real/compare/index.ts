@@ -1,4 +1,4 @@
-/** What the simulator predicts beside what real processes do. */
+/** Compares the simulator's predictions with measurements of real processes. */
 export { clusterFigures } from "./figures";
 export type { ClusterFigures, FailOver } from "./figures";
 export { measureCluster } from "./measure";

@@ -1,19 +1,19 @@
-/** The store as real processes, measured: for cells, which tag themselves `real-time`. */
+/** Measures the Raft store as real processes. Cells that call this have the tag `real-time`. */
 import { optionNames, refuseUnknown, checkWhole } from "../../options/errors";
 import { askProgram } from "../programs";
 import type { ClusterFigures } from "./figures";
 
-/** How `measureCluster` goes. */
+/** Options of `measureCluster`. */
 export interface MeasureClusterOptions {
   /** How many servers, 3 to 9. Default 5. */
   readonly nodes?: number;
   /** How many clients, each with one operation at a time, 1 to 16. Default 4. */
   readonly clients?: number;
-  /** How many times the leader is killed at most, 1 to 200; fewer where the time is over before. Default 10. */
+  /** How many times the leader is killed at most, 1 to 200; fewer if time runs out. Default 10. */
   readonly failOvers?: number;
-  /** When no more are begun, 3 to 600. Default 7: everything together takes about five more. */
+  /** No fail-over starts after this many seconds, 3 to 600. Default 7. The whole call takes about five more. */
   readonly seconds?: number;
-  /** What the moments of kills and the load are drawn from. Default 1. */
+  /** The seed for the kill times and the workload. Default 1. */
   readonly seed?: number;
 }
 
@@ -25,25 +25,24 @@ const knownOptions = optionNames<MeasureClusterOptions>({
   seed: true,
 });
 
-/** What `measureCluster` gives: the figures of the run, and what its clients were told, judged. */
+/** The result of `measureCluster`: the run's figures, and whether the clients' history is linearizable. */
 export interface MeasuredCluster extends ClusterFigures {
   readonly verdict: "linearizable" | "violation" | "unknown";
   /** The verdict in words. */
   readonly why: string;
-  /** Operations that were answered, and those of which nobody knows what came. */
+  /** How many operations were acknowledged, and how many have an unknown outcome. */
   readonly acknowledged: number;
   readonly unknown: number;
-  /** Every fifth write goes into a journal of its client's own: how many were acknowledged. */
+  /** How many journal writes were acknowledged. Every fifth write goes to its client's journal. */
   readonly journal: number;
-  /** How many of these were not there when everything was read in the end. */
+  /** How many acknowledged journal writes were missing in the final read. */
   readonly lost: number;
 }
 
 /**
- * Raft's key-value store as processes on this machine, with the timeouts of the Raft paper, one process a server: a
- * load, and the leader killed with `kill -9` again and again; in the end everything is read, and the clients' history is
- * judged. Null, after a printed word about why, where processes
- * cannot be started. `predictCluster` is the simulator's word about the same.
+ * Runs Raft's key-value store on this machine, one process per server, with the timeouts of the Raft paper. Under load,
+ * the leader is repeatedly killed with `kill -9`. Finally everything is read, and the clients' history is checked.
+ * Prints the reason and returns null if processes cannot be started. `predictCluster` simulates the same experiment.
  * @throws RangeError where an option is not allowed; Error where a process fails
  */
 export async function measureCluster(options: MeasureClusterOptions = {}): Promise<MeasuredCluster | null> {

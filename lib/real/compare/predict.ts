@@ -1,4 +1,4 @@
-/** What the simulator says about the store that `measureCluster` runs as processes. */
+/** Simulates the store that `measureCluster` runs as processes. */
 import { optionNames, refuseUnknown } from "../../options/errors";
 import type { AnyProtocol } from "../../protocol";
 import { crash } from "../../sim/faults";
@@ -10,7 +10,7 @@ import { clusterFigures } from "./figures";
 import type { ClusterFigures, FailOver } from "./figures";
 import { measuredClient, measuredPauseMs, measuredRaft, paperTimeouts } from "./setting";
 
-/** How `predictCluster` goes. */
+/** Options of `predictCluster`. */
 export interface PredictClusterOptions {
   /** How many servers, 3 to 9. Default 5. */
   readonly nodes?: number;
@@ -19,15 +19,15 @@ export interface PredictClusterOptions {
   /** How many runs, each with one crash of the leader, 1 to 1000. Default 100. */
   readonly runs?: number;
   /**
-   * How long a message takes. Default 1 ms, what one would guess. `latency.empirical(measured.hopMs)` takes what was
-   * measured: then what is still different does not come from how long messages take.
+   * The message latency. Default 1 ms, a plausible guess. Pass `latency.empirical(measured.hopMs)` to rule out latency
+   * as the cause of a difference from the measurement.
    */
   readonly latencyMs?: Latency;
 }
 
 const knownOptions = optionNames<PredictClusterOptions>({ nodes: true, clients: true, runs: true, latencyMs: true });
 
-/** Load without a fault, before each crash. */
+/** The duration of fault-free load before each crash. */
 const calmMs = 1000;
 const patienceMs = 3000;
 

@@ -1,6 +1,6 @@
 /**
  * The store that is measured and predicted: one description, run by the simulator and as real processes alike, so that
- * what differs between the two is the world and not the protocol.
+ * differences come from the environment and not from the protocol.
  */
 import type { Millis, NodeId } from "../../protocol";
 import { raft } from "../../protocols/raft/complete";
@@ -15,7 +15,7 @@ export const paperTimeouts: {
   readonly heartbeatMs: Millis;
 } = { electionTimeoutMs: [150, 300], heartbeatMs: 75 };
 
-/** From one operation of a client to its next, drawn anew each time. */
+/** The range of the random pause between a client's operations. */
 export const measuredPauseMs: readonly [min: Millis, max: Millis] = [10, 30];
 
 /** A server of the store that is measured. */

@@ -1,18 +1,18 @@
 /**
- * Frames: how messages stand one after the other in a stream of bytes. Pure: no sockets here.
+ * Framing: delimits messages in a byte stream. Pure: no sockets here.
  *
  * A frame is a length (4 bytes, most significant first), a checksum of the body (CRC-32, 4 bytes) and the body. A
- * length above the limit is refused as soon as it is read, before a byte of the body is kept: a peer that sends
+ * length above the limit is refused as soon as it is read, before a byte of the body is buffered: a peer that sends
  * rubbish, or that claims two gigabytes, costs nothing.
  */
 import { crc32 } from "node:zlib";
 
-/** How long a frame's body may be, in bytes, unless somebody says otherwise: 16 MiB. */
+/** The default size limit of a frame's body: 16 MiB. */
 export const frameBytesMax: number = 16 * 1024 * 1024;
 
 const headerBytes = 8;
 
-/** What came is no frame, or is longer than allowed. Nothing after it can be understood: close the link. */
+/** A frame is malformed or too long. The rest of the stream cannot be decoded, so close the connection. */
 export class FrameError extends Error {
   override readonly name = "FrameError";
 }
@@ -30,11 +30,11 @@ export function encodeFrame(body: Uint8Array, bytesMax: number = frameBytesMax):
   return frame;
 }
 
-/** Takes a stream apart, however it was cut on its way. */
+/** Splits a byte stream into frames, wherever its chunks end. */
 export class FrameDecoder {
   private chunks: Buffer[] = [];
   private held = 0;
-  /** How many bytes are needed before there is anything to look at: a header, or a header and its body. */
+  /** How many bytes are needed to continue decoding: a header, or a header and its body. */
   private wanted = headerBytes;
 
   /** @param bytesMax how long a body may be */
@@ -46,8 +46,8 @@ export class FrameDecoder {
   }
 
   /**
-   * Hands over the bodies that are whole now, in order; those before a place that is no frame as well.
-   * @throws FrameError where what came is no frame; the decoder is of no use afterwards
+   * Calls `onBody` for each complete frame, in order, up to the first invalid one.
+   * @throws FrameError on an invalid frame; the decoder is unusable afterwards
    */
   push(chunk: Uint8Array, onBody: (body: Uint8Array) => void): void {
     this.chunks.push(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength));

@@ -1,7 +1,6 @@
 /**
- * A link to another process: one TCP connection that this process calls, through which its messages go, in order. It
- * is called again, with backoff, when it breaks. What was under way when it broke is lost or not: nobody knows, and
- * nothing is sent twice.
+ * A link to another process: one outgoing TCP connection that carries messages in order, and reconnects with backoff.
+ * Messages in flight when it breaks may or may not arrive, and are never resent.
  */
 import { createConnection } from "node:net";
 import type { Socket } from "node:net";
@@ -23,23 +22,23 @@ export type LossCause = "loss" | "cut" | "down";
 
 export interface LinkOptions {
   readonly cluster: string;
-  /** This process. */
+  /** This process's name. */
   readonly process: string;
   readonly random: () => number;
   readonly limits?: OutboxLimits;
-  /** A link that takes nothing for so long is closed, and what waits is lost. Default 5,000 ms. */
+  /** A connection that does not drain for this long is closed, and queued messages are lost. Default 5,000 ms. */
   readonly stalledMs?: number;
   /** Called before anything is sent. */
   readonly beforeSend: () => void;
   readonly onLoss: (parcels: readonly Parcel[], why: LossCause) => void;
-  /** The outbox begins, or ceases, to push back. */
+  /** Called when the outbox starts or stops applying back pressure. */
   readonly onPushBack: (pushesBack: boolean) => void;
 }
 
 const parcelsPerFrame = 512;
 
 export class Link {
-  /** How much later messages leave, in milliseconds. */
+  /** An artificial delay for outgoing messages. */
   delayMs = 0;
   private readonly outbox: Outbox;
   private socket: Socket | undefined;
@@ -93,7 +92,7 @@ export class Link {
     this.flushSoon();
   }
 
-  /** Everything that is sent in one turn leaves together. */
+  /** Batches all sends of one turn of the event loop. */
   private flushSoon(): void {
     if (this.flushing) return;
     this.flushing = true;
@@ -115,7 +114,7 @@ export class Link {
     this.tellPushBack();
   }
 
-  /** A frame that is too long for its messages together may be short enough for each alone. */
+  /** Writes the messages as one frame, or as one frame each if together they are too long. */
   private write(socket: Socket, parcels: readonly Parcel[]): boolean {
     try {
       return socket.write(encodeFrame(encodeParcels(parcels)));
@@ -135,7 +134,7 @@ export class Link {
     this.socket = socket;
     socket.on("connect", () => this.begin(socket));
     socket.on("drain", () => this.drained());
-    // Nothing is answered on this connection; what comes is not kept.
+    // The connection is one-way: discard incoming data.
     socket.resume();
     socket.on("error", () => undefined);
     socket.on("close", () => this.broken(socket));
@@ -169,7 +168,7 @@ export class Link {
     this.draining = false;
     if (this.closed) return;
     this.failures += 1;
-    // The other process is down, or stands still: what waits for it would be old when it comes back.
+    // The peer is down or stalled. Drop its queued messages, which would be stale when it returns.
     const lost = this.outbox.take();
     if (lost.length > 0) this.options.onLoss(lost, "down");
     this.tellPushBack();

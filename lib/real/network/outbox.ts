@@ -1,11 +1,11 @@
-/** What waits to be sent on one link: bounded, in order. Pure. */
+/** The bounded send queue of one link. Pure. */
 import type { Parcel } from "./wire";
 
-/** How much a link keeps for a peer that is slow or away, before it pushes back. */
+/** How many messages a link queues for a slow or unreachable peer. */
 export interface OutboxLimits {
-  /** So many messages wait at most; whatever comes then is lost. */
+  /** The queue's capacity; further messages are dropped. */
   readonly messagesMax: number;
-  /** From so many on, the link's other end is not listened to: who does not take answers gets no more questions read. */
+  /** Back pressure starts at this queue length: a peer that does not read its replies gets no more requests read. */
   readonly pushBackFrom: number;
 }
 
@@ -24,14 +24,14 @@ export class Outbox {
     return this.parcels.length >= this.limits.pushBackFrom;
   }
 
-  /** False where it is full: the message is lost. */
+  /** Returns false, and drops the message, if the queue is full. */
   add(parcel: Parcel): boolean {
     if (this.parcels.length >= this.limits.messagesMax) return false;
     this.parcels.push(parcel);
     return true;
   }
 
-  /** Takes the first so many, or all. */
+  /** Dequeues up to `most` messages. */
   take(most: number = Infinity): readonly Parcel[] {
     if (most >= this.parcels.length) {
       const all = this.parcels;

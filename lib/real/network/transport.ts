@@ -1,4 +1,6 @@
-/** Messages between the nodes of several processes: a listener, a link to each other process, and what is cut. */
+/**
+ * Messages between the nodes of several processes: a listener, a link to each other process, and the set of cut links.
+ */
 import { ownField } from "../../model/data";
 import type { NodeId } from "../../protocol";
 import { Link } from "./link";
@@ -12,7 +14,7 @@ import { FrameDecoder, FrameError } from "./frames";
 
 export interface TransportOptions {
   readonly cluster: string;
-  /** This process. */
+  /** This process's name. */
   readonly process: string;
   readonly random: () => number;
   readonly limits?: OutboxLimits;
@@ -52,7 +54,7 @@ export class Transport {
     return this.listener.listen(address);
   }
 
-  /** Says where the nodes are; may be said again when a process has moved. */
+  /** Sets the nodes' addresses; call it again when one changes. */
   route(directory: Directory): void {
     this.directory = directory;
   }
@@ -73,18 +75,18 @@ export class Transport {
     this.link(process).send(parcel);
   }
 
-  /** Cuts these links and mends all others. */
+  /** Cuts these links and restores all others. */
   cut(links: readonly (readonly [from: NodeId, to: NodeId])[]): void {
     this.cuts = new Set(links.map(([from, to]) => `${from} ${to}`));
   }
 
-  /** Makes what goes to a node's process leave later. */
+  /** Delays messages to a node's process. */
   slow(node: NodeId, delayMs: number): void {
     const process = ownField(this.directory.processOf, node);
     if (process !== undefined) this.link(process).delayMs = delayMs;
   }
 
-  /** Stops to read what others send, or goes on: what they send then waits with them. */
+  /** Pauses or resumes reading from all peers. Meanwhile their messages queue up at the sender. */
   holdAll(holds: boolean): void {
     this.listener.holdAll(holds);
   }
@@ -113,7 +115,7 @@ export class Transport {
     return link;
   }
 
-  /** What is cut is cut at both ends: what was under way does not arrive either. */
+  /** The receiver enforces cuts too, so that messages in flight are also lost. */
   private receive(parcels: readonly Parcel[], process: string): void {
     for (const parcel of parcels) {
       if (ownField(this.directory.processOf, parcel.from) !== process) {
@@ -131,18 +133,18 @@ interface ListenerOptions {
   readonly frameBytesMax?: number;
   /** May throw a WireError, and the link is closed. */
   readonly onParcels: (parcels: readonly Parcel[], process: string) => void;
-  /** A link was closed because of what came on it. */
+  /** Called when a connection is closed because of invalid data or a missing handshake. */
   readonly onRefusal: (why: string) => void;
 }
 
-/** How long a caller may take to say who it is, in milliseconds. */
+/** The timeout for a peer's handshake. */
 const greetingMs = 5000;
 
-/** Takes the calls of other processes, and what they send. Whoever sends what is no message is hung up on. */
+/** Accepts connections from other processes and decodes their messages. Closes a connection on invalid data. */
 export class Listener {
   private readonly server: Server;
   private readonly sockets = new Set<Socket>();
-  /** The link that each process called last. */
+  /** The latest connection from each process. */
   private readonly callers = new Map<string, Socket>();
   private readonly held = new Set<string>();
   private holdsAll = false;
@@ -166,14 +168,14 @@ export class Listener {
     return { host, port: (this.server.address() as AddressInfo).port };
   }
 
-  /** Stops to read what a process sends, or goes on: what it sends then waits with it. */
+  /** Pauses or resumes reading from a process. Meanwhile its messages queue up at the sender. */
   hold(process: string, holds: boolean): void {
     if (holds) this.held.add(process);
     else this.held.delete(process);
     this.settle(process);
   }
 
-  /** The same for everybody. */
+  /** Pauses or resumes reading from all processes. */
   holdAll(holds: boolean): void {
     this.holdsAll = holds;
     for (const process of this.callers.keys()) this.settle(process);
@@ -216,7 +218,7 @@ export class Listener {
   private greet(socket: Socket, body: Uint8Array): string {
     const { process } = decodeHello(body, this.options.cluster);
     socket.setTimeout(0);
-    // A process calls anew when its last call broke: what is left of that one must not come after this one.
+    // On a reconnect, close the old connection: its remaining data must not arrive after newer data.
     this.callers.get(process)?.destroy();
     this.callers.set(process, socket);
     this.settle(process);

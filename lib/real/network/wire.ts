@@ -1,15 +1,15 @@
-/** What processes say to each other on a link, as bytes. Pure. Whatever comes from outside is checked before it is used. */
+/** The wire format of messages between processes. Pure. All input is validated before it is used. */
 import { frozenCopy } from "../../model/data";
 import type { Data } from "../../model/data";
 import type { NodeId } from "../../protocol";
 
-/** The first frame of a link: who calls, and for which cluster. */
+/** The handshake, a connection's first frame: it names the process and its cluster. */
 export interface Hello {
   readonly kind: "hello";
   readonly version: 1;
   /** Processes of another cluster are refused. */
   readonly cluster: string;
-  /** The calling process. */
+  /** The name of the connecting process. */
   readonly process: string;
 }
 
@@ -21,7 +21,7 @@ export interface Parcel {
   readonly message: Data;
 }
 
-/** A peer said what nobody of this cluster says. */
+/** A peer sent data that violates the wire protocol. */
 export class WireError extends Error {
   override readonly name = "WireError";
 }
@@ -30,7 +30,7 @@ export function encodeHello(cluster: string, process: string): Uint8Array {
   return Buffer.from(JSON.stringify({ kind: "hello", version: 1, cluster, process } satisfies Hello));
 }
 
-/** @throws WireError where it is no greeting, or one for another cluster or version */
+/** @throws WireError if the body is not a handshake, or is for another cluster or version */
 export function decodeHello(body: Uint8Array, cluster: string): Hello {
   const hello = parsed(body) as Partial<Hello> | null;
   if (hello?.kind !== "hello" || typeof hello.process !== "string")
@@ -40,12 +40,12 @@ export function decodeHello(body: Uint8Array, cluster: string): Hello {
   return hello as Hello;
 }
 
-/** Messages that leave together are one frame. */
+/** Encodes a batch of messages as the body of one frame. */
 export function encodeParcels(parcels: readonly Parcel[]): Uint8Array {
   return Buffer.from(JSON.stringify(parcels.map(({ from, to, id, message }) => [from, to, id, message])));
 }
 
-/** @throws WireError where it is no list of messages, or one holds what is no plain data */
+/** @throws WireError if the body is not a list of messages with plain data */
 export function decodeParcels(body: Uint8Array): readonly Parcel[] {
   const list = parsed(body);
   if (!Array.isArray(list)) throw new WireError("a frame does not contain a list of messages");

@@ -4,8 +4,8 @@
 export interface PostgresDatabase {
   /** Runs one statement and returns its rows. Rejects with an error that has PostgreSQL's five-letter `code`. */
   query(sql: string): Promise<readonly { readonly [column: string]: unknown }[]>;
-  /** Ends the server in good order; or only the connection, where the server is somebody else's. */
+  /** Shuts down the embedded server, or closes the connection to an external one. */
   close(): Promise<void>;
-  /** Closes it, and removes all that it holds: the folder, or the database on the server. What is in doubt is undone. */
+  /** Closes and deletes the database, in its folder or on the server. In-doubt transactions are rolled back. */
   remove(): Promise<void>;
 }

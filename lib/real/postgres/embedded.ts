@@ -27,16 +27,16 @@ interface Engine {
   create(options: { dataDir: string }): Promise<Server>;
 }
 
-/** PGlite, or why it cannot be had. */
+/** Loads PGlite, or returns why it is unavailable. */
 function load(): Engine | string {
   try {
-    // By name at run time, because the package may be missing where only the course's needs were installed.
+    // Loaded at run time, because a minimal installation may lack the package.
     return (require(packageName) as { PGlite: Engine }).PGlite;
   } catch (error) {
     const { code, message } = error as { readonly code?: unknown; readonly message: string };
     if (code === "MODULE_NOT_FOUND")
       return `PostgreSQL is not installed here: install it with npm install ${packageName}.`;
-    // Of a browser: see app/browser-kernel/cells-worker.ts.
+    // Thrown in a browser: see app/browser-kernel/cells-worker.ts.
     if (code === "NO_WEBASSEMBLY") return message;
     throw error;
   }
@@ -46,10 +46,11 @@ function load(): Engine | string {
 let temporaryCount = 0;
 
 /**
- * Opens the database in `folder`, which is made where it does not exist; the first time takes seconds. Without a folder,
- * the database is a temporary one: closing it removes its data, and it prepares no transactions. Null, and a word about
- * how to get it, where PGlite is not installed. Where `DISTLAB_POSTGRES` is set, the database is on that server instead.
- * @throws RangeError where `DISTLAB_POSTGRES` is no address; Error where that server cannot be used
+ * Opens the database in `folder`, which is made where it does not exist; the first time takes seconds. Without a
+ * folder, the database is a temporary one: closing it removes its data, and it prepares no transactions. Prints
+ * installation advice and returns null if PGlite is not installed. Where `DISTLAB_POSTGRES` is set, the database is on
+ * that server instead.
+ * @throws RangeError where `DISTLAB_POSTGRES` is not an address; Error where that server cannot be used
  */
 export async function openPostgres(folder?: string): Promise<PostgresDatabase | null> {
   const address = process.env["DISTLAB_POSTGRES"];

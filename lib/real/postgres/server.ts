@@ -1,5 +1,5 @@
 /**
- * A real PostgreSQL server in place of the embedded one: the person gives its address in `DISTLAB_POSTGRES`. Each folder
+ * A real PostgreSQL server in place of the embedded one: the user gives its address in `DISTLAB_POSTGRES`. Each folder
  * that is opened has a database of its own there, whose name comes from the folder's path.
  */
 import { createHash } from "node:crypto";
@@ -40,7 +40,7 @@ function usualHost(port: string): string {
 
 /**
  * Reads an address as PostgreSQL's own programs do: the host may be left out, and `?host=/folder` may name a socket.
- * @throws RangeError, without the password, where the address is none
+ * @throws RangeError, without the password, where the address is invalid
  */
 function readAddress(address: string): URL {
   const whole = address.replace(/^(postgres(?:ql)?:\/\/(?:[^/?#]*@)?)(?=[/?#:]|$)/, "$1localhost");
@@ -54,14 +54,14 @@ function readAddress(address: string): URL {
   );
 }
 
-/** The database of a folder. */
+/** The name of a folder's database. */
 function databaseOf(folder: string): string {
   return `distlab_${createHash("sha256").update(resolve(folder)).digest("hex").slice(0, 16)}`;
 }
 
 async function connected(url: URL): Promise<Client> {
   const client = new (load())({ connectionString: url.href, connectionTimeoutMillis: connectMsMax });
-  // A server that ends while nobody asks is told by the next query.
+  // If the server stops while the connection is idle, the next query reports it.
   client.on("error", () => undefined);
   try {
     await client.connect();
@@ -97,7 +97,7 @@ async function makeDatabase(client: Client, name: string): Promise<void> {
 
 /**
  * Opens a folder's database on the server at `address`.
- * @throws RangeError where the address is none; Error where the server cannot be used
+ * @throws RangeError where the address is invalid; Error where the server cannot be used
  */
 export async function openOnServer(folder: string, address: string): Promise<PostgresDatabase> {
   const url = readAddress(address);
@@ -112,7 +112,7 @@ export async function openOnServer(folder: string, address: string): Promise<Pos
     close: () => client.end(),
     async remove() {
       const inDoubt = await query("select gid from pg_prepared_xacts where database = current_database()");
-      // What is in doubt keeps its database from being removed.
+      // In-doubt transactions block `drop database`.
       for (const { gid } of inDoubt) await query(`rollback prepared '${String(gid).replaceAll("'", "''")}'`);
       await client.end();
       await withServer(url, (server) => server.query(`drop database ${name}`));

@@ -1,15 +1,16 @@
 /**
- * Differences between two values of plain data: what a save file holds. Pure.
+ * Differences between two values of plain data, as stored in save files. Pure.
  *
- * What is shared by identity is not looked into, because it is frozen and therefore equal. So the cost of a difference
- * is the cost of what is new, not of what there is: a log of a hundred thousand entries that grows by one costs one.
+ * A part that both values share by identity is skipped, because it is frozen and therefore equal. So the cost of a
+ * difference is that of the new data, not of the whole value: a log of a hundred thousand entries that grows by one
+ * costs one.
  */
 import type { Data } from "../../model/data";
 
 /**
- * What makes one value of another, itself plain data:
- * `[0, value]` puts `value` in its place; `[1, changed, removed]` changes and removes an object's fields;
- * `[2, kept, changed, added]` keeps so many of an array's items, changes some of them, and adds others at the end.
+ * A patch that turns one value into another, itself plain data: `[0, value]` replaces the value; `[1, changed,
+ * removed]` changes and removes an object's fields; `[2, kept, changed, added]` keeps the first `kept` of an array's
+ * items, changes some of them, and adds others at the end.
  */
 export type Difference =
   | readonly [kind: 0, value: Data]
@@ -23,7 +24,7 @@ export type Difference =
 
 type Fields = { readonly [field: string]: Data };
 
-/** What makes `after` of `before`; undefined where they are the same. */
+/** The patch that turns `before` into `after`; undefined if they are equal. */
 export function difference(before: Data, after: Data): Difference | undefined {
   if (before === after) return undefined;
   if (isContainer(before) && isContainer(after)) {
@@ -53,7 +54,7 @@ function ofObjects(before: Fields, after: Fields): Difference | undefined {
   let place = 0;
   for (const field of Object.keys(after)) {
     const isOld = Object.hasOwn(before, field);
-    // The order of the fields is kept too, so that whoever goes through them finds them as they were.
+    // Field order must be preserved, since code may iterate over the fields.
     if (place < order.length && order[place] !== field) return [0, after];
     place += 1;
     const change = isOld ? difference(before[field]!, after[field]!) : ([0, after[field]!] as const);
@@ -62,14 +63,14 @@ function ofObjects(before: Fields, after: Fields): Difference | undefined {
   return changed.length === 0 && removed.length === 0 ? undefined : [1, changed, removed];
 }
 
-/** A difference does not fit what it is applied to, or is none. */
+/** A patch is malformed, or does not fit the value that it is applied to. */
 export class DifferenceError extends Error {
   override readonly name = "DifferenceError";
 }
 
 /**
- * `before` with `change` made. What is not changed is shared with `before`.
- * @throws DifferenceError where the change is none, or was made for another value
+ * Applies a patch. Unchanged parts are shared with `before`.
+ * @throws DifferenceError where the change is malformed, or was made for another value
  */
 export function withDifference(before: Data, change: Difference): Data {
   switch (change[0]) {

@@ -1,27 +1,29 @@
-/** The little that a save file needs of a file system, so that tests can tear writes, fill disks and damage bytes. */
+/** The file system interface of save files, so that tests can tear writes, fill disks and damage bytes. */
 import { open, readFile, rm } from "node:fs/promises";
 import type { FileHandle } from "node:fs/promises";
 import { dirname } from "node:path";
 import { renameWithPatience } from "./rename";
 
-/** One file that is open for adding to its end. */
+/** A file that is open for appending. */
 export interface OpenFile {
-  /** Adds bytes at `place`, which is the end. Rejects, with part of them written, where the disk is full. */
+  /**
+   * Writes bytes at the offset `place`, which is the end. Rejects, with part of them written, where the disk is full.
+   */
   write(bytes: Uint8Array, place: number): Promise<void>;
   /** Resolves once everything written is on the disk itself. */
   sync(): Promise<void>;
-  /** Cuts the file off. */
+  /** Shortens the file to `length` bytes. */
   truncate(length: number): Promise<void>;
   close(): Promise<void>;
 }
 
-/** Files by their paths. */
+/** The file system operations that a save file needs. */
 export interface Disk {
   /** The whole file, or undefined where there is none. */
   read(path: string): Promise<Uint8Array | undefined>;
-  /** Opens a file, and makes it where there is none; `empty` takes away what it holds. */
+  /** Opens or creates a file; `empty` truncates it. */
   open(path: string, empty: boolean): Promise<OpenFile>;
-  /** Puts one file in the place of another, at once and for good. */
+  /** Renames `by` to `path`, atomically and durably. */
   replace(path: string, by: string): Promise<void>;
   remove(path: string): Promise<void>;
 }
@@ -36,7 +38,7 @@ class RealFile implements OpenFile {
     }
   }
 
-  /** Data and length; the time of the last change is of no interest. */
+  /** fdatasync is enough: the modification time does not matter. */
   async sync(): Promise<void> {
     await this.handle.datasync();
   }
@@ -82,9 +84,9 @@ async function openOrMake(path: string, empty: boolean): Promise<FileHandle> {
   }
 }
 
-/** A new name is on the disk only once its folder is. */
+/** A new file name is durable only after an fsync of its folder. */
 async function syncFolder(path: string): Promise<void> {
-  // Windows opens no folders, and needs none of this.
+  // Windows cannot open folders, and does not need this.
   if (process.platform === "win32") return;
   const folder = await open(dirname(path), "r");
   try {

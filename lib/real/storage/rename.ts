@@ -1,4 +1,4 @@
-/** Puts a file in the place of another, also where a virus scanner or an editor holds that one open for a moment. */
+/** Renames a file, with retries while a virus scanner or an editor has the target open. */
 import { rename } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
 

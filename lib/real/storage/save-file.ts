@@ -1,12 +1,11 @@
 /**
- * What a node has saved, on a disk: an append-only file of differences that is compacted now and then.
+ * A node's durable storage: an append-only file of differences that is compacted now and then.
  *
- * With group commit, whatever is saved while the disk is busy goes to it together next: one difference from what it
- * holds to what was saved last, and one fsync for all that wait. Without it, each save is a record with an fsync of
- * its own. Either way, whoever waits for a save is told only once the disk has confirmed it.
+ * With group commit, the saves made while the disk is busy are written together, as one difference with one fsync.
+ * Without it, each save is a record with its own fsync. Either way, a save's callback runs only after the fsync.
  *
- * When the disk fails, the file is never written to again: after a failed fsync nobody can say what it holds (Rebello
- * et al., "Can applications recover from fsync failures?", USENIX ATC 2020). The node has to stop and start again.
+ * When the disk fails, the file is never written to again: after a failed fsync its contents are unknown (Rebello et
+ * al., "Can applications recover from fsync failures?", USENIX ATC 2020). The node has to stop and start again.
  */
 import type { Data } from "../../model/data";
 import { frozenCopy } from "../../model/data";
@@ -20,19 +19,19 @@ import { OptionError } from "../../options/errors";
 
 export interface SaveFileOptions {
   readonly path: string;
-  /** Whose file it is: another node's, or another protocol's, is refused. */
+  /** The file's owner. A file of another node or protocol is refused. */
   readonly node: NodeId;
   readonly protocol: string;
   /** Whether saves that wait share one fsync. Default true. */
   readonly groupCommit?: boolean;
-  /** The file is written anew when it is this many times as long as what it holds. From 2, default 8. */
+  /** The file is compacted when it has grown by this factor since it was opened or compacted. From 2, default 8. */
   readonly compactAtFactor?: number;
-  /** Shorter files are left as they are, in bytes. Default 1 MiB. */
+  /** Files of up to this many bytes are not compacted. Default 1 MiB. */
   readonly compactFromBytes?: number;
   readonly disk?: Disk;
 }
 
-/** The first record: whose file this is. */
+/** The first record, which names the file's owner. */
 interface Head {
   readonly format: "distlab save 1";
   readonly protocol: string;
@@ -46,7 +45,7 @@ interface Waiting {
 
 /** One node's save file, open. */
 export class SaveFile {
-  /** How often the disk was asked to confirm, how many saves it confirmed, how many bytes were written. */
+  /** Counts of fsyncs, confirmed saves, bytes written and compactions. */
   readonly counts = { syncs: 0, saves: 0, bytes: 0, compactions: 0 };
   /** Called once, when the disk fails. */
   onFailure: (error: Error) => void = () => undefined;
@@ -54,13 +53,13 @@ export class SaveFile {
   private busy: Promise<void> | undefined;
   private failure: Error | undefined;
   private confirmed: number;
-  /** How long the file was after it was last written anew. */
+  /** The file's length after opening or the last compaction. */
   private fullBytes: number;
 
   private constructor(
     private readonly options: Required<SaveFileOptions>,
     private file: OpenFile,
-    /** What the disk holds. */
+    /** The value that is on the disk. */
     private held: Data,
     private length: number,
     /** How many bytes of a torn write were cut off when it was opened. */
@@ -88,14 +87,14 @@ export class SaveFile {
     );
     const file = await disk.open(path, false);
     if (torn > 0) await file.truncate(end);
-    // What a killed process wrote is there to be read, and may still not be on the disk: the node will rely on it now.
+    // A killed process's writes may be readable but not yet durable, and the node will now rely on them.
     await file.sync();
     const saveFile = new SaveFile(options, file, frozenCopy(held), end, torn);
     if (head === undefined) await saveFile.begin();
     return saveFile;
   }
 
-  /** What was saved last and is on the disk; null where nothing ever was. */
+  /** The last value that the disk has confirmed; null if there is none. */
   get saved(): Data {
     return this.held;
   }
@@ -128,7 +127,7 @@ export class SaveFile {
 
   private async work(): Promise<void> {
     try {
-      // What is saved while a confirmation is being written begins another round: nobody else would.
+      // A save made while the confirmation record is written needs another round: no other call would start one.
       while (this.waiting.length > 0) {
         await this.writeWaiting();
         if (this.waiting.length === 0) await this.tellConfirmed();
@@ -168,7 +167,7 @@ export class SaveFile {
     this.counts.bytes += bytes.length;
   }
 
-  /** Says in the file what the disk has confirmed, when there is nothing better to do: no fsync waits for it. */
+  /** Appends a confirmation record while idle. It gets no fsync of its own. */
   private async tellConfirmed(): Promise<void> {
     await this.add(confirmation(this.confirmed, this.length));
   }
@@ -178,7 +177,7 @@ export class SaveFile {
     return this.length > Math.max(compactFromBytes, compactAtFactor * this.fullBytes);
   }
 
-  /** Writes the file anew beside the old one, and puts it in its place once it is whole. */
+  /** Writes the whole value to a new file, then renames it over the old one. */
   private async compact(saved: Data): Promise<void> {
     const { disk, path } = this.options;
     const head = this.headRecord();

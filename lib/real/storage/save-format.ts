@@ -1,18 +1,19 @@
 /**
  * The format of a save file: records one after the other, each with a checksum. Pure: no files here.
  *
- * A record is a mark (4 bytes), the body's length (4), a checksum (4), how much of the file had been confirmed by the
- * disk when the record was written (8), and the body. The checksum covers the place in the file too, so that a record
- * that turns up elsewhere, or that is left over from an earlier file, is none.
+ * A record is a magic number (4 bytes), the body's length (4), a checksum (4), how much of the file had been confirmed
+ * by the disk when the record was written (8), and the body. The checksum covers the offset in the file too, so that a
+ * record that turns up elsewhere, or that is left over from an earlier file, is invalid.
  *
  * After a crash the end of the file may be anything: a record that was being written is torn, and of several some may
- * be there and others not. All that had not been confirmed, so nobody was told of it, and it is cut off. But where a
- * later record says that the broken place *had* been confirmed, the disk has lost what it promised to keep. A node that
- * went on without it would break its own promises (vote twice, forget what it acknowledged), so this is an error.
+ * be there and others not. None of these were confirmed, so no other node learned of them, and they are truncated. But
+ * where a later record says that the damaged range *had* been confirmed, the disk has lost what it promised to keep. A
+ * node that went on without it would break its own promises (vote twice, forget what it acknowledged), so this is an
+ * error.
  *
- * What cannot be told from a torn write is damage to the very last records before their confirmation was written:
- * `confirmation` records keep that window short. Compare Alagappan et al., "Protocol-aware recovery for
- * consensus-based storage", FAST 2018, section 3.3.3.
+ * A torn write is indistinguishable from damage to the very last records before their confirmation was written:
+ * `confirmation` records keep that window short. Compare Alagappan et al., "Protocol-aware recovery for consensus-based
+ * storage", FAST 2018, section 3.3.3.
  */
 import { crc32 } from "node:zlib";
 
@@ -21,14 +22,13 @@ const headerBytes = 20;
 /** Longer bodies are refused when they are written, and taken for damage when they are read: 1 GiB. */
 const bodyBytesMax = 1024 * 1024 * 1024;
 
-/** One record. */
 export interface SaveRecord {
   readonly body: Uint8Array;
-  /** Up to where the file had been confirmed when this was written. */
+  /** How many bytes of the file had been confirmed when this record was written. */
   readonly confirmed: number;
 }
 
-/** What a file holds. */
+/** The result of `scanRecords`. */
 export interface ScannedFile {
   /** The bodies of the records before the first that is broken; confirmations have none. */
   readonly bodies: readonly Uint8Array[];
@@ -45,7 +45,7 @@ export class CorruptSaveError extends Error {
 
 /**
  * One record as bytes.
- * @param place where in the file it will stand
+ * @param place the record's offset in the file
  * @throws RangeError where the body is longer than 1 GiB
  */
 export function encodeRecord({ body, confirmed }: SaveRecord, place: number): Uint8Array {
@@ -61,12 +61,12 @@ export function encodeRecord({ body, confirmed }: SaveRecord, place: number): Ui
   return record;
 }
 
-/** A record that says only what has been confirmed. */
+/** An empty record that only states the confirmed length. */
 export function confirmation(confirmed: number, place: number): Uint8Array {
   return encodeRecord({ body: new Uint8Array(0), confirmed }, place);
 }
 
-/** Places are whole numbers below 2^53: two halves, the upper first. */
+/** Writes a file offset (below 2^53) as 64 bits, big-endian. */
 function writePlace(into: Buffer, place: number, at: number): void {
   into.writeUInt32BE(Math.floor(place / 2 ** 32), at);
   into.writeUInt32BE(place % 2 ** 32, at + 4);
@@ -79,7 +79,7 @@ function checksum(record: Buffer, place: number): number {
   return crc32(record.subarray(12), head);
 }
 
-/** The record at `place`, or undefined where there is none that is whole. */
+/** The record at the offset `place`, or undefined if no intact record starts there. */
 function recordAt(file: Buffer, place: number): (SaveRecord & { readonly end: number }) | undefined {
   if (file.length - place < headerBytes || file.compare(mark, 0, 4, place, place + 4) !== 0) return undefined;
   const end = place + headerBytes + file.readUInt32BE(place + 4);
@@ -91,8 +91,8 @@ function recordAt(file: Buffer, place: number): (SaveRecord & { readonly end: nu
 }
 
 /**
- * Reads a file to its end or to the first place that is broken.
- * @throws CorruptSaveError where a later record shows that the broken place had been confirmed
+ * Reads a file to its end or to the first damaged record.
+ * @throws CorruptSaveError where a later record shows that the damaged one had been confirmed
  */
 export function scanRecords(bytes: Uint8Array): ScannedFile {
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -112,7 +112,7 @@ export function scanRecords(bytes: Uint8Array): ScannedFile {
   return { bodies, end, torn: file.length - end };
 }
 
-/** The most that any whole record after `from` says was confirmed; 0 where there is none. */
+/** The greatest confirmed length in any intact record after `from`; 0 if there is none. */
 function confirmedLater(file: Buffer, from: number): number {
   let most = 0;
   for (let place = file.indexOf(mark, from); place >= 0; place = file.indexOf(mark, place + 1)) {

@@ -1,6 +1,6 @@
 /**
- * `distlab/core`: what it takes to describe a protocol of your own, to test it and to read what went wrong. It runs in Node
- * and in browsers. Everything here is also in `distlab`, as the same object.
+ * `distlab/core`: everything needed to describe a protocol of your own, to test it and to read what went wrong. It runs
+ * in Node and in browsers. Everything here is also in `distlab`, as the same object.
  */
 
 // Protocols and properties
@@ -35,7 +35,7 @@ export type { AdversaryOptions } from "./adversary";
 export { checkSeeds, playSchedule, safetyOf, shrinkRun, toSimulation } from "./seeds";
 export type { CheckSeedsOptions, Move, ScheduledRun, SeedsReport } from "./seeds";
 
-// Every run
+// Model checking
 export { explore, withoutGuards } from "./verify/explore";
 export type { Counterexample, Exploration, ExploreOptions } from "./verify/explore";
 

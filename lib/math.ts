@@ -21,14 +21,14 @@ function ofHighWord(word: number): number {
   return bits.getFloat64(0);
 }
 
-/** For an exponent from −1022 to 1023. */
+/** 2 to the power of an exponent from −1022 to 1023. */
 const twoTo = (exponent: number): number => ofHighWord((exponent + 1023) << 20);
 
 /** ln 2 in two parts. The first ends in zeros, so that its multiples are exact. */
 const ln2High = 0.6931471803691238;
 const ln2Low = 1.9082149292705877e-10;
 
-/** So that x = doublings × ln 2 + rest, where the rest is at most half of ln 2. */
+/** Range reduction: x = doublings × ln 2 + rest, where the rest is at most half of ln 2. */
 const doublingsIn = (x: number): number =>
   highWord(Math.abs(x)) <= 0x3fd6_2e42 ? 0 : Math.trunc(Math.LOG2E * x + Math.sign(x) / 2);
 
@@ -137,7 +137,7 @@ function cosineNearZero(x: number, low: number): number {
   return 1 - part - (0.5 * z - part - (z * series - x * low));
 }
 
-/** For an angle from 0 to 2π. */
+/** The cosine of an angle from 0 to 2π. */
 function cosine(angle: number): number {
   if (highWord(angle) <= 0x3fe9_21fb) return cosineNearZero(angle, 0);
   // Subtract a multiple of π/2, which is split into two parts for precision, or three if the angle is close to it.

@@ -25,11 +25,11 @@
  * runs in the simulator (virtual time, faults), in the checker (every interleaving), in real processes (sockets and
  * files) and in an exercise, and all of them call its handlers in one place: `Recorder.perform`, in `step/recorder.ts`.
  *
- * Rules of the house
+ * Rules
  * - Configuration is an argument of the function that returns the protocol: `raft({ members: 5 })`.
  * - Declare states and messages with `type`, not `interface` (an interface does not extend `Data`).
  * - `start` returns one literal with every field present: no `undefined`, no `delete`.
- * - No `Math.random`, no `Date.now`, no `async`: chance is `out.choose`, time is `out.localTime` and timers.
+ * - No `Math.random`, no `Date.now`, no `async`: randomness is `out.choose`, time is `out.localTime` and timers.
  * - A timer that fires is cleared before its handler runs. Setting a timer again replaces it.
  */
 import type { Data } from "./model/data";
@@ -45,7 +45,7 @@ export type NodeId = string;
 /** Milliseconds, of whichever clock the context names. */
 export type Millis = number;
 
-/** One node's rules. See the top of this file. */
+/** One node's behaviour: its initial state and its handlers. See the top of this file. */
 export interface Protocol<
   State extends Data,
   Message extends Data,
@@ -53,13 +53,13 @@ export interface Protocol<
   Saved extends Data = null,
 > {
   readonly name: string;
-  /** The nodes that this configuration is for; a simulation uses them unless it is told others. */
+  /** The nodes that this configuration is for: the default of a simulation's `nodes` option. */
   readonly members?: readonly NodeId[];
   /** First boot (`saved` is null) and every reboot after a crash. Returns the node's whole state. */
   start(self: NodeId, saved: Saved | null, out: Out<Message, Timer, Saved>): State;
   onMessage(state: State, message: Message, from: NodeId, out: Out<Message, Timer, Saved>): void;
   onTimer?(state: State, timer: Timer, out: Out<Message, Timer, Saved>): void;
-  /** The timer at which this node makes new work for the others, such as its next request: `scaleLoad` acts on it. */
+  /** The timer on which this node generates load, such as its next request. `scaleLoad` scales its duration. */
   readonly workTimer?: string;
   /** How the node is drawn and printed; never part of the protocol's behaviour. */
   view?(state: State): NodeView;
@@ -67,7 +67,7 @@ export interface Protocol<
   readonly contract?: Contract;
 }
 
-/** A protocol whose types are no longer of interest: what hosts work with. */
+/** A protocol with its types erased, as used by hosts (the simulator, the checker and real processes). */
 export type AnyProtocol = Protocol<Data, Data, string, Data>;
 
 /** What a handler may do. Effects are recorded in order and carried out by the host after the handler has returned. */
@@ -79,15 +79,15 @@ export interface Out<Message extends Data, Timer extends string = never, Saved e
   /** Fires once, after a time from the range by this node's own clock; replaces a timer of the same name. */
   setTimer(timer: Timer, after: readonly [min: Millis, max: Millis]): void;
   cancelTimer(timer: Timer): void;
-  /** Replaces what survives a crash by a frozen copy of `saved`. */
+  /** Writes a frozen copy of `saved` to stable storage, which survives a crash. Replaces the previous save. */
   save(saved: Saved): void;
-  /** Chance: the simulator draws one of the options, the checker tries them all. */
+  /** A nondeterministic choice: the simulator picks an option at random, the checker tries them all. */
   choose<Option>(options: readonly Option[]): Option;
-  /** The condition, unless the guard of this name is knocked out, in which case `true`: see `explore`. */
+  /** Returns `condition`, or `true` if the guard of this name is disabled (knocked out): see `explore`. */
   guard(name: string, condition: boolean): boolean;
-  /** A client's operation begins: one record of the history. */
+  /** Records the invocation of a client operation in the history. */
   invoke(operation: Data): void;
-  /** The operation that this node began last has returned. */
+  /** Records the result of the operation that this node invoked last. */
   complete(result: Data): void;
 }
 
@@ -99,7 +99,7 @@ export interface NodeView {
   readonly fields?: { readonly [name: string]: Data };
   /** A value that this node has decided, committed or chosen; drawn as a filled mark where it first appears. */
   readonly decided?: Data;
-  /** That decision in words, where "decide 2" would mislead. They begin with a verb: `commit up to entry 2`. */
+  /** A label for the decision, if "decide 2" would mislead. It begins with a verb: `commit up to entry 2`. */
   readonly decision?: string;
 }
 
@@ -130,7 +130,7 @@ export interface World<
   state<Node extends NodeId>(node: Node): States[Node];
   /** What the node would read after a crash, or null if it has never saved. */
   saved(node: NodeId): Saved | null;
-  /** Messages that are on their way. */
+  /** The messages in flight. */
   readonly messages: readonly Envelope<Message>[];
   /** The operations of clients so far, in the order in which they were invoked. */
   readonly history: readonly Operation[];
@@ -168,8 +168,8 @@ type Predicate<Message extends Data, Saved extends Data, States extends NodeStat
 ) => boolean | string;
 
 /**
- * Holds in every reachable state. Nodes' states have types where you say whose they are: `always<typeof shop>(…)` with
- * the nodes' protocols, or `always<RaftState>(…)`.
+ * An invariant: holds in every reachable state. For typed states, pass the type of the protocols,
+ * `always<typeof shop>(…)`, or of the state, `always<RaftState>(…)`.
  */
 export function always<
   Of = Data,
@@ -180,7 +180,7 @@ export function always<
   return { kind: "always", name, holds: holds as Property["holds"] };
 }
 
-/** Holds in at least one reachable state: it keeps an `always` from being true of nothing. */
+/** Holds in at least one reachable state. Use it to show that an `always` is not vacuously true. */
 export function sometimes<
   Of = Data,
   Message extends Data = Data,

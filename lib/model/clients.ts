@@ -1,5 +1,5 @@
 /**
- * Clients as scripts: a generator that yields what it wants to do next and is handed what came of it.
+ * Clients as scripts: a generator that yields commands and receives their results.
  *
  *     function* bob(client: ScriptContext): ReturnType<Script> {
  *       const reply = yield client.call({ to: "bank", request: { kind: "Pay", id: 1, amount: 30 }, timeoutMs: 500 });
@@ -12,7 +12,7 @@
 import { optionNames, refuseUnknown } from "../options/errors";
 import type { Data, Millis, NodeId } from "../protocol";
 
-/** A stream of chance. Two streams of the same seed and name draw the same. */
+/** A seeded random number generator. The same seed and stream name give the same numbers. */
 export interface Random {
   /** From 0 up to, not including, 1. */
   next(): number;
@@ -28,7 +28,7 @@ export interface Random {
   shuffled<Item>(list: readonly Item[]): Item[];
 }
 
-/** A request to a node, and how its reply is known. */
+/** A request to a node, and how to recognise its reply. */
 export interface Call {
   readonly kind: "call";
   readonly to: NodeId;
@@ -38,28 +38,28 @@ export interface Call {
   /** Default 1000 ms. */
   readonly timeoutMs?: Millis;
   /**
-   * Which message is the reply. Default: if the request has an `id`, the next message with the same, from whomever;
-   * if not, the next message from `to`.
+   * Recognises the reply. Default: if the request has an `id`, the next message with that `id` from any node; otherwise
+   * the next message from `to`.
    */
   readonly matches?: (reply: Data, from: NodeId) => boolean;
   /** What the history records as the result. Default: the reply. */
   readonly result?: (reply: Data) => Data;
 }
 
-/** What a script may yield. */
+/** A command that a script may yield. */
 export type ScriptCommand =
   | Call
   | { readonly kind: "send"; readonly to: NodeId; readonly message: Data }
   | { readonly kind: "receive"; readonly timeoutMs: Millis }
   | { readonly kind: "sleep"; readonly ms: Millis };
 
-/** What a script is given. */
+/** A script's argument: the client's name, clock, random numbers and commands. */
 export interface ScriptContext {
-  /** Its own name. */
+  /** The client's name. */
   readonly self: NodeId;
   /** The true time, in virtual milliseconds. */
   readonly nowMs: Millis;
-  /** A stream of chance of the client's own. */
+  /** The client's own random number generator. */
   readonly random: Random;
   /** Yield it to ask and wait; the yield gives the reply, or null if none came in time. */
   call(call: Omit<Call, "kind">): Call;
@@ -83,7 +83,7 @@ const callOptions = optionNames<Omit<Call, "kind">>({
   result: true,
 });
 
-/** What a script is given, by a host with this clock. */
+/** Creates a script's context. `now` is the host's clock. */
 export function scriptContext(self: NodeId, random: Random, now: () => Millis = () => 0): ScriptContext {
   return {
     self,

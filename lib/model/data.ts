@@ -11,16 +11,16 @@ export type Data = null | boolean | number | string | readonly Data[] | { readon
 
 type Container = Record<string, unknown> | unknown[];
 
-/** Nested deeper than this, a value is taken to contain itself. */
+/** The maximum depth. A value that is nested deeper is assumed to be cyclic. */
 const deepest = 200;
 
 /** Thrown where something that is not plain data is sent, saved or put into a state. */
 export class PlainDataError extends TypeError {
   override readonly name = "PlainDataError";
   constructor(
-    /** Where it stands, for example `message.entries[2].at`. */
+    /** The path of the invalid value, for example `message.entries[2].at`. */
     readonly path: string,
-    /** What stands there, for example `NaN` or `a Map`. */
+    /** A description of the invalid value, for example `NaN` or `a Map`. */
     readonly found: string,
   ) {
     super(`${path} is ${found}; it must be null, a boolean, a finite number, a string, or an array or object of these`);
@@ -28,8 +28,8 @@ export class PlainDataError extends TypeError {
 }
 
 /**
- * A deeply frozen copy of `value`. What is frozen already is shared, not copied, and taken to be frozen all the way
- * down: so the cost of sending or saving a value is the cost of what is new in it.
+ * A deeply frozen copy of `value`. Parts that are already frozen are shared, and assumed to be deeply frozen, so
+ * sending or saving a value costs only as much as its new parts.
  * @param path how an error names the value
  * @throws PlainDataError where `value` holds something that is not plain data
  */
@@ -79,7 +79,7 @@ function copyObject(source: Record<string, unknown>, depth: number): Container |
   const copy: Record<string, unknown> = {};
   for (const field in source) {
     const item = source[field];
-    // The kinds are told apart here, and not in isPlainLeaf: that is an eighth of the cost of sending.
+    // The type checks of isPlainLeaf are inlined: that saves an eighth of the cost of sending.
     const kind = typeof item;
     if (kind === "string" || kind === "boolean" || item === null) copy[field] = item;
     else if (kind === "number") {
@@ -102,7 +102,7 @@ function isPlainObject(value: object): boolean {
 }
 
 /**
- * Looks through all of `value`, what is frozen too, without copying anything.
+ * Validates all of `value`, including frozen parts, without copying.
  * @param path how an error names the value
  * @throws PlainDataError where `value` holds something that is not plain data
  */
@@ -129,7 +129,7 @@ function impurity(value: unknown, path: string): PlainDataError {
   return findImpurity(value, path, []) ?? new PlainDataError(path, "not plain data");
 }
 
-/** @param around the containers in which `value` is */
+/** @param around the containers that enclose `value` */
 function findImpurity(value: unknown, path: string, around: readonly unknown[]): PlainDataError | undefined {
   if (typeof value !== "object" || value === null) {
     return isPlainLeaf(value) ? undefined : new PlainDataError(path, describe(value));
@@ -155,7 +155,7 @@ function describe(value: unknown): string {
 }
 
 /**
- * A copy of `value` that may be written to. Frozen parts are shared: nobody can write to them, so nobody can tell.
+ * A copy of `value` that may be written to. Frozen parts are shared: they are immutable, so sharing is safe.
  * An object that `value` holds twice is one object in the copy too.
  * @throws PlainDataError where `value` is nested too deeply, or contains itself
  */
@@ -217,7 +217,7 @@ function canonicalText(value: unknown, depth: number): string | undefined {
 
 const plainWords = /^[\w -]*$/;
 
-/** As JSON. Most texts need no escapes, and then this takes a fraction of the time. */
+/** A string as JSON. Most strings need no escapes, and take a fast path. */
 function quoted(text: string): string {
   return plainWords.test(text) ? `"${text}"` : JSON.stringify(text);
 }

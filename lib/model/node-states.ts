@@ -1,4 +1,4 @@
-/** Which state each node has, as far as its protocol's type tells: a notebook then reads `run.states.till` as it is. */
+/** Infers each node's state type from its protocol, so that a notebook can read `run.states.till` without a cast. */
 import type { AnyProtocol, Data, NodeId, Protocol, World } from "../protocol";
 import type { Starts, StatesOf } from "./state-types";
 
@@ -15,7 +15,7 @@ export type ProtocolOrProtocols<
   Given = Nodes,
 > = Protocol<State, Message, string, Saved> | (Given & Nodes);
 
-/** What these nodes send to each other. */
+/** The message type of these protocols. */
 export type MessageOf<Given> =
   (Given extends Starts ? Given : Given[keyof Given]) extends Protocol<
     infer _State,
@@ -26,5 +26,5 @@ export type MessageOf<Given> =
     ? Message
     : Data;
 
-/** What a property of these nodes sees: `(world: WorldOf<typeof shop>) => world.state("till")!.sold <= 5`. */
+/** The `World` type for these protocols: `(world: WorldOf<typeof shop>) => world.state("till")!.sold <= 5`. */
 export type WorldOf<Given> = World<Data, MessageOf<Given>, Data, StatesOf<Given>>;

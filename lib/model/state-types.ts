@@ -15,8 +15,8 @@ type WithFields<State, Every, Missing extends PropertyKey> = [Missing] extends [
   : State & { readonly [Name in Missing]: FieldOf<Every, Name> };
 
 /**
- * A state of one of several kinds, a coordinator's or a participant's. Each field can be read without asking which
- * kind it is, by those who know whose state it is; a field that the other kind has is undefined here.
+ * A union of states, such as a coordinator's and a participant's, whose fields can be read without narrowing. A field
+ * of another member of the union is undefined at run time.
  */
 export type AnyKind<State extends Data, Every extends Data = State> = Data extends Every
   ? State
@@ -28,8 +28,8 @@ export type AnyKind<State extends Data, Every extends Data = State> = Data exten
 export type StateOf<Given> = Given extends { start(...args: never): infer State extends Data } ? AnyKind<State> : never;
 
 /**
- * Each node's state, by the node's name: of nodes that all have the protocol `Given`, or each the one that `Given` has
- * under its name. `Other` is the state of nodes whose names are put together when the program runs.
+ * Each node's state type, by node name. `Given` is one protocol for all nodes, or a record with one per node. `Other`
+ * is the state of nodes whose names are computed at run time.
  */
 export type StatesOf<Given, Other extends Data = Data> = Given extends Starts
   ? NodeStates<StateOf<Given>>

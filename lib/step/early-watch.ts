@@ -1,6 +1,6 @@
 /**
  * Loaded with `distlab`, before the code that imports it: `const { random } = Math` and
- * `import { randomInt } from "node:crypto"` then get functions that tell when a handler calls them. `distlab/core` leaves
+ * `import { randomInt } from "node:crypto"` then get wrappers that detect calls from handlers. `distlab/core` leaves
  * this out, because it goes into other people's programs.
  */
 import { watchForGood } from "./machine";

@@ -18,7 +18,7 @@ export type { Effect, EffectSink, Environment, Input } from "./types";
 export interface Transition {
   readonly state: Data;
   readonly effects: readonly Effect[];
-  /** What `choose` answered, in order. */
+  /** The indices that `choose` picked, in order. */
   readonly choices: readonly number[];
 }
 

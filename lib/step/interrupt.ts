@@ -1,13 +1,13 @@
 /**
- * How the library meets an interrupt in a notebook. Its long loops call `noticeInterrupt`, where an interrupt becomes an
- * ordinary exception. Code that never gets there is cut off from outside, by the kernel or by a time limit, and then no
- * `finally` runs: so whatever changes shared state for a while does that in `withCleanUp`.
+ * Interrupt handling in a notebook. Its long loops call `noticeInterrupt`, where an interrupt becomes an
+ * ordinary exception. Code that never gets there is terminated from outside, by the kernel or by a time limit, and then
+ * no `finally` runs: so whatever changes shared state for a while does that in `withCleanUp`.
  */
 
 interface Interrupts {
-  /** Throws if somebody has asked for an interrupt. */
+  /** Throws if an interrupt was requested. */
   notice: (() => void) | undefined;
-  /** Of the calls of `withCleanUp` that have not ended, the outermost first. */
+  /** The clean-up functions of the active `withCleanUp` calls, outermost first. */
   readonly cleanUps: (() => void)[];
 }
 
@@ -15,7 +15,10 @@ interface Interrupts {
 const key = Symbol.for("distlab.interrupts");
 const interrupts: Interrupts = Reflect.get(globalThis, key) ?? { notice: undefined, cleanUps: [] };
 
-/** For the kernel. @param notice throws if somebody has asked for an interrupt */
+/**
+ * Installs the kernel's interrupt check.
+ * @param notice throws if an interrupt was requested
+ */
 export function answerInterrupts(notice: () => void): void {
   interrupts.notice = notice;
   Reflect.set(globalThis, key, interrupts);
@@ -26,7 +29,7 @@ export function noticeInterrupt(): void {
   interrupts.notice?.();
 }
 
-/** Like `try { return run(); } finally { cleanUp(); }`, but `cleanUp` is also called after `run` was cut off. */
+/** Like `try { return run(); } finally { cleanUp(); }`, but `cleanUp` is also called after `run` was terminated. */
 export function withCleanUp<Result>(run: () => Result, cleanUp: () => void): Result {
   const depth = interrupts.cleanUps.push(cleanUp) - 1;
   try {
@@ -36,7 +39,7 @@ export function withCleanUp<Result>(run: () => Result, cleanUp: () => void): Res
   }
 }
 
-/** Calls the clean-ups that are due, the innermost first. The kernel calls all when it has cut code off. */
+/** Runs the pending clean-ups down to `depth`, innermost first. The kernel runs all after terminating a cell. */
 export function cleanUpTo(depth: number): void {
   const { cleanUps } = interrupts;
   while (cleanUps.length > depth) cleanUps.pop()!();

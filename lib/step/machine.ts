@@ -1,7 +1,7 @@
 /**
- * The machine's own chance, clocks and timers, which no handler may use: the same seed would give another run. While a run is
- * on, they are watched. Whoever asks is answered, so that properties, scripts and all other code go on as ever; but a
- * handler that has asked is found out as soon as it returns.
+ * Detects handlers that use real randomness, clocks or timers, which would make a run nondeterministic. During a run
+ * these built-ins are wrapped. They still work, so properties, scripts and other code are unaffected, but a handler
+ * that has called one fails as soon as it returns.
  */
 import { withCleanUp } from "./interrupt";
 
@@ -10,9 +10,9 @@ interface Machine {
   handling: number;
   /** The recorder of the handler that runs now, or ran last. */
   recorder: { readonly handler: string } | undefined;
-  /** What that handler has asked for; written by the watched functions, read by the recorder. */
+  /** The error text for that handler's forbidden call. The wrappers write it, and the recorder reads it. */
   asked: string | undefined;
-  /** Calls off the real timers that it has set. */
+  /** Functions that cancel the real timers that the handler has set. */
   readonly cancels: (() => void)[];
 }
 
@@ -34,10 +34,10 @@ const timer = "use out.setTimer and onTimer instead, which run in the simulation
 const network = "a handler reaches others only through out.send";
 
 let isWatched = false;
-/** The functions that `watchForGood` has put in place. */
+/** The wrappers that `watchForGood` has installed. */
 const watchedForGood = new WeakSet<Callable>();
 
-/** Watches from now on what people keep under another name. Outside a handler of a run, each only passes its calls on. */
+/** Permanently wraps the built-ins that user code often aliases. Outside handlers, the wrappers only forward calls. */
 export function watchForGood(): void {
   const { process: node } = globalThis as { readonly process?: { getBuiltinModule?(name: string): object } };
   const crypto = node?.getBuiltinModule?.("node:crypto");
@@ -57,7 +57,7 @@ export function watchForGood(): void {
   )?.syncBuiltinESMExports?.();
 }
 
-/** Runs `run` with the machine watched. A run within a run is watched already. */
+/** Calls `run` with the nondeterministic built-ins wrapped. A nested call reuses the wrappers. */
 export function watchingMachine<Result>(run: () => Result): Result {
   if (isWatched) return run();
   isWatched = true;
@@ -80,12 +80,12 @@ export function watchingMachine<Result>(run: () => Result): Result {
     for (const undo of restore.toReversed()) undo();
     isWatched = false;
     machine.handling = handling;
-    // It holds the whole run.
+    // The recorder references the whole run: release it for garbage collection.
     if (handling === 0) machine.recorder = undefined;
   });
 }
 
-/** @param instead makes the call of a handler that is found out by it */
+/** @param instead replaces the original function when a handler calls it */
 function watchFunction(
   owner: object | undefined,
   name: string,
@@ -100,7 +100,7 @@ function watchFunction(
     const isFoundOut = machine.handling > 0 && note(what, advice);
     return isFoundOut && instead ? instead(original, given) : Reflect.apply(original, this, given);
   };
-  // Where the machine's functions are locked, nothing can be watched, and nothing is harmed.
+  // A read-only built-in cannot be wrapped, and stays unchecked.
   if (!Reflect.set(owner, name, watched)) return () => undefined;
   return () => {
     if ((owner as { readonly [name: string]: unknown })[name] !== watched) return;
@@ -109,7 +109,7 @@ function watchFunction(
   };
 }
 
-/** The timer is set all the same, and the recorder calls it off. */
+/** Wraps a timer function. A handler's timer is still set, and the recorder cancels it. */
 function watchTimer(name: string, clear?: string): () => void {
   return watchFunction(globalThis, name, `${name}()`, timer, (original, [work, ...rest]) => {
     let isOff = false;
@@ -142,7 +142,7 @@ function watchDate(): () => void {
   };
 }
 
-/** Node has it from version 26 on, and so do new browsers. */
+/** Wraps `Temporal.Now`, which exists from Node 26 on and in recent browsers. */
 function watchTemporal(): (() => void)[] {
   const { Temporal } = globalThis as { readonly Temporal?: { readonly Now: object } };
   if (Temporal === undefined) return [];
@@ -151,13 +151,13 @@ function watchTemporal(): (() => void)[] {
 }
 
 /**
- * What prints for a handler may look at the clock: `console.log` in a notebook does.
- * @returns whether the handler has been found out
+ * Records a handler's forbidden call. Calls from the console are exempt: `console.log` in a notebook reads the clock.
+ * @returns whether the handler has made a forbidden call
  */
 function note(what: string, advice: string): boolean {
   if (!isWatched) return false;
   if (machine.asked !== undefined) return true;
-  // Node's and Chromium's own field, which a browser's types do not know.
+  // A V8 extension, which the browser's type definitions lack.
   const errors = Error as { stackTraceLimit?: number };
   const limit = errors.stackTraceLimit ?? 10;
   errors.stackTraceLimit = 50;

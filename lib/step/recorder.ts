@@ -1,4 +1,4 @@
-/** The `out` that handlers are given: it checks and freezes what they ask for. */
+/** The `out` argument of handlers: it validates and freezes their effects. */
 import type { Data } from "../model/data";
 import { checkPlain, frozenCopy, PlainDataError, thawedCopy } from "../model/data";
 import type { AnyProtocol, Millis, NodeId, Out } from "../protocol";
@@ -7,10 +7,10 @@ import { isAstray, lostState, unfinished } from "./returned";
 import { HandlerError, handlerName, Misstep, Refusal } from "./types";
 import type { Effect, EffectSink, Environment, Input } from "./types";
 
-/** A handler that sends more than this in one step is taken to be in a loop without end. */
+/** A handler that sends more than this in one step is taken to be in an infinite loop. */
 const sentMax = 1_000_000;
 
-/** The sink that only lists. */
+/** A sink that collects effects in a list. */
 class EffectList implements EffectSink {
   constructor(private readonly list: () => Effect[]) {}
 
@@ -40,18 +40,18 @@ class EffectList implements EffectSink {
 }
 
 /**
- * The `out` of a step: checks and freezes what the handler asks for and hands it to a sink. A host that owns its
+ * The `out` of a step: checks and freezes the handler's effects and passes them to a sink. A host that owns its
  * states, as the simulator does, keeps one recorder and calls `perform` on the state itself, which saves the copy;
- * everybody else calls `step`.
+ * other hosts call `step`.
  */
 export class Recorder implements Out<Data, string, Data> {
-  /** What the handler asked for in this step, unless the host has a sink of its own. */
+  /** The effects of this step, unless the host has its own sink. */
   effects: Effect[] = [];
-  /** What `choose` answered in this step. */
+  /** The indices that `choose` picked in this step. */
   choices: number[] = [];
   /** Whether the handler read its clock. */
   readClock = false;
-  /** What the handler that ran last was given. */
+  /** The input of the last handler call. */
   input: Input | undefined;
   private protocol: AnyProtocol | undefined;
   private self: NodeId = "";
@@ -146,7 +146,7 @@ export class Recorder implements Out<Data, string, Data> {
     const reason = unfinished(returned) ?? lostState(returned, state, handler);
     if (reason !== undefined) throw this.failure(reason);
     if (!isObject(returned) || returned === state) return;
-    // Looking through the state takes time: the first few are looked at, and then ever fewer.
+    // Searching the state is slow: check the first 64 returned objects, then only at powers of two.
     const count = ++this.objects;
     if ((count > 64 && (count & (count - 1)) !== 0) || !isAstray(returned, state, handler)) return;
     this.environment.remark?.(
@@ -206,7 +206,7 @@ export class Recorder implements Out<Data, string, Data> {
     }
   }
 
-  /** A handler that kept `out` and calls it later would change a run from outside it. */
+  /** A handler that stores `out` and calls it later would change a run from outside it. */
   private mustRun(call: string): void {
     if (this.running) return;
     throw new Error(`out.${call} was called after its handler had returned; use the out that each handler is given`);
@@ -301,7 +301,7 @@ function reasonOf(error: unknown): string {
   return `threw ${error instanceof Error ? `${error.name}: ${text}` : text}`;
 }
 
-/** Numbers as they are, where JSON would say null. */
+/** Formats a value, preserving NaN and Infinity, which JSON would turn into null. */
 function printed(value: unknown): string {
   return Array.isArray(value) ? `[${value.map(String).join(", ")}]` : String(value);
 }

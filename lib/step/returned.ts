@@ -1,6 +1,6 @@
 /**
- * What a handler returns is ignored. An arrow function returns whatever its expression gives, which is fine; but a new
- * state, a promise or a generator shows that the handler's work was never done.
+ * Checks a handler's return value, which is otherwise ignored. An arrow function returns whatever its expression gives,
+ * which is fine; but a new state, a promise or a generator shows that the handler's work was never done.
  */
 import type { Data } from "../model/data";
 import { sameData } from "../model/data";
@@ -9,11 +9,11 @@ type Fields = { readonly [field: string]: unknown };
 
 const isContainer = (value: unknown): value is Fields => typeof value === "object" && value !== null;
 
-/** Why a handler that returns this has not finished; it goes on after the handler's name. */
+/** The error text if a handler returned a promise or a generator. It follows the handler's name. */
 export function unfinished(returned: unknown): string | undefined {
   if (!isContainer(returned)) return undefined;
   if (typeof returned["then"] === "function") {
-    // What becomes of the promise is of no interest: it must not end the process by being rejected later.
+    // Prevent an unhandled rejection from ending the process.
     void Promise.resolve(returned).catch(() => undefined);
     return "is async, but a handler must finish at once: set a timer or send a message instead";
   }
@@ -21,7 +21,7 @@ export function unfinished(returned: unknown): string | undefined {
   return "is a generator, so its body never ran: remove the *, and wait by setting a timer or for the next message";
 }
 
-/** Why the returned value is a next state that the node would never get; it goes on after the handler's name. */
+/** The error text if a handler returned a new state, which would be ignored. It follows the handler's name. */
 export function lostState(returned: unknown, state: Data, handler: unknown): string | undefined {
   if (returned === state) return undefined;
   if (!isContainer(state)) {
@@ -38,19 +38,19 @@ export function lostState(returned: unknown, state: Data, handler: unknown): str
   return `returned a new state, which is ignored. Change the state in place instead (${example}), and return nothing`;
 }
 
-/** Whether it has only fields of the state, or all of them. */
+/** Whether the returned object's fields are a subset or a superset of the state's. */
 function looksLike(returned: Fields, state: Fields): boolean {
   if (Array.isArray(returned) || Array.isArray(state)) return Array.isArray(returned) && Array.isArray(state);
   const fields = Object.keys(returned);
   if (fields.length === 0) return false;
   if (fields.every((field) => Object.hasOwn(state, field))) return true;
-  // An empty record that gets its first entry; a reply has a kind.
+  // A superset may be a record with a new entry. An object with a `kind` is a reply instead.
   if (Object.hasOwn(returned, "kind") && !Object.hasOwn(state, "kind")) return false;
   for (const field in state) if (!Object.hasOwn(returned, field)) return false;
   return true;
 }
 
-/** Whether it is plain data that says something the state does not hold, and that was not just taken out of it. */
+/** Whether `returned` is plain data that the state lacks, and that the handler has not just removed from it. */
 export function isAstray(returned: object, state: Data, handler: unknown): boolean {
   if (contains(state, returned)) return false;
   const entries = Object.entries(returned);
@@ -60,13 +60,13 @@ export function isAstray(returned: object, state: Data, handler: unknown): boole
     const isKnown = ([field, value]: [string, unknown]): boolean => field in held && sameData(held[field], value);
     if (!(Array.isArray(returned) && Array.isArray(state)) && entries.every(isKnown)) return false;
   } catch {
-    // What `forEach`, `map` or a Set's `add` give is no plain data, and so no state.
+    // A value that is not plain data, such as the result of a Set's `add`, cannot be a state.
     return false;
   }
   return !/(?:=>|\breturn)\s*[\w$.?[\]]+\.(?:pop|shift|splice)\(/.test(String(handler));
 }
 
-/** Level by level and from the end, where what a handler has just put in mostly is. */
+/** A breadth-first search for `part`. Lists are scanned from the end, where handlers usually append. */
 function contains(state: unknown, part: object): boolean {
   const seen = new Set([state]);
   for (const value of seen) {

@@ -6,10 +6,10 @@ import type { Data } from "../model/data";
 
 export class SharedParts {
   private readonly seen = new Set<object>();
-  /** What was given out twice: where it stands, and what it held then. */
+  /** The objects that `start` returned twice, each with a description and its JSON at that time. */
   private readonly shared = new Map<object, { readonly what: string; readonly text: string }>();
 
-  /** Looks at a state that `start` has returned, and at its fields. */
+  /** Registers a state that `start` has returned, and its top-level fields. */
   add(protocol: string, state: Data): void {
     if (typeof state !== "object" || state === null || !this.isNew(state, protocol, "")) return;
     if (Array.isArray(state)) return;

@@ -1,14 +1,14 @@
-/** The words of a step: what a node is given, what it asks for, who supplies what, and how it fails. */
+/** The types of a step: inputs, effects, the host's environment, and errors. */
 import type { Data } from "../model/data";
 import type { Millis, NodeId } from "../protocol";
 
-/** What happens to a node. */
+/** The event that a handler is called for. */
 export type Input =
   | { readonly kind: "start"; readonly saved: Data }
   | { readonly kind: "message"; readonly from: NodeId; readonly message: Data }
   | { readonly kind: "timer"; readonly timer: string };
 
-/** What a node asks for. A crash keeps a prefix of a step's effects. */
+/** An action that a handler requests through `out`. After a crash within a step, only a prefix takes place. */
 export type Effect =
   | { readonly kind: "send"; readonly to: NodeId; readonly message: Data }
   | { readonly kind: "setTimer"; readonly timer: string; readonly minMs: Millis; readonly maxMs: Millis }
@@ -17,25 +17,25 @@ export type Effect =
   | { readonly kind: "invoke"; readonly operation: Data }
   | { readonly kind: "complete"; readonly result: Data };
 
-/** What a host supplies to a step. */
+/** The services that a host supplies to a step. */
 export interface Environment {
   /** The node's own clock. A host that has none throws. */
   localTime(): Millis;
   /** An index from 0 to `options` − 1. */
   choose(options: number): number;
-  /** Guards that are out of force, by name; the name `save` makes every save a no-op. */
+  /** The names of disabled guards. The name `save` makes every save a no-op. */
   readonly knockedOut?: Pick<ReadonlySet<string>, "has">;
-  /** Is told of what a handler does in vain, where that need not be a mistake. */
+  /** Receives a warning about handler code that has no effect, but is not necessarily a mistake. */
   remark?(remark: string): void;
   /** Takes a remark back for the rest of the run or search. */
   withdrawRemark?(remark: string): void;
 }
 
-/** What a host's `out` may offer to `sequential` and `service`, to report likely mistakes in the user's code. */
+/** Hooks that a host's `out` may offer to `sequential` and `service`, to report likely mistakes in the user's code. */
 export interface Diagnostics {
   remark?(text: string): void;
   withdrawRemark?(text: string): void;
-  /** Is shown each function of a `node.local`, which a replay skips. */
+  /** Receives each function passed to `node.local`, which a replay skips. */
   inspectLocal?(run: (...given: never[]) => unknown): void;
 }
 
@@ -54,8 +54,8 @@ export class Remarks extends Set<string> {
 }
 
 /**
- * Takes a step's effects as the handler asks for them. What it is given is frozen. It may throw a Refusal, whose
- * message becomes the reason of a HandlerError.
+ * Receives a step's effects, frozen, as the handler requests them. It may throw a Refusal, whose message becomes the
+ * reason of a HandlerError.
  */
 export interface EffectSink {
   send(to: NodeId, message: Data): void;
@@ -66,12 +66,12 @@ export interface EffectSink {
   complete(result: Data): void;
 }
 
-/** A host cannot do what a handler asks for. The message goes on after "called": `send: to is Z; the nodes are A, B`. */
+/** Thrown when a host rejects an effect. The message follows "called": `send: to is Z; the nodes are A, B`. */
 export class Refusal extends Error {
   override readonly name = "Refusal";
 }
 
-/** A handler that runs elsewhere has failed there. The message goes on after its name: `was stopped after 1000 steps`. */
+/** A handler failed outside this host. The message follows the handler's name: `was stopped after 1000 steps`. */
 export class Misstep extends Error {
   override readonly name = "Misstep";
 }
@@ -102,7 +102,7 @@ export function handlerName(input: Input): string {
   }
 }
 
-/** A message's `kind` where it has one, a short form of it elsewhere. */
+/** A message's `kind`, or its truncated JSON if it has none. */
 export function kindOf(message: Data): string {
   if (typeof message === "object" && message !== null && !Array.isArray(message)) {
     const kind = (message as { readonly kind?: unknown }).kind;

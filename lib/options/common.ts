@@ -1,8 +1,8 @@
-/** Checks what `simulate`, `explore` and `checkSeeds` are all given: clients and properties. */
+/** Validates the options that `simulate`, `explore` and `checkSeeds` share: clients and properties. */
 import { checkOneOf, OptionError } from "./errors";
 import type { NodeId } from "../protocol";
 
-/** @throws OptionError unless it is a record of scripts whose names no node has */
+/** @throws OptionError unless `clients` is a record of scripts whose names no node has */
 export function checkClients(clients: unknown, nodes: readonly NodeId[]): void {
   const isRecord = typeof clients === "object" && clients !== null && !Array.isArray(clients);
   if (!isRecord) throw new OptionError("clients", clients, "a record: { ann: function* (client) { … } }");
@@ -13,13 +13,13 @@ export function checkClients(clients: unknown, nodes: readonly NodeId[]): void {
   }
 }
 
-/** What is said of a property that returns something else than a verdict. */
+/** The error text for a property that returns neither a boolean nor a string. */
 export function noVerdictText(name: string, result: unknown): string {
   const what = result instanceof Promise ? "a promise" : String(result);
   return `the property "${name}" returned ${what}; it must return true, false or a sentence`;
 }
 
-/** @throws OptionError that names the first that is not a property */
+/** @throws OptionError that names the first item that is not a property */
 export function checkProperties(properties: unknown): void {
   if (!Array.isArray(properties)) throw new OptionError("properties", properties, "a list: [always(…), sometimes(…)]");
   for (const [index, property] of (properties as readonly unknown[]).entries()) {

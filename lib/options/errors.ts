@@ -16,7 +16,7 @@ export class OptionError extends RangeError {
   }
 }
 
-/** A value as it stands in a message. */
+/** Formats a value for an error message. */
 export function printed(value: unknown): string {
   if (typeof value === "number" || value === undefined || typeof value === "bigint") return String(value);
   if (typeof value === "function") return `a function (${value.name || "nameless"})`;
@@ -70,20 +70,20 @@ export function checkOneOf(option: string, value: unknown, allowed: readonly str
   throw new OptionError(option, value, allowed.map((choice) => `"${choice}"`).join(" or "));
 }
 
-/** A list of at least one. */
+/** Requires a non-empty array. */
 export function checkList(option: string, value: unknown): void {
   if (!Array.isArray(value) || value.length === 0)
     throw new OptionError(option, value, "a list with at least one item");
 }
 
-/** The names of all of `Options`: the type sees to it that none is missing, and none too many. */
+/** The keys of `Options`. The compiler checks that none is missing or extra. */
 export function optionNames<Options>(names: { readonly [Name in keyof Required<Options>]: true }): readonly string[] {
   return Object.keys(names);
 }
 
 /**
  * Every function that takes options refuses one that it does not know: it would silently be without effect.
- * @param path where the options stand in others, for example `faults`; empty for the options themselves
+ * @param path the path of nested options, for example `faults`; empty for the options themselves
  * @throws OptionError that names the option and the nearest known name, or all of them
  */
 export function refuseUnknown(path: string, options: object, known: readonly string[]): void {
@@ -96,7 +96,9 @@ export function refuseUnknown(path: string, options: object, known: readonly str
   }
 }
 
-/** A protocol's rules with some of them replaced. @throws OptionError where `replaced` names a rule that there is not */
+/**
+ * A protocol's rules with some of them replaced. @throws OptionError where `replaced` names a rule that does not exist
+ */
 export function replaceRules<Rules extends object>(rules: Rules, replaced: Partial<Rules>): Rules {
   refuseUnknown("", replaced, Object.keys(rules));
   return { ...rules, ...replaced };

@@ -1,11 +1,11 @@
-/** How often what may go wrong in a run: one way to say it, for `simulate`, `explore` and `checkSeeds`. */
+/** Bounds on the number of faults in a run, shared by `simulate`, `explore` and `checkSeeds`. */
 import { OptionError, optionNames, refuseUnknown } from "./errors";
 import type { NodeId } from "../protocol";
 
-/** At most so many in a run: a number for all nodes together, or a number for each node that is named. */
+/** A maximum per run: one number for all nodes together, or one for each named node. */
 export type Bound = number | { readonly [node: NodeId]: number };
 
-/** How often what may go wrong in one run. What is left out does not happen; `Infinity` stands for "any number". */
+/** The maximum number of faults of each kind in one run. An omitted kind never happens; `Infinity` means no limit. */
 export interface FaultBounds {
   /** A node stops: between two steps, or within one, when only its first effects take place. Default 0. */
   readonly crashes?: Bound;
@@ -15,7 +15,7 @@ export interface FaultBounds {
   readonly lostSaves?: Bound;
   /** Messages that the network loses. Default 0. */
   readonly drops?: number;
-  /** Messages that arrive and stay on their way, to arrive again. Default 0. */
+  /** Messages that are delivered but stay in flight, to be delivered again. Default 0. */
   readonly duplicates?: number;
 }
 

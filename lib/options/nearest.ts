@@ -1,6 +1,6 @@
-/** "Did you mean …?": the nearest of some words. */
+/** Finds the closest match for a "Did you mean …?" suggestion. */
 
-/** Letters to insert, delete, replace or swap to make one word of the other (optimal string alignment). */
+/** The edit distance: characters to insert, delete, replace or swap (optimal string alignment). */
 function distance(from: string, to: string): number {
   const rows = [Array.from({ length: to.length + 1 }, (_, column) => column)];
   for (let row = 1; row <= from.length; row += 1) {
@@ -18,7 +18,10 @@ function distance(from: string, to: string): number {
   return rows[from.length]![to.length]!;
 }
 
-/** The word that was probably meant; undefined when none is near. A part of a word counts as near, two letters only at its beginning. */
+/**
+ * The word that was probably meant, or undefined if none is close. A substring counts as close, but one of two
+ * characters only as a prefix.
+ */
 export function nearest(typed: string, words: readonly string[]): string | undefined {
   const lower = typed.toLowerCase();
   const containing = words.filter((word) => {

@@ -1,4 +1,4 @@
-/** Checks a protocol as `simulate`, `explore` and `checkSeeds` are given it, before anything runs. */
+/** Validates a protocol passed to `simulate`, `explore` or `checkSeeds`, before anything runs. */
 import type { AnyProtocol } from "../protocol";
 import { OptionError } from "./errors";
 import { readFunction } from "./function-text";

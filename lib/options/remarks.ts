@@ -1,6 +1,6 @@
 /**
- * Remarks: why a check that passed may mean less than it seems to, and what to write. `explore`, `simulate` and
- * `checkSeeds` make the same ones. What is certainly wrong is an error instead.
+ * Remarks are warnings: why a passed check may mean less than it seems to, and how to fix that. `explore`, `simulate`
+ * and `checkSeeds` make the same ones. A definite mistake is an error instead.
  */
 import type { AnyProtocol } from "../protocol";
 import { readFunction } from "./function-text";
@@ -17,7 +17,7 @@ export const nothingHappens =
 /** A remark as a line of a result's text. */
 export const remarkLine = (remark: string): string => `! ${remark}`;
 
-/** Whether it says that something never happened, which one more run can refute. */
+/** Whether the remark says that something never happened, which one more run can refute. */
 export const isOfAbsence = (remark: string): boolean => /^No(?:thing)? /.test(remark);
 
 /** The remarks on two sets of runs together. */
@@ -26,7 +26,7 @@ export function remarksOfBoth(one: readonly string[], other: readonly string[]):
   return [...new Set([...one, ...other])].filter(stays);
 }
 
-/** What `withoutGuards` knows of a protocol that it has made. */
+/** Metadata about a protocol created by `withoutGuards`. */
 export interface Weakening {
   readonly inner: AnyProtocol;
   readonly names: ReadonlySet<string>;
@@ -34,7 +34,7 @@ export interface Weakening {
   readonly reached: Set<string>;
 }
 
-/** By the handler for messages, which a copy of the protocol has too. */
+/** Keyed by the protocol's `onMessage`, which a shallow copy of the protocol shares. */
 export const weakenings = new WeakMap<object, Weakening>();
 
 function weakeningsOf(protocol: AnyProtocol): readonly Weakening[] {
@@ -42,7 +42,7 @@ function weakeningsOf(protocol: AnyProtocol): readonly Weakening[] {
   return found ? [found, ...weakeningsOf(found.inner)] : [];
 }
 
-/** Call it before the protocols run. What it returns says afterwards which names of `withoutGuards` had no effect. */
+/** Call before the protocols run. The returned function reports the names in `withoutGuards` that had no effect. */
 export function watchGuards(protocols: Iterable<AnyProtocol>): () => readonly string[] {
   const watched = [...new Set(protocols)].flatMap(weakeningsOf);
   for (const { reached } of watched) reached.clear();
@@ -87,7 +87,7 @@ function onHandlers(protocol: AnyProtocol, isChecked: boolean): readonly string[
 
 const otherFrameworks = /^on(?:start|init|boot|reboot|crash|restart|recover|recovery|tick|timeout)$/i;
 
-/** Fields that look as if a host would use them. */
+/** Warns of protocol fields that look meaningful but are never used, such as `onCrash`. */
 function onFields(protocol: AnyProtocol): readonly string[] {
   return Object.keys(protocol).flatMap((field) => {
     if (field === "properties") {

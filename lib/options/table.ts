@@ -10,30 +10,30 @@ import type { Millis, NodeId } from "../protocol";
 /** A time that is drawn from a range. */
 export type Range = readonly [min: Millis, max: Millis];
 
-/** The options that stand higher in the table, checked and with their defaults. */
+/** The options that come earlier in the table, validated and with defaults applied. */
 type Earlier = { readonly [name: string]: unknown };
 
 /** For a default or a check that depends on the option `members`. */
 export type Members = { readonly members: readonly NodeId[] };
 
-/** One option: a caller writes a `Given`, and the rules see a `Value`. It must be given unless it has an `or`. */
+/** One option: the caller passes a `Given`, which is parsed into a `Value`. It is required unless it has an `or`. */
 export class Option<Given, Value = Given, IsNeeded extends boolean = true> {
   constructor(
     readonly read: (given: Given, name: string, earlier: Earlier) => Value,
     readonly isNeeded = true as IsNeeded,
   ) {}
 
-  /** With a default. */
+  /** Adds a default. */
   or(fallback: Given): Option<Given, Value, false> {
     return this.orFrom(() => fallback);
   }
 
-  /** With a default that depends on options higher in the table. */
+  /** Adds a default that depends on earlier options in the table. */
   orFrom<Others>(fallback: (earlier: Others) => Given): Option<Given, Value, false> {
     return new Option((given, name, earlier) => this.read(given ?? fallback(earlier as Others), name, earlier), false);
   }
 
-  /** Null where it is left out. */
+  /** Makes the option optional, with null as its default. */
   orNull(): Option<Given, Value | null, false> {
     return new Option(
       (given, name, earlier) => ((given ?? null) === null ? null : this.read(given, name, earlier)),
@@ -46,7 +46,7 @@ export class Option<Given, Value = Given, IsNeeded extends boolean = true> {
     return this.to((value, name) => (test(value) ? value : refuse(name, value, allowed)));
   }
 
-  /** Has the value checked by one of the functions of `errors.ts`, with these further arguments. */
+  /** Validates the value with a function of `errors.ts`, passing these extra arguments. */
   by<Rest extends unknown[]>(
     check: (name: string, value: Value, ...rest: Rest) => void,
     ...rest: Rest
@@ -67,7 +67,7 @@ export class Option<Given, Value = Given, IsNeeded extends boolean = true> {
     });
   }
 
-  /** The rules see what `convert` makes of the value. */
+  /** Maps the value through `convert`. */
   to<Next, Others>(convert: (value: Value, name: string, earlier: Others) => Next): Option<Given, Next, IsNeeded> {
     return new Option(
       (given, name, earlier) => convert(this.read(given, name, earlier), name, earlier as Others),
@@ -97,37 +97,37 @@ const isCount = (value: number, least: number): boolean => Number.isInteger(valu
 
 /** The kinds of options. */
 export const option = {
-  /** One that a function of its own checks and gives its default. Unless it `seesNull`, null is the same as nothing. */
+  /** An option that `read` validates and supplies with a default. Null counts as omitted unless `seesNull` is set. */
   readBy: <Given, Value, Others>(
     read: (given: Given | undefined, earlier: Others) => Value,
     { seesNull = false } = {},
   ): Option<Given, Value, false> =>
     new Option((value, _name, earlier) => read(seesNull ? value : (value ?? undefined), earlier as Others), false),
-  /** Whatever its type allows. */
+  /** Any value of the type, without validation. */
   of: given,
-  /** Besides true and false, what plainly means one of them. The text "no" would count as true. */
+  /** A boolean, or an unambiguous equivalent. The string "no" is rejected, because it is truthy. */
   flag: typed<boolean>((value) => [true, false, 1, 0, "true", "yes", "on"].includes(value), "true or false"),
   name: typed<NodeId>((value) => typeof value === "string" && value !== "", "a node's name"),
   /** Any number, with a fraction or without, of 0 or more. */
   number: typed<number>((value) => isNumber(value) && value < Infinity, "a number, 0 or more"),
   /** A time that may be 0. */
   delay: typed<Millis>((ms) => isNumber(ms) && ms < Infinity, "a time of 0 or more"),
-  /** How often something may happen, from never to without end. */
+  /** A count from 0 to Infinity. */
   times: typed<number>((n) => n === Infinity || isCount(n, 0), "a whole number, 0 or more, or Infinity"),
   time: checked<Millis>((ms) => ms > 0 && ms < Infinity, "a time above 0"),
   timeOrNever: checked<Millis>((ms) => ms > 0, "a time above 0, or Infinity"),
-  /** For a timer that must not fire at once. */
+  /** A range of times above 0, for a timer that must not fire at once. */
   timeout: checked<Range>(([min, max]) => min > 0 && min <= max && max < Infinity, "[min, max] with 0 < min <= max"),
   pause: checked<Range>(([min, max]) => min >= 0 && min <= max && max < Infinity, "[min, max] with 0 <= min <= max"),
   count: (least: number): Option<number> => checked((n) => isCount(n, least), `a whole number, ${least} or more`),
   upTo: (most: number): Option<number> =>
     checked((n) => isCount(n, 1) && n <= most, `a whole number from 1 to ${most}`),
-  /** How many of the nodes of the option `among`. */
+  /** A quorum size: from 1 to the number of nodes in the option `among`. */
   quorumOf: (among: string): Option<number> =>
     given<number>().to((n, name, earlier: Earlier) =>
       option.upTo(nodesOf(earlier, among).length).read(n, name, earlier),
     ),
-  /** A count that may be without end. */
+  /** A count from 1 to Infinity. */
   limit: checked<number>((n) => n === Infinity || isCount(n, 1), "a whole number, 1 or more, or Infinity"),
   oneOf: <Word extends string>(...words: readonly Word[]): Option<Word> => given<Word>().by(checkOneOf, words),
   /** How many nodes, or their names. */
@@ -140,7 +140,7 @@ export const option = {
     }),
   /** Some of the nodes of the option `among`. */
   someNodes: (among: string): Option<readonly NodeId[]> => given<readonly NodeId[]>().naming(among, (nodes) => nodes),
-  /** Something for each of some nodes. */
+  /** A record keyed by node name. */
   byNode: <Value>(): Option<{ readonly [node: NodeId]: Value }> => given(),
 };
 
@@ -150,7 +150,7 @@ export type Table = {
 type GivenOf<One> = One extends { read(given: infer Given, ...rest: never): unknown } ? Given : never;
 type Needed = { readonly isNeeded: true };
 
-/** What a caller writes. */
+/** The type of the options that a caller passes. */
 export type OptionsOf<Options> = {
   readonly [Name in keyof Options as Options[Name] extends Needed ? Name : never]: GivenOf<Options[Name]>;
 } & { readonly [Name in keyof Options as Options[Name] extends Needed ? never : Name]?: GivenOf<Options[Name]> };

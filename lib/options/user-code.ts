@@ -2,7 +2,7 @@
 
 type UserCode = { readonly [name: string]: ((...given: never[]) => unknown) | undefined };
 
-/** By the protocol's `onMessage`, which a copy of the protocol has too. */
+/** Keyed by the protocol's `onMessage`, which a shallow copy of the protocol shares. */
 export const userCode = new WeakMap<object, UserCode>();
 
 export function withUserCode<Made extends { readonly onMessage: object }>(protocol: Made, code: UserCode): Made {

@@ -1,4 +1,4 @@
-/** What a run's violation changed: the states just before the event that it came with, and just after. */
+/** The states just before and just after the event that caused a run's violation. */
 import { ownField, sameData } from "../model/data";
 import type { Data, NodeId } from "../protocol";
 import { dataText, eventText } from "./text";
@@ -17,9 +17,9 @@ export interface ChangedRow {
 
 /** A part of a trace around one event. */
 export interface Around {
-  /** What the violation says. */
+  /** The violation's message. */
   readonly what: string;
-  /** The event that it came with, in words; undefined if it was there from the beginning. */
+  /** A description of the event that caused the violation; undefined if no event precedes it. */
   readonly event: string | undefined;
   /** Every field of every node: `table(around.rows)` shows them. */
   readonly rows: readonly ChangedRow[];
@@ -44,7 +44,7 @@ export function aroundViolation(run: Traced): Around {
   return { what: wrong.what, event, rows, toString: () => textOf(wrong.what, event, rows) };
 }
 
-/** What happens to nodes, not what they do in consequence. */
+/** Whether the event is an input or a fault, as opposed to an effect of a handler. */
 function isCause({ kind }: TraceEvent): boolean {
   return kind === "start" || kind === "deliver" || kind === "timer" || kind === "crash" || kind === "lose";
 }

@@ -1,4 +1,4 @@
-/** Values in few words: long ones cut short, and of two values only what differs. */
+/** Short formatting of values: truncation of long values, and diffs between two values. */
 import { sameData } from "../model/data";
 import type { Data } from "../protocol";
 import { kindOf } from "../step";
@@ -30,7 +30,7 @@ export function briefMessage(message: Data, width: number): string {
   return [kind, ...briefFields(fields, "=", width - kind.length)].join(" ");
 }
 
-/** A list grows at its end, so its last item says most. */
+/** Abbreviates a list. It prefers the last item, which is usually the newest. */
 function briefList(items: readonly Data[], width: number): string {
   if (width < 28) return `[${items.length} ${items.length === 1 ? "item" : "items"}]`;
   if (items.length * 28 <= width || items.length === 1) {
@@ -50,12 +50,12 @@ function briefFields(fields: readonly (readonly [string, Data])[], sign: string,
   return shown.length < fields.length ? [...texts, "…"] : texts;
 }
 
-/** How wide a value in a change may be. */
+/** The maximum width of a value in a diff, in characters. */
 const valueWidth = 140;
 
 /**
- * What differs, part by part: `term 1 → 2`, `log gains [x]`.
- * @param path what the value is called; the fields of a nameless one stand alone
+ * A field-by-field diff: `term 1 → 2`, `log gains [x]`.
+ * @param path the value's name; if empty, field names get no prefix
  */
 export function differences(before: Data | undefined, after: Data | undefined, path = ""): readonly string[] {
   if (before === after) return [];
@@ -83,7 +83,7 @@ function listChanges(before: readonly Data[], after: readonly Data[]): readonly 
   const same = common(0);
   const gains = (from: number): readonly string[] => (from < after.length ? [`gains ${text(after.slice(from))}`] : []);
   if (same === before.length) return gains(same);
-  // Cut at its front, as a log is by a snapshot.
+  // Detect a removed prefix, as when a snapshot truncates a log.
   const front = same > 0 ? -1 : before.findIndex((_, from) => from > 0 && common(from) === before.length - from);
   if (front > 0) return [`loses ${text(before.slice(0, front))} at its front`, ...gains(before.length - front)];
   if (same === after.length) return [`loses ${text(before.slice(same))}`];

@@ -1,12 +1,12 @@
-/** The history of clients' operations, from a trace: what linearizability and its weaker kin are judged on. */
+/** Extracts the history of client operations from a trace, to check linearizability or a weaker consistency model. */
 import type { Operation } from "../protocol";
 import type { Trace } from "./trace";
 
 type Recorded = { -readonly [Field in keyof Operation]: Operation[Field] };
 
 /**
- * One record for each operation that a client began, in the order in which they began. An operation that nobody heard
- * back about has no `returned`. It is the same, whether clients were protocols, scripts or real processes.
+ * One record for each operation that a client began, in the order in which they began. An operation that is still
+ * pending has no `returned`. It is the same, whether clients were protocols, scripts or real processes.
  * @throws RangeError where something returned that had not begun, or that had returned already
  */
 export function historyOf(trace: Trace): readonly Operation[] {

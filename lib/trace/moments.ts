@@ -96,7 +96,7 @@ export function endOfStep({ trace: { events } }: Traced, event: number): number 
   return last;
 }
 
-/** Finds moments in order: a condition is looked for from the moment before it on. Undefined for one that never holds. */
+/** Finds moments in order, searching for each condition from the previous moment. Undefined if it never holds. */
 export function findMoments<Run extends Traced>(
   run: Run,
   wanted: readonly When<Run>[],

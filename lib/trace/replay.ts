@@ -1,24 +1,26 @@
-/** Finds the states that a trace does not hold, by running each node's handlers again on what the trace says it was given. */
+/** Reconstructs node states, which a trace does not store, by replaying the handlers on the recorded inputs. */
 import { ownField } from "../model/data";
 import type { AnyProtocol, Data, NodeId, NodeView, Property } from "../protocol";
 import { step } from "../step";
 import type { Environment, Input, Transition } from "../step";
 import type { Trace, TraceEvent } from "./trace";
 
-/** A trace, with what replays it. A simulation's run and a checker's counterexample are both of this shape. */
+/**
+ * A trace, with the protocols that replay it. A simulation's run and a checker's counterexample are both of this shape.
+ */
 export interface Traced {
   readonly trace: Trace;
-  /** By node; a node without one (a scripted client) has no states. */
+  /** Each node's protocol. A scripted client has none, and so has no states. */
   readonly protocols: { readonly [node: NodeId]: AnyProtocol };
-  /** What was watched, for whoever takes the run further. */
+  /** The properties that were checked, so that a continuation of the run can check them too. */
   readonly watched?: readonly Property[];
   /** Whether messages of one link arrive in the order in which they were sent. Default false. */
   readonly isOrdered?: boolean;
-  /** Of a simulation: what can be scaled in it, and how it has been. */
+  /** The changes of load and latency. Only simulations have them. */
   readonly scalings?: Scalings;
 }
 
-/** From when on the load and the latency are so many times their own, in order. Missing where a run has no such thing. */
+/** The scale factors of load and latency with their start times, in order. Omitted if the run cannot be scaled so. */
 export type Scalings = { readonly [what in "load" | "latency"]?: readonly (readonly [atMs: number, factor: number])[] };
 
 /** A node's state after an event of the trace; null while the node is down. */

@@ -1,6 +1,6 @@
 /**
- * A trace as text: one readable line an event, the same bytes each time. Tests keep such texts as snapshots, and
- * whoever has only a terminal reads runs from them.
+ * A trace as text: one readable line per event, the same bytes each time. Used for snapshot tests, and for reading runs
+ * in a terminal.
  *
  *       0.00  A starts
  *       0.00  A → B  RequestVote term=1
@@ -12,7 +12,7 @@ import type { Data } from "../protocol";
 import { kindOf } from "../step";
 import type { Trace, TraceEvent } from "./trace";
 
-/** What the text of a trace shows. */
+/** The options of `traceText`. */
 export interface TraceTextOptions {
   /** Leaves out what was sent, and shows only what arrived or was lost. Default false. */
   readonly arrivalsOnly?: boolean;
@@ -22,7 +22,7 @@ export interface TraceTextOptions {
 
 const knownOptions = optionNames<TraceTextOptions>({ arrivalsOnly: true, withoutSaves: true });
 
-/** All of `trace`, a line an event. */
+/** Formats the whole trace, one line per event. */
 export function traceText(trace: Trace, options: TraceTextOptions = {}): string {
   refuseUnknown("", options, knownOptions);
   const wanted = trace.events.filter(
@@ -39,8 +39,8 @@ function timeText(at: number, time: Trace["time"]): string {
 }
 
 /**
- * One event in words, without its time.
- * @param messages what was sent, by id, for events that name a message only so
+ * Formats one event, without its time.
+ * @param messages the sent messages by id, for events that have only the id
  */
 export function eventText(event: TraceEvent, messages?: ReadonlyMap<number, Data>): string {
   switch (event.kind) {

@@ -3,16 +3,16 @@
  * simulator, the checker and real processes all write the same one.
  *
  * A trace records what every node was given (boots, messages, timers, the choices it drew, the clock it read), not
- * the states that came of it: because handlers are pure, `replay` finds any state again.
+ * the states that resulted: because handlers are pure, `replay` finds any state again.
  */
 import type { Data, NodeId } from "../protocol";
 
-/** A run: what happened, and (in `protocols`, see `replay.ts`) what is needed to find each node's states again. */
+/** The events of a run. With the protocols, they suffice to reconstruct every state: see `replay.ts`. */
 export interface Trace {
   readonly nodes: readonly NodeId[];
-  /** What `at` counts: milliseconds of virtual or real time, or steps of the checker. */
+  /** The unit of `at`: milliseconds of virtual or real time, or steps of the checker. */
   readonly time: "ms" | "steps";
-  /** Ordered by (`at`, place in the list). */
+  /** Ordered by `at`; events at the same time are in the order in which they happened. */
   readonly events: readonly TraceEvent[];
   /** For captions and replay lines, for example `seed 7`. */
   readonly origin: string;
@@ -29,9 +29,9 @@ interface AtNode extends At {
 
 /** A handler ran: its inputs beyond the event itself. */
 interface Handled extends AtNode {
-  /** What `choose` answered, where it was called. */
+  /** The indices that `choose` picked, if it was called. */
   readonly choices?: readonly number[];
-  /** What the node's own clock showed, where the handler read it. */
+  /** The node's local time, if the handler read it. */
   readonly clockMs?: number;
   /** The node crashed in this step, and only this many of its effects took place. */
   readonly effectsKept?: number;
@@ -76,7 +76,7 @@ export interface LoseEvent extends At {
   readonly why: "loss" | "drop" | "cut" | "down";
 }
 
-/** The network made a second copy of a message, or changed what it says. */
+/** The network duplicated or corrupted a message. */
 export interface MeddleEvent extends At {
   readonly kind: "duplicate" | "corrupt";
   readonly id: number;
@@ -85,8 +85,8 @@ export interface MeddleEvent extends At {
 }
 
 /**
- * The node saved: `saved` is what its disk holds now. With a `fate` that is not what the node believes: nothing of it
- * is there (`lost`), or half of it (`torn`). A crash can be followed by one too, where it spoiled the disk.
+ * The node saved: `saved` is the content of its disk now. A `fate` means that the write failed silently: nothing was
+ * written (`lost`), or only half (`torn`). This event also follows a crash that damaged the disk.
  */
 export interface SaveEvent extends AtNode {
   readonly kind: "save";
@@ -94,7 +94,7 @@ export interface SaveEvent extends AtNode {
   readonly fate?: "lost" | "torn";
 }
 
-/** A node stopped for good or until its next `start`; a node stopped and went on without knowing. */
+/** A node crashed, and is down until its next `start`; or it was paused or resumed, without noticing. */
 export interface NodeEvent extends AtNode {
   readonly kind: "crash" | "pause" | "resume";
 }
@@ -105,7 +105,7 @@ export interface ConditionEvent extends AtNode {
   readonly what: string;
 }
 
-/** Links were cut (`id` names the cut) or mended. `groups` are there where the cut is a whole partition. */
+/** Links were cut (`id` names the cut) or healed. `groups` are there where the cut is a whole partition. */
 export interface CutEvent extends At {
   readonly kind: "cut" | "heal";
   readonly id: number;

@@ -1,7 +1,6 @@
 /**
- * The nodes of a run, and what can happen to one: it boots, gets a message, its timer fires, it crashes. Each runs one
- * handler, or the script of a client, records it and carries out what it asks for. When this happens, and to whom, is
- * for a `Scheduler` to say.
+ * The nodes of a run and their events: boot, delivery, timer and crash. The cluster calls the handler or client script,
+ * records the event and applies its effects. A `Scheduler` decides which event happens when.
  */
 import type { Data, NodeId, Millis } from "../protocol";
 import { HandlerError, Recorder, Refusal } from "../step";
@@ -17,9 +16,9 @@ import { Scripts } from "./scripts";
 type Firing = Extract<Input, { kind: "timer" }>;
 
 export class Cluster<Node extends SimulatedNode> {
-  /** Those with a protocol: a scripted client has no state to look at. */
+  /** The nodes that run a protocol. A scripted client has no state to inspect. */
   readonly withProtocol: readonly NodeId[];
-  /** What handlers have done in vain. */
+  /** Warnings about handler code that had no effect. */
   readonly remarks = new Remarks();
   readonly sharedParts = new SharedParts();
   private readonly byName: ReadonlyMap<NodeId, Node>;
@@ -67,7 +66,7 @@ export class Cluster<Node extends SimulatedNode> {
     return this.byName.get(name) ?? this.nodes.find((node) => node.up && roleNow(node) === name);
   }
 
-  /** Why nothing can be sent to that name. */
+  /** The error for a message to an unknown node. */
   stranger(to: NodeId): Refusal {
     return new Refusal(`send: to is ${to}; the nodes are ${this.names}`);
   }
@@ -100,7 +99,7 @@ export class Cluster<Node extends SimulatedNode> {
     this.handle(node, firing, false);
   }
 
-  /** A script has slept, or waited, long enough. */
+  /** Resumes a script whose sleep or timeout has expired. */
   wake(node: Node): void {
     this.scripts.wake(node);
   }
@@ -130,7 +129,7 @@ export class Cluster<Node extends SimulatedNode> {
       node.state = recorder.perform(node.protocol!, node.id, node.state, input, watch);
       if (watch) recorder.checkState(node.state);
     } catch (error) {
-      // What else is thrown is a fault of the simulator's own.
+      // Any other exception is a bug in the simulator.
       if (!(error instanceof HandlerError)) throw error;
       if (recording.on && (recorder.readClock || recorder.choices.length > 0)) this.recordReads(node, place);
       return scheduler.fail(error);
@@ -144,7 +143,7 @@ export class Cluster<Node extends SimulatedNode> {
     effects.watcher?.ends();
   }
 
-  /** Adds what the handler drew and read to its event, so that the trace can be replayed. */
+  /** Adds the handler's choices and clock reading to its event, so that the trace can be replayed. */
   private recordReads(node: Node, place: number): void {
     const { recorder, recording } = this;
     recording.columns.extend(place, {
@@ -162,8 +161,8 @@ function roleNow({ protocol, state }: SimulatedNode): string | undefined {
 const allEffects = 1_000_000_000;
 
 /**
- * Carries out effects as the handler asks for them, which is no different from afterwards: time stands still, and a
- * handler that throws ends the run. A node that crashes within the step has only so many left.
+ * Applies effects as the handler requests them. That is equivalent to applying them afterwards: no time passes, and a
+ * handler that throws ends the run. If the node crashes within the step, only the first effects are applied.
  */
 export class Effects<Node extends SimulatedNode> implements EffectSink {
   node!: Node;

@@ -1,4 +1,4 @@
-/** Faults that cannot both be meant: a node that crashes while it is down, a message that is dropped and delayed. */
+/** Rejects contradictory faults: a node that crashes while it is down, a message that is dropped and delayed. */
 import type { Millis, NodeId } from "../protocol";
 import type { CrashFault, Fault, MessageFault, RestartFault } from "./faults";
 import { OptionError } from "../options/errors";
@@ -6,8 +6,8 @@ import { OptionError } from "../options/errors";
 type Placed<Of extends Fault> = { readonly fault: Of; readonly path: string };
 
 /**
- * @param nodes the names of nodes; any other name is a role, and whom it will befall is not known
- * @param pathOf what an error calls a fault
+ * @param nodes the names of nodes; any other name is a role, whose node is not known yet
+ * @param pathOf a fault's name in error messages
  * @throws OptionError naming the later one of the first two faults that contradict each other
  */
 export function checkContradictions(
@@ -68,7 +68,7 @@ function checkCrashes(node: NodeId, placed: readonly Placed<CrashFault | Restart
 }
 
 interface Reservation {
-  /** What only one fault of a schedule may reserve. */
+  /** Keys that no other fault of the schedule may have. */
   readonly keys: readonly string[];
   readonly field: string;
   readonly value: unknown;

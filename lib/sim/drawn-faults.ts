@@ -1,4 +1,4 @@
-/** Faults within bounds: so many of each, as for `explore`, at moments that the seed draws. Early ones are as likely as late ones. */
+/** Turns fault bounds, as given to `explore`, into a seeded random schedule. Times are drawn on a log scale. */
 import { exp } from "../math";
 import type { Bound, FaultBounds } from "../options/fault-bounds";
 import type { Millis, NodeId } from "../protocol";
@@ -7,22 +7,22 @@ import type { Fault } from "./faults";
 import { createRandom } from "./random";
 import type { Random } from "./random";
 
-/** So many stand for any number. */
+/** The maximum number of faults drawn for one bound, even if it is Infinity. */
 const many = 5;
-/** One of the first so many messages of a link is lost or copied, and one of a node's first so many steps cut short. */
+/** Drops and duplicates hit only a link's first messages; crashes within a step hit only a node's first steps. */
 const firstMessages = 10;
 const firstSteps = 8;
 
-/** Whom it befalls, and when. */
+/** The nodes and the time span in which faults may occur. */
 export interface Scope {
   readonly nodes: readonly NodeId[];
-  /** Whose messages can be lost as well. */
+  /** Clients do not crash, but their messages can be dropped or duplicated. */
   readonly clients: readonly NodeId[];
   readonly seed: number | string;
   readonly untilMs: Millis;
 }
 
-/** A schedule that keeps to the bounds. What would contradict an earlier fault is left out. */
+/** A schedule within the bounds. A fault that would contradict an earlier one is omitted. */
 export function drawnFaults(bounds: FaultBounds, scope: Scope): readonly Fault[] {
   const random = createRandom(scope.seed, "faults within bounds");
   return [...crashes(random, bounds, scope), ...messageFaults(random, bounds, scope)];
@@ -31,7 +31,7 @@ export function drawnFaults(bounds: FaultBounds, scope: Scope): readonly Fault[]
 function crashes(random: Random, bounds: FaultBounds, { nodes, untilMs }: Scope): readonly Fault[] {
   const restarts = new Stock(bounds.restarts);
   const lostSaves = new Stock(bounds.lostSaves);
-  /** From when on each node is up for certain. */
+  /** The time from which each node is certain to be up. */
   const upFrom = new Map<NodeId, Millis>();
   return victims(random, bounds.crashes, nodes).flatMap((node) => {
     const from = upFrom.get(node) ?? 0;
@@ -50,7 +50,7 @@ function crashes(random: Random, bounds: FaultBounds, { nodes, untilMs }: Scope)
   });
 }
 
-/** Whom the crashes befall, one after the other. */
+/** The nodes to crash, in order. */
 function victims(random: Random, bound: Bound = 0, nodes: readonly NodeId[]): readonly NodeId[] {
   if (typeof bound === "number") return Array.from({ length: Math.min(bound, many) }, () => random.pick(nodes));
   const named = Object.entries(bound).flatMap(([node, most]) => Array<NodeId>(Math.min(most, many)).fill(node));
@@ -73,12 +73,12 @@ function messageFaults(random: Random, bounds: FaultBounds, { nodes, clients }: 
   return [...draw(bounds.drops, drop), ...draw(bounds.duplicates, duplicate)];
 }
 
-/** A time up to `mostMs`: a tenth of it is as likely to be passed as a hundredth. */
+/** A log-uniform random time, from about a thousandth of `mostMs` to `mostMs`. */
 function soon(random: Random, mostMs: Millis): Millis {
   return mostMs * exp(-7 * random.next());
 }
 
-/** What is left of a bound. */
+/** The remaining budget of a bound. */
 class Stock {
   private readonly left: Map<NodeId, number> | number;
   private taken = 0;
@@ -87,7 +87,7 @@ class Stock {
     this.left = typeof bound === "number" ? bound : new Map(Object.entries(bound));
   }
 
-  /** Whether there is one more for the node; then it is used up. */
+  /** Takes one from the node's budget. Returns false if none is left. */
   take(node: NodeId): boolean {
     const { left } = this;
     if (typeof left === "number") return this.taken++ < left;

@@ -1,7 +1,7 @@
 /**
- * The simulator's engine: the scheduler that lets virtual time decide. It takes what comes next from the event queue,
- * and has the cluster handle it; what a node sends, and the timers that it sets, go back into the queue. Time jumps from
- * event to event; order is (time, order of scheduling).
+ * The discrete-event engine: the scheduler that runs in virtual time. It takes the next event from the queue and has
+ * the cluster handle it; new messages and timers go back into the queue. Time jumps from event to event, and events at
+ * the same time happen in the order of scheduling.
  */
 import { ownField } from "../model/data";
 import type { Data, Envelope, Millis, NodeId, World } from "../protocol";
@@ -32,9 +32,9 @@ export interface Violation extends Broken {
   readonly atMs: Millis;
 }
 
-/** So many events without time passing are taken for a run that never ends. */
+/** A run with this many events at one instant is assumed to be in an infinite loop. */
 const eventsAtOnceMax = 1_000_000;
-/** After so many events, the engine looks whether time has passed. */
+/** The number of events between checks that time has advanced. */
 const eventsPerLook = 100_000;
 
 export class Engine implements Scheduler<TimedNode> {
@@ -48,17 +48,17 @@ export class Engine implements Scheduler<TimedNode> {
   readonly faults: FaultDriver;
   private readonly queue = new EventQueue();
   private readonly network: Network;
-  /** What an adversary sees of the run, where there is one. */
+  /** The adversary's view of the run, if there is an adversary. */
   private readonly watched: WatchedRun | undefined;
   private readonly gate: Gate;
   private readonly until: { readonly name: string; holds(world: World): boolean } | undefined;
   private readonly countsBytes: boolean;
-  /** Whether properties are looked at: not until every node has had its first boot, and only if there are any. */
+  /** Whether properties are checked: only after every node's first boot, and only if there are any. */
   private judges = false;
   private messageIds = 0;
   private sinceMs: Millis = 0;
   private eventsSince = 0;
-  /** How many events have happened at this very moment, as far as the looks show. */
+  /** The number of events at the current instant, counted in units of `eventsPerLook`. */
   private eventsAtOnce = 0;
 
   constructor(readonly options: CheckedOptions) {
@@ -131,7 +131,7 @@ export class Engine implements Scheduler<TimedNode> {
     this.eventsSince = this.events;
   }
 
-  /** What to say where the run has used up its events at one moment, and was not asked to end after so many. */
+  /** The warning for a run that was cut off because time stopped advancing, rather than by the user's `maxEvents`. */
   get timeStopped(): string | undefined {
     const isCutOff = this.eventsAtOnce >= eventsAtOnceMax || (this.eventsAtOnce > 0 && this.events === eventsAtOnceMax);
     if (this.why !== "events" || !isCutOff || this.cluster.recorder.input === undefined) return undefined;
@@ -151,7 +151,7 @@ export class Engine implements Scheduler<TimedNode> {
   }
 
   private happen(event: QueuedEvent): void {
-    // Nearly everything is one of these two. Asking for the class is cheaper than for a field of seven classes.
+    // The two most common events. `instanceof` is faster than reading a field that many classes have.
     if (event instanceof Delivery) {
       const { node } = event;
       if (event.link.holds > 0) this.faults.waiting.push(event);
@@ -177,7 +177,7 @@ export class Engine implements Scheduler<TimedNode> {
       case "copying":
         return this.copy(event.delivery, event.copyArrivesMs, event.copyLostAtMs);
       case "begin":
-        // It is a mark in the queue, and nothing that happens.
+        // This is only a marker, and does not count as an event.
         this.events -= 1;
         this.judges = this.options.properties.length > 0 || this.until !== undefined;
     }
@@ -208,10 +208,10 @@ export class Engine implements Scheduler<TimedNode> {
     if (recording.on) recording.columns.event({ kind: "lose", at, id, from, to: link.to.id, message, why });
   }
 
-  // What the nodes ask of a scheduler.
+  // The Scheduler interface.
 
   get messages(): readonly Envelope[] {
-    // What waits at a paused node has not been delivered either.
+    // Messages queued at a paused node are still in flight.
     const paused = this.cluster.nodes.flatMap(({ waiting }) => waiting.filter((what) => what.kind === "message"));
     return this.queue
       .deliveries([...this.faults.waiting, ...paused])
@@ -253,7 +253,7 @@ export class Engine implements Scheduler<TimedNode> {
     return link;
   }
 
-  /** A message will arrive, unless it is lost before that. */
+  /** Schedules a message's delivery, or its loss if that comes first. */
   private expect(delivery: Delivery, arrivesMs: Millis, lostAtMs: Millis): void {
     if (arrivesMs <= lostAtMs) this.queue.add(arrivesMs, delivery);
     else this.queue.add(Math.max(this.now, lostAtMs), new Loss(delivery));

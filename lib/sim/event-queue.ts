@@ -1,4 +1,4 @@
-/** The event queue: the heap, and what each of its slots stands for. Freed slots are used again. */
+/** The event queue: a heap of slot numbers, and the event in each slot. Freed slots are reused. */
 import type { Millis } from "../protocol";
 import type { Fault } from "./faults";
 import type { Boot, Delivery, TimedNode, TimerFiring } from "./timed-node";
@@ -19,18 +19,18 @@ export class Copying {
   ) {}
 }
 
-/** A script goes on: a sleep is over, or it has waited long enough. */
+/** A script resumes, because its sleep or timeout has expired. */
 export class Wake {
   readonly kind = "wake";
   constructor(readonly node: TimedNode) {}
 }
 
-/** A message or a timer that a slow node only now gets round to. */
+/** The delayed handling of a message or timer by a slow node. */
 export class Late {
   readonly kind = "late";
   constructor(
     readonly what: Delivery | TimerFiring,
-    /** Of the node: what a crash has overtaken is lost, even if the node is up again. */
+    /** The node's incarnation when the event was queued. A crash since then loses it, even after a restart. */
     readonly incarnation: number,
   ) {}
 }
@@ -44,14 +44,14 @@ export class FaultChange {
   ) {}
 }
 
-/** All nodes have booted: from here on properties are looked at. */
+/** All nodes have booted: property checking starts here. */
 export class Begin {
   readonly kind = "begin";
 }
 
 export type QueuedEvent = Delivery | Loss | Copying | TimerFiring | Boot | Wake | Late | FaultChange | Begin;
 
-/** The message that is on its way until this happens. */
+/** The in-flight message that an event carries, if any. */
 function messageIn(event: QueuedEvent): Delivery | undefined {
   if (event.kind === "loss") return event.delivery;
   const what = event.kind === "late" ? event.what : event;
@@ -67,17 +67,17 @@ export class EventQueue {
   /** How many slots in the heap were cancelled. */
   private cancelled = 0;
 
-  /** The time of what comes next, which may have been cancelled; Infinity where nothing does. */
+  /** The time of the next event, which may have been cancelled; Infinity if there is none. */
   get nextTime(): number {
     return this.heap.nextTime;
   }
 
-  /** Whether nothing is going to happen any more. */
+  /** Whether no events remain, apart from cancelled ones. */
   get isEmpty(): boolean {
     return this.heap.length === this.cancelled;
   }
 
-  /** Returns a slot by which it can be cancelled until it happens. */
+  /** Schedules an event. Returns its slot, for `cancel`. */
   add(atMs: Millis, event: QueuedEvent): number {
     const slot = this.free.pop() ?? this.events.length;
     this.events[slot] = event;
@@ -85,7 +85,7 @@ export class EventQueue {
     return slot;
   }
 
-  /** At its moment it comes before all that `add` has added, and after what has a lower `rank`, from 0. */
+  /** Schedules an event ahead of those that `add` schedules for the same time. A lower `rank` (from 0) goes first. */
   addFirst(atMs: Millis, event: QueuedEvent, rank: number): void {
     const slot = this.free.pop() ?? this.events.length;
     this.events[slot] = event;
@@ -95,11 +95,11 @@ export class EventQueue {
   cancel(slot: number): void {
     this.events[slot] = undefined;
     this.cancelled += 1;
-    // A timer that is set again with every message must not leave a trail of its former selves.
+    // A timer that is reset on every message must not fill the heap with cancelled entries.
     if (this.cancelled > 4096 && this.cancelled * 2 > this.heap.length) this.compact();
   }
 
-  /** Takes out what comes next. Undefined where it was cancelled: then no time passes. */
+  /** Removes the next event and advances time. If it was cancelled, returns undefined, and no time passes. */
   take(): QueuedEvent | undefined {
     const atMs = this.heap.nextTime;
     const slot = this.heap.pop();
@@ -114,7 +114,7 @@ export class EventQueue {
     return event;
   }
 
-  /** The messages on their way, with those that are `held` outside the queue, in the order in which they were sent. */
+  /** The messages in flight, including those `held` outside the queue, in the order of sending. */
   deliveries(held: readonly Delivery[] = []): readonly Delivery[] {
     const found = [...held];
     for (const slot of this.heap.waiting()) {
@@ -136,18 +136,18 @@ export class EventQueue {
 }
 
 /**
- * The heap of the event queue: four children to each, on typed arrays, ordered by time, then by the order of pushing. A
- * slot, which is a small number, stands for each event; what the event is lies with whoever pushed it.
+ * A 4-ary min-heap on typed arrays, ordered by time, then by insertion. It holds only slot numbers; the caller stores
+ * the events.
  *
- * Two things make it fast: what is compared only where times are equal (the order of pushing) is not moved about with
- * the rest, and the four children are compared one by one instead of in a loop, which costs a fifth more.
+ * Two things make it fast: the sequence numbers, which only break ties, do not move with the entries, and the four
+ * children are compared one by one instead of in a loop, which costs a fifth more.
  */
 export class EventHeap {
   length = 0;
-  // They start small: most simulations are short, and there are many of them.
+  // The arrays start small: most simulations are short, and there are many of them.
   private times = new Float64Array(64);
   private slots = new Int32Array(64);
-  /** By slot: which push it was. */
+  /** Each slot's insertion sequence number. */
   private sequences = new Float64Array(64);
   private pushed = 0;
 
@@ -175,7 +175,7 @@ export class EventHeap {
     slots[hole] = slot;
   }
 
-  /** As `push`, with a place of its own among events of the same time: `push` gives out 0, 1, 2, … */
+  /** Like `push`, with an explicit sequence number for breaking ties. `push` assigns 0, 1, 2, … */
   pushAs(time: number, slot: number, sequence: number): void {
     if (this.length === this.times.length || slot >= this.sequences.length) this.grow(slot);
     const { times, slots, sequences } = this;
@@ -220,7 +220,7 @@ export class EventHeap {
     for (let hole = (kept - 2) >> 2; hole >= 0; hole--) this.sink(hole, times[hole]!, slots[hole]!);
   }
 
-  /** Puts an event where it belongs at or below `hole`. */
+  /** Sifts an entry down from the index `from`. */
   private sink(from: number, time: number, slot: number): void {
     const { times, slots, sequences, length } = this;
     let hole = from;

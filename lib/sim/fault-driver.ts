@@ -26,16 +26,16 @@ import { Boot } from "./timed-node";
 import type { Link } from "./link";
 import { counted } from "../text/plural";
 
-/** Faults that befall one node. */
+/** Faults that affect one node. */
 type NodeFault = CrashFault | PauseFault | SlowFault | DiskFault | ClockFault;
 
 export class FaultDriver {
   /** The schedule so far. */
   private readonly faults: Fault[] = [];
-  /** When the faults end that were added without an end, and were given one later. */
+  /** The end times that `endAt` has given to open-ended faults. */
   private readonly ends = new Map<Fault, Millis>();
   private readonly inStep: CrashInStepFault[] = [];
-  /** The node that a fault took hold of: it lets go of the same, whoever has the role then. */
+  /** The node on which each fault began. The fault ends on the same node, even if its role has moved. */
   private readonly held = new Map<Fault, TimedNode>();
   private readonly links: LinkFaults;
 
@@ -118,8 +118,8 @@ export class FaultDriver {
   }
 
   /**
-   * Notes each fault that the run never came to: it would begin after the run's end, or it waits for a step or a message
-   * that there never was.
+   * Adds a note for each fault that never began: its time is after the run's end, or its step or message never
+   * occurred.
    * @param isWhole whether the run went on for as long as it was allowed to
    */
   noteMissed(untilMs: Millis, isWhole: boolean): void {
@@ -219,7 +219,7 @@ export class FaultDriver {
     node.boot = this.queue.add(this.queue.nowMs, new Boot(node));
   }
 
-  /** The crash that befalls a node in the step which it is about to make. */
+  /** The crash scheduled within the node's next step, if any. */
   crashWithin(node: TimedNode): CrashInStepFault | undefined {
     if (this.inStep.length === 0) return undefined;
     return this.inStep.find((fault) => fault.node === node.id && fault.event === node.steps);
@@ -253,7 +253,7 @@ function describeClock({ skewMs, driftPpm, jumpMs }: ClockFault): string {
 
 interface Cut {
   readonly links: readonly Link<TimedNode>[];
-  /** Where it is a whole partition. */
+  /** Set only for a partition. */
   readonly groups?: readonly (readonly NodeId[])[];
 }
 
@@ -265,7 +265,7 @@ class LinkFaults {
   waiting: Delivery[] = [];
   private released = 0;
   private readonly resumedAtMs = new Map<TimedNode, Millis>();
-  /** What a fault took hold of: it lets go of the same, whoever has a role then. */
+  /** The links on which each fault began. The fault ends on the same links, even if roles have moved. */
   private readonly cuts = new Map<Fault, Cut>();
   private readonly changed = new Map<Fault, readonly Link<TimedNode>[]>();
 
@@ -308,7 +308,7 @@ class LinkFaults {
     for (const delivery of waiting) {
       const { link, node } = delivery;
       if (link.holds > 0) continue;
-      // It must not overtake what has waited at a paused node.
+      // A released message must not overtake those queued at a paused node.
       if (node.pausedBy.size > 0) node.waiting.push(delivery);
       else if (this.resumedAtMs.get(node) === queue.nowMs) queue.add(queue.nowMs, delivery);
       else queue.addFirst(queue.nowMs, delivery, rankOfReleased + this.released++);
@@ -316,7 +316,7 @@ class LinkFaults {
     this.tellReceivers(links, (senders) => `gets messages from ${senders} again`);
   }
 
-  /** What waited at the node came before what is held on the same link, and is now held in front of it. */
+  /** Moves the paused node's queued messages from held links to the front of the held messages, to preserve order. */
   beforeResume(node: TimedNode): void {
     this.resumedAtMs.set(node, this.queue.nowMs);
     const held: Delivery[] = [];
@@ -346,7 +346,7 @@ class LinkFaults {
     for (const link of this.changed.get(fault)!) link.restore(fault.options);
   }
 
-  /** Nodes with a protocol that are in no group form one more. */
+  /** Nodes with a protocol that are in no group form one more group. */
   private partition(fault: PartitionFault): Cut {
     const groups = fault.groups.map((group) => this.named(fault, group)).filter((group) => group.length > 0);
     const placed = new Set(groups.flat());
@@ -370,7 +370,7 @@ class LinkFaults {
     );
   }
 
-  /** The nodes of these names or roles; a note says where there is none. A node is there once, whatever it is called. */
+  /** Resolves names and roles to distinct nodes. Adds a note for each role that no node has. */
   private named(fault: Fault, names: readonly NodeId[]): readonly TimedNode[] {
     const found = new Set<TimedNode>();
     for (const name of names) {
@@ -401,7 +401,7 @@ class LinkFaults {
     return this.network.link(this.cluster.node(from), to)!.sentSoFar(message);
   }
 
-  /** A fault named a role that nobody had. */
+  /** Notes that a fault named a role that no node had. */
   noteAbsence(fault: Fault, role: NodeId): void {
     const { notes } = this.cluster.recording;
     notes.push(`${faultText(fault)} had no effect: at ${this.queue.nowMs} ms there was no ${role}`);

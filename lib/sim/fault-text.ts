@@ -1,4 +1,4 @@
-/** A fault as the call that makes it, for reports and for whoever wants to run it again. */
+/** Formats a fault as the call that creates it, for reports and for reproducing a run. */
 import type { Data } from "../protocol";
 import type { Fault } from "./faults";
 
@@ -39,7 +39,7 @@ export function faultText(fault: Fault): string {
   }
 }
 
-/** Plain data as one would write it in TypeScript. */
+/** Formats plain data as a TypeScript literal. */
 function code(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(code).join(", ")}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value as Data) ?? String(value);

@@ -2,9 +2,9 @@
  * Faults as plain data: a schedule that can be printed, edited, shrunk and replayed. Times are virtual milliseconds
  * from the start; at its moment a fault comes before everything else.
  *
- * Where a node is asked for, its role at that moment will do, for example `leader`: whoever's `view` says so. If
- * nobody has the role then, the fault befalls nobody, and the run's notes say it. They also name each fault that the run
- * never came to.
+ * A fault may name a role, such as `leader`, instead of a node: it hits the node whose `view` has that role at that
+ * moment. If there is none, the fault has no effect, and the run's notes say so. They also list each fault that never
+ * began.
  */
 import type { Millis, NodeId } from "../protocol";
 import type { LinkOptions } from "./link-options";
@@ -15,10 +15,10 @@ import type { LinkOptions } from "./link-options";
  */
 export type Survives = "kept" | "previous" | "torn" | "lost";
 
-/** From when until when. */
+/** The start and end time of a fault. */
 export type Window = { readonly atMs: Millis; readonly untilMs: Millis };
 
-/** From when until when something is cut; without `healAtMs`, for ever. */
+/** The start and end time of a cut. Without `healAtMs`, it never heals. */
 export type CutWindow = { readonly atMs: Millis; readonly healAtMs?: Millis };
 
 /** A node stops, and may start again: see `crash`. */
@@ -35,7 +35,7 @@ export type CrashFault = {
 export type CrashInStepFault = {
   readonly kind: "crashInStep";
   readonly node: NodeId;
-  /** Which run of the node's handlers, from 1. */
+  /** The number of the node's handler call, counted from 1. */
   readonly event: number;
   /** How many of the effects that the handler asks for still take place. */
   readonly effects: number;
@@ -47,16 +47,16 @@ export type CrashInStepFault = {
 /** A node that stopped starts again: see `restart`. */
 export type RestartFault = { readonly kind: "restart"; readonly node: NodeId; readonly atMs: Millis };
 
-/** A node stands still for a time: see `pause`. */
+/** A node is suspended for a time: see `pause`. */
 export type PauseFault = { readonly kind: "pause"; readonly node: NodeId } & Window;
 
 /** A node handles everything late: see `slow`. */
 export type SlowFault = {
   readonly kind: "slow";
   readonly node: NodeId;
-  /** Each message and each timer is handled so much later. */
+  /** The delay before each message or timer is handled. */
   readonly delayMs?: Millis;
-  /** Each message and each timer keeps the node busy for so long: what comes faster piles up. */
+  /** The service time of each message or timer. Events that arrive faster queue up. */
   readonly busyMs?: Millis;
 } & Window;
 
@@ -85,18 +85,18 @@ export type ClockFault = {
   readonly kind: "clock";
   readonly node: NodeId;
   readonly atMs: Millis;
-  /** How far it is ahead of the true time from now on. */
+  /** The clock skew: how far the clock is ahead of the true time from now on. */
   readonly skewMs?: Millis;
-  /** How much too fast it runs from now on, in millionths. Timers that are set later feel it. */
+  /** The clock drift from now on, in parts per million. It affects timers that are set later. */
   readonly driftPpm?: number;
-  /** How far it jumps. Timers do not feel it. */
+  /** How far the clock jumps. Timers are not affected. */
   readonly jumpMs?: Millis;
 };
 
 /** Saves are lost or torn for a time. */
 export type DiskFault = { readonly kind: "loseSaves" | "tearSaves"; readonly node: NodeId } & Window;
 
-/** A link is worse for a time: see `linkFault`. */
+/** A link is degraded for a time: see `linkFault`. */
 export type LinkFault = {
   readonly kind: "link";
   readonly from: readonly NodeId[];
@@ -114,13 +114,13 @@ export type ScaleFault = {
 /** The `nth` message (from 1) that is sent on a link, or the `nth` of this kind. */
 export type Nth = { readonly from: NodeId; readonly to: NodeId; readonly nth: number; readonly message?: string };
 
-/** What happens to a single message. With `atMs` it happens on the way: what of it has arrived by then has arrived. */
+/** A fault of a single message. With `atMs`, it affects only copies that are still in flight at that time. */
 export type MessageFault =
   | ({ readonly kind: "drop"; readonly atMs?: Millis } & Nth)
   | ({ readonly kind: "delay"; readonly byMs: Millis; readonly atMs?: Millis } & Nth)
   | ({ readonly kind: "duplicate"; readonly afterMs: Millis; readonly atMs?: Millis } & Nth);
 
-/** Anything that a schedule can do to a run: plain data. */
+/** Any fault of a schedule, as plain data. */
 export type Fault =
   | CrashFault
   | CrashInStepFault
@@ -168,39 +168,39 @@ export function slow(node: NodeId, how: But<SlowFault, "node">): SlowFault {
 /**
  * Nodes of different groups cannot reach each other: a message between them is lost if it is sent or would arrive
  * during the partition. One that is sent before and arrives after it is delivered. Nodes with a protocol that are in no
- * group form one more. Scripted clients in no group reach everybody.
+ * group form one more group. Scripted clients in no group reach every node.
  */
 export function partition(groups: readonly (readonly NodeId[])[], when: CutWindow): PartitionFault {
   return { kind: "partition", groups, ...when };
 }
 
 /**
- * Nothing that is sent or would arrive in this time gets from any of the first nodes to any of the second; the other way
- * stays open.
+ * Cuts the links from the nodes `from` to the nodes `to`: a message is lost if it is sent or would arrive during the
+ * cut. The opposite direction stays open.
  */
 export function cutLinks(from: readonly NodeId[], to: readonly NodeId[], when: CutWindow): CutFault {
   return { kind: "cut", from, to, ...when };
 }
 
 /**
- * What would arrive in this time, from any of the first nodes at any of the second, waits. At `healAtMs` all of it
- * arrives, in the order in which it would have.
+ * Holds back the messages from the nodes `from` to the nodes `to` that would arrive in this window. At `healAtMs` they
+ * all arrive, in their original order.
  */
 export function holdLinks(from: readonly NodeId[], to: readonly NodeId[], when: CutWindow): HoldFault {
   return { kind: "hold", from, to, ...when };
 }
 
-/** The node's clock is wrong from `atMs` (default 0) on: off by a time, too fast, or it jumps. */
+/** The node's clock is wrong from `atMs` (default 0) on: it has skew or drift, or it jumps. */
 export function clock(node: NodeId, how: Partial<But<ClockFault, "node">>): ClockFault {
   return { kind: "clock", node, atMs: 0, ...how };
 }
 
-/** The disk says that it has saved, and has not. */
+/** Lost writes: the node's saves appear to succeed, but do not reach the disk. */
 export function loseSaves(node: NodeId, when: Window): DiskFault {
   return { kind: "loseSaves", node, ...when };
 }
 
-/** Only half of what is saved reaches the disk; the rest is as it was before. */
+/** Torn writes: only the first half of each save reaches the disk; the rest keeps its old value. */
 export function tearSaves(node: NodeId, when: Window): DiskFault {
   return { kind: "tearSaves", node, ...when };
 }

@@ -1,9 +1,9 @@
-/** What comes to a node that is paused or slow has to wait, and keeps its order. */
+/** Queues the messages and timers of paused or slow nodes, preserving their order. */
 import { Late } from "./event-queue";
 import type { EventQueue } from "./event-queue";
 import type { TimedNode, Boot, Delivery, TimerFiring } from "./timed-node";
 
-/** What becomes of a message or a timer in the end. */
+/** The callbacks for a message or timer that leaves the gate. */
 interface Outcomes {
   deliver(node: TimedNode, delivery: Delivery): void;
   fire(firing: TimerFiring): void;
@@ -16,10 +16,10 @@ export class Gate {
     private readonly outcomes: Outcomes,
   ) {}
 
-  /** Whether a gated node handles it now; if not, it will come again. */
+  /** Whether the node handles the event now. If not, the event is queued for later. */
   admits(node: TimedNode, what: Delivery | TimerFiring): boolean {
     if (this.waits(node, what)) return false;
-    // What a node does not get, because it is down or cut off, does not keep it busy either.
+    // A message that is lost because the node is down or cut off takes no service time.
     if (!node.up || (what.kind === "message" && what.link.cuts > 0)) return true;
     const { queue } = this;
     const handledMs = Math.max(queue.nowMs + node.delayMs, node.caughtUpMs) + node.busyMs;
@@ -33,7 +33,7 @@ export class Gate {
     return false;
   }
 
-  /** A slow node gets round to it. */
+  /** Handles an event that a slow node had delayed. */
   late({ what, incarnation }: Late): void {
     const { node } = what;
     if (incarnation !== node.incarnation) {
@@ -51,14 +51,14 @@ export class Gate {
   private waits(node: TimedNode, what: Delivery | TimerFiring | Boot): boolean {
     if (node.pausedBy.size === 0) return false;
     node.waiting.push(what);
-    // It has left the queue, so it has no slot there until the node goes on.
+    // The event has left the queue, and has no slot until the node resumes.
     if (what.kind === "timer") node.timers.delete(what.timer);
     if (what.kind === "boot") node.boot = -1;
     return true;
   }
 }
 
-/** The node goes on: everything that waited comes now, in its order. */
+/** Resumes a paused node: its waiting events are scheduled now, in order. */
 export function resume(queue: EventQueue, node: TimedNode): void {
   for (const what of node.waiting.splice(0)) {
     const slot = queue.add(queue.nowMs, what);

@@ -1,4 +1,4 @@
-/** How long messages take: distributions as plain data, and how they are drawn. All in milliseconds. */
+/** Latency distributions as plain data, and their samplers. All times are in milliseconds. */
 import { exp, log, standardNormal } from "../math";
 import { checkList, checkPositive, checkTime, OptionError } from "../options/errors";
 import type { Random } from "./random";
@@ -26,7 +26,7 @@ export const latency = {
   logNormal: (medianMs: number, sigma: number): Distribution => ({ kind: "logNormal", medianMs, sigma }),
   /** No draw is below `minMs`; the smaller the shape, the heavier the tail. */
   pareto: (minMs: number, shape: number): Distribution => ({ kind: "pareto", minMs, shape }),
-  /** One of several, by weight. */
+  /** A weighted mixture of distributions. */
   mixture: (parts: readonly (readonly [weight: number, of: Distribution])[]): Distribution => ({
     kind: "mixture",
     parts: parts.map(([weight, of]) => ({ weight, of })),
@@ -109,7 +109,7 @@ function checkDistribution(option: string, of: Distribution): void {
 
 /**
  * A function that draws times, in milliseconds: `sampler(latency.exponential(10), createRandom(7))`.
- * @throws OptionError where the distribution is none
+ * @throws OptionError if the distribution is invalid
  */
 export function sampler(of: Latency, random: Random): () => number {
   checkLatency("latency", of);

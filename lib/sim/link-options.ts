@@ -8,16 +8,16 @@ export interface LinkOptions {
   readonly latencyMs?: Latency;
   /** The chance that a message is lost, 0 to 1. Default 0. */
   readonly loss?: number;
-  /** The chance that it arrives twice, each copy with its own latency. Default 0. */
+  /** The chance that a message arrives twice, each copy with its own latency. Default 0. */
   readonly duplication?: number;
-  /** The chance that a number or text in it is changed on the way. Default 0. */
+  /** The chance that a number or string in a message is changed on the way. Default 0. */
   readonly corruption?: number;
-  /** The chance that it is held back for up to `reorderingMs` more. Default 0. */
+  /** The chance that a message is held back for up to `reorderingMs` more. Default 0. */
   readonly reordering?: number;
-  /** Default 50 ms. */
+  /** The maximum extra delay of a reordered message. Default 50 ms. */
   readonly reorderingMs?: Millis;
   /** Whether messages arrive in the order in which they were sent. Default false: random latencies may swap them. */
   readonly ordered?: boolean;
-  /** Bytes of JSON a millisecond; a message waits until those before it are through. Default: no limit. */
+  /** Bytes of JSON per millisecond; a message waits until earlier ones are transmitted. Default: no limit. */
   readonly bandwidthBytesPerMs?: number;
 }

@@ -1,4 +1,4 @@
-/** One link of the network, in one direction: what becomes of each message on it. */
+/** One directed network link: decides each message's latency, loss, duplication and corruption. */
 import type { Data, Millis } from "../protocol";
 import type { MessageFault } from "./faults";
 import type { LinkOptions } from "./options";
@@ -15,11 +15,11 @@ interface Fate {
   /** Negative where there is no second copy. */
   copyArrivesMs: number;
   corrupt: boolean;
-  /** By chance, or by the schedule. */
+  /** The cause of a loss: random (`loss`) or scheduled (`drop`). */
   lostBy: "loss" | "drop";
-  /** When it is lost on its way: what would arrive later does not. Infinity where it is not. */
+  /** The time of an in-flight drop, which loses all copies due after it. Infinity if there is none. */
   lostAtMs: number;
-  /** Copies that are made while it is on its way. */
+  /** Duplicates made while the message is in flight. */
   lateCopies: readonly LateCopy[];
 }
 
@@ -42,9 +42,9 @@ function delayed(fate: Fate, { byMs, atMs }: Extract<MessageFault, { kind: "dela
   for (const copy of fate.lateCopies) if (copy.arrivesMs > atMs) copy.arrivesMs += byMs;
 }
 
-/** One direction of a link: what becomes of each message that is sent on it. */
+/** One direction of a link between two nodes. */
 export class Link<Node extends SimulatedNode> {
-  /** How many cuts lie across it. */
+  /** The number of active faults that cut this link. */
   cuts = 0;
   /** How many faults hold its messages back. */
   holds = 0;
@@ -64,7 +64,7 @@ export class Link<Node extends SimulatedNode> {
   private sampleCopy!: () => number;
   private drawLoss!: () => number;
   private drawDuplication!: () => number;
-  /** Whether nothing but latency needs to be looked at. */
+  /** Whether only latency applies: the fast path. */
   private simple = true;
   private current!: Required<Omit<LinkOptions, "latencyMs">>;
   private latencyFactor = 1;
@@ -78,18 +78,18 @@ export class Link<Node extends SimulatedNode> {
     readonly to: Node,
     private readonly seed: number | string,
     private readonly options: LinkOptions,
-    /** What the schedule says about single messages of this link. */
+    /** The scheduled faults of single messages on this link. */
     private readonly faults: readonly MessageFault[],
   ) {
     this.compile();
   }
 
-  /** How many messages were sent on it, or how many of this kind; kinds are counted only where a fault asks for a message. */
+  /** The number of messages sent, in total or of one kind. Kinds are counted only if the link has message faults. */
   sentSoFar(kind?: string): number {
     return kind === undefined ? this.sent : (this.sentOfKind.get(kind) ?? 0);
   }
 
-  /** Other options from now on, until they are taken back. */
+  /** Overrides the link's options until `restore` is called. */
   override(options: LinkOptions): void {
     this.overrides.push(options);
     this.compile();
@@ -135,7 +135,7 @@ export class Link<Node extends SimulatedNode> {
       loss + duplication + corruption + reordering === 0 && !ordered && !this.hasBandwidth && this.faults.length === 0;
   }
 
-  /** Each concern draws from a stream of its own, so that one knob leaves the others' draws as they were. */
+  /** Each concern has its own random stream, so changing one option does not change the others' random numbers. */
   private stream(concern: Concern): Random {
     let stream = this.streams.get(concern);
     if (!stream) {
@@ -183,7 +183,7 @@ export class Link<Node extends SimulatedNode> {
     if (ordered) this.keepOrder(fate);
   }
 
-  /** How much later it arrives because of its own size and of what is still being sent. */
+  /** A message's queueing and transmission delay. */
   private transmit(nowMs: number, bytes: number): number {
     const start = Math.max(nowMs, this.freeAtMs);
     this.freeAtMs = start + bytes / this.current.bandwidthBytesPerMs;
@@ -197,7 +197,7 @@ export class Link<Node extends SimulatedNode> {
     for (const fault of this.faults) {
       if (fault.message === undefined ? fault.nth !== this.sent : fault.message !== kind || fault.nth !== ofKind)
         continue;
-      // At that moment it was not on its way yet.
+      // The message was sent after the fault's time.
       if (fault.atMs !== undefined && fault.atMs < nowMs) continue;
       if (fault.kind === "delay") delayed(fate, fault);
       else if (fault.kind === "duplicate") this.copy(fate, arrives, fault);
@@ -218,7 +218,7 @@ export class Link<Node extends SimulatedNode> {
     }
   }
 
-  /** Nothing overtakes what was sent before it. */
+  /** Enforces FIFO order: no message overtakes an earlier one. */
   private keepOrder(fate: Fate): void {
     if (fate.arrivesMs >= 0) this.lastArrivalMs = fate.arrivesMs = Math.max(fate.arrivesMs, this.lastArrivalMs);
     if (fate.copyArrivesMs >= 0) {
@@ -229,16 +229,16 @@ export class Link<Node extends SimulatedNode> {
     }
   }
 
-  /** `message` with one of its numbers or texts changed; itself where it has none. */
+  /** A copy of `message` with one number or string changed; `message` itself if it has none. */
   corrupted(message: Data): Data {
     return corrupted(message, this.stream("garbling"));
   }
 }
 
-// What a message looks like when the network has changed something in it.
+// Message corruption.
 
 /**
- * `message` with one of its numbers or texts changed; itself where it has none. Its `kind` stays, so that it still
+ * `message` with one of its numbers or strings changed; unchanged if it has none. Its `kind` stays, so that it still
  * looks like a message of the protocol.
  */
 export function corrupted(message: Data, random: Random): Data {
@@ -258,7 +258,7 @@ function countLeaves(value: Data): number {
   return count;
 }
 
-/** A copy in which the leaf that is numbered `left` is another. */
+/** A copy of `value` with the leaf at index `counter.left` changed. */
 function changeLeaf(value: Data, counter: { left: number }, random: Random): Data {
   if (isLeaf(value)) return counter.left-- === 0 ? otherLeaf(value, random) : value;
   if (typeof value !== "object" || value === null) return value;
@@ -273,7 +273,7 @@ function changeLeaf(value: Data, counter: { left: number }, random: Random): Dat
 function otherLeaf(value: number | string, random: Random): number | string {
   if (typeof value === "number") {
     const other = value + (1 << random.index(8)) * (random.chance(0.5) ? -1 : 1);
-    // So large a number that adding to it changes nothing.
+    // Adding to a very large number may leave it unchanged.
     return other === value ? 0 : other;
   }
   if (value.length === 0) return "\uFFFD";
@@ -283,7 +283,7 @@ function otherLeaf(value: number | string, random: Random): number | string {
 
 // How large a message is on the wire.
 
-/** Bytes of its JSON in UTF-8. */
+/** The size of a message as JSON, in UTF-8 bytes. */
 export function messageBytes(message: Data): number {
   const text = JSON.stringify(message);
   let bytes = text.length;

@@ -10,7 +10,10 @@ import type { StepCrash } from "./scheduler";
 /** Decides a run's faults while it goes on. It is called once for each run, before any node starts. */
 export interface Adversary {
   (run: LiveRun): void;
-  /** Whether it may not reorder these protocols' messages. Links are then ordered, unless `network` says otherwise. */
+  /**
+   * Whether the adversary must not reorder these protocols' messages. Links are then ordered, unless `network` says
+   * otherwise.
+   */
   readonly keepsOrder?: (protocols: LiveRun["protocols"]) => boolean;
 }
 
@@ -18,7 +21,7 @@ export interface Adversary {
 export interface LiveStep {
   readonly node: NodeId;
   readonly input: Input;
-  /** Those that have taken place so far. */
+  /** The step's effects so far. */
   readonly effects: readonly Effect[];
 }
 

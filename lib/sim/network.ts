@@ -24,7 +24,7 @@ export class Network {
   private readonly seed: number | string;
   private latencyFactor = 1;
 
-  /** From now on every link of these nodes has so many times its latency, also one that has not been used yet. */
+  /** Scales the latency of every link of these nodes from now on, including links not created yet. */
   scaleLatency(factor: number, nodes: readonly TimedNode[]): void {
     this.latencyFactor = factor;
     for (const { links } of nodes) for (const link of links.values()) link.scaleLatency(factor);

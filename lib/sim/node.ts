@@ -1,4 +1,4 @@
-/** One node of a run: its state, its disk and its clock, and what it is in the middle of. */
+/** One node of a run: its state, its disk, and its pending operation or script. */
 import type { Script, ScriptCommand } from "../model/clients";
 import type { AnyProtocol, Data, NodeId } from "../protocol";
 import type { Survives } from "./faults";
@@ -6,7 +6,7 @@ import type { Survives } from "./faults";
 /** A script that is under way. */
 export interface ScriptState {
   readonly generator: ReturnType<Script>;
-  /** What it waits for, with the call's operation. */
+  /** The command that the script waits on, and the history index of its operation if it is a call. */
   waitsFor: { readonly command: ScriptCommand; readonly operation: number } | undefined;
 }
 
@@ -19,38 +19,38 @@ export interface Arrival {
   readonly sender: SimulatedNode;
 }
 
-/** A node, whoever decides what happens to it next. */
+/** The part of a node that is independent of the scheduler. */
 export class SimulatedNode {
   state: Data = null;
   up = false;
   readonly disk = new Disk();
   /** How often its handlers have run. */
   steps = 0;
-  /** The operation that it began last and that has not returned, as an index into the history; -1 if there is none. */
+  /** The history index of the node's pending operation; -1 if there is none. */
   openOperation = -1;
   script: ScriptState | undefined;
 
   constructor(
     readonly id: NodeId,
-    /** Its place among the nodes. */
+    /** The node's index in the cluster. */
     readonly index: number,
     readonly protocol: AnyProtocol | undefined,
-    /** What it runs instead of a protocol. */
+    /** The client script that the node runs instead of a protocol. */
     readonly plays: Script | undefined,
   ) {}
 }
 
 /** A node's disk: what it saved, and what a crash leaves of it. */
 export class Disk {
-  /** What a boot would find now. */
+  /** The disk's current content. */
   holds: Data = null;
-  /** What it held before the last save. */
+  /** The content before the last save. */
   private before: Data = null;
-  /** How many faults make it lose, and tear, what it is given to save. */
+  /** The numbers of active `loseSaves` and `tearSaves` faults. */
   losing = 0;
   tearing = 0;
 
-  /** Returns what became of it, where it is not all there. */
+  /** Writes to the disk. Returns how the write failed, if it did. */
   save(saved: Data): "lost" | "torn" | undefined {
     if (this.losing > 0) return "lost";
     this.before = this.holds;
@@ -58,7 +58,7 @@ export class Disk {
     return this.tearing > 0 ? "torn" : undefined;
   }
 
-  /** The node crashes. Returns what became of its disk, where that is not as it was. */
+  /** Applies a crash to the disk. Returns the kind of damage, if any. */
   crash(survives: Survives): "lost" | "torn" | undefined {
     switch (survives) {
       case "kept":
@@ -78,8 +78,8 @@ export class Disk {
 }
 
 /**
- * A save that was cut short: the first half is new, the rest as before. An object's fields count, in their order, or
- * an array's items; of anything else nothing is new.
+ * A torn write: the first half of an object's fields or an array's items is new, and the rest is old. Any other value
+ * stays as it was.
  */
 export function torn(before: Data, after: Data): Data {
   if (typeof before !== "object" || before === null || typeof after !== "object" || after === null) return before;

@@ -1,4 +1,4 @@
-/** What a simulation may be told. Everything is checked by `validate.ts` before anything runs. */
+/** The options of a simulation. Everything is checked by `validate.ts` before anything runs. */
 import type { MessageOf, ProtocolOrProtocols, StatesOf } from "../model/node-states";
 import type { AnyProtocol, Data, Millis, NodeId, Property, World } from "../protocol";
 import type { Script } from "../model/clients";
@@ -13,14 +13,14 @@ export type { LinkOptions } from "./link-options";
 export interface NetworkOptions extends LinkOptions {
   /** Options of single links, by `A->B`; they add to those of the network. */
   readonly links?: { readonly [link: string]: LinkOptions };
-  /** Whether bytes are counted where no trace is kept and no link has a bandwidth. Default false: it takes time. */
+  /** Whether bytes are counted if no trace is recorded and no link has a bandwidth. Default false: it takes time. */
   readonly countBytes?: boolean;
 }
 
-/** When a run ends that is not told when. */
+/** The default duration of a run. */
 export const defaultUntilMs = 10_000;
 
-/** What `simulate` runs: only `protocol` is required. */
+/** The options of `simulate`. Only `protocol` is required. */
 export interface SimulateOptions<
   State extends Data = Data,
   Message extends Data = Data,
@@ -34,32 +34,35 @@ export interface SimulateOptions<
   readonly seed?: number | string;
   /** When the run ends, in virtual time. Default 10,000 ms. */
   readonly untilMs?: Millis;
-  /** Ends the run as soon as it holds; looked at after every event. */
+  /** A stop condition, checked after every event. */
   readonly until?: (world: World<Data, MessageOf<Given>, Saved, StatesOf<Given, State>>) => boolean;
   readonly network?: NetworkOptions;
   /**
-   * What goes wrong: at which moments; or, as for `explore`, how often, and the seed draws the moments; or whatever an
-   * adversary decides while it watches the run, such as `adversary()`.
+   * The faults to inject: a schedule; or bounds as for `explore`, with times drawn from the seed; or an adversary that
+   * reacts to the run, such as `adversary()`.
    */
   readonly faults?: readonly Fault[] | FaultBounds | Adversary;
   /** Clients written as scripts, by name: nodes without a protocol. */
   readonly clients?: { readonly [node: NodeId]: Script };
-  /** Looked at after every event; the first `always` that fails ends the run. A `canAlwaysReach` is not judged: see `notJudged`. */
+  /**
+   * Properties to check after every event; the first `always` that fails ends the run. A `canAlwaysReach` is not
+   * judged: see `notJudged`.
+   */
   readonly properties?: readonly Property[];
-  /** Whether the trace is kept. Default true. */
+  /** Whether the trace is recorded. Default true. */
   readonly trace?: boolean;
   /** Ends the run after so many events. Default 1,000,000 with a trace, no limit without. */
   readonly maxEvents?: number;
-  /** What a handler that throws does: `throw` a SimulationFailure, or `report` it in the run. Default throw. */
+  /** If a handler throws: `throw` a SimulationFailure, or `report` it in the run. Default throw. */
   readonly onFailure?: "throw" | "report";
 }
 
-/** What was simulated, with the moments of its faults. */
+/** The options of a finished simulation, with its faults as an explicit schedule. */
 export interface PlannedOptions extends SimulateOptions {
   readonly faults?: readonly Fault[];
 }
 
-/** The options as the engine wants them: complete and checked. */
+/** The options, validated and with defaults applied. */
 export interface CheckedOptions {
   /** Nodes with a protocol, then scripted clients. */
   readonly nodes: readonly NodeId[];

@@ -3,7 +3,7 @@ import { log } from "../math";
 import { checkPositive, optionNames, refuseUnknown } from "../options/errors";
 import { createRandom } from "./random";
 
-/** The machine, and the random numbers. */
+/** The options of `outagesInAYear`. */
 export interface OutagesOptions {
   /** How long the machine runs between two failures, on average. */
   readonly daysBetweenFailures: number;

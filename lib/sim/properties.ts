@@ -1,4 +1,4 @@
-/** Judges the properties of a run: after each event, whoever decided that it happened. */
+/** Checks a run's properties after each event, with any scheduler. */
 import { noVerdictText } from "../options/common";
 import type { Property, World, Data, Envelope, NodeId, Operation } from "../protocol";
 import type { Cluster } from "./cluster";
@@ -20,14 +20,14 @@ export class Properties {
   constructor(
     private readonly all: readonly Property[],
     private readonly world: World,
-    /** Where the run is, for the error of a property that throws. */
+    /** Describes the current point of the run, for the error if a property throws. */
     private readonly place: () => string,
   ) {
     this.always = all.filter((property) => property.kind === "always");
     this.waiting = all.filter((property) => property.kind === "sometimes");
   }
 
-  /** What one run cannot show. */
+  /** The names of the `canAlwaysReach` properties, which one run cannot decide. */
   get notJudged(): readonly string[] {
     return this.all.filter(({ kind }) => kind === "canAlwaysReach").map(({ name }) => name);
   }
@@ -37,7 +37,7 @@ export class Properties {
     return this.waiting.map((property) => property.name);
   }
 
-  /** Looks at all of them; returns the first `always` that fails. */
+  /** Checks all properties, and returns the first `always` that fails. */
   judge(): Broken | undefined {
     if (this.waiting.length > 0) {
       const still = this.waiting.filter((property) => this.ask(property) !== true);
@@ -54,7 +54,7 @@ export class Properties {
     return undefined;
   }
 
-  /** A question that throws is wrong itself: the error says which it was, and when. */
+  /** Evaluates a predicate. If it throws, the error names the predicate and the point of the run. */
   ask(question: Pick<Property, "name" | "holds">): boolean | string {
     try {
       return question.holds(this.world);
@@ -65,7 +65,7 @@ export class Properties {
   }
 }
 
-/** The world as properties see it: a window on the nodes, in which nothing is copied. */
+/** The `World` that properties see: a live view of the nodes, without copying. */
 export class SimulatedWorld<Node extends SimulatedNode> implements World {
   constructor(
     private readonly cluster: Cluster<Node>,

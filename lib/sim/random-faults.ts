@@ -6,9 +6,9 @@ import { checkCount, checkList, refuseUnknown, checkTime, optionNames } from "..
 import { createRandom } from "./random";
 import type { Random } from "./random";
 
-/** How much of what there is. Every number is how often; default 0. */
+/** The options of `randomFaults`. Each kind of fault has a count, 0 by default. */
 export interface RandomFaultsOptions {
-  /** Whom it befalls. */
+  /** The nodes that may fail. */
   readonly nodes: readonly NodeId[];
   /** A run's seed will do: the schedule draws from a stream of its own. */
   readonly seed: number | string;
@@ -88,10 +88,10 @@ function startOf(fault: Fault): Millis {
   return "atMs" in fault ? fault.atMs : 0;
 }
 
-/** From some time to some later one. */
+/** A random time window that ends by `untilMs`. */
 function span(random: Random, untilMs: Millis): { readonly atMs: Millis; readonly untilMs: Millis } {
   const atMs = random.between(0, untilMs);
-  // Short ones are as likely as long ones, and there is always some time in between.
+  // The window takes at least 5% of the remaining time, and short windows are more likely.
   return { atMs, untilMs: atMs + (untilMs - atMs) * (0.05 + 0.95 * random.next() * random.next()) };
 }
 

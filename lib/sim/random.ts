@@ -1,6 +1,6 @@
 /**
- * The only source of chance. A stream is named, so that each concern (a link's latencies, a link's losses, a node's
- * timers, …) draws from its own: turning one knob, or adding a fault or a node, leaves what the others draw as it was.
+ * The only source of randomness. A stream is named, so that each concern (a link's latencies, a link's losses, a node's
+ * timers, …) draws from its own: changing one option, or adding a fault or a node, leaves the other streams unchanged.
  *
  * Source: Baagøe's Alea, by the package seedrandom: fast, and the same on every machine.
  */
@@ -40,7 +40,7 @@ class Alea implements Random {
 }
 
 /**
- * A stream of chance, the same for the same seed and name.
+ * A seeded random number generator. The same seed and stream name give the same numbers.
  * @param seed a run's seed
  * @param stream the concern, for example `latency A->B`
  * @example
@@ -51,7 +51,7 @@ export function createRandom(seed: number | string, stream = ""): Random {
   return randomOf(seedrandom.alea(`${seed}/${stream}`));
 }
 
-/** A stream of chance whose numbers come from elsewhere: from 0 up to, not including, 1. */
+/** Wraps a source of numbers in [0, 1) as a `Random`. */
 export function randomOf(next: () => number): Random {
   return new Alea(next);
 }

@@ -9,9 +9,9 @@ import { messageBytes } from "./link";
 export interface Counts {
   /** Messages that nodes and clients sent. */
   sent: number;
-  /** Copies that arrived. */
+  /** Messages that arrived, including duplicates. */
   delivered: number;
-  /** Copies that did not: lost or dropped on the way, cut off, or their receiver was down. */
+  /** Messages that were lost or dropped, met a cut link, or found their receiver down. */
   lost: number;
   duplicated: number;
   corrupted: number;
@@ -20,7 +20,7 @@ export interface Counts {
   /** Handlers that ran, boots included. */
   steps: number;
   saves: number;
-  /** Bytes of JSON that were sent. Missing where nobody counted: see `network.countBytes`. */
+  /** Bytes of JSON that were sent. Missing if they were not counted: see `network.countBytes`. */
   bytes?: number;
 }
 
@@ -34,9 +34,9 @@ export class Recording {
   bytes = 0;
 
   constructor(
-    /** Whether the trace is kept. */
+    /** Whether the trace is recorded. */
     readonly on: boolean,
-    /** Whether the engine counts bytes as they are sent; if not, the trace tells. */
+    /** Whether the engine counts bytes as they are sent; if not, they are computed from the trace. */
     readonly countsBytes: boolean,
     names: readonly NodeId[],
   ) {
@@ -47,7 +47,7 @@ export class Recording {
     if (this.on) this.columns.event(event);
   }
 
-  /** What a node is about to handle. Only where the trace is kept. */
+  /** Records the input that a node is about to handle. Call it only if the trace is recorded. */
   handled(at: Millis, node: SimulatedNode, input: Arrival | Exclude<Input, { kind: "message" }>): void {
     const { columns } = this;
     if (input.kind === "message") columns.deliver(at, node.index, input.sender.index, input.id, input.message);
@@ -85,7 +85,7 @@ export class Recording {
   }
 }
 
-/** What is common enough to have columns; everything else is kept as the event that it is. */
+/** Tags of the common events, which are stored in columns. Other events are stored as objects. */
 const sent = 1;
 const delivered = 2;
 const fired = 3;
@@ -93,7 +93,7 @@ const other = 0;
 
 /**
  * The trace while it is written: columns of numbers, and one of references. An object for each event would cost as
- * much as the simulation itself; they are made when somebody first looks at the events.
+ * much as the simulation itself; the objects are created when the events are first read.
  */
 class TraceColumns {
   length = 0;
@@ -104,7 +104,7 @@ class TraceColumns {
   private peers = new Int32Array(this.capacity);
   private ids = new Int32Array(this.capacity);
   private readonly references: unknown[] = [];
-  /** Those that somebody has looked at. */
+  /** The event objects created so far. */
   private readonly events: TraceEvent[] = [];
 
   constructor(private readonly names: readonly NodeId[]) {}
@@ -125,7 +125,7 @@ class TraceColumns {
     this.add(other, event.at, 0, 0, 0, event);
   }
 
-  /** Adds fields to the event at `place`. */
+  /** Adds fields to the event at the index `place`. */
   extend(place: number, fields: object): void {
     const event = { ...this.eventAt(place), ...fields } as TraceEvent;
     this.kinds[place] = other;

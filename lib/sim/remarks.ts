@@ -1,4 +1,4 @@
-/** Why a finished run may show less than it seems to. */
+/** Warnings that a finished run may prove less than it seems to. */
 import { nothingHappens, remarksOnProperties, remarksOnProtocols } from "../options/remarks";
 import type { CheckedOptions } from "./options";
 import type { Run } from "./run";

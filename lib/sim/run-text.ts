@@ -1,4 +1,4 @@
-/** A run in a few lines, for whoever has only a terminal. */
+/** A plain-text summary of a run. */
 import { remarkLine } from "../options/remarks";
 import type { Ending } from "./engine";
 import type { Run } from "./run";

@@ -1,4 +1,4 @@
-/** What came of a simulation: the run, or the failure that ended it, and the line that gives it again. */
+/** The result of a simulation: the run, the failure that ended it, and the call that reproduces it. */
 import { HandlerError } from "../step";
 import type { Input } from "../step";
 import type { AnyProtocol, Data, Millis, NodeId, NodeStates, Operation } from "../protocol";
@@ -8,7 +8,7 @@ import type { Ending, Violation } from "./engine";
 import type { PlannedOptions } from "./options";
 import type { Counts } from "./recording";
 
-/** What came of a simulation. */
+/** The result of a simulation. */
 export interface Run<
   State extends Data = Data,
   Saved extends Data = Data,
@@ -16,7 +16,7 @@ export interface Run<
 > extends Traced {
   readonly trace: Trace;
   readonly protocols: { readonly [node: NodeId]: AnyProtocol };
-  /** What was asked for, with the moments of its faults: `simulate(run.options)` gives the same run. */
+  /** The options, with an explicit fault schedule: `simulate(run.options)` gives the same run. */
   readonly options: PlannedOptions;
   readonly seed: number | string;
   /** The nodes with a protocol. */
@@ -40,17 +40,17 @@ export interface Run<
   readonly neverHeld: readonly string[];
   /** Names of the `canAlwaysReach` properties: one run cannot show what stays reachable. `explore` judges them. */
   readonly notJudged: readonly string[];
-  /** What else is worth knowing, for example a fault that found nobody. */
+  /** Notes on the run, for example that a fault named a role that no node had. */
   readonly notes: readonly string[];
-  /** Why the run may show less than it seems to, and what to write: nothing happened, a handler writes outside its state. */
+  /** Warnings, with advice: for example, nothing happened, or a handler writes outside its state. */
   readonly remarks: readonly string[];
-  /** Where events without end happened at one moment: a sentence about it, which is among the remarks too. */
+  /** A warning if endless events at one instant stopped time from advancing. It is also in `remarks`. */
   readonly timeStopped?: string;
   /** A few lines: what happened, and why it ended. */
   toString(): string;
 }
 
-/** A HandlerError with the run that it ended, and the line that shows it again. */
+/** A HandlerError with the run that it ended, and the call that reproduces it. */
 export class SimulationFailure extends HandlerError {
   /** The run up to the failure: its trace can be drawn. */
   declare readonly run: Run;
@@ -59,12 +59,12 @@ export class SimulationFailure extends HandlerError {
     super(cause.protocol, cause.node, plain(cause.input), cause.reason, { cause: cause.cause ?? cause });
     this.message = `${cause.message} (at ${roundMs(run.endedAtMs)} ms, seed ${run.seed})\nto see the run: ${replayLine(run, 'onFailure: "report"')}`;
     if (cause.stack) this.stack = cause.stack.replace(cause.message, () => this.message);
-    // Not listed, because whatever prints the error would print the whole run.
+    // Not enumerable, or printing the error would print the whole run.
     Object.defineProperty(this, "run", { value: run, enumerable: false });
   }
 }
 
-/** What the simulator gives handlers carries more than they may see. */
+/** Strips the simulator's internal fields from an input. */
 function plain(input: Input): Input {
   switch (input.kind) {
     case "message":

@@ -1,6 +1,6 @@
 /**
- * What decides when things happen to the nodes of a run, and in what order. There are two: the engine of `simulate`
- * lets virtual time decide; `ScheduleReplayer`, in `lib/seeds`, plays the moves that it is given.
+ * A scheduler decides when things happen to the nodes of a run, and in what order. There are two: the engine of
+ * `simulate` lets virtual time decide; `ScheduleReplayer`, in `lib/seeds`, plays the moves that it is given.
  */
 import type { Data, Envelope, Millis, NodeId } from "../protocol";
 import type { Effect, HandlerError, Input } from "../step";
@@ -25,15 +25,15 @@ export interface StepWatcher {
 }
 
 export interface Scheduler<Node extends SimulatedNode> {
-  /** The time that the trace tells: virtual milliseconds, or the number of the move. */
+  /** The timestamp for the trace: virtual milliseconds, or the number of the move. */
   readonly now: number;
   /** Whether the run has ended. */
   readonly isOver: boolean;
-  /** The messages on their way, in the order in which they were sent. */
+  /** The messages in flight, in the order in which they were sent. */
   readonly messages: readonly Envelope[];
-  /** What the node's own clock shows. */
+  /** The node's local time. */
   clockOf(node: Node): Millis;
-  /** What `out.choose` answers: an index below `options`. */
+  /** Decides an `out.choose`: returns an index below `options`. */
   choose(node: Node, options: number): number;
   /** Whether the node crashes in the step that it is about to make. */
   crashWithin(node: Node): StepCrash | undefined;
@@ -41,7 +41,7 @@ export interface Scheduler<Node extends SimulatedNode> {
   send(from: Node, to: NodeId, message: Data): void;
   setTimer(node: Node, timer: string, minMs: Millis, maxMs: Millis): void;
   cancelTimer(node: Node, timer: string): void;
-  /** The node's script goes on after so long, unless what it waits for comes before: then `stopWaiting` is called. */
+  /** Resumes the node's script after `ms`, unless `stopWaiting` cancels that first. */
   wakeAfter(node: Node, ms: Millis): void;
   stopWaiting(node: Node): void;
   /** The node has just crashed: its timers will not fire. */

@@ -10,7 +10,7 @@ import { createRandom } from "./random";
 import type { Recording } from "./recording";
 import type { Scheduler } from "./scheduler";
 
-/** So many things in a row without time passing are taken for a loop that never ends. */
+/** A script that yields this many commands at one instant is assumed to be in an infinite loop. */
 const commandsAtOnceMax = 100_000;
 
 export class Scripts<Node extends SimulatedNode> {
@@ -29,7 +29,7 @@ export class Scripts<Node extends SimulatedNode> {
     if (node.script) this.resume(node, null);
   }
 
-  /** It has slept, or waited, long enough. */
+  /** Resumes a script whose sleep or timeout has expired. */
   wake(node: Node): void {
     node.script!.waitsFor = undefined;
     this.resume(node, null);
@@ -46,7 +46,7 @@ export class Scripts<Node extends SimulatedNode> {
     this.resume(node, arrival.message);
   }
 
-  /** Whether the message answers the call, which then has returned. */
+  /** Whether the message is the call's reply. If so, records the operation's result. */
   private takesReply(node: Node, call: Call, { from, message }: Arrival, operation: number): boolean {
     let answers = false;
     this.guarded(node, () => {

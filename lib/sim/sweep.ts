@@ -3,7 +3,7 @@ import type { Data } from "../protocol";
 import { checkCount, checkList, OptionError } from "../options/errors";
 import { StatusLine } from "../text/status-line";
 
-/** Settings to go through; `seeds` is how many seeds, from 1 on, or which. Default: the seed 1. */
+/** The parameter grid of a sweep. `seeds` is a list of seeds, or a count starting from seed 1. Default: seed 1. */
 export type Grid = { readonly seeds?: number | readonly number[] } & {
   readonly [setting: string]: number | readonly Data[] | undefined;
 };
@@ -23,8 +23,7 @@ export type SweepRow<G extends Grid, Measured> = Settings<G> & { readonly seed: 
 
 /**
  * Measures once for every combination of settings and every seed, in order: `sweep({ seeds: 1000 }, (seed) => …)`,
- * `sweep({ loss: [0, 0.1, 0.2], seeds: 1000 }, (seed, { loss }) => …)`. Where it takes long, a terminal shows how far
- * it has come.
+ * `sweep({ loss: [0, 0.1, 0.2], seeds: 1000 }, (seed, { loss }) => …)`. A long sweep shows its progress in a terminal.
  * @param measure gives a number, or a record of them; undefined leaves the row out
  * @throws OptionError where the grid is wrong
  * @example
@@ -57,7 +56,7 @@ export function sweep<const G extends Grid, Measured>(
 
 type Measure = (seed: number, settings: Readonly<Record<string, Data>>) => unknown;
 
-/** What goes wrong says where in the grid it was. */
+/** Runs one measurement, and adds its settings and seed to any error. */
 function measureOne(measure: Measure, seed: number, settings: Readonly<Record<string, Data>>): unknown {
   try {
     const measured = measure(seed, settings);
@@ -103,19 +102,19 @@ function combinations(grid: Grid): readonly Readonly<Record<string, Data>>[] {
 const quietAtFirstMs = 2000;
 const betweenMs = 100;
 
-/** A line that says how far something long has come: on a terminal, on standard error, after two seconds. */
+/** A progress line for a long task. It appears on standard error after two seconds, and only in a terminal. */
 export class Progress {
   private readonly startedMs = performance.now();
   private nextMs = this.startedMs + quietAtFirstMs;
   private readonly line = new StatusLine();
 
   constructor(
-    /** What it is, for example `sweep`. */
+    /** The task's label, for example `sweep`. */
     private readonly what: string,
     private readonly total: number,
   ) {}
 
-  /** Call it after every piece of work: it looks at the clock, and seldom prints. */
+  /** Reports progress. Call it after every piece of work: the output is throttled. */
   tell(done: number): void {
     const nowMs = performance.now();
     if (nowMs < this.nextMs) return;
@@ -125,7 +124,7 @@ export class Progress {
     this.line.show(`${this.what}: ${percent}% (${done} of ${this.total}), ${leftText(leftSeconds)} left`);
   }
 
-  /** Takes the line away again. */
+  /** Clears the progress line. */
   end(): void {
     this.line.clear();
   }

@@ -8,16 +8,16 @@ import { SimulatedNode } from "./node";
 import type { Arrival } from "./node";
 import type { Link } from "./link";
 
-/** A node of a simulation: what time does to it. */
+/** A simulated node with its clock, timers and delays. */
 export class TimedNode extends SimulatedNode {
   /** How often it has crashed. */
   incarnation = 0;
   readonly clock = new Clock();
-  /** Links to others, by their names, as far as they have been used. */
+  /** Outgoing links by receiver name, created on first use. */
   readonly links = new Map<NodeId, Link<TimedNode>>();
   /** Each set timer's slot in the event queue. */
   readonly timers = new Map<string, number>();
-  /** The slot of the time at which its script waits no longer. */
+  /** The queue slot of the script's sleep or timeout. */
   wake = -1;
   /** Whether it has booted, or crashed before it could. */
   started = false;
@@ -26,17 +26,17 @@ export class TimedNode extends SimulatedNode {
   /** How often each kind of message has been compared before and after its handler: see `isWatched`. */
   readonly seen: { readonly kind: unknown; count: number }[] = [];
 
-  /** How many times as often as its protocol says it makes new work. */
+  /** The load factor set by `scaleLoad`. */
   load = 1;
 
-  /** Whether what comes may have to wait: while it is paused or slow, and until it has caught up. */
+  /** Whether events must pass the `Gate`: while the node is paused or slow, and until it has caught up. */
   gated = false;
   readonly pausedBy = new Set<Fault>();
   readonly waiting: (Delivery | TimerFiring | Boot)[] = [];
-  /** How much later everything is handled, and for how long it keeps the node busy. */
+  /** A slow node's delay and service time for each event. */
   delayMs: Millis = 0;
   busyMs: Millis = 0;
-  /** When a slow node will have handled what it has. */
+  /** When a slow node will have cleared its backlog. */
   caughtUpMs: Millis = 0;
 
   private choiceStream: Random | undefined;
@@ -52,7 +52,7 @@ export class TimedNode extends SimulatedNode {
     super(id, index, protocol, plays);
   }
 
-  /** What it draws its choices from, and its timers' durations. */
+  /** The random stream for `out.choose`. Timer durations have their own. */
   get choices(): Random {
     return (this.choiceStream ??= createRandom(this.seed, `choices ${this.id}`));
   }
@@ -68,7 +68,7 @@ export class Clock {
   private showedMs: Millis = 0;
   private rate = 1;
 
-  /** What it shows when the true time is `nowMs`. */
+  /** The local time when the true time is `nowMs`. */
   shows(nowMs: Millis): Millis {
     return this.showedMs + (nowMs - this.atMs) * this.rate;
   }
@@ -81,7 +81,7 @@ export class Clock {
     if (change.driftPpm !== undefined) this.rate = 1 + change.driftPpm / 1_000_000;
   }
 
-  /** How long it truly takes until this clock has gone on by `localMs`. */
+  /** Converts a duration on this clock to true time. */
   trueDuration(localMs: Millis): Millis {
     return localMs / this.rate;
   }
@@ -91,7 +91,7 @@ export class Clock {
 // fails silently; so the first few of each kind at each node are handed over thawed, then ever fewer (the 4th, 8th,
 // 16th, …). A handler that changes its messages is found early and named, and watching costs next to nothing.
 
-/** So many kinds are told apart; protocols have fewer. */
+/** The maximum number of message kinds that are tracked. Real protocols have fewer. */
 const kindsMax = 64;
 
 /** Counts a message, and says whether it is one of those to compare. */
@@ -109,9 +109,9 @@ export function isWatched(node: TimedNode, message: Data): boolean {
   return true;
 }
 
-// What the event queue of a simulation holds.
+// The events of the event queue.
 
-/** A message on its way. It is the handler's input as it stands. */
+/** A message in flight. It also serves as the handler's input. */
 export class Delivery implements Arrival {
   readonly kind = "message";
   constructor(
@@ -130,7 +130,7 @@ export class Delivery implements Arrival {
   }
 }
 
-/** A timer that was set. It is the handler's input as it stands. */
+/** A pending timer. It also serves as the handler's input. */
 export class TimerFiring {
   readonly kind = "timer";
   constructor(

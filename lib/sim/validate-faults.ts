@@ -51,7 +51,7 @@ const node: Check = (option, value, { nodes, clients }) => {
   );
 };
 
-/** For what must be known before the run: no role. */
+/** A node's name but no role, for faults whose target must be known before the run. */
 const certainNode: Check = (option, value, { nodes }) => {
   if (!nodes.includes(value as NodeId)) throw new OptionError(option, value, `one of the nodes ${nodes.join(", ")}`);
 };
@@ -103,7 +103,7 @@ const text: Check = (option, value) => {
 const fromOne: Check = (option, value) => checkCount(option, value, 1);
 const fromZero: Check = (option, value) => checkCount(option, value, 0);
 
-/** Far more would fill a run with events, or let it stand still. */
+/** A scale factor. Far outside these limits, a run would be flooded with events, or stand still. */
 const factor: Check = (option, value) => {
   if (typeof value !== "number" || !(value >= 0.01 && value <= 100))
     throw new OptionError(option, value, "a number from 0.01 to 100");
@@ -172,7 +172,7 @@ function checkAfter(option: string, from: unknown, until: unknown): void {
   throw new OptionError(option, until, `a time after atMs, which is ${String(from)}`);
 }
 
-/** What no field alone can show: faults that would do nothing. */
+/** Cross-field validation: rejects faults that would do nothing. */
 function checkWhole(fault: Fault, path: string): void {
   if (fault.kind === "slow" && !((fault.delayMs ?? 0) > 0 || (fault.busyMs ?? 0) > 0)) {
     throw new OptionError(path, fault, "a fault with a delayMs or busyMs above 0");

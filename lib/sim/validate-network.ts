@@ -1,4 +1,4 @@
-/** Checks what a simulation is told about its network. */
+/** Validates a simulation's network options. */
 import type { NodeId } from "../protocol";
 import { checkLatency } from "./latency";
 import { checkBoolean, checkChance, refuseUnknown, checkPositive, checkTime, OptionError } from "../options/errors";
@@ -33,7 +33,7 @@ export function checkNetwork(network: NetworkOptions, nodes: readonly NodeId[]):
   }
 }
 
-/** @param others names of further options that may stand beside it */
+/** @param others further option names that are allowed in the same object */
 export function checkLink(link: LinkOptions, path: string, others: readonly string[] = []): void {
   refuseUnknown(path, link, [...Object.keys(linkOptions), ...others]);
   for (const [name, value] of Object.entries(link)) {

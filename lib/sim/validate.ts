@@ -90,7 +90,7 @@ function orderedByDefault(network: NetworkOptions): NetworkOptions {
   return reorders ? network : { ...network, ordered: network.ordered ?? true };
 }
 
-/** The faults with their moments, which the seed draws where only bounds are given. */
+/** The fault schedule. If only bounds are given, it is drawn from the seed. */
 function scheduleOf(faults: NonNullable<SimulateOptions["faults"]>, scope: Scope): readonly Fault[] {
   if (isSchedule(faults)) return faults;
   if (typeof faults === "function") return [];

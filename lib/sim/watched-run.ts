@@ -1,4 +1,7 @@
-/** The simulator's side of a `LiveRun`: it tells an adversary of steps and alarms, and checks the faults that it injects. */
+/**
+ * The simulator's side of a `LiveRun`: it notifies an adversary of steps and alarms, and checks the faults that it
+ * injects.
+ */
 import { checkTime, OptionError } from "../options/errors";
 import type { Millis, NodeId, NodeView, Operation } from "../protocol";
 import type { Effect, Input } from "../step";
@@ -25,7 +28,7 @@ export class WatchedRun implements LiveRun, StepWatcher {
   readonly protocols: LiveRun["protocols"];
   private readonly names: { readonly nodes: readonly NodeId[]; readonly clients: readonly NodeId[] };
   private hasBegun = false;
-  /** The latest first. */
+  /** Pending alarms, the latest first. */
   private readonly alarms: { readonly atMs: Millis; readonly ring: () => void }[] = [];
   private rangAtMs: Millis = 0;
   private readonly stepListeners: Parameters<LiveRun["afterStep"]>[0][] = [];
@@ -33,7 +36,9 @@ export class WatchedRun implements LiveRun, StepWatcher {
   /** Crashes and changes of clocks that are not over yet: only these can contradict a new fault. */
   private current: TimedFault[] = [];
   private step!: LiveStep & { readonly effects: Effect[] };
-  /** What a listener threw within a handler. It is not the protocol's failure, and is thrown after the step. */
+  /**
+   * An error that a listener threw within a handler. It is not the protocol's failure, and is thrown after the step.
+   */
   private thrown: { readonly error: unknown } | undefined;
 
   constructor(
@@ -123,14 +128,14 @@ export class WatchedRun implements LiveRun, StepWatcher {
     this.cluster.watch(this);
   }
 
-  // What the engine and the cluster call.
+  // Methods for the engine and the cluster.
 
   begin(adversary: Adversary): void {
     adversary(this);
     this.hasBegun = true;
   }
 
-  /** Those that are due before the next event. */
+  /** Fires the alarms that are due before the next event. */
   ringAlarms(): void {
     const { alarms, queue, untilMs } = this;
     while (alarms.length > 0 && alarms[alarms.length - 1]!.atMs < Math.min(queue.nextTime, untilMs)) {

@@ -1,5 +1,5 @@
 /**
- * The adversary: it does to a simulation whatever the protocol's contract card allows, and then leaves it in peace.
+ * The adversary: it injects the faults that the protocol's contract card allows, and then lets the run recover.
  * Each seed switches on only some kinds of fault, because different mistakes show under different faults, and all at
  * once would let nothing happen (swarm testing: Groce and others 2012).
  */

@@ -1,4 +1,4 @@
-/** The faults that the adversary can inject now. Each keeps to the limits, and does nothing where it is not allowed. */
+/** The faults that the adversary can inject now. Each respects the limits, and does nothing where it is not allowed. */
 import { exp, log } from "../math";
 import type { Millis, NodeId } from "../protocol";
 import { crash, createRandom, cutLinks, holdLinks, pause } from "../sim";
@@ -25,13 +25,13 @@ export class Attacks {
     return this.run.soonMs >= this.limits.untilMs;
   }
 
-  /** A time between two shares of the adversary's whole time. Short ones are as likely as long ones. */
+  /** A log-uniform random duration between two fractions of the fault period. */
   duration(least: number, most: number): Millis {
     const share = least * exp(this.random.next() * log(most / least));
     return Math.ceil(share * this.limits.spanMs * 10) / 10;
   }
 
-  /** Too short for any timeout to notice. */
+  /** A random duration that is too short to trigger a timeout. */
   moment(): Millis {
     return this.duration(1 / 5000, 1 / 80);
   }
@@ -74,7 +74,10 @@ export class Attacks {
     if (bothWays) this.run.inject(fault(to, from, { atMs, healAtMs }));
   }
 
-  /** Separates these servers from the other servers. Sometimes each client is on one side; else they reach everybody. */
+  /**
+   * Separates these servers from the other servers. Sometimes each client is on one side; otherwise clients reach all
+   * servers.
+   */
   isolate(some: readonly NodeId[], forMs: Millis): void {
     const { servers, clients } = this.limits;
     const side = [...some];

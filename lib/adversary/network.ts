@@ -1,4 +1,4 @@
-/** What holds for the adversary's whole time: how bad the links are, and how wrong the clocks. */
+/** Faults that last for the whole fault period: degraded links and clock drift. */
 import { clock, linkFault } from "../sim";
 import type { LinkOptions } from "../sim";
 import type { Attacks } from "./attacks";

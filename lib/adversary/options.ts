@@ -1,4 +1,4 @@
-/** What `adversary` may be told, and what follows from that and the contract card for one run. */
+/** The options of `adversary`, and the limits for one run that follow from them and the contract card. */
 import {
   checkBoolean,
   checkCount,
@@ -12,7 +12,7 @@ import {
 import type { Contract, Millis, NodeId } from "../protocol";
 import type { LiveRun } from "../sim";
 
-/** How long the adversary is at work, and on whom. */
+/** The options of `adversary`: how long it injects faults, and into which nodes. */
 export interface AdversaryOptions {
   /**
    * When the faults end: every link is healed, and every node that may restart is up. All durations scale with it, so
@@ -20,20 +20,20 @@ export interface AdversaryOptions {
    * the run.
    */
   readonly untilMs?: Millis;
-  /** Replaces these lines of the protocol's contract card. Without a card, everything but lying may happen. */
+  /** Overrides these fields of the contract card. Without a card, all faults except Byzantine ones are allowed. */
   readonly card?: Partial<Pick<Contract, "time" | "failures" | "spared">> & {
     readonly links?: Partial<Contract["links"]>;
   };
   /**
-   * The nodes that it aims at. The others are clients: they are cut off only together with a server, and they seldom
-   * crash. Default: every node with a protocol.
+   * The nodes that the adversary targets. The others are clients: they are cut off only together with a server, and
+   * they seldom crash. Default: every node with a protocol.
    */
   readonly servers?: readonly NodeId[];
   /** Nodes that never crash or pause, and whose clocks are right, besides those that the card spares. */
   readonly spared?: readonly NodeId[];
   /** How many servers may stop for good, where the card says `stop` (default: under half) or `Byzantine` (a third). */
   readonly stopsMax?: number;
-  /** How much too fast or too slow a clock may run, in millionths. Default 0. */
+  /** The maximum clock drift in either direction, in parts per million. Default 0. */
   readonly driftPpm?: number;
 }
 
@@ -74,11 +74,11 @@ export function checkOptions(options: AdversaryOptions): void {
 
 /** What the adversary may do in one run. */
 export interface Limits extends Readonly<Contract["links"]> {
-  /** When it ends, and how long it is at work until then. */
+  /** The end of the fault period, and its length. */
   readonly untilMs: Millis;
   readonly spanMs: Millis;
   readonly servers: readonly NodeId[];
-  /** Nodes that are no servers, with a protocol or a script. */
+  /** All nodes that are not servers, whether protocols or scripts. */
   readonly clients: readonly NodeId[];
   /** Nodes with a protocol that are not spared. */
   readonly victims: readonly NodeId[];

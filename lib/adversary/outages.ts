@@ -1,4 +1,4 @@
-/** Faults by the clock: outages that follow each other, and nodes that restart again and again. */
+/** Time-driven faults: outages that follow each other, and nodes that restart again and again. */
 import type { Millis, NodeId } from "../protocol";
 import type { Attacks } from "./attacks";
 
@@ -16,7 +16,7 @@ const stayDown: Outage = (attacks, server, forMs) => {
   return forMs;
 };
 
-/** Only what is on the disks is left. */
+/** All servers crash at once, so only their disks survive. */
 const powerFailure: Outage = (attacks) => {
   for (const server of attacks.limits.servers) attacks.crash(server, attacks.moment());
   return attacks.moment();
@@ -35,7 +35,7 @@ const isolate: Outage = (attacks, server, forMs) => {
 const othersThan = ({ limits, random }: Attacks, server: NodeId): readonly NodeId[] =>
   random.shuffled(limits.servers.filter((other) => other !== server));
 
-/** The server keeps some company, but not all. */
+/** Partitions the server, with some of the others, from the rest. */
 const split: Outage = (attacks, server, forMs) => {
   const others = othersThan(attacks, server);
   attacks.isolate([server, ...others.slice(0, attacks.random.index(others.length))], forMs);
@@ -49,7 +49,7 @@ const oneWay: Outage = (attacks, server, forMs) => {
   return forMs;
 };
 
-/** Two servers cannot talk, and both reach all others. */
+/** Cuts the link between two servers. Both still reach all others. */
 const oneLink: Outage = (attacks, server, forMs) => {
   attacks.separate([server], othersThan(attacks, server).slice(0, 1), forMs);
   return forMs;

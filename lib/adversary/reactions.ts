@@ -8,7 +8,7 @@ import type { LiveStep } from "../sim";
 import type { Effect } from "../step";
 import type { Attacks } from "./attacks";
 
-/** A shape is attacked at most so often in a run, so that a common one does not stop all progress. */
+/** The maximum number of attacks per shape and run, so that a common shape does not stop all progress. */
 const attacksMax = 8;
 
 /** Right after a step that saves, sends or completes, its node crashes or is isolated. */
@@ -50,7 +50,10 @@ class Targets {
     this.chance = attacks.random.pick([1, 0.5, 0.2]);
   }
 
-  /** Whether to attack this time. @param share of the shapes that become targets */
+  /**
+   * Whether to attack this time.
+   * @param share the fraction of shapes that become targets
+   */
   hits(shape: string, share: number): boolean {
     const { random } = this.attacks;
     let left = this.left.get(shape);
@@ -61,7 +64,7 @@ class Targets {
   }
 }
 
-/** Whether anything is left of it after a crash. */
+/** Whether the effect survives a crash of its node. */
 function isVisible({ kind }: Effect): boolean {
   return kind !== "setTimer" && kind !== "cancelTimer";
 }

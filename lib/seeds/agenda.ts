@@ -5,7 +5,7 @@ import type { SetTimer } from "./participants";
 import type { ScheduleReplayer } from "./replayer";
 import type { Move } from "./schedule";
 
-/** When things are due; Infinity for never. Each is asked once. */
+/** The due times of messages and timers; Infinity for never. Each is computed once. */
 export interface Deadlines {
   ofMessage(sent: SentMessage, sentMs: Millis): Millis;
   ofTimer(node: NodeId, set: SetTimer, setMs: Millis): Millis;
@@ -25,7 +25,7 @@ export class Agenda {
   constructor(
     private readonly replay: ScheduleReplayer,
     private readonly deadlines: Deadlines,
-    /** When each move so far was made, the boot first. Whoever plays a move adds its time. */
+    /** The time of each move so far, starting with the boot. The caller appends to it after playing a move. */
     readonly times: Millis[],
   ) {}
 
@@ -76,7 +76,7 @@ export class Clocks {
     if ("clockMs" in move && move.clockMs !== undefined) this.aheadMs.set(node, move.clockMs - atMs);
   }
 
-  /** The move, with what its node's clock shows at that time. */
+  /** Adds the node's local time to the move. */
   shownIn(node: NodeId, move: Move, atMs: Millis): Move {
     const runsHandler = move.kind === "deliver" || move.kind === "timer" || move.kind === "restart";
     return runsHandler ? { ...move, clockMs: atMs + (this.aheadMs.get(node) ?? 0) } : move;

@@ -13,12 +13,12 @@ import { replayCell, simulationCell } from "./replay-cell";
 import { shrinkSmallest } from "./shrink";
 import { ScheduledRun, scheduleOf } from "./shrunk-run";
 
-/** Of so many failing runs the smallest is shown: what cannot be left out of one may not have happened in another. */
+/** This many failing runs are shrunk, and the smallest is shown: each may reach a different local minimum. */
 const shrinkSeedsMax = 5;
 
-/** The name of a claim about a whole run, in reports. */
+/** The property name under which a failed `check` is reported. */
 const wholeRun = "check";
-/** What a run fails in which events without end happen at one moment. It is not shrunk, and no further seed is tried. */
+/** The property name for a run in which time stops advancing. It is not shrunk, and no further seed is tried. */
 const timePasses = "time passes";
 
 /**
@@ -125,7 +125,7 @@ function withFewestFaults(options: CheckSeedsOptions, { seed, sentence }: Failin
   return { fewestFaults: run, replay: simulationCell(run, seed) };
 }
 
-/** One `check` can find several things wrong. Its first words tell them apart, whatever the figures and names are. */
+/** Classifies a failure of `check` by the first words of its message, ignoring numbers and names. */
 function complaintOf(sentence: string): string {
   const words = sentence.replaceAll(/"[^"]*"/g, "").match(/\b[a-z]{2,}\b/g) ?? [];
   return words

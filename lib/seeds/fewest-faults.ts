@@ -1,13 +1,13 @@
 /**
- * Shrinking for claims about a whole run: such a run must be simulated to its end, so what is left out of it are
- * faults. What the network does by chance (losses, copies) becomes faults as well, one for each message.
+ * Shrinks a failure of `check`, which needs a complete simulation, by removing faults instead of moves. The network's
+ * random losses and duplicates first become explicit faults, one per message.
  */
 import { drop, duplicate, OptionError, simulate } from "../sim";
 import type { Fault, PlannedOptions, Run, SimulateOptions } from "../sim";
 import type { TraceEvent } from "../trace/trace";
 import { fewest } from "../verify/fewest";
 
-/** More faults than these are left as they are: every try is a simulation. */
+/** A schedule with more faults is not shrunk, because every attempt is a whole simulation. */
 const faultsMax = 400;
 
 /** A failing run from which no fault can be left out. `isWrong` judges a run with its trace. */
@@ -24,7 +24,7 @@ export function fewestFaults(options: SimulateOptions, isWrong: (run: Run) => bo
   if (faultsOf(best).length > faultsMax) return best;
   for (let count = Infinity; faultsOf(best).length < count;) {
     count = faultsOf(best).length;
-    // The latest first: what comes before them then goes as it went.
+    // Remove the latest faults first, since that leaves the earlier part of the run unchanged.
     const latestFirst = [...faultsOf(best).entries()].toReversed();
     fewest(latestFirst, (rest) => fails({ ...best.options, faults: rest.map(([, fault]) => fault).toReversed() }));
   }
@@ -45,7 +45,7 @@ function faultsOf(run: Run): readonly Fault[] {
   return run.options.faults ?? [];
 }
 
-/** The same simulation with its losses and copies as faults, as far as these can say it. */
+/** The same simulation, with random losses and duplicates replaced by explicit faults where possible. */
 function withoutChance({ options, trace }: Run): PlannedOptions {
   const { loss: _loss, duplication: _duplication, links = {}, ...network } = options.network ?? {};
   const plainLinks = Object.entries(links).map(([name, { loss: _ownLoss, duplication: _own, ...link }]) => [

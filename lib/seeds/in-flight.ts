@@ -1,4 +1,4 @@
-/** The messages of an exactly scheduled run: which are on their way, and how one is named. */
+/** Tracks the messages of an exactly scheduled run: which are in flight, and how each is identified. */
 import type { Data, Envelope, NodeId } from "../protocol";
 import { kindOf } from "../step";
 import type { Which } from "./schedule";
@@ -9,7 +9,7 @@ export interface SentMessage extends Which, Envelope {
   readonly id: number;
   /** The number of the move in which it was sent. */
   readonly sentAt: number;
-  /** How many copies are on their way. */
+  /** The number of copies in flight. */
   copies: number;
 }
 
@@ -49,19 +49,19 @@ export class MessagesInFlight {
     return this.byId[id - 1];
   }
 
-  /** The message of that name, if a copy of it is on its way. */
+  /** The identified message, if a copy of it is in flight. */
   find({ from, to, nth }: Which): SentMessage | undefined {
     const sent = this.link(from, to)[nth - 1];
     return sent && sent.copies > 0 ? sent : undefined;
   }
 
-  /** Whether the link lets it through now: an ordered link does so only if nothing that was sent before is on its way. */
+  /** Whether the message can be delivered now. On an ordered link, no earlier message may be in flight. */
   mayArrive(sent: SentMessage): boolean {
     if (!this.isOrdered(sent.from, sent.to)) return true;
     return this.link(sent.from, sent.to).every((other) => other.nth >= sent.nth || other.copies === 0);
   }
 
-  /** Those of which a copy is on its way. */
+  /** The messages with at least one copy in flight. */
   get pending(): readonly SentMessage[] {
     return this.byId.filter((sent) => sent.copies > 0);
   }

@@ -1,4 +1,4 @@
-/** Many seeds, and shrinking: what notebooks import. */
+/** The public names of randomised testing and shrinking. */
 export { checkSeeds } from "./check-seeds";
 export { safetyOf } from "./options";
 export type { CheckSeedsOptions, SeedsProgress } from "./options";

@@ -1,4 +1,4 @@
-/** What `checkSeeds` may be told. */
+/** The options of `checkSeeds`. */
 import { cardProperties } from "../options/card-properties";
 import { checkProperties } from "../options/common";
 import type { ProtocolOrProtocols, StatesOf } from "../model/node-states";
@@ -11,23 +11,26 @@ import type { Participants } from "./participants";
 
 /** How many seeds, what each runs, and what must hold. */
 export interface CheckSeedsOptions<Given = ProtocolOrProtocols> {
-  /** How many seeds, from 1 on, or which. Default 1000. */
+  /** A list of seeds, or a count starting from seed 1. Default 1000. */
   readonly seeds?: number | readonly number[];
   /** The simulation for a seed: `() => ({ protocol, faults: adversary() })`. */
   readonly run: (seed: number) => SimulateOptions<Data, Data, Data, Given>;
-  /** Looked at after every event, with those of `run`. Default: the safety of the contract card, also beside a `check`. */
+  /**
+   * Properties to check after every event, in addition to those of `run`. Default: the contract card's safety
+   * properties, even if there is a `check`.
+   */
   readonly properties?: readonly Property[];
-  /** A claim about a whole run, looked at when it has ended: true, or a sentence that says what is wrong. */
+  /** A claim about a whole run, checked when it has ended: true, or a sentence that says what is wrong. */
   readonly check?: (run: Run<Data, Data, StatesOf<Given>>) => true | string;
   /**
-   * What a smaller run must keep to. `asynchronous`: the order in which things can happen at all; messages and timers
-   * take as long as they like, as in the checker. `as simulated`: also the times that the simulation's network and the
-   * timers promise. Default: asynchronous if the protocol's contract card says that it needs no more.
+   * The timing model for shrunk runs. `asynchronous`: only causal order counts, and messages and timers may take any
+   * time, as in the checker. `as simulated`: the network's latencies and the timers' ranges must hold too. Default:
+   * asynchronous if there is a contract card and it does not assume synchrony.
    */
   readonly time?: "asynchronous" | "as simulated";
   /** Whether the first failing run is made as small as possible. Default true. */
   readonly shrink?: boolean;
-  /** Stop after so many failing seeds. Default: try them all. */
+  /** Stop after this many failing seeds. Default: try them all. */
   readonly failuresMax?: number;
   /** Called after every seed. Default: a line on standard error, if that is a terminal and it takes long. */
   readonly onProgress?: (progress: SeedsProgress) => void;
@@ -44,7 +47,7 @@ export const namesForSeeds = optionNames<CheckSeedsOptions>({
   onProgress: true,
 });
 
-/** How far a check has come. */
+/** The progress of `checkSeeds`. */
 export interface SeedsProgress {
   readonly done: number;
   readonly total: number;
@@ -65,7 +68,7 @@ export function seedsOf(seeds: CheckSeedsOptions["seeds"] = 1000): readonly numb
   return seeds;
 }
 
-/** What is simulated for this seed, with everything that is to be looked at. */
+/** The simulation options for this seed, including all properties to check. */
 export function simulationOf(options: CheckSeedsOptions, seed: number): SimulateOptions {
   const given = options.run(seed);
   const { properties = [] } = given;
@@ -88,7 +91,7 @@ function propertiesOf(options: CheckSeedsOptions, given: SimulateOptions): reado
   return safetyOf(given).filter(({ kind }) => !options.check || kind === "always");
 }
 
-/** What the protocols' contract cards promise. Where one protocol runs in several groups, each group promises it for itself. */
+/** The safety properties of the protocols' contract cards. Each group that runs a protocol is checked separately. */
 export function safetyOf(options: SimulateOptions): readonly Property[] {
   return cardProperties(contractsOf(options), ({ safety = [] }) => safety);
 }
@@ -103,7 +106,7 @@ function isProtocol(given: SimulateOptions["protocol"]): given is AnyProtocol {
 }
 
 /**
- * Who takes part in a simulation, and what is watched.
+ * A simulation's nodes, protocols, clients and properties.
  * @throws OptionError where the simulation's options are not allowed
  */
 export function participantsOf(
@@ -122,7 +125,7 @@ export function participantsOf(
   };
 }
 
-/** A protocol without a contract card promises nothing: then its runs keep to the times of the simulation. */
+/** The default timing model. Without a contract card, shrunk runs must respect the simulation's times. */
 function timeOf(options: SimulateOptions): NonNullable<CheckSeedsOptions["time"]> {
   const contracts = contractsOf(options).flatMap(({ contract }) => contract ?? []);
   const isPatient = contracts.length > 0 && contracts.every(({ time }) => time !== "synchronous");

@@ -1,35 +1,35 @@
-/** Who takes part in an exactly scheduled run, and how it can go wrong. */
+/** The participants of an exactly scheduled run, and its kinds of failure. */
 import type { Script } from "../model/clients";
 import type { AnyProtocol, Millis, NodeId, Property } from "../protocol";
 import { SimulatedNode } from "../sim/node";
 import type { Range, Timing } from "./timing";
 
-/** Who takes part, and what is watched. */
+/** A run's nodes, protocols and clients, and the properties to check. */
 export interface Participants {
-  /** Those with a protocol, then clients. */
+  /** Nodes with a protocol, then clients. */
   readonly nodes: readonly NodeId[];
   readonly protocols: { readonly [node: NodeId]: AnyProtocol };
   /** Clients that are scripts. */
   readonly clients: { readonly [node: NodeId]: Script };
-  /** What the scripts' own streams of chance are drawn from. */
+  /** The seed of the scripts' random number generators. */
   readonly seed: number | string;
-  /** Looked at after every move; the first `always` that fails ends the run. */
+  /** Checked after every move; the first `always` that fails ends the run. */
   readonly properties: readonly Property[];
   /** Whether messages of this link arrive in the order in which they were sent. */
   isOrdered(from: NodeId, to: NodeId): boolean;
-  /** Where the time that things take is kept to; otherwise anything on its way may come next, as in the checker. */
+  /** Timing constraints. Without them, any message in flight may arrive next, as in the checker. */
   readonly timing?: Timing;
 }
 
-/** The same, where anything on its way may come next. */
+/** The participants without timing constraints. */
 export function untimed(participants: Participants): Participants {
   const { timing: _, ...others } = participants;
   return others;
 }
 
-/** What is known of a move beyond what it is, from the run in which it was made. */
+/** Extra information about a move, from the run in which it was recorded. */
 export interface Hint {
-  /** How long after its cause it came, which is possible whatever the network and the timers promise. */
+  /** The observed delay since the move's cause. It is allowed even outside the link's or the timer's range. */
   readonly tookMs?: Millis;
 }
 
@@ -43,7 +43,7 @@ export interface SetTimer {
 export class ReplayedNode extends SimulatedNode {
   /** When each timer was set, and its range. */
   readonly timers = new Map<string, SetTimer>();
-  /** Since which move its script has been waiting, and how long it will. */
+  /** The move in which the script began to wait, and its timeout. */
   timeout: { readonly since: number; readonly ms: Millis } | undefined;
   /** The move in which it booted last. */
   bootedAt = 0;
@@ -54,7 +54,7 @@ export interface Wrong {
   readonly kind: "violation" | "fail" | "stall";
   /** The property's name, or the handler's. */
   readonly name: string;
-  /** What is wrong. */
+  /** The failure message. */
   readonly sentence: string;
   readonly node?: NodeId;
 }

@@ -6,7 +6,7 @@ import type { Move, Schedule } from "./schedule";
 import { ScheduledRun, scheduleOf } from "./shrunk-run";
 import { transcribe } from "./transcript";
 
-/** The part of a run that stays, and who takes part in it. */
+/** The first moves of a run, and its participants. */
 export interface Prefix {
   readonly participants: Participants;
   readonly schedule: Schedule;

@@ -1,8 +1,8 @@
-/** A line on the terminal that says how far a long check is. */
+/** The terminal progress line of `checkSeeds`. */
 import type { SeedsProgress } from "./options";
 import { StatusLine } from "../text/status-line";
 
-/** So many simulated events take about a second: before, nothing is said; and then every so often. */
+/** The number of simulated events before the line first appears (about a second), and between its updates. */
 const quietEvents = 500_000;
 const eventsBetween = 100_000;
 
@@ -12,7 +12,7 @@ export class ProgressLine {
 
   constructor(private readonly onProgress: ((progress: SeedsProgress) => void) | undefined) {}
 
-  /** @param events how many have been simulated so far */
+  /** @param events how many events have been simulated so far */
   show(progress: SeedsProgress, events: number): void {
     if (this.onProgress) return this.onProgress(progress);
     if (events < this.nextAt) return;
@@ -21,7 +21,6 @@ export class ProgressLine {
     this.line.show(`seeds: ${done} of ${total}, ${failed} failed`);
   }
 
-  /** Takes the line away. */
   clear(): void {
     this.line.clear();
   }

@@ -1,4 +1,4 @@
-/** Why a move of a schedule is not possible, in words: whoever writes a schedule by hand reads this most often. */
+/** Error messages for impossible moves, which are common in hand-written schedules. */
 import type { NodeId } from "../protocol";
 import type { Move, Which } from "./schedule";
 import type { ScheduleReplayer } from "./replayer";
@@ -46,7 +46,7 @@ function whyNoTimer(replay: ScheduleReplayer, node: NodeId, timer: string): stri
   return `${node} has not set the timer ${timer}; ${running.length === 0 ? "it has set none" : `it has set ${running.join(", ")}`}`;
 }
 
-/** How many there are, and what the last of them say: a wrong number is most often one that was miscounted. */
+/** Formats the number of messages and the kinds of the last few, since a wrong `nth` is usually a miscount. */
 function messages(kinds: readonly string[]): string {
   if (kinds.length === 0) return "nothing";
   const last = kinds.slice(-6).join(", ");

@@ -1,4 +1,4 @@
-/** Why many seeds that passed may show less than they seem to. */
+/** Warnings that passing seeds may prove less than they seem to. */
 import { isOfAbsence, noProperty, remarksOfBoth } from "../options/remarks";
 import type { Run } from "../sim";
 import { remarksOnRun } from "../sim/remarks";
@@ -19,7 +19,7 @@ export class SeedsRemarks {
 
   /** @param check whether there is a claim about the whole run, and if so, whether it returned anything */
   add(asked: number, run: Run, check: "none" | "silent" | "answered"): void {
-    // What a protocol does in vain shows in its first runs; what never happens takes all of them.
+    // Ineffective code shows in the first runs. A remark that something never happens must hold for all runs.
     if (++this.runs > runsLookedAt && !this.found!.some(isOfAbsence)) return;
     const { properties = [] } = run.options;
     const remarks = run.remarks.filter((remark) => remark !== run.timeStopped);

@@ -1,4 +1,4 @@
-/** Plays a schedule, and writes the cell that does. */
+/** Replays a schedule, and generates the notebook cell that replays it. */
 import type { Data } from "../protocol";
 import type { Fault, Run, SimulateOptions } from "../sim";
 import type { Traced } from "../trace/replay";
@@ -8,8 +8,8 @@ import type { Beginning, Move, Schedule } from "./schedule";
 import { ScheduledRun } from "./shrunk-run";
 
 /**
- * Plays an exact schedule: nothing is left to chance, and the same run comes of it every time. Who takes part, and
- * what is watched, are those of a simulation's options, or of another run; faults, chances and times are not used.
+ * Plays an exact schedule: nothing is left to chance, and the same run comes of it every time. The nodes and properties
+ * come from a simulation's options, or from another run; faults, probabilities and times are ignored.
  * @param original options as for `simulate`, or any run: also a counterexample
  * @throws OptionError where the simulation's options are not allowed
  * @throws RangeError where a move is not possible at its place, naming it
@@ -27,7 +27,7 @@ export function playSchedule(original: SimulateOptions | Traced, schedule: Sched
 
 const isRun = (original: SimulateOptions | Traced): original is Traced => typeof original.trace === "object";
 
-/** Moves as lines of code, each with what happens in it: a run's `lines` or `headlines`. */
+/** Formats moves as lines of code, with a run's `lines` or `headlines` as their comments. */
 export function movesAsCode(moves: readonly Move[], words: readonly string[]): readonly string[] {
   return moves.map((move, index) => `${literal(move)}, // ${words[index]!}`);
 }

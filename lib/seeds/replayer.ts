@@ -1,5 +1,5 @@
 /**
- * Plays an exact schedule, move by move: the scheduler that is told what happens next. The nodes are those of a
+ * Plays an exact schedule, move by move: a scheduler whose caller decides what happens next. The nodes are those of a
  * simulation. A move that is not possible is refused and changes nothing, which is what lets a schedule be shrunk by
  * leaving moves out.
  */
@@ -21,9 +21,8 @@ import { leastTimes } from "./timing";
 import type { Bound, Range } from "./timing";
 import { noticeInterrupt } from "../step/interrupt";
 
-/** What else may be asked of a replay. */
 interface ReplayOptions {
-  /** Whether the trace is kept. Default true. */
+  /** Whether the trace is recorded. Default true. */
   readonly trace?: boolean;
 }
 
@@ -34,11 +33,11 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   /** Whether a handler has read its clock so far. */
   readsClock = false;
   readonly inFlight: MessagesInFlight;
-  /** What properties see. */
+  /** The view of the run that is passed to properties. */
   readonly world: World;
-  /** What is known of the time between two moves, where it is kept. */
+  /** Constraints on the time between moves. Empty without `timing`. */
   readonly bounds: Bound[] = [];
-  /** A timer that was set again or cancelled had not been due by then. */
+  /** Constraints from timers that were reset or cancelled, and so cannot have been overdue by then. */
   private readonly notDue: Bound[] = [];
   private readonly cluster: Cluster<ReplayedNode>;
   private readonly recording: Recording;
@@ -175,7 +174,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     return true;
   }
 
-  /** What goes on within the step that the node is about to make. */
+  /** Sets up the choices, clock and faults for the node's next step. */
   private prepare({ disk }: ReplayedNode, within: Within): void {
     this.within = within;
     this.chosen = 0;
@@ -201,7 +200,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     return [...(this.cluster.find(node)?.timers.keys() ?? [])];
   }
 
-  /** The same, each with when and how it was set. */
+  /** A node's pending timers, each with its range and the move that set it. */
   setTimersOf(node: NodeId): ReadonlyMap<string, SetTimer> {
     return this.cluster.node(node).timers;
   }
@@ -212,26 +211,26 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     return up ? (script?.waitsFor?.operation ?? openOperation) : -1;
   }
 
-  /** Since which move a script has been waiting, and how long it will. */
+  /** The move in which a script began to wait, and its timeout. */
   timeoutOf(node: NodeId): ReplayedNode["timeout"] {
     return this.cluster.find(node)?.timeout;
   }
 
-  // Whether the moves are possible in time.
+  // Timing constraints.
 
-  /** This move comes so long after the one that it follows from. */
+  /** Records the allowed delay between the move `from` and the current move, which it caused. */
   private keep(from: number, [minMs, maxMs]: Range): void {
     if (!this.participants.timing) return;
     const { tookMs = minMs } = this.hint;
     this.bounds.push({ from, to: this.now, minMs: Math.min(minMs, tookMs), maxMs: Math.max(maxMs, tookMs) });
   }
 
-  /** Whether the order of the moves is possible in time; always, where time is not kept. */
+  /** Whether the order of the moves satisfies the timing constraints. Always true without `timing`. */
   get isInTime(): boolean {
     return this.participants.timing === undefined || leastTimes(this.now, this.allBounds()) !== undefined;
   }
 
-  /** A time for each move, the boot's first, as far apart as they may be; undefined where time is not kept. */
+  /** A time for each move, starting with the boot, spaced out where possible. Undefined without `timing`. */
   times(): readonly Millis[] | undefined {
     if (!this.participants.timing) return undefined;
     const bounds = this.allBounds();
@@ -246,7 +245,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     return [...this.bounds, ...this.notDue, ...this.overdue()];
   }
 
-  /** What has not happened may not be late: messages on their way, timers that are set, scripts that wait. */
+  /** Constraints that nothing pending is overdue: messages in flight, timers, and waiting scripts. */
   private overdue(): readonly Bound[] {
     const { timing } = this.participants;
     if (!timing) return [];
@@ -254,7 +253,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     const until = (from: number, maxMs: Millis): void => void bounds.push({ from, to: this.now, minMs: 0, maxMs });
     for (const { from, to, sentAt } of this.inFlight.pending) {
       const receiver = this.cluster.node(to);
-      // It may have come while its receiver was down.
+      // The message may have arrived while its receiver was down.
       if (receiver.up && receiver.bootedAt <= sentAt && timing.isPunctual(to))
         until(sentAt, timing.latencyOf(from, to)[1]);
     }
@@ -265,7 +264,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     return bounds;
   }
 
-  // What the nodes ask of a scheduler.
+  // The Scheduler interface.
 
   get messages(): readonly Envelope[] {
     return this.inFlight.messages;

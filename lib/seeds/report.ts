@@ -1,4 +1,4 @@
-/** What many seeds have shown. */
+/** The report of `checkSeeds`. */
 import { remarkLine } from "../options/remarks";
 import { faultText } from "../sim";
 import type { Fault, Run } from "../sim";
@@ -15,17 +15,17 @@ export interface FailingSeed {
   readonly sentence: string;
 }
 
-/** What came of each seed. */
+/** The results of all seeds. */
 export interface SeedsFound {
   readonly total: number;
   readonly failing: readonly FailingSeed[];
-  /** The `sometimes` properties that held in no run: an `always` may be true of nothing. */
+  /** The `sometimes` properties that held in no run: an `always` may be vacuously true. */
   readonly neverHeld: readonly string[];
   /** The `canAlwaysReach` properties: runs cannot show what stays reachable, `explore` can. */
   readonly notJudged: readonly string[];
-  /** Why the seeds that passed may show less than they seem to, and what to write: no property, nothing happens. */
+  /** Warnings, with advice, that passing seeds may prove little: for example, no property was checked. */
   readonly remarks?: readonly string[];
-  /** Events of all simulations. */
+  /** The total number of events in all simulations. */
   readonly events: number;
   readonly smallest?: ScheduledRun;
   readonly shrinking?: Shrinking;
@@ -33,9 +33,9 @@ export interface SeedsFound {
   readonly replay: string;
 }
 
-/** What shrinking took. */
+/** Statistics on the shrinking of a run. */
 export interface Shrinking {
-  /** Whose run it was. */
+  /** The seed of the run that was shrunk. */
   readonly seed: number;
   /** The size of the run before and after: messages handled, timers fired, and faults. */
   readonly from: number;
@@ -46,7 +46,7 @@ export interface Shrinking {
   readonly isMinimal: boolean;
 }
 
-/** A `SeedsFound` that prints itself. */
+/** The result of `checkSeeds`. It prints as a readable report. */
 export class SeedsReport implements SeedsFound {
   readonly total: number;
   readonly passed: number;
@@ -120,7 +120,7 @@ export class SeedsReport implements SeedsFound {
     return `${this.passed} of ${this.total} seeds passed; first failure: seed ${first.seed}: ${first.sentence}`;
   }
 
-  /** What `console.log` and a notebook's cell print. */
+  /** The text for `console.log` and notebook output. */
   [Symbol.for("nodejs.util.inspect.custom")](): string {
     return this.toString();
   }

@@ -28,11 +28,14 @@ import type { Line, Transcript } from "./transcript";
 
 /** How a run is judged, and how much work its shrinking may take. */
 export interface ShrinkOptions {
-  /** Looked at after every move. Default: those of the run, or else the safety of the protocol's contract card. */
+  /**
+   * Properties to check after every move. Default: those of the run, or else the safety of the protocol's contract
+   * card.
+   */
   readonly properties?: readonly Property[];
   /** Demands progress of a simulation in which no property fails. */
   readonly stall?: StallOptions;
-  /** Properties that fail no run: the first step that breaks one is marked as the one where things go wrong. */
+  /** Diagnostic properties. They fail no run, but the report marks the first step that violates one. */
   readonly suspects?: readonly Property[];
   /** As for `checkSeeds`. */
   readonly time?: CheckSeedsOptions["time"];
@@ -96,7 +99,7 @@ function checkShrinkOptions(options: ShrinkOptions): void {
   if (!Number.isInteger(movesMax) || movesMax < 0) throw new OptionError("movesMax", movesMax, "a whole number from 0");
 }
 
-/** What is shrunk, and who takes part. `run` is there where it comes from a simulation, not from a schedule. */
+/** The transcript to shrink, and its participants. `run` is set if it comes from a simulation, not a schedule. */
 interface Source {
   readonly participants: Participants;
   readonly transcript: Transcript;

@@ -10,37 +10,39 @@ import type { ScheduledRun } from "./shrunk-run";
 import type { Calm } from "./stalls/calm";
 import { numberedLines, wrapped } from "./teller";
 
-/** What plays a failure again, as plain data. That of a stall has the moves before the calm, and the calm. */
+/**
+ * Plain data that reproduces a failure. For a stall: the moves before the fault-free period (`calm`), and that period.
+ */
 export interface KeptSchedule extends Schedule {
   readonly calm?: Calm;
 }
 
-/** What a failure is made of. */
+/** The inputs of a `ShrunkFailure`. */
 interface Found {
   readonly wrong: Wrong;
   readonly run: ScheduledRun;
   readonly schedule: KeptSchedule;
   readonly shrinking: Omit<Shrinking, "seed">;
   readonly suspects: readonly Property[];
-  /** Of a stall: the lines that tell what happens after the moves of `schedule`. */
+  /** For a stall, the lines that describe what happens after the moves of `schedule`. */
   readonly ending?: readonly string[];
 }
 
-/** Of a run that could not be shrunk, only so many steps at its end are printed. */
+/** The maximum number of steps printed. A longer run shows only its end. */
 const stepsMax = 150;
 
-/** What `shrinkRun` returns. It prints itself. */
+/** The result of `shrinkRun`. It prints as a readable report. */
 export class ShrunkFailure {
   readonly kind: Wrong["kind"];
   /** The property or the handler that failed; "progress" for a stall. */
   readonly property: string;
   /** What is wrong, in one sentence. */
   readonly sentence: string;
-  /** Messages handled, timers fired, and faults; of a stall, those before the calm. */
+  /** The number of messages handled, timers fired, and faults. A stall's fault-free period does not count. */
   readonly size: number;
-  /** For `spaceTime` and `player`. That of a stall includes the calm. */
+  /** The shrunk run, for `spaceTime` and `player`. A stall's run includes the fault-free period. */
   readonly run: ScheduledRun;
-  /** To keep: `shrinkRun` plays it again. */
+  /** The schedule to store: pass it to `shrinkRun` to reproduce the failure. */
   readonly schedule: KeptSchedule;
   /** Where things first go wrong, as an index into `run.schedule.moves` and into `run.trace.events`. */
   readonly wrongStep: number;
@@ -78,7 +80,7 @@ export class ShrunkFailure {
     return this.lines.join("\n");
   }
 
-  /** What `console.log` and a notebook's cell print. */
+  /** The text for `console.log` and notebook output. */
   [Symbol.for("nodejs.util.inspect.custom")](): string {
     return this.toString();
   }

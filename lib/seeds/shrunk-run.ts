@@ -1,4 +1,4 @@
-/** The smallest failing run: drawn by `spaceTime` and `player` like any other, told in words, and played again. */
+/** The smallest failing run: drawn by `spaceTime` and `player` like any other, described in words, and replayed. */
 import type { AnyProtocol, NodeId } from "../protocol";
 import type { Broken } from "../sim/properties";
 import type { Traced } from "../trace/replay";
@@ -13,11 +13,11 @@ import { tellMove } from "./tell";
 import { numberedLines, Teller, wrapped } from "./teller";
 import type { Detail, ToldStep } from "./teller";
 
-/** A run by an exact schedule. */
+/** A run that follows an exact schedule. */
 export class ScheduledRun implements Traced {
   readonly trace: Trace;
   readonly protocols: { readonly [node: NodeId]: AnyProtocol };
-  /** What happens, as plain data: `playSchedule` plays it again. */
+  /** The moves as plain data, for `playSchedule`. */
   readonly schedule: Schedule;
   /** The property that failed, or the handler; undefined if nothing went wrong. */
   readonly property?: string;
@@ -27,7 +27,7 @@ export class ScheduledRun implements Traced {
   readonly size: number;
   /** The run in words, a line for each move. */
   readonly lines: readonly string[];
-  /** What each move is, without what follows from it. */
+  /** A short description of each move, without its effects. */
   readonly headlines: readonly string[];
 
   readonly #participants: Participants;
@@ -53,17 +53,17 @@ export class ScheduledRun implements Traced {
     this.headlines = told.map(({ event }) => event);
   }
 
-  /** What failed, in the form that a simulation gives it. */
+  /** The failure, in the same form as a simulation's `violation`. */
   get violation(): Broken | undefined {
     return this.property === undefined ? undefined : { property: this.property, what: this.sentence };
   }
 
-  /** Who takes part, for whoever takes the run further. */
+  /** The run's nodes, protocols and properties, for continuing it. */
   get participants(): Participants {
     return this.#participants;
   }
 
-  /** Each move in words, in its parts. */
+  /** Each move's description, split into event, state changes and effects. */
   get steps(): readonly ToldStep[] {
     return this.#steps;
   }
@@ -74,7 +74,7 @@ export class ScheduledRun implements Traced {
     return [...bootCrashLines(this), ...numbered, `  ${"".padStart(width)}  ${this.sentence}`].join("\n");
   }
 
-  /** What `console.log` and a notebook's cell print. */
+  /** The text for `console.log` and notebook output. */
   [Symbol.for("nodejs.util.inspect.custom")](): string {
     return this.toString();
   }
@@ -91,7 +91,7 @@ export function bootCrashLines({ schedule, trace: { events } }: ScheduledRun): r
   });
 }
 
-/** Names the event that it went wrong with, and says what is wrong. */
+/** Describes the failure and the event that caused it. */
 function sentenceOf(wrong: Wrong | undefined, last: ToldStep | undefined): string {
   if (!wrong) return "Nothing went wrong.";
   if (wrong.kind === "fail") return wrong.sentence;
@@ -111,7 +111,7 @@ function impossible(why: string, move: Move, index: number): RangeError {
   return new RangeError(`schedule.moves[${index}] is ${JSON.stringify(move)}; ${why}`);
 }
 
-/** The schedule of a run; its moves have times where these are kept, and can be. */
+/** The schedule of a run. Its moves have times if there are timing constraints and they can be met. */
 export function scheduleOf(participants: Participants, { start, lines }: Transcript): Schedule {
   const moves = lines.map(({ move }) => move);
   if (!participants.timing) return { ...start, moves };

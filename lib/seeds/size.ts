@@ -1,4 +1,4 @@
-/** How long a run is, whoever found it. */
+/** Measures the size of a run, from any source. */
 import type { Trace } from "../trace/trace";
 
 /**

@@ -8,28 +8,28 @@ import { OptionError, optionNames, refuseUnknown } from "../options/errors";
 import { crash, createRandom, partition, pause } from "../sim";
 import type { Fault, LinkOptions, NetworkOptions, Random, SimulateOptions, Window } from "../sim";
 
-/** How much may go wrong. */
+/** The options of `swarm`: upper limits on faults. */
 export interface SwarmOptions {
-  /** Whom faults may befall: the protocol's members. */
+  /** The nodes that may fail, usually the protocol's members. */
   readonly nodes: readonly NodeId[];
-  /** At most so many crashes. Default 0. */
+  /** The maximum number of crashes. Default 0. */
   readonly crashes?: number;
   /** Whether nodes that have crashed boot again after a while. Default true. */
   readonly restarts?: boolean;
-  /** At most so many partitions, all of which heal. Default 0. */
+  /** The maximum number of partitions, all of which heal. Default 0. */
   readonly partitions?: number;
-  /** At most so many pauses. Default 0. */
+  /** The maximum number of pauses. Default 0. */
   readonly pauses?: number;
   /** The highest chance that a message is lost. Default 0.2. */
   readonly loss?: number;
   /** The highest chance that a message arrives twice. Default 0. */
   readonly duplication?: number;
   /**
-   * The longest mean latency of a link; single messages may take much longer. A range instead is kept to by all
-   * links: what is synchronous needs one. Default 300 ms.
+   * The longest mean latency of a link; single messages may take much longer. A range bounds the latency of all links
+   * instead, as a synchronous protocol requires. Default 300 ms.
    */
   readonly latencyMs?: Millis | readonly [min: Millis, max: Millis];
-  /** Faults begin from 0 to here. Default 1500 ms. */
+  /** The latest time at which a fault begins. Default 1500 ms. */
   readonly untilMs?: Millis;
 }
 
@@ -100,14 +100,14 @@ function networkOf(random: Random, options: SwarmOptions): NetworkOptions {
 function faultsOf(random: Random, options: SwarmOptions): readonly Fault[] {
   const { nodes, crashes = 0, partitions = 0, pauses = 0, untilMs = 1500 } = options;
   const window = (): Window => {
-    // Early and late, short and long are as likely.
+    // Start times and durations are log-uniform.
     const atMs = Math.round(untilMs * exp(-4 * random.next()));
     return { atMs, untilMs: atMs + 1 + Math.round(untilMs * exp(-7 * random.next())) };
   };
   const faults: Fault[] = [];
   for (let left = howMany(random, crashes); left > 0; left--) {
     const one = crashOf(random, options, window());
-    // What cannot both be meant is meant once.
+    // Skip a crash that contradicts an earlier one.
     if (!faults.some((other) => contradicts(one, other))) faults.push(one);
   }
   for (let left = howMany(random, partitions); left > 0; left--) {
@@ -127,12 +127,12 @@ function contradicts(one: Fault, other: Fault): boolean {
   return one.atMs <= (other.restartAtMs ?? Infinity) && other.atMs <= (one.restartAtMs ?? Infinity);
 }
 
-/** One in five seeds is spared. */
+/** A random count from 1 to `most`, or 0 for one in five seeds. */
 function howMany(random: Random, most: number): number {
   return most === 0 || random.chance(0.2) ? 0 : 1 + random.index(most);
 }
 
-/** Between two steps, or within one of the first. */
+/** A random crash: between two steps, or within one of the node's first steps. */
 function crashOf(random: Random, { nodes, restarts = true }: SwarmOptions, when: Window): Fault {
   const node = random.pick(nodes);
   const { atMs, untilMs: restartAtMs } = when;

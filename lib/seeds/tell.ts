@@ -1,11 +1,11 @@
-/** An exactly scheduled run in words: a line for each move, as the checker tells its own. */
+/** Formats the moves of an exactly scheduled run, in the same wording as the checker. */
 import { sameData } from "../model/data";
 import type { Data } from "../protocol";
 import { ownFields } from "../sequential/own-fields";
 import { dataText, messageText } from "../trace/text";
 import type { TraceEvent } from "../trace/trace";
 
-/** What happens in a move: what it is, and what the node then does. */
+/** A move's description: its event, and the effects of the handler. */
 export interface Told {
   readonly event: string;
   readonly effects: readonly string[];
@@ -20,17 +20,17 @@ export interface Wording {
 
 const inFull: Wording = { received: messageText, sent: messageText, saved: (saved) => dataText(ownFields(saved)) };
 
-/** @param events those that the move adds to the trace */
+/** @param events the events that the move adds to the trace */
 export function tellMove(events: readonly TraceEvent[], wording: Wording = inFull): Told {
   const parts: string[] = [];
   for (const [place, one] of events.entries()) {
     const before = events[place - 1];
-    // A message that goes to several nodes is told once.
+    // A message that goes to several nodes is mentioned once.
     if (one.kind === "send" && before?.kind === "send" && sameData(one.message, before.message)) {
       parts.push(`${parts.pop()} and ${one.to}`);
       continue;
     }
-    // Of saves in a row, only the last one counts.
+    // Only the last of consecutive saves is shown.
     if (isPlainSave(one) && isPlainSave(events[place + 1])) continue;
     const said = sayEvent(one, place === 0, wording);
     if (said !== undefined) parts.push(said);

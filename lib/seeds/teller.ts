@@ -1,4 +1,4 @@
-/** Plays a schedule and tells each move by what it changes: in the node's view or state, and on its disk. */
+/** Plays a schedule and describes each move by what it changes: in the node's view or state, and on its disk. */
 import { ownField, sameData } from "../model/data";
 import type { Data, NodeId, NodeView } from "../protocol";
 import { kindOf } from "../step";
@@ -16,11 +16,11 @@ import type { Told, Wording } from "./tell";
 
 /** A move in words. */
 export interface ToldStep extends Told {
-  /** The event; of a message that is easily taken for another, with the step in which it was sent. */
+  /** The event. If its message could be confused with another, this includes the step that sent it. */
   readonly heading: string;
-  /** What differs in the node's view afterwards. */
+  /** The changes in the node's view, and with the detail `states` also in its state and timers. */
   readonly changes: readonly string[];
-  /** All of it, in one line. */
+  /** The heading, changes and effects in one line. */
   readonly line: string;
   /** Where the move begins in the trace. */
   readonly firstEvent: number;
@@ -30,9 +30,9 @@ const receivedWidth = 180;
 const sentWidth = 100;
 /** A save up to this width is written whole. */
 const saveWidth = 60;
-/** So many characters of a step's changes are told. */
+/** The maximum length of a step's changes, in characters. */
 const changesWidth = 450;
-/** What a crash cuts off is found by playing up to it once more, in runs of at most so many moves. */
+/** The effects that a crash cuts off are found by an extra replay, but only within this many first moves. */
 const replayedMax = 200;
 
 /** What a step's changes are read from: the node's view, or also its state and its timers. */
@@ -40,9 +40,9 @@ export type Detail = "views" | "states";
 
 export class Teller {
   readonly replay: ScheduleReplayer;
-  /** What each node showed last; it stays while the node is down. */
+  /** Each node's last view, retained while the node is down. */
   readonly views = new Map<NodeId, NodeView>();
-  /** Each node's state, likewise; only where states are told. */
+  /** Each node's last state. Only with the detail `states`. */
   readonly states = new Map<NodeId, Data>();
   private readonly cutOff: ReadonlyMap<number, readonly TraceEvent[]>;
   private readonly arrived = new Set<number>();
@@ -57,7 +57,7 @@ export class Teller {
     for (const node of this.replay.world.nodes) this.look(node);
   }
 
-  /** Undefined where the move is not possible. */
+  /** Plays and describes a move. Undefined if the move is not possible. */
   play(move: Move): ToldStep | undefined {
     const { replay } = this;
     const node = nodeOf(move);
@@ -78,7 +78,7 @@ export class Teller {
     return { event, heading, changes, effects, line: [heading, ...changes, ...effects].join(", "), firstEvent: from };
   }
 
-  /** Of a message that has arrived before, or that a later one of its kind may be taken for. */
+  /** A note on when a message was sent, if it is a duplicate or a later one of its kind exists. */
   private remarkOn(move: Move): string {
     const { inFlight } = this.replay;
     const sent = move.kind === "deliver" ? inFlight.find(move) : undefined;
@@ -90,7 +90,7 @@ export class Teller {
     return ` (${isCopy ? "again, " : ""}sent ${sent.sentAt === 0 ? "at the start" : `in step ${sent.sentAt}`})`;
   }
 
-  /** Whether the node only calls the others: its protocol has begun an operation, and is not everybody's. */
+  /** Whether the node is a client: a script, or a protocol that has invoked an operation and that not all nodes run. */
   isClient(node: NodeId): boolean {
     const { protocols } = this.participants;
     const name = ownField(protocols, node)?.name;
@@ -98,7 +98,7 @@ export class Teller {
     return name === undefined || (calls && Object.values(protocols).some((other) => other.name !== name));
   }
 
-  /** The timers that begin or cease to run. That one is set again is too common to be told. */
+  /** Describes the timers that start or stop. Resets are too common to mention. */
   private timersOf(move: Move, before: readonly string[]): readonly string[] {
     const node = nodeOf(move);
     if (this.detail === "views" || !this.replay.isUp(node) || this.isClient(node)) return [];
@@ -125,13 +125,13 @@ export class Teller {
     const inView = view && viewBefore ? viewChanges(viewBefore, view) : [];
     if (this.isClient(node)) return protocol.view ? inView : [];
     const inState = state === undefined || stateBefore === undefined ? [] : differences(stateBefore, state);
-    // What the view says already is not said again.
+    // Omit changes that the view already shows.
     const isRole = (change: string): boolean => inView.includes(change.replace(/^role .* → /, "becomes "));
     return [...inView, ...inState.filter((change) => !inView.includes(change) && !isRole(change))];
   }
 }
 
-/** A view may share its parts with the state, which the next step changes. A run is told without a view that fails. */
+/** A deep copy, since a view may share objects with the mutable state. Undefined if the view throws. */
 function copyOf<Value>(read: () => Value): Value | undefined {
   try {
     return JSON.parse(JSON.stringify(read())) as Value;
@@ -149,7 +149,7 @@ function viewChanges(before: NodeView, { role, fields = {}, decided }: NodeView)
   ];
 }
 
-/** @param told gets the differences that saves show */
+/** @param told collects the differences already shown in saves */
 function wordingFrom(disk: Data, told: Set<string>): Wording {
   let before = disk;
   return {
@@ -168,7 +168,7 @@ function wordingFrom(disk: Data, told: Set<string>): Wording {
 }
 
 function some(changes: readonly string[]): readonly string[] {
-  // The shortest are kept: a number that changes says more than a list.
+  // Prefer the shortest changes: a changed number says more than a list.
   let width = 0;
   const byLength = changes.toSorted((one, other) => one.length - other.length);
   const fitting = new Set(byLength.filter((change, place) => (width += change.length) <= changesWidth || place === 0));
@@ -176,7 +176,7 @@ function some(changes: readonly string[]): readonly string[] {
   return shown.length < changes.length ? [...shown, `${changes.length - shown.length} more`] : shown;
 }
 
-/** By the move's index, the events that each step with a crash in it would have had without. */
+/** For each step interrupted by a crash, by move index: the events that it would have had without the crash. */
 function uncutSteps(participants: Participants, schedule: Schedule): ReadonlyMap<number, readonly TraceEvent[]> {
   const found = new Map<number, readonly TraceEvent[]>();
   for (const [index, move] of schedule.moves.slice(0, replayedMax).entries()) {

@@ -1,7 +1,7 @@
 /**
- * Whether an order of events is possible in the time that the simulation keeps: messages take as long as their link
+ * Whether an order of events is possible under the simulation's timing: messages take as long as their link
  * allows, timers fire within their range. Each such fact bounds the time between two moves; a system of such bounds
- * can be kept if, and only if, the longest path through it is finite.
+ * can be satisfied if, and only if, the longest path through it is finite.
  *
  * Source: Dechter, Meiri and Pearl, "Temporal constraint networks", Artificial Intelligence 49, 1991, section 3.
  */
@@ -21,11 +21,11 @@ export interface Bound {
 
 export type Range = readonly [minMs: Millis, maxMs: Millis];
 
-/** What a simulation promises about time. */
+/** A simulation's timing guarantees. */
 export interface Timing {
   /** How long messages may take on this link. */
   latencyOf(from: NodeId, to: NodeId): Range;
-  /** Whether the node handles at once what reaches it, by a clock that is right. */
+  /** Whether the node handles events without delay, and has a correct clock. */
   isPunctual(node: NodeId): boolean;
 }
 
@@ -59,10 +59,10 @@ export function leastTimes(last: number, bounds: readonly Bound[], apartMs: Mill
   return undefined;
 }
 
-/** Sums of fractions are never quite equal. */
+/** The tolerance for floating-point rounding. */
 const tolerance = 1e-6;
 
-/** What a simulation's network and faults allow. */
+/** The timing guarantees that follow from a simulation's network and faults. */
 export function timingOf({ network = {}, faults = [] }: PlannedOptions, nodes: readonly NodeId[]): Timing {
   const { links = {}, ...common } = network;
   return {
@@ -76,7 +76,7 @@ export function timingOf({ network = {}, faults = [] }: PlannedOptions, nodes: r
   };
 }
 
-/** Whether the fault may change how long messages take on this link. A name that is no node's is a role: anybody's. */
+/** Whether the fault may change how long messages take on this link. A role may match any node. */
 function delays(fault: Fault, from: NodeId, to: NodeId, nodes: readonly NodeId[]): boolean {
   if (fault.kind === "delay") return fault.from === from && fault.to === to;
   if (fault.kind !== "link" && fault.kind !== "hold") return fault.kind === "scaleLatency";

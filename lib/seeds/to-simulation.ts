@@ -1,4 +1,4 @@
-/** One description of a system for the checker and the simulator: what `explore` is given, as options of `simulate`. */
+/** Converts options of `explore` to options of `simulate`, so that one description of a system serves both. */
 import type { ProtocolOrProtocols } from "../model/node-states";
 import type { NetworkOptions, SimulateOptions } from "../sim";
 import { withoutGuards } from "../verify/explore";
@@ -21,8 +21,8 @@ const prompt: { readonly [network in Network]: NetworkOptions } = {
 /**
  * The options of `simulate` for the system that these options of `explore` describe: the same nodes, clients and
  * properties, and faults within the same bounds, at moments that the seed draws. In asynchronous time some messages
- * take up to a second; in synchronous time all take 5 to 15 ms. What only bounds the search (`firings`, `within`,
- * `limits`) is left out.
+ * take up to a second; in synchronous time all take 5 to 15 ms. Options that only bound the search (`firings`,
+ * `within`, `limits`) are omitted.
  * @throws RangeError for an option that `explore` does not allow
  * @example
  * const setup = { protocol: changRoberts({ members: 3 }), faults: { duplicates: 1 } };

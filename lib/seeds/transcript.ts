@@ -1,6 +1,6 @@
 /**
- * From what happened in a simulation to an exact schedule: every delivery, firing, crash and loss in its order, with
- * nothing left to chance and no clock but those that handlers read.
+ * Converts a simulation's trace to an exact schedule: every delivery, timer, crash and loss in order. No randomness
+ * remains, and the only clock values are those that handlers read.
  */
 import { sameData } from "../model/data";
 import type { Data, Millis, NodeId } from "../protocol";
@@ -10,14 +10,14 @@ import type { Beginning, Move, Within } from "./schedule";
 import { ScheduleReplayer } from "./replayer";
 import type { Participants, Hint } from "./participants";
 
-/** A move, and what is known of it. */
+/** A move with its metadata, which identifies it during shrinking. */
 export interface Line extends Hint {
   readonly move: Move;
   /** When it was made in the simulation. */
   readonly atMs?: Millis;
-  /** What its message said: finds it where its number has changed. */
+  /** The message's content, used to find the message after its number has changed. */
   readonly message?: Data;
-  /** The line of the first run that it comes from, through all changes. Default: itself. */
+  /** The line of the original run from which this one derives. Default: the line itself. */
   readonly origin?: Line;
   /** The origin of the line in which its message was sent; null for a first boot. Unknown before it has been played. */
   readonly sentBy?: Line | null;
@@ -33,7 +33,7 @@ interface TranscriptOptions {
   readonly withLossesAtDownNodes?: boolean;
 }
 
-/** A client's script may go on this often without anything to be seen of it. */
+/** The maximum number of consecutive times that a script may resume without a trace event. */
 const silentWakesMax = 100;
 
 type Handled = Extract<TraceEvent, { kind: "start" | "deliver" | "timer" }>;
@@ -54,7 +54,7 @@ export function transcribe(trace: Trace, participants: Participants, options: Tr
   return { start, lines: writer.lines };
 }
 
-/** The nodes that boot before anything else happens, with what goes on within. */
+/** The nodes that boot before anything else happens, with the choices and faults of each boot. */
 function firstBoots({ events }: Trace): ReadonlyMap<NodeId, Within> {
   const boots = new Map<NodeId, Within>();
   for (const [index, event] of events.entries()) {
@@ -73,7 +73,7 @@ function withinOf(event: Handled, events: readonly TraceEvent[], index: number):
   };
 }
 
-/** What became of what the handler saved, and of the disk if the node crashed in this step. */
+/** The disk faults of a step: lost or torn saves, and damage by a crash within it. */
 function diskWithin({ node, effectsKept }: Handled, events: readonly TraceEvent[], index: number): Within {
   let saves: Within["saves"];
   for (let next = index + 1; next < events.length; next++) {
@@ -101,13 +101,13 @@ class Writer {
   readonly lines: Line[] = [];
   /** When each move was made. */
   private readonly atMs: number[] = [0];
-  /** Lines that take a message away before a copy of it is made: the copy is the message then. */
+  /** The drop lines by message id. A drop is undone if a duplicate of the message follows. */
   private readonly gone = new Map<number, Line>();
 
   constructor(
     private readonly trace: Trace,
     private readonly replay: ScheduleReplayer,
-    /** Nodes whose first boot is not told: it is where the schedule begins. */
+    /** Nodes whose first boot is part of the initial conditions, and so not a move. */
     private readonly booted: Set<NodeId>,
   ) {}
 
@@ -176,13 +176,13 @@ class Writer {
     this.replay.inFlight.withId(id)!.copies += 1;
   }
 
-  /** A crash within a step has been told with the step: then it is not possible once more. */
+  /** Adds a crash. A crash within a step is already part of that move, so the replayer rejects it here. */
   private crash(node: NodeId, index: number, at: number): void {
     const saved = diskAfterCrash(this.trace.events[index + 1], node);
     this.add({ kind: "crash", node, ...(saved ? { saved } : {}) }, at);
   }
 
-  /** Scripts whose time was over before this event; at the same moment a wake comes before a message. */
+  /** Wakes the scripts whose timeout expired before this event. At equal times, a wake precedes a message. */
   private wakeDue(event: TraceEvent): void {
     const { participants } = this.replay;
     for (const node of Object.keys(participants.clients)) {
@@ -196,7 +196,7 @@ class Writer {
     }
   }
 
-  /** A script that sends without having received anything has slept, or waited in vain. */
+  /** A script that sends without having received anything has slept, or timed out. */
   private wakeUntil(event: Extract<TraceEvent, { kind: "send" | "invoke" }>): void {
     if (!Object.hasOwn(this.replay.participants.clients, event.node)) return;
     for (let tries = 0; tries < silentWakesMax && !this.hasHappened(event); tries++) {

@@ -1,5 +1,5 @@
 /**
- * Whether a failure is possible in the simulation's time, once the steps that were left out as beside the point are put
+ * Whether a failure is possible in the simulation's time, once the steps that were left out as irrelevant are put
  * back: heartbeats, retries, other clients. Each move is made as early as it may be, and whatever would be overdue by
  * then happens first. If that run fails too, the short one does not rest on a timer or a message that is too late.
  */
@@ -12,19 +12,19 @@ import type { Line } from "../transcript";
 import type { Referee } from "./referee";
 import type { Failing, Trial } from "./trial";
 
-/** What is known of the first run. */
+/** The timing constraints of the original run. */
 export interface Promised {
   readonly timing: Timing;
-  /** Whether it lost messages: then one that no line takes need not arrive. */
+  /** Whether the original run lost messages. If so, a message that no line delivers need not arrive. */
   readonly isLossy: boolean;
   /** Whether moves keep their times, because handlers read their clocks. */
   readonly isPinned: boolean;
 }
 
-/** So many moves may be put back. */
+/** The maximum number of moves that are put back. */
 const addedMax = 2000;
 
-/** @param referee one that does not keep time */
+/** @param referee a referee without timing constraints */
 export function failsInTime(referee: Referee, { lines }: Failing, { timing, isLossy, isPinned }: Promised): boolean {
   const trial = referee.begin();
   const { replay, played } = trial;
@@ -50,7 +50,7 @@ export function failsInTime(referee: Referee, { lines }: Failing, { timing, isLo
       const nowMs = times.at(-1)!;
       const atMs = Math.max(nowMs, isPinned ? (line.atMs ?? 0) : earliestMs(trial, line, times, timing));
       const due = agenda.next();
-      // The line itself may be what is due: by a clock that is read, a little earlier than it was.
+      // The due move may be this line itself: with pinned times, it can be due a little before its recorded time.
       if (!due || due.atMs >= atMs) {
         play(line, atMs);
         break;

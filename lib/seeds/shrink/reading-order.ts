@@ -1,4 +1,4 @@
-/** Orders the moves of a run for its reader: what belongs together stands together, a message's arrival after its sending. */
+/** Reorders a run's moves for readability, so that causes are close to their effects. */
 import { nodeOf } from "../schedule";
 import type { Line } from "../transcript";
 import type { Referee } from "./referee";

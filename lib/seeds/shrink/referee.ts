@@ -4,7 +4,7 @@ import type { Line } from "../transcript";
 import { Trial, weightOf } from "./trial";
 import type { Failing, Orphans } from "./trial";
 
-/** Counted work: never the clock, so that a run shrinks to the same on every machine. */
+/** The shrinking budget. It counts moves, not real time, so that the result is the same on every machine. */
 export class Work {
   /** How many moves have been played, boots included. */
   played = 0;
@@ -17,7 +17,7 @@ export class Work {
     return this.played >= this.movesMax;
   }
 
-  /** Does something with at most this share of what is left. */
+  /** Runs `task` with at most the fraction `part` of the remaining budget. */
   share<Result>(part: number, task: () => Result): Result {
     const { movesMax, played } = this;
     this.movesMax = played + (movesMax - played) * part;
@@ -27,11 +27,11 @@ export class Work {
   }
 }
 
-/** What is demanded of a smaller run, beyond failing. */
+/** Extra conditions that a shrunk run must meet. */
 export interface Demands {
-  /** What is wrong with a run whose lines have been played; it may play on. Default: the property or handler that failed. */
+  /** Finds a trial's failure, and may play further moves to do so. Default: the failed property or handler. */
   readonly wrongOf?: (trial: Trial) => Wrong | undefined;
-  /** Whether the simulation could run so. */
+  /** Whether this run could occur in the simulation. */
   readonly isPossible?: (failing: Failing) => boolean;
 }
 

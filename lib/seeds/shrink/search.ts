@@ -2,9 +2,9 @@
  * Looks for a smaller failing run near one from which nothing can be left out. Such a run is often long only because of
  * who does what, and in which order: two elections that could be one, a client that asks the wrong server first. The
  * search changes the run at random, lets it go on for a few moves where it no longer fails, and keeps each change that
- * still fails and is hardly longer. Its chance has a fixed seed.
+ * still fails and is hardly longer. Its random seed is fixed.
  *
- * It adds no fault, and makes only such moves as the first run made: a link that never delivered stays silent.
+ * It adds no fault, and makes only such moves as the original run made: a link that never delivered stays silent.
  */
 import { ownField } from "../../model/data";
 import type { NodeId } from "../../protocol";
@@ -17,7 +17,7 @@ import { crashing } from "./shrinker";
 import { weightOf } from "./trial";
 import type { Failing, Trial } from "./trial";
 
-/** A line, or the place for any move that is possible there. */
+/** A line, or a wildcard for any move that is possible at that point. */
 type Planned = Line | "any";
 
 /** How much heavier than the best a run may be for the search to go on from it. */
@@ -25,7 +25,7 @@ const slack = 3;
 
 export class Search {
   private readonly random = createRandom(1, "shrinking");
-  /** The moves of the first run, by their shape. */
+  /** The moves of the original run, by their shape. */
   private readonly seen = new Map<string, Move[]>();
   private readonly changes: readonly ((lines: readonly Planned[]) => readonly Planned[])[];
 
@@ -46,7 +46,7 @@ export class Search {
     this.changes = [...inPlace, ...(isPinned ? [] : others)].map((change) => change.bind(this));
   }
 
-  /** The lightest failing run that it finds. It gives up sooner on a short one, which has fewer neighbours. */
+  /** The lightest failing run found. The search gives up sooner on a short run, which has fewer neighbours. */
   from(failing: Failing): Failing {
     const { referee, random } = this;
     const { work } = referee;
@@ -81,7 +81,7 @@ export class Search {
     return referee.judge(trial, weightMax);
   }
 
-  /** Makes some move that is no fault: mostly, one of the newest messages arrives. */
+  /** Plays a random move that is not a fault, usually the delivery of a recent message. */
   private improvise(trial: Trial): void {
     const { random } = this;
     const { replay } = trial;
@@ -103,13 +103,13 @@ export class Search {
     return this.seen.has(shapesOf(move)[0]!) && trial.follow({ move: this.withChoices(move) });
   }
 
-  /** The move, drawing what some move of its shape drew in the first run. */
+  /** Gives the move the choices of a random move of the same shape in the original run. */
   private withChoices(move: Move): Move {
     const like = this.random.pick(this.seen.get(shapesOf(move)[0]!) ?? [move]);
     return "choices" in like ? ({ ...move, choices: like.choices } as Move) : move;
   }
 
-  // The changes.
+  // The mutations of a plan.
 
   private leaveOut(plan: readonly Planned[]): readonly Planned[] {
     return plan.toSpliced(this.random.index(plan.length), 1);
@@ -120,7 +120,7 @@ export class Search {
     return plan.toSpliced(random.index(plan.length), 2 + random.index(1 + random.index(plan.length >> 1)));
   }
 
-  /** One timer firing of a kind at each of several nodes: numbers that count such firings then stay in step. */
+  /** Removes one firing of the same timer at each of several nodes, so that counters such as terms stay in step. */
   private leaveOutAlike(plan: readonly Planned[]): readonly Planned[] {
     const timers = this.random.shuffled(linesIn(plan).filter(({ move }) => move.kind === "timer"));
     const nameOf = ({ move }: Line): string => (move.kind === "timer" ? move.timer : "");
@@ -129,7 +129,7 @@ export class Search {
     return gone.size < 2 ? plan : plan.filter((line) => !gone.has(line));
   }
 
-  /** A step takes the newest message of the kind in place of its own. */
+  /** Makes one delivery take another message of the same kind. */
   private takeAnother(plan: readonly Planned[]): readonly Planned[] {
     return this.changeOne(
       plan,
@@ -153,7 +153,7 @@ export class Search {
     return plan.with(plan.indexOf(line), change(line));
   }
 
-  /** A few moves in a row happen earlier or later. */
+  /** Moves a few consecutive moves to another position. */
   private shift(plan: readonly Planned[]): readonly Planned[] {
     const { random } = this;
     const [from, count] = [random.index(plan.length), 1 + random.index(3)];
@@ -171,13 +171,13 @@ export class Search {
     return plan.toSpliced(random.index(plan.length), count, ...Array<Planned>(1 + random.index(count)).fill("any"));
   }
 
-  /** The run begins later, and finds its own way there. */
+  /** Replaces a prefix of the plan with a few wildcards. */
   private restartFrom(plan: readonly Planned[]): readonly Planned[] {
     const from = this.random.index(plan.length);
     return [...Array<Planned>(this.random.index(Math.min(from, 6))).fill("any"), ...plan.slice(from)];
   }
 
-  /** Two nodes of one protocol change parts, or one takes over the other's: in the whole run, or in a stretch of it. */
+  /** Swaps two nodes of the same protocol, or replaces one with the other, in all or part of the plan. */
   private rename(plan: readonly Planned[]): readonly Planned[] {
     const { random } = this;
     const { nodes, protocols } = this.referee.participants;
@@ -226,7 +226,7 @@ function patienceFor(length: number): number {
   return Math.min(100_000, 30 * over * over * over);
 }
 
-/** What kind of move it is, and where; then each fault within it. */
+/** The keys that classify a move: its kind with its node or link, then one for each fault within it. */
 function shapesOf(move: Move): readonly string[] {
   const where = "node" in move ? move.node : `${move.from} ${move.to}`;
   const shape = `${move.kind} ${where}${move.kind === "timer" ? ` ${move.timer}` : ""}`;

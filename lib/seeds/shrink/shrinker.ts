@@ -1,7 +1,7 @@
 /**
  * Leaves moves out of a schedule as long as what is left still goes wrong in the same way. First all that cannot have
- * led to the failure, then whole nodes and kinds of timers, then ever smaller parts (delta debugging), then rows and
- * pairs of moves, until none can be spared: a local minimum.
+ * led to the failure, then whole nodes and kinds of timers, then ever smaller parts (delta debugging), then ranges and
+ * pairs of moves, until none can be removed: a local minimum.
  */
 import { fewest } from "../../verify/fewest";
 import type { Participants } from "../participants";
@@ -15,7 +15,7 @@ import type { Failing, Orphans } from "./trial";
 export class Shrinker {
   private weight: number;
   private readonly referee: Referee;
-  /** What has been tried since the last success. */
+  /** The keys of the schedules tried since the last success. */
   private readonly tried = new Set<string>();
   private numbers = new Map<Line, number>();
 
@@ -29,7 +29,7 @@ export class Shrinker {
     this.weight = weightOf(best.lines);
   }
 
-  /** @param pairsMax up to so many moves, every pair and every row of them is tried, and a crash at every place */
+  /** @param pairsMax up to this many moves, also tries removing every pair and range, and moving crashes earlier */
   shrink(pairsMax: number): Failing {
     let weight = Infinity;
     while (this.weight < weight && !this.work.isSpent) {
@@ -76,7 +76,7 @@ export class Shrinker {
     }
   }
 
-  /** The latest first: what comes before them goes as it went. */
+  /** Delta debugging, latest moves first, since that leaves the earlier part of the run unchanged. */
   private leaveOutParts(): void {
     const latestFirst = this.best.lines.map(({ origin }) => origin).toReversed();
     const fails = (remaining: readonly (Line | undefined)[]): boolean => {
@@ -88,7 +88,7 @@ export class Shrinker {
     fewest(latestFirst, fails, this.work);
   }
 
-  /** Any number of moves in a row, the longest first: rounds that only made numbers grow. */
+  /** Removes ranges of consecutive moves, the longest first, such as rounds that only increment counters. */
   private leaveOutRuns(): void {
     for (let size = this.best.lines.length - 1; size > 2; size--) {
       for (let from = 0; from + size <= this.best.lines.length; from++) {
@@ -105,7 +105,7 @@ export class Shrinker {
     }
   }
 
-  /** A crash within an earlier step of the node may need less before it. */
+  /** Moves a crash into an earlier step of its node, which may need fewer moves before it. */
   private crashEarlier(): void {
     for (let index = this.best.lines.length - 1; index >= 0; index--) {
       const line = this.best.lines[index];
@@ -127,7 +127,7 @@ export class Shrinker {
     return false;
   }
 
-  /** Faults within a step: without them, or as a crash before the step. */
+  /** Removes each fault within a step, or replaces the step with a plain crash. */
   private simplify(): void {
     for (let index = this.best.lines.length - 1; index >= 0; index--) {
       const line = this.best.lines[index];
@@ -153,7 +153,7 @@ function causalPast(lines: readonly Line[]): readonly Line[] {
   return past.toReversed();
 }
 
-/** A crash is tried after up to so many effects of a step. */
+/** A crash is tried after up to this many effects of a step. */
 const effectsKeptMax = 4;
 
 /** The same step, in which the node crashes; undefined where no handler runs. */
@@ -188,7 +188,7 @@ function simplerThan(line: Line): readonly Line[] {
   return found;
 }
 
-/** What might be of no importance as a whole: a node, a timer of a node, the faults of a kind, a link. */
+/** The groups of a move that may be removed as a whole: a node, a timer, a kind of fault, a link. */
 function groupsOf({ move }: Line): readonly string[] {
   switch (move.kind) {
     case "deliver":

@@ -1,4 +1,4 @@
-/** The order of the steps of shrinking, and what each may cost. */
+/** The phases of shrinking, and the budget of each. */
 import { simulate } from "../../sim";
 import type { SimulateOptions } from "../../sim";
 import { participantsOf } from "../options";
@@ -17,9 +17,9 @@ import { Shrinker } from "./shrinker";
 import { attempt, weightOf } from "./trial";
 import type { Failing } from "./trial";
 
-/** How many moves the shrinking of one run plays at most, unless it is told. */
+/** The default budget for shrinking one run, in moves played. */
 export const defaultMovesMax = 300_000;
-/** A run of at most so many moves is easily read with all that time demands of it. */
+/** A run of at most this many moves is readable even with the steps that only timing constraints require. */
 const shortMax = 12;
 
 /** One failing run while it is made smaller. */
@@ -43,7 +43,7 @@ export class Reduction {
     this.isPinned = best.lines.some(({ move }) => "clockMs" in move);
   }
 
-  /** Leaves out what can be left out. */
+  /** Removes every move that the failure does not need. */
   leaveOut(): void {
     const { work, best } = this;
     const { timing } = this.participants;
@@ -63,7 +63,7 @@ export class Reduction {
     this.shrink();
   }
 
-  /** Looks for a smaller run that is no part of this one, and orders its moves for reading. */
+  /** Looks for a smaller run that is not a subsequence of this one, and orders its moves for reading. */
   search(): void {
     const { work, best, participants, demands } = this;
     const search = new Search(new Referee(participants, best, work, demands), this.first, this.isPinned);
@@ -79,14 +79,17 @@ export class Reduction {
   }
 }
 
-/** Unless time is asked for, or a contract card demands it, it is kept only so that no failure is made up. */
+/**
+ * Whether steps that only timing requires may be omitted: yes, unless `time` is given or a card is synchronous. Timing
+ * then serves only to rule out false failures.
+ */
 export function mayOmitSteps({ protocols }: Participants, time: CheckSeedsOptions["time"]): boolean {
   return time === undefined && Object.values(protocols).every(({ contract }) => contract?.time !== "synchronous");
 }
 
 /** The smallest of several failing runs. */
 export interface Smallest {
-  /** Which simulation it came from. */
+  /** The index of the simulation that the run came from. */
   readonly place: number;
   readonly participants: Participants;
   readonly failing: Failing;
@@ -94,9 +97,9 @@ export interface Smallest {
 }
 
 /**
- * Leaves out what it can of each run, and searches on from the smallest. Undefined where no run repeats itself as an
+ * Removes moves from each run, then searches on from the smallest. Undefined if no failure can be reproduced as an
  * exact schedule.
- * @param movesMax for all of them together
+ * @param movesMax the budget for all runs together
  */
 export function shrinkSmallest(
   simulations: readonly SimulateOptions[],

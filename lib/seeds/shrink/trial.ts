@@ -67,13 +67,13 @@ export class Trial {
     return (alike.length > 1 ? alike.find((sent) => sameData(sent.message, message)) : undefined) ?? alike.at(-1);
   }
 
-  /** The origin of the line in which it was sent. */
+  /** The origin of the line in which the message was sent. */
   senderOf({ sentAt }: SentMessage): Line | null {
     const line = this.played[sentAt - 1];
     return line ? (line.origin ?? line) : null;
   }
 
-  /** What was played, each line with the message that it took in this run. */
+  /** The lines played, each with the message that it took in this run. */
   lines(): readonly Line[] {
     return this.played.map((line, index) => {
       const sent = this.messages[index];
@@ -85,7 +85,7 @@ export class Trial {
   }
 }
 
-/** Plays lines, leaving out those that are not possible; undefined unless it goes wrong, and in time where that is kept. */
+/** Plays lines, skipping impossible ones. Undefined unless the run fails and meets its timing constraints, if any. */
 export function attempt(participants: Participants, start: Beginning, lines: readonly Line[]): Failing | undefined {
   const trial = new Trial(participants, start);
   const { replay } = trial;
@@ -93,7 +93,7 @@ export function attempt(participants: Participants, start: Beginning, lines: rea
   return replay.wrong && replay.isInTime ? { start, lines: trial.lines(), wrong: replay.wrong } : undefined;
 }
 
-/** How much a schedule has in it: a move counts once for itself, and once for each fault within it. */
+/** The size that shrinking minimises: a move counts once for itself, and once for each fault within it. */
 export function weightOf(lines: readonly Line[]): number {
   let weight = 0;
   for (const { move } of lines) {

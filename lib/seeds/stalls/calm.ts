@@ -1,6 +1,7 @@
 /**
- * The calm after a schedule: nodes restart, every message arrives in the network's time, and every timer fires in its
- * own. Shrinking changes only what comes before, so it cannot make a stall by keeping back a message or a timer.
+ * The calm is the fault-free period after a schedule: nodes restart, every message arrives in the network's time, and
+ * every timer fires in its own. Shrinking changes only what comes before, so it cannot make a stall by withholding a
+ * message or a timer.
  */
 import type { Millis, NodeId } from "../../protocol";
 import type { NetworkOptions } from "../../sim";
@@ -14,15 +15,15 @@ import type { Trial } from "../shrink/trial";
 import { goalOf } from "./stall";
 import type { StallOptions } from "./stall";
 
-/** One calm, as plain data. */
+/** The parameters of a fault-free period, as plain data. */
 export interface Calm {
-  /** When it begins. */
+  /** The start of the period. */
   readonly fromMs: Millis;
-  /** Within what time the timers fire that are overdue by then. */
+  /** Timers that are overdue at the start fire within this time. */
   readonly overdueMs: Millis;
-  /** What its latencies and timers are drawn from. */
+  /** The seed for latencies and timer durations. */
   readonly seed: number;
-  /** Nodes that do not restart, and links that stay cut: they were so to the end of the first run. */
+  /** Nodes that stay down and links that stay cut, as at the end of the original run. */
   readonly down: readonly NodeId[];
   readonly cut: readonly (readonly [from: NodeId, to: NodeId])[];
   /** Clients that do not begin: the stall does not need them. */
@@ -32,7 +33,7 @@ export interface Calm {
 /** A calm in which no progress was made. */
 export interface Stalled {
   readonly missing: string;
-  /** With their times. */
+  /** The calm's moves, with their times. */
   readonly moves: readonly Move[];
 }
 
@@ -80,7 +81,7 @@ function deadlinesOf({ fromMs, overdueMs, seed, idle }: Calm, network: NetworkOp
     ofTimer(node, { range: [minMs, maxMs] }, setMs) {
       if (idle.includes(node)) return Infinity;
       const dueMs = setMs + timers.between(minMs, maxMs);
-      // Those that are overdue fire soon, but not all at once.
+      // Overdue timers fire soon, but not all at once.
       return dueMs >= fromMs ? dueMs : fromMs + timers.between(0, Math.min(maxMs, overdueMs));
     },
   };

@@ -1,4 +1,4 @@
-/** What a stalled run does instead of progress: which steps repeat, and where each node is. It names no cause. */
+/** Describes a stalled run: which steps repeat, and each node's final state. It names no cause. */
 import type { Millis, NodeId } from "../../protocol";
 import { kindOf } from "../../step";
 import { briefData } from "../../trace/brief";
@@ -19,15 +19,15 @@ interface CalmStep {
   readonly isAtClient: boolean;
 }
 
-/** So many steps that happen once are told, and so many that repeat. */
+/** The maximum numbers of one-off steps and of repeating steps that are shown. */
 const singleMax = 14;
 const repeatedMax = 8;
-/** What happens so often repeats. */
+/** A step counts as repeating from this many occurrences. */
 const oftenMin = 4;
 
 /**
  * @param schedule the whole run, the calm included
- * @returns a sentence, and the lines that tell the calm
+ * @returns a sentence, and the lines that describe the calm
  */
 export function explainStall(
   participants: Participants,
@@ -41,7 +41,7 @@ export function explainStall(
   const shapes = groupsOf(handled, ({ shape }) => shape);
   const halfway = (stall.lines.length + schedule.moves.length) / 2;
   const repeated = shapes.filter((group) => group.length >= oftenMin && group.at(-1)!.number > halfway);
-  // What repeats often changes something only the first time.
+  // A repeating step often changes the state only the first time, so show that occurrence too.
   const single = shapes
     .toSorted((one, other) => one.length - other.length)
     .flatMap((group) => (!repeated.includes(group) ? group : group.slice(0, 1).filter(isNews)));
@@ -67,7 +67,7 @@ function stepOf(teller: Teller, move: Move, number: number): CalmStep {
   const input = move.kind === "timer" ? `its timer ${move.timer}` : sent ? kindOf(sent.message) : move.kind;
   const kinds = replay.events.slice(from).flatMap((one) => (one.kind === "send" ? [kindOf(one.message)] : []));
   const sends = [...new Set(kinds)];
-  // A refusal is another step than an acceptance, and one that cuts a log another than one that adds to it.
+  // Distinguish a refusal from an acceptance, and truncating a log from appending to it.
   const marks = [...new Set(told.line.match(/\w+=(?:true|false)\b|\w+ (?:loses|ends in) /g))];
   const shape = JSON.stringify([role, views.get(node)?.role, input, sends, marks, move.kind === "restart" && node]);
   return { number, move, told, shape, isAtClient: teller.isClient(node) };
@@ -107,7 +107,7 @@ function isNews({ told, move }: CalmStep): boolean {
   );
 }
 
-/** @param steps the rarest first: where not all can be told, those of them that change something */
+/** @param steps rarest first; if there are many, only those that change something are shown */
 function singleLines(steps: readonly CalmStep[], digits: number): readonly string[] {
   const news = steps.filter((step) => steps.length <= singleMax / 2 || isNews(step));
   const shown = news.slice(0, singleMax).toSorted((one, other) => one.number - other.number);

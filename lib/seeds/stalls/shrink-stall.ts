@@ -1,4 +1,4 @@
-/** Finds the stall in a simulation, and the fewest moves after which a fair calm stalls too. */
+/** Finds the stall in a simulation, and the fewest moves after which a fault-free period (the calm) stalls too. */
 import type { Millis, NodeId } from "../../protocol";
 import type { NetworkOptions, Run } from "../../sim";
 import type { TraceEvent } from "../../trace/trace";
@@ -25,7 +25,7 @@ export interface Stall extends Stalled {
   readonly calm?: Calm;
 }
 
-/** What stays the same in all tries. */
+/** The settings shared by all attempts. */
 export interface StallSetting {
   readonly participants: Participants;
   readonly stall: StallOptions;
@@ -33,7 +33,7 @@ export interface StallSetting {
 }
 
 export const noProgress: Wrong = { kind: "stall", name: "progress", sentence: "" };
-/** A stall may need luck, so several calms are tried. */
+/** A stall may depend on random timing, so several seeds are tried. */
 const calmSeeds = [1, 2, 3, 4, 5, 6];
 
 /** Plays lines and then the calm; undefined unless all are possible, and it stalls. */
@@ -89,7 +89,7 @@ function smallest(found: Stall, setting: StallSetting, clients: readonly NodeId[
   return best;
 }
 
-/** Without the lasting cuts, and without each client that has done nothing so far. */
+/** Simplifications of the calm to try: healing the remaining cuts, and disabling each client that has not acted yet. */
 function simplerCalms({ calm, lines }: Stall, clients: readonly NodeId[]): readonly ((calm: Calm) => Calm)[] {
   const busy = new Set([...calm!.idle, ...lines.map(({ move }) => nodeOf(move))]);
   return [
@@ -98,7 +98,7 @@ function simplerCalms({ calm, lines }: Stall, clients: readonly NodeId[]): reado
   ];
 }
 
-/** The simulation as it was, parted where the wait begins; undefined where the progress is made in time. */
+/** The original simulation, split where the wait begins. Undefined if progress is made in time. */
 function recordedStall(run: Run, { participants, stall }: StallSetting): Stall | undefined {
   const { start, lines: all } = transcribe(run.trace, participants, { withLossesAtDownNodes: true });
   const beginnings = stall.until ? [stall.afterMs] : longWaits(run, stall);
@@ -120,7 +120,7 @@ function recordedStall(run: Run, { participants, stall }: StallSetting): Stall |
   return undefined;
 }
 
-/** When the waits begin that are not over in time, the earliest first. */
+/** The start times of the waits that exceed `withinMs`, earliest first. */
 function longWaits({ history }: Run, { afterMs, withinMs }: StallOptions): readonly Millis[] {
   const late = history.filter(({ invoked, returned = Infinity }) => returned > Math.max(afterMs, invoked) + withinMs);
   return [...new Set(late.map(({ invoked }) => Math.max(afterMs, invoked)))].slice(0, 10);

@@ -1,4 +1,4 @@
-/** What counts as a stall: progress that is not made although nothing is in its way any more. */
+/** Defines a stall: a liveness failure, in which no progress is made although the faults have ended. */
 import { checkTime, OptionError, optionNames, refuseUnknown } from "../../options/errors";
 import type { Millis, Operation, World } from "../../protocol";
 import { briefData } from "../../trace/brief";
@@ -11,8 +11,8 @@ export interface StallOptions {
   /** How long progress may take from then on. */
   readonly withinMs: Millis;
   /**
-   * What a right system reaches in that time from any state: true, or a few words for what is missing, such as "no
-   * leader". Default: every client that waits gets its answer.
+   * The condition that a correct system reaches in that time from any state: true, or a few words for what is missing,
+   * such as "no leader". Default: every client that waits gets its answer.
    */
   readonly until?: (world: World) => boolean | string;
 }

@@ -1,13 +1,13 @@
 /**
- * Whether searches are ended by what they have done, and by nothing else. While an answer is judged, neither the clock
- * nor the machine's memory may decide: the same answer must get the same points on a busy machine and on an idle one.
+ * Deterministic search limits for grading. While an answer is graded, only counts of steps and states may end a search,
+ * never time or memory: the same answer must get the same points on a busy machine and on an idle one.
  */
 import { withCleanUp } from "../step/interrupt";
 
 let isOn = false;
 let isUnread = false;
 
-/** Runs `run`, in which searches count their steps and states. */
+/** Calls `run` with searches limited only by counts of steps and states. */
 export function countedOnly<Result>(run: () => Result): Result {
   const before = isOn;
   isOn = true;
@@ -17,8 +17,8 @@ export function countedOnly<Result>(run: () => Result): Result {
 export const isCountedOnly = (): boolean => isOn;
 
 /**
- * Runs `run`, whose explanations nobody will read: while an answer is judged, many runs fail and only one is shown.
- * The verdicts are the same, but a history's wrong part is not made as small as it could be.
+ * Calls `run` without minimising the failing parts of histories. The verdicts are the same. Grading uses it because
+ * many runs fail and only one is shown.
  */
 export function unread<Result>(run: () => Result): Result {
   isUnread = true;

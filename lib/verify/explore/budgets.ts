@@ -1,19 +1,19 @@
 /**
- * What may still go wrong in a run. A budget is a list of counters, one for each bound that is neither 0 nor
- * infinite, and has a number; a cost is what one event takes from it.
+ * The faults that a run has left. A budget is an interned list of counters, one for each bound that is neither 0 nor
+ * infinite. A cost is the interned list of counters that one event decrements.
  */
 import { ownField } from "../../model/data";
 import type { NodeId } from "../../protocol";
 import type { Bound, FaultBounds } from "../../options/fault-bounds";
 import { PairMap, Sequences } from "./tables";
 
-/** What a bound counts. */
+/** The kinds of event that can be bounded. */
 export type Bounded = keyof FaultBounds | "firings";
 
-/** An event that costs nothing. */
+/** The cost of an event that no bound counts. */
 export const free = 0;
 
-/** What may not happen, or is used up. */
+/** The result for an event that is forbidden, or whose budget is used up. */
 export const refused = -1;
 
 export class Budgets {
@@ -29,7 +29,7 @@ export class Budgets {
   constructor(
     private readonly bounds: FaultBounds & { readonly firings?: number },
     private readonly nodes: readonly NodeId[],
-    /** So many nodes can crash: scripts come after them, and do not. */
+    /** The number of nodes that can crash. Scripted clients come after them, and never crash. */
     private readonly mortal = nodes.length,
   ) {
     const start: number[] = [];
@@ -59,7 +59,7 @@ export class Budgets {
     return typeof bound === "number" ? bound : (ownField(bound, this.nodes[node]!) ?? 0);
   }
 
-  /** What it costs that these faults happen together to the node: `free`, `refused`, or the cost's number. */
+  /** The cost of these faults together at this node: `free`, `refused`, or a cost's id. */
   cost(faults: readonly Bounded[], node: number): number {
     if (!faults.every((fault) => this.allows(fault, node))) return refused;
     const counters = faults.map((fault) => this.counter(fault, node)).filter((counter) => counter !== undefined);
@@ -70,11 +70,11 @@ export class Budgets {
     return this.counters.get(fault) ?? this.counters.get(`${fault} ${this.nodes[node]!}`);
   }
 
-  /** What is left of the budget, or `refused`. */
+  /** The budget after paying the cost, or `refused`. */
   spend(budget: number, cost: number): number {
     if (cost === free) return budget;
     const remembered = this.spent.get(budget, cost);
-    // Negative results are kept as −2, since −1 stands for "not known yet".
+    // `refused` is cached as −2, since −1 means a cache miss.
     if (remembered !== -1) return remembered === -2 ? refused : remembered;
     const left = [...this.rows.items(budget)];
     for (const counter of this.costs.items(cost)) left[counter]! -= 1;

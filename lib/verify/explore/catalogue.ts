@@ -1,6 +1,6 @@
 /**
- * What the nodes of one exploration share: the numbers of values, messages, inboxes, timers, budgets and histories,
- * the handlers' remembered runs, and bundles of effects that reach beyond the node that has them.
+ * The tables that the nodes of one exploration share. They intern (assign numbers to) values, messages, inboxes,
+ * timers, budgets, histories and bundles of effects, and memoise handler calls.
  */
 import { canonical } from "../../model/data";
 import type { Data, Envelope, NodeId, Operation } from "../../protocol";
@@ -13,15 +13,15 @@ import type { Setting } from "./options";
 import { PairMap, Pairs } from "./tables";
 import { Values } from "./values";
 
-/** Effects that other nodes and the history feel. */
+/** A step's external effects: sends and history events. */
 export interface Bundle {
-  /** Receiver and message number, in turns. */
+  /** Receiver indices and message numbers, alternating. */
   readonly sends: readonly number[];
   /** Numbers of events of the history. */
   readonly events: readonly number[];
 }
 
-/** Nothing that anybody else feels. */
+/** The number of the empty bundle. */
 export const noEffects = 0;
 
 export class Catalogue {
@@ -65,7 +65,7 @@ export class Catalogue {
     return { from: nodes[this.sender(message)]!, to: nodes[to]!, message: this.values.value(this.contents(message)) };
   }
 
-  /** The number of what others feel of these effects. `call` is named where an effect is impossible. */
+  /** Interns the external effects as a bundle. `call` is for the error if an effect is invalid. */
   bundle(call: HandlerCall, effects: readonly Effect[]): number {
     const sends: number[] = [];
     const events: number[] = [];
@@ -83,7 +83,7 @@ export class Catalogue {
     return this.bundleNumbers.get(key)!;
   }
 
-  /** A node's place, by its name. */
+  /** A node's index, by its name. */
   place(node: NodeId): number {
     return this.places.get(node)!;
   }
@@ -99,7 +99,7 @@ export class Catalogue {
 /** An operation begins or returns. */
 interface OperationEvent {
   readonly kind: "invoke" | "complete";
-  /** The client's place among the nodes. */
+  /** The client's index among the nodes. */
   readonly node: number;
   /** The operation, or the result. */
   readonly data: Data;
@@ -115,10 +115,10 @@ interface History {
 }
 
 /**
- * The operations of clients so far, as part of the state. Only one thing about time matters to a judge of histories:
- * which operation had returned before which was invoked. So time here counts the turns between invoking and
+ * The operations of clients so far, as part of the state. Only one thing about time matters to a consistency checker:
+ * which operation had returned before which was invoked. So time here counts the alternations between invoking and
  * returning: all invocations without a return between them happen at one even time, all returns without an invocation
- * between them at one odd time. Histories that no judge could tell apart are then equal.
+ * between them at one odd time. Histories that no checker could distinguish are then equal.
  */
 class Histories {
   private readonly histories: History[] = [];
@@ -171,7 +171,7 @@ class Histories {
     return { entries, time };
   }
 
-  /** The history with everything renamed: `nodeOf` gives a client's new place. */
+  /** The history with everything renamed: `nodeOf` gives a client's new index. */
   renamed(history: number, nodeOf: (node: number) => number, rename: (data: Data) => Data): number {
     const { entries, time } = this.histories[history]!;
     const renamed = entries.map((entry) => {

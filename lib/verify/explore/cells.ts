@@ -31,7 +31,7 @@ export class Cells {
   private readonly received = new PairMap();
   private readonly agedCells = new PairMap();
   private readonly ages = new Pairs();
-  /** The state of each cell, for properties, who ask for it in every state. */
+  /** A cache of each cell's state, which properties read in every explored state. */
   readonly shown: (Data | undefined)[] = [];
 
   constructor(private readonly catalogue: Catalogue) {}
@@ -77,7 +77,7 @@ export class Cells {
     return (this.shown[cell] = state === down ? null : this.catalogue.values.value(state));
   }
 
-  /** The cell when one more message is on its way. */
+  /** The cell with one more message in its inbox. */
   receive(cell: number, message: number): number {
     const remembered = this.received.get(cell, message);
     if (remembered >= 0) return remembered;
@@ -86,7 +86,7 @@ export class Cells {
     return after;
   }
 
-  /** The cell when nobody will ever read what is on its way. */
+  /** The cell with its inbox emptied, for a node that will never read it. */
   purge(cell: number): number {
     return this.cells.intern(this.cells.left(cell), emptyInbox);
   }
@@ -104,12 +104,11 @@ export class Cells {
   }
 }
 
-/** Nothing is on its way. */
 export const emptyInbox = 0;
 
 /**
- * What is on its way to a node: an inbox, a list of message numbers in a normal form, so that two inboxes from which
- * the same can happen are the same number. The three networks differ only in that form and in what may arrive next.
+ * Interns inboxes, the messages in flight to a node. An inbox is a list of message numbers in a normal form, so that
+ * equivalent inboxes get the same number. The three networks differ only in that form and in what may arrive next.
  */
 export class Inboxes {
   private readonly lists = new Sequences();
@@ -146,7 +145,9 @@ export class Inboxes {
     return number;
   }
 
-  /** By number; on ordered links by sender, so that the messages of one sender keep their order. */
+  /**
+   * The inbox's sort order: by number; on ordered links by sender, so that the messages of one sender keep their order.
+   */
   private comesBefore(message: number, other: number): boolean {
     if (this.network === "ordered") return this.senderOf(message) < this.senderOf(other);
     return message < other;
@@ -175,7 +176,7 @@ export class Inboxes {
 
 export interface SetTimer {
   readonly name: string;
-  /** What is left, at least and at most; 0 and Infinity where time is asynchronous. */
+  /** The range of the remaining time; 0 and Infinity if time is asynchronous. */
   readonly minMs: number;
   readonly maxMs: number;
 }

@@ -1,6 +1,6 @@
 /**
- * Contract cards that run: a protocol's properties under its own assumptions, and again with each assumption switched
- * off, to see which property dies first, and how.
+ * Checks a contract card: a protocol's properties under its own assumptions, and again with each assumption switched
+ * off, to see which property fails first, and how.
  */
 import { optionNames, refuseUnknown } from "../../options/errors";
 import { remarkLine } from "../../options/remarks";
@@ -38,15 +38,15 @@ export interface ContractOptions extends Omit<
   readonly bounds?: { readonly crashes?: number; readonly drops?: number; readonly duplicates?: number };
 }
 
-/** What happened when one assumption was switched off. */
+/** The result of switching off one assumption. */
 export interface SwitchedOff {
   readonly assumption: Assumption;
-  /** What held before and what holds now, in words. */
+  /** The weakened assumption in words, for example "if a node may crash". */
   readonly text: string;
   readonly exploration: Exploration;
 }
 
-/** What became of each property when an assumption was switched off. */
+/** The result of `checkContract`: one exploration under the card's assumptions, and one without each of them. */
 export interface ContractReport {
   /** Whether every property held under the card's own assumptions. */
   readonly holds: boolean;
@@ -72,7 +72,7 @@ const boundNames = optionNames<NonNullable<ContractOptions["bounds"]>>({
   drops: true,
   duplicates: true,
 });
-/** What the card decides by itself. */
+/** The options that the card determines. */
 const decided: readonly string[] = ["protocol", "time", "network", "faults", "knockedOut"];
 const knownOptions = ["switchOff", "bounds", ...protocolOptions.filter((name) => !decided.includes(name))];
 
@@ -100,7 +100,7 @@ export function checkContract(protocol: ExploreOptions["protocol"], options: Con
 export interface ReadContract {
   readonly card: Contract;
   readonly assumed: readonly Assumption[];
-  /** @param knockedOut guards that are out of force as well */
+  /** @param knockedOut guards to disable as well */
   run(this: void, off?: Assumption, knockedOut?: readonly string[]): Exploration;
 }
 
@@ -120,7 +120,7 @@ export function readContract(protocol: ExploreOptions["protocol"], options: Cont
     card,
     assumed,
     run(off, knockedOut = []) {
-      // Without a guard, a handler may throw: that is a disaster like any other.
+      // Without a guard, a handler may throw: that is reported like a violation.
       const weakened = knockedOut.length > 0 ? ({ knockedOut, onFailure: "report" } as const) : {};
       return explore({
         limits: defaultLimits,
@@ -165,7 +165,7 @@ export const without: { readonly [assumption in Assumption]: string } = {
   order: "if messages may overtake each other",
 };
 
-/** What the card assumes, with one assumption switched off. */
+/** The exploration options for the card's assumptions, with `off` switched off. */
 function conditionsOf(card: Contract, nodes: readonly NodeId[], most: Bounds, off?: Assumption): Conditions {
   const { failures, spared = [], links } = card;
   const time: Time = card.time === "synchronous" && off !== "time" ? "synchronous" : "asynchronous";
@@ -215,7 +215,7 @@ class PrintedContract extends Printed implements ContractReport {
   }
 }
 
-/** Which property dies first, and after how many steps; or that none does. */
+/** A one-line result: the first violated property, or that none is violated. */
 function fateOf(exploration: Exploration): string {
   const dead = exploration.verdicts.find((verdict) => verdict.outcome === "violated");
   if (dead) return `✗ "${dead.property}" is ${dead.text}`;

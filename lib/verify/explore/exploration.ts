@@ -1,4 +1,4 @@
-/** What an exploration found: verdicts, counts, and the shortest wrong run. */
+/** The result of an exploration: verdicts, counts, and the shortest counterexample. */
 import { remarkLine } from "../../options/remarks";
 import type { Property } from "../../protocol";
 import type { HandlerError } from "../../step";
@@ -8,7 +8,7 @@ import type { WayOn } from "./graph";
 import { counted, grouped } from "./limits";
 import type { Stop } from "./limits";
 
-/** A property, to be judged on the current row. */
+/** A property that is evaluated on the current row: the state that the search is visiting. */
 export interface CheckedProperty {
   readonly kind: Property["kind"];
   readonly name: string;
@@ -16,7 +16,10 @@ export interface CheckedProperty {
   judge(): true | string;
 }
 
-/** A run that shows something: drawn by `spaceTime` and `player` like a simulation's run. */
+/**
+ * A run that violates a property, or witnesses a `sometimes`. It is drawn by `spaceTime` and `player` like a
+ * simulation's run.
+ */
 export interface Counterexample extends Traced {
   /** The property that it is about. */
   readonly property: string;
@@ -26,24 +29,24 @@ export interface Counterexample extends Traced {
   readonly steps: number;
   /** The run in words, a line for each step. */
   readonly lines: readonly string[];
-  /** Where a goal is out of reach: one way on from there, in words, until nothing changes any more. Empty elsewhere. */
+  /** If a goal is unreachable: the steps of one continuation, until nothing changes any more. Otherwise empty. */
   readonly linesAfter: readonly string[];
   /**
-   * Where a goal is out of reach: why nothing leads to it at the end of `linesAfter`. A line for each node says what it
-   * can still do, and which messages it missed or ignored. Empty elsewhere.
+   * If a goal is unreachable: why nothing leads to it at the end of `linesAfter`. A line for each node says what it
+   * can still do, and which messages it missed or ignored. Otherwise empty.
    */
   readonly reasons: readonly string[];
   /** The lines, numbered, and the sentence. */
   toString(): string;
 }
 
-/** What is known about one property. */
+/** The result for one property. */
 export interface Verdict {
   readonly property: string;
   readonly kind: Property["kind"];
   /**
-   * `unknown` where a limit or a bound ended the runs that could tell. What `always` holds is said of the states within
-   * the bounds; that something `sometimes` happens may be shown beyond them, and `canAlwaysReach` asks how runs go on.
+   * `unknown` if a limit or bound cut off the runs that could decide it. A held `always` covers only the states within
+   * the bounds. A `sometimes` may still happen beyond them, and a `canAlwaysReach` depends on how runs continue.
    */
   readonly outcome: "held" | "violated" | "unknown";
   /** For example `holds in all 412,331 states`. */
@@ -54,7 +57,7 @@ export interface Verdict {
   readonly instead?: Counterexample;
 }
 
-/** A handler that threw, or that did what no handler may. */
+/** A handler that threw, or that broke a rule for handlers. */
 export interface ExplorationFailure {
   readonly error: HandlerError;
   /** The run that leads there; missing where a handler is not deterministic, so that no run can be repeated. */
@@ -67,50 +70,50 @@ export interface Exploration {
   readonly holds: boolean;
   /** Whether everything that can be reached within `within`, `firings` and `faults` was explored. */
   readonly complete: boolean;
-  /** Why it stopped early, where it did. */
+  /** Why the exploration stopped early, if it did. */
   readonly stoppedBy?: Stop;
   readonly verdicts: readonly Verdict[];
   /** The first run that violates a property; breadth first it is a shortest one. */
   readonly counterexample?: Counterexample;
-  /** What failed first, in the form that a simulation gives it. */
+  /** The first failure, in the same form as a simulation's `violation`. */
   readonly violation?: { readonly property: string; readonly what: string } | undefined;
   /** A handler's failure, with `onFailure: "report"`. */
   readonly failure?: ExplorationFailure;
-  /** Distinct states; with symmetry, distinct but for an exchange of names. */
+  /** The number of distinct states. With symmetry, states that differ only by a permutation of names count once. */
   readonly distinct: number;
-  /** Steps taken, those that led to known states among them; a step that changes nothing is none. */
+  /** The number of steps taken, including those to known states. A step that changes nothing does not count. */
   readonly generated: number;
   /**
-   * How many steps from the beginning it came: all states up to there were judged (depth first: the most steps that
-   * were taken). Where a violation ended it, the steps that lead there.
+   * The depth up to which all states were checked; in a depth-first search, the greatest depth reached. If a violation
+   * ended the search, the depth of that violation.
    */
   readonly depth: number;
   /** Distinct states from which no step is possible. */
   readonly deadEnds: number;
   /** Distinct states from which no steps were taken, because they are not `within`. */
   readonly leftOut: number;
-  /** Runs of handlers (of a model: of `next`) that it took. */
+  /** The number of handler calls; for a plain model, of calls of `next`. */
   readonly handlerRuns: number;
   readonly milliseconds: number;
-  /** Guards that the handlers met, by name, and `save` if something was saved: what can be knocked out. */
+  /** The names that `knockedOut` can disable: the guards that handlers reached, and `save` if anything was saved. */
   readonly guards: readonly string[];
   /** What was explored, in words. */
   readonly subject: string;
-  /** What to set to see more, where a limit ended it that was not asked for; and which guards it never came to. */
+  /** Advice on raising a default limit that ended the search, and on disabled guards that were never reached. */
   readonly advice?: string;
-  /** Why a verdict may mean less than it seems to, and what to write: no property, nothing happens, and the like. */
+  /** Warnings, with advice, that a verdict may prove little: for example, no property was checked. */
   readonly remarks: readonly string[];
   /** The counterexample's steps in words, or what happens instead of a `sometimes`, or why there is no run to show. */
   readonly replay: string;
   toString(): string;
 }
 
-/** An exploration without what follows from the rest. */
+/** An exploration without its derived fields. */
 export type Found = Omit<Exploration, "holds" | "complete" | "replay" | "counterexample">;
 
 const marks = { held: "✓", violated: "✗", unknown: "?" } as const;
 
-/** What `console.log` and a notebook's cell print is the text. */
+/** A base class that makes `console.log` and notebook output use `toString`. */
 export abstract class Printed {
   [Symbol.for("nodejs.util.inspect.custom")](): string {
     return this.toString();
@@ -164,18 +167,18 @@ export function explorationOf(found: Found): Exploration {
   return Object.assign(new PrintedExploration(), { holds, complete }, found, counterexample ? { counterexample } : {});
 }
 
-/** What a run shows. */
+/** The property and message that a run demonstrates. */
 export interface Conclusion {
   readonly property: string;
   readonly sentence: string;
   /** `violation` marks the last event; `fail` adds the event of a handler that threw; `shown` adds nothing. */
   readonly kind: "violation" | "fail" | "shown";
   readonly error?: HandlerError;
-  /** What is never reached. It is judged at the end of the way on, where it may say what is missing. */
+  /** The goal that is never reached. It is evaluated at the end of the continuation, to report what is missing. */
   readonly goal?: CheckedProperty;
 }
 
-/** What follows a run's conclusion. */
+/** The continuation that is shown after a run's conclusion. */
 export interface Sequel {
   readonly lines: readonly string[];
   readonly end: WayOn["end"];
@@ -210,7 +213,7 @@ export class PrintedRun extends Printed implements Counterexample {
     readonly lines: readonly string[],
     readonly steps: number,
     sequel: Sequel | undefined,
-    /** What the nodes send when they first start, which is no step. */
+    /** Descriptions of the messages sent at the first boots, which do not count as steps. */
     private readonly opening: readonly string[] = [],
   ) {
     super();
@@ -247,7 +250,7 @@ export class PrintedRun extends Printed implements Counterexample {
   }
 }
 
-/** The events of a run, with the one that marks what went wrong in its place. */
+/** The events of a run, with the violation or failure event inserted at its step. */
 export function withConclusion(
   events: readonly TraceEvent[],
   conclusion: Conclusion,

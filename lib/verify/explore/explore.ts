@@ -1,9 +1,10 @@
 /**
- * `explore`: everything that a protocol can do, in every order, within the bounds that it is given.
+ * `explore`: the model checker. It tries everything that a protocol can do, in every order, within the bounds that it
+ * is given.
  *
  * Where `simulate` draws one run, `explore` takes them all: each message that is on its way may arrive next, each
  * timer may fire, each node may crash, as far as the options allow. Every distinct state is judged by the properties.
- * Breadth first, the first wrong run that it finds is a shortest one.
+ * Breadth first, the first counterexample that it finds is a shortest one.
  */
 import type { ProtocolOrProtocols } from "../../model/node-states";
 import { noProperty } from "../../options/remarks";
@@ -58,8 +59,8 @@ export async function exploreInSlices(options: unknown): Promise<Exploration> {
 }
 
 /**
- * What an exploration had found that was interrupted from outside, so that its call never returned: an interrupted
- * cell, for example. Undefined where the last exploration came to its end.
+ * The partial result of an exploration whose call never returned, for example in an interrupted cell. Undefined if the
+ * last exploration finished.
  */
 export function interruptedExploration(): Exploration | undefined {
   return unfinished?.();
@@ -88,8 +89,8 @@ function resultOf(search: Search): Exploration {
 }
 
 /**
- * A handler's failure with the run that leads there, unless its protocol does not repeat itself. With symmetry, the
- * search met the failure in a state that stands for the run's last: there another node may bear the name.
+ * A handler's failure, with the run that leads to it if the protocol is deterministic. With symmetry, the search met
+ * the failure in a canonical state, whose node names may differ from the run's.
  */
 function failedRun(search: Search, met: HandlerError): ExplorationFailure {
   const { subject } = search;
@@ -173,7 +174,10 @@ function remarksOn(search: Search): readonly string[] {
 
 type Judged = Omit<Verdict, "property" | "kind">;
 
-/** One state decides: there an `always` fails, a `sometimes` holds, or a goal is out of reach. */
+/**
+ * The verdict if a deciding state was found, in which an `always` fails, a `sometimes` holds, or a goal is out of
+ * reach.
+ */
 function withFinding(search: Search, property: CheckedProperty, state: number, isInterrupted: boolean): Judged {
   const path = search.pathTo(state);
   const stuck = property.kind === "canAlwaysReach" ? search.stuck(property, state) : undefined;
@@ -185,13 +189,13 @@ function withFinding(search: Search, property: CheckedProperty, state: number, i
   try {
     return { ...judged, run: search.subject.run(path, () => conclusionOf(property, stuck), stuck?.wayOn) };
   } catch (error) {
-    // An exploration that was cut off anywhere may be unable to tell the run.
+    // An interrupted exploration may be unable to reconstruct the run.
     if (isInterrupted) return judged;
     throw error;
   }
 }
 
-/** What a run shows whose last state, the current row, says something about a property. */
+/** The conclusion about a property. The current row must be the run's last state. */
 function conclusionOf(checked: CheckedProperty, stuck: Stuck | undefined): Conclusion {
   const property = checked.name;
   if (checked.kind === "sometimes") return { property, sentence: `reached: ${property}`, kind: "shown" };
@@ -206,7 +210,10 @@ function conclusionOf(checked: CheckedProperty, stuck: Stuck | undefined): Concl
 
 const soFar = { always: "no violation so far", sometimes: "not reached so far", canAlwaysReach: "unknown" };
 
-/** No state decides. Beyond `within` and `firings`, and beyond where the search stopped, nothing is known. */
+/**
+ * The verdict if no deciding state was found. Beyond `within` and `firings`, and beyond where the search stopped,
+ * nothing is known.
+ */
 function withoutFinding(search: Search, goal: CheckedProperty): Judged {
   const { distinct, stop, subject } = search;
   const { kind, name: property } = goal;

@@ -1,15 +1,15 @@
 /**
- * Which states follow which, kept only where a `canAlwaysReach` asks for it: a state from which no path leads to a
- * goal is found by going backwards from all goals.
+ * The state graph, stored only for `canAlwaysReach`. A backward search from all goal states finds the states that
+ * cannot reach a goal.
  */
 import { Integers } from "./tables";
 
 /** Bit 0 of a state's marks: not all of its steps are known. */
 const open = 1;
 
-/** One way on from a state from which a goal is out of reach: it shows what still happens there. */
+/** One continuation from a state that cannot reach a goal. It shows what can still happen. */
 export interface WayOn {
-  /** The states after it. */
+  /** The states that follow the stuck state. */
   readonly states: readonly number[];
   /**
    * `over`: nothing more can happen. `only faults`: nothing but a fault can. `again`: what happened can happen again,
@@ -24,24 +24,26 @@ export class Graph {
   private readonly ends = new Integers(1024);
   private readonly targets = new Integers(4096);
 
-  /** A state has been found, where the goals of these properties hold: bit n for the n-th. Its steps are not known yet. */
+  /** Adds a state whose steps are not known yet. Bit n of `goals` is set if the n-th goal holds in it. */
   add(goals: number): void {
     this.marks.push((goals << 1) | open);
     this.starts.push(0);
     this.ends.push(0);
   }
 
-  /** From now on edges leave `state`. */
+  /** Starts the list of edges from `state`. */
   begin(state: number): void {
     this.starts.put(state, this.targets.size);
   }
 
-  /** A step to `target`; one that takes a fault is kept as its complement, because it is no way to a goal. */
+  /**
+   * Adds an edge. A fault's target is stored as its bitwise complement, since it does not count as a path to a goal.
+   */
   edge(target: number, byFault: boolean): void {
     this.targets.push(byFault ? ~target : target);
   }
 
-  /** All edges of `state` are known; `complete` is false where it has more than were taken. */
+  /** Ends the list of edges from `state`. `complete` is false if some steps were not taken. */
   end(state: number, complete: boolean): void {
     this.ends.put(state, this.targets.size);
     if (complete) this.marks.put(state, this.marks.at(state) & ~open);
@@ -84,7 +86,7 @@ export class Graph {
     return reaches;
   }
 
-  /** The shortest way on to where nothing more happens; where there is none, one that comes back to itself. */
+  /** The shortest path to a state with no fault-free step; if there is none, a path into a cycle. */
   wayOn(from: number): WayOn {
     const before = new Map<number, number>([[from, from]]);
     for (const state of before.keys()) {
@@ -100,7 +102,7 @@ export class Graph {
     return { states: this.round(from, [...before.keys()]), end: "again" };
   }
 
-  /** From a state until a state comes again; of several steps it takes the one to the state that was `found` first. */
+  /** Follows steps until a state repeats, always taking the successor that comes first in `found`. */
   private round(from: number, found: readonly number[]): readonly number[] {
     const places = new Map(found.map((state, place) => [state, place]));
     const way = new Set<number>();
@@ -112,7 +114,7 @@ export class Graph {
     }
   }
 
-  /** Where the state's steps lead, but for those that change nothing. */
+  /** The state's successors, without self-loops. */
   private next(state: number): readonly number[] {
     const found: number[] = [];
     for (let edge = this.starts.at(state); edge < this.ends.at(state); edge++) {
@@ -122,11 +124,11 @@ export class Graph {
     return found;
   }
 
-  /** For each state, the states that it follows: `sources` from `offsets[state]` to before `offsets[state + 1]`. */
+  /** Each state's predecessors: `sources` from `offsets[state]` to before `offsets[state + 1]`. */
   private reversed(withFaults: boolean): { readonly offsets: Int32Array; readonly sources: Int32Array } {
     const size = this.marks.size;
     const offsets = new Int32Array(size + 2);
-    // Two places ahead, so that filling moves each offset to where it belongs.
+    // Count at index + 2, so that filling moves each offset to its final value.
     this.forEachEdge(withFaults, (_, target) => (offsets[target + 2]! += 1));
     for (let state = 2; state < offsets.length; state++) offsets[state]! += offsets[state - 1]!;
     const sources = new Int32Array(offsets[size + 1]!);

@@ -1,4 +1,4 @@
-/** Guards that are out of force, and their names. */
+/** Disables (knocks out) guards, and validates their names. */
 import { formerGuardNames } from "../../aliases/guards";
 import { OptionError } from "../../options/errors";
 import { nearest } from "../../options/nearest";
@@ -46,7 +46,7 @@ export function withoutGuards<Given extends AnyProtocol>(protocol: Given, guards
   return without;
 }
 
-/** @throws OptionError for one name instead of a list, which would be taken letter by letter */
+/** @throws OptionError for one name instead of a list, which would be taken character by character */
 export function guardNames(option: string, given: Iterable<string>): ReadonlySet<string> {
   if (typeof given !== "string" || given === "") return new Set(given);
   throw new OptionError(option, given, `a list of names: ["${given}"]`);
@@ -77,7 +77,7 @@ const otherNames: readonly string[] = [
 /** All guards of the library's protocols, and `save`, which stands for every save. */
 export const libraryGuards: ReadonlySet<string> = new Set(["save", ...formerGuardNames.keys(), ...otherNames]);
 
-/** The same, with their former names. */
+/** The library's guards, including their former names. */
 export const everGiven: ReadonlySet<string> = new Set([...libraryGuards, ...formerGuardNames.values()]);
 
 /**
@@ -91,8 +91,8 @@ export function typoFor(guard: string, knockedOut: Iterable<string>): string | u
 }
 
 /**
- * What is to be said of guards that were knocked out and that no handler reached: nothing changed without them.
- * @throws RangeError for a name that no guard of what was explored has
+ * A remark on disabled guards that no handler reached, so that disabling them changed nothing.
+ * @throws RangeError for a name that no guard of the explored protocols has
  */
 export function remarkOnUnmet(
   knockedOut: Iterable<string>,

@@ -1,6 +1,6 @@
 /**
- * Handlers, each run once for every distinct state and input of a node, and watched while they run: a handler that
- * reads the clock, changes what it was given, or does not do the same thing twice is named.
+ * Memoised handler calls: each runs once per distinct state and input of a node. A handler that reads the clock,
+ * mutates its input or is nondeterministic is reported.
  */
 import { canonical, PlainDataError, thawedCopy } from "../../model/data";
 import type { Data } from "../../model/data";
@@ -27,18 +27,18 @@ export interface Outcome {
   readonly savedLost?: boolean;
 }
 
-/** A handler's run: what it was given. */
+/** The arguments of a handler call. */
 export interface HandlerCall {
   readonly node: number;
-  /** The number of the node's state; of null for a start. */
+  /** The number of the node's state; for a start, the number of null. */
   readonly state: number;
   readonly input: Input;
 }
 
-/** So many calls are run again at once, and after them one in `sampled`. */
+/** The determinism check repeats this many first calls, and afterwards one in `sampled`. */
 const checkedAtFirst = 3000;
 const sampled = 16;
-/** So many calls, at most, are run again when everything has been explored. */
+/** The maximum number of calls that are repeated at the end of the search. */
 const checkedAtLast = 256;
 
 /** A recorder that notes the names of the guards that it meets. */
@@ -71,11 +71,11 @@ class GuardRecorder extends Recorder {
 }
 
 export class Handlers {
-  /** How many times a handler has been run to learn something new. */
+  /** The number of handler calls that missed the cache. */
   runs = 0;
   /** The guards that handlers have met, by name, and `save` if anything was saved. */
   readonly guards = new Set<string>();
-  /** What handlers have done in vain. */
+  /** Warnings about handler code that had no effect. */
   readonly remarks = new Remarks();
   /** Whether a message has arrived or a timer has fired; and whether that changed a state, a disk or the history. */
   hasReacted = false;
@@ -87,7 +87,7 @@ export class Handlers {
   private readonly hidden: readonly HiddenState[];
   private readonly samples: { readonly call: HandlerCall; readonly outcomes: number }[] = [];
   private sampleEvery = 1;
-  /** Is told of a sample of what has been learned, to check more about it. */
+  /** Called with a sample of the new calls, for further checks such as symmetry. */
   onLearned: ((call: HandlerCall, outcomes: readonly Outcome[]) => void) | undefined;
 
   constructor(
@@ -103,7 +103,7 @@ export class Handlers {
   /**
    * Every outcome of a call.
    * @param inputNumber names `call.input`, distinct for distinct inputs
-   * @throws HandlerError where the handler throws or breaks a rule of the house
+   * @throws HandlerError where the handler throws or breaks a rule for handlers
    */
   run(call: HandlerCall, inputNumber: number): readonly Outcome[] {
     const remembered = this.known[call.node]!.get(call.state, inputNumber);
@@ -192,7 +192,8 @@ export class Handlers {
   private runAgain(call: HandlerCall, expected: readonly Outcome[]): void {
     const reversed = this.runOnce(call, true);
     if (this.same(expected, reversed)) return;
-    // The order is to blame only if each order keeps to its own outcome. A counter outside the state does not.
+    // Field order is the cause only if each order repeats its own outcome. With a counter outside the state, it does
+    // not.
     for (const isReversed of [false, false, true, true]) {
       this.refuseChance(call, isReversed ? reversed : expected, isReversed);
     }
@@ -242,7 +243,7 @@ export class Handlers {
     this.sampleEvery *= 2;
   }
 
-  /** Runs a sample of all calls once more: what a handler keeps outside its state shows itself by now. */
+  /** Repeats a sample of all calls, to detect data that a handler stores outside its state. */
   checkSamples(): void {
     for (const { call, outcomes } of this.samples) this.refuseChance(call, this.outcomes[outcomes]!);
   }

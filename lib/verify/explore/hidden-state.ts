@@ -46,12 +46,12 @@ export const aliasAdvice = (aliases: readonly string[]): string =>
 const aliasRunsMax = 200_000;
 const sampleRunsMax = 400;
 
-/** The check of one node. */
+/** The hidden-state check for one node. */
 export class HiddenState {
   /** States as handlers left them, one for each way in which a state shares objects. */
   private readonly aliased = new Map<string, readonly [number: number, state: Data]>();
 
-  /** Is shown each state that a handler leaves. */
+  /** Called with each state that a handler produces. */
   add(number: number, state: Data): void {
     if (!hasAlias(state)) return;
     const key = `${number} ${aliasesIn(state).join()}`;

@@ -1,4 +1,4 @@
-/** The exhaustive checker: what notebooks import of it. */
+/** The public names of the model checker. */
 export type { Bound, FaultBounds } from "../../options/fault-bounds";
 export { checkContract } from "./contract";
 export type { Assumption, ContractOptions, ContractReport, SwitchedOff } from "./contract";

@@ -1,6 +1,6 @@
 /**
- * Line knock-out: why is this line here? Each guard that a protocol marks with `out.guard` is put out of force, and the
- * checker answers with the shortest disaster without it; or with nothing, within these bounds: then why is it there?
+ * Guard knock-out, a form of mutation testing. Each guard that a protocol marks with `out.guard` is disabled in turn,
+ * and the checker finds the shortest counterexample without it, if there is one within the bounds.
  */
 import { explore } from "./explore";
 import type { Exploration } from "./exploration";
@@ -18,16 +18,16 @@ export interface KnockOutOptions extends ExploreOptions {
   readonly guards?: readonly string[];
 }
 
-/** What happens without one guard. */
+/** The result of disabling one guard. */
 export interface KnockedOut {
   readonly guard: string;
-  /** The shortest run that goes wrong without it is its `counterexample`. */
+  /** The exploration without the guard. Its `counterexample` is the shortest failing run. */
   readonly exploration: Exploration;
 }
 
-/** What each guard is there for. */
+/** The result of `knockOut`: an exploration with all guards, and one without each. */
 export interface KnockOutReport {
-  /** The protocol as it is. */
+  /** The exploration with all guards enabled. */
   readonly intact: Exploration;
   readonly without: readonly KnockedOut[];
   toString(): string;

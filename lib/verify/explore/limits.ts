@@ -1,6 +1,6 @@
 /**
- * Time and memory while an exploration runs: the one place of the checker that looks at the machine. What a verdict
- * says never depends on it, but for where an exploration stops.
+ * An exploration's time and memory limits: the only part of the checker that reads the real clock and memory use. They
+ * affect a verdict only by deciding where the exploration stops.
  */
 import { totalmem } from "node:os";
 import { getHeapStatistics } from "node:v8";
@@ -12,22 +12,25 @@ import { noticeInterrupt } from "../../step/interrupt";
 /** Why an exploration ended before everything was explored. */
 export type Stop = "violation" | "states" | "depth" | "time" | "memory" | "interrupt";
 
-/** Beyond this share of V8's heap, its collector only works for itself, and then the process dies. */
+/** Beyond this share of V8's heap, the garbage collector thrashes, and then the process dies. */
 const heapShare = 0.75;
-/** The part of the limit that V8 keeps for young objects: what stays cannot fill it. It grew with V8 13 (Node 24). */
+/** The part of the heap limit that V8 reserves for the young generation. It grew with V8 13 (Node 24). */
 const nurseryBytes = (Number.parseInt(process.versions.v8, 10) < 13 ? 48 : 192) * 2 ** 20;
 /** Asking how much memory is used takes some twenty microseconds. */
 const memoryEveryMs = 20;
 const progressEveryMs = 250;
 const quietAtFirstMs = 1000;
 
-/** No protocol of the course is deeper than a few hundred steps: what goes on beyond these most likely never ends. */
+/**
+ * Default limits. No protocol of the course is deeper than a few hundred steps, so a search beyond them is probably
+ * infinite.
+ */
 const depthMax = 10_000;
 const statesMax = 20_000_000;
-/** While an answer is judged, this must end the search before the machine's memory does. */
+/** The state limit during grading. It must end the search before memory runs out. */
 const judgedStatesMax = 1_000_000;
 
-/** The limits with their defaults. Depth first, a way may go through every state, so there is none on depth. */
+/** The limits with their defaults. A depth-first path may visit every state, so it has no default depth limit. */
 export function limitsOf({ limits, order }: SearchSetting): Limits {
   const {
     states = isCountedOnly() ? judgedStatesMax : statesMax,
@@ -36,7 +39,7 @@ export function limitsOf({ limits, order }: SearchSetting): Limits {
   return { ...limits, states, ...(depth === undefined ? {} : { depth }) };
 }
 
-/** What to do where a limit ended an exploration that nobody has set. */
+/** Advice for an exploration that a default limit has ended. */
 export function adviceOn(stop: Stop | undefined, given: Limits): string | undefined {
   const endless = "If this never ends, bound it: with `firings`, `within`, or a counter that stops.";
   if (stop === "depth" && given.depth === undefined) {
@@ -71,7 +74,7 @@ export class Gauge {
     this.heapBytesMax = heapShare * Math.max(heapBytes - nurseryBytes, heapBytes / 8);
   }
 
-  /** The clock goes on, after a pause between two slices. */
+  /** Restarts the stopwatch after a pause between two slices. */
   resume(): void {
     this.startedMs = performance.now();
   }
@@ -86,7 +89,7 @@ export class Gauge {
     return this.spentMs + performance.now() - this.startedMs;
   }
 
-  /** Whether somebody has asked to stop, or time is up, or memory is running out. Mostly no more than a look at a clock. */
+  /** The reason to stop now, if any: an abort, the time limit or low memory. Usually it only reads the clock. */
   stopsNow(): Stop | undefined {
     noticeInterrupt();
     if (this.signal?.aborted === true) return "interrupt";
@@ -102,7 +105,7 @@ export class Gauge {
     return rss > this.bytesMax || heapUsed > this.heapBytesMax;
   }
 
-  /** Reports progress where it is time to. */
+  /** Reports progress, at most every `progressEveryMs`. */
   report(progress: () => Omit<Progress, "milliseconds">): void {
     const milliseconds = this.milliseconds;
     if (milliseconds < this.nextProgressMs) return;
@@ -117,7 +120,7 @@ export class Gauge {
     this.line.show(line);
   }
 
-  /** Takes the line of progress away. */
+  /** Clears the progress line. */
   clear(): void {
     this.line.clear();
   }

@@ -1,6 +1,6 @@
 /**
- * A plain model as the subject of an exploration. Its states are rows of integers, with a column for each field. What
- * `next` leaves as it was, it shares with the state that it was given, and what is shared needs no second look.
+ * A plain model as the subject of an exploration. Its states are rows of integers, with a column for each field. A
+ * field that `next` leaves unchanged is the same object as before, and need not be interned again.
  */
 import { canonical, frozenCopy, PlainDataError, thawedCopy } from "../../model/data";
 import type { Data } from "../../model/data";
@@ -21,17 +21,17 @@ import { PairMap } from "./tables";
 import { renameIn, Values } from "./values";
 import type { Renaming } from "./values";
 
-/** A plain model's `next` threw, or did what it may not. */
+/** A plain model's `next` threw, or the model is invalid. */
 class ModelError extends Error {
   override readonly name = "ModelError";
 }
 
-/** A state with more steps than these has a `next` that never ends. */
+/** A `next` that yields more steps than this for one state is assumed never to end. */
 const stepsMax = 100_000;
-/** So often the clock is looked at, while steps come one by one. */
+/** The number of yielded steps between checks of the time limit. */
 const clockEvery = 16;
 
-/** So many states have their steps taken twice, and after them one in `sampled`. */
+/** The determinism check expands this many first states twice, and afterwards one in `sampled`. */
 const checkedAtFirst = 300;
 const sampled = 512;
 
@@ -55,7 +55,7 @@ export class ModelSubject extends Subject {
   private readonly drafts = new Drafts();
   /** The search was stopped in the middle of a state's steps: there may be more. */
   private isCut = false;
-  /** What led to the current row, in a visitor's `arrive`, and which of the steps it was. */
+  /** The action that led to the current row, and its index among the steps. Valid during a visitor's `arrive`. */
   private action = "";
   private choice = 0;
 
@@ -174,7 +174,7 @@ export class ModelSubject extends Subject {
     else if (fields.length === 1) states.set(1, 0);
   }
 
-  /** The same for a state whose fields come in another order than those of the first state. */
+  /** Like `write`, for a state whose fields come in another order than those of the first state. */
   private writeInOrder(state: Fields, action: string): void {
     const given: unknown = state;
     const names = typeof given === "object" && given !== null ? Object.keys(given).toSorted() : [];
@@ -194,7 +194,7 @@ export class ModelSubject extends Subject {
     }
   }
 
-  /** Takes the steps once more. */
+  /** Calls `next` again, to check that it is deterministic and symmetric. */
   private checkChance(state: Fields, steps: readonly ModelStep<Fields>[], visitor: Visitor): void {
     if (this.isCut) return;
     const again = this.stepsFrom(state, this.drafts.of(state), visitor);
@@ -240,7 +240,7 @@ export class ModelSubject extends Subject {
   }
 }
 
-/** A model as a protocol of one node: `start` chooses a beginning, and a timer that fires is an action. */
+/** A model as a protocol of one node: `start` chooses an initial state, and a timer that fires is an action. */
 function protocolOfModel(name: string, model: Model<Fields>): AnyProtocol {
   return {
     name,
@@ -265,7 +265,7 @@ function checkModel({ initial, next }: Partial<Model<Fields>>): void {
     throw new ModelError(`next is ${shown(next)}; it must be a function: (state) => steps`);
 }
 
-/** A value in a message. */
+/** Formats a value for an error message. */
 function shown(value: unknown): string {
   return shortened(typeof value === "function" ? "a function" : (JSON.stringify(value) ?? String(value)));
 }
@@ -283,12 +283,12 @@ function stepsText(steps: readonly ModelStep<Fields>[]): string {
   }
 }
 
-/** So many copies are kept: most states have most of their fields in common. */
+/** The size of the cache of copies. Most states share most of their fields. */
 const copiesMax = 4096;
 
 /**
- * What a plain model's `next` is given: a state that it could write to, so that a write is noticed. A frozen one would
- * hide it wherever code is not in strict mode, as in a notebook's cell: there the write does nothing, and is not heard of.
+ * Writable copies of states for a model's `next`, so that a write can be detected. A write to a frozen state would fail
+ * silently in sloppy mode, as in a notebook's cell.
  */
 class Drafts {
   private readonly copies = new Map<Data, Data>();

@@ -1,5 +1,5 @@
 /**
- * What can happen at one node, whatever the others do: a message arrives or is lost, a timer fires, the node crashes
+ * The possible moves of one node, whatever the others do: a message arrives or is lost, a timer fires, the node crashes
  * or starts again. All of it depends on the node's cell alone, so it is worked out once for every distinct cell.
  */
 import type { Effect, Input } from "../../step";
@@ -12,7 +12,7 @@ import type { Slot } from "./cells";
 import type { HandlerCall, Outcome } from "./handlers";
 import { Integers, PairMap } from "./tables";
 
-/** Why a node's cell changed: what a counterexample tells. */
+/** The event that changed a node's cell, as shown in a counterexample. */
 export type Action =
   | { readonly kind: "deliver"; readonly message: number; readonly stays: boolean; readonly outcome: Outcome }
   | { readonly kind: "timer"; readonly timer: string; readonly outcome: Outcome }
@@ -22,31 +22,33 @@ export type Action =
 
 export interface Move {
   readonly cell: number;
-  /** The bundle that others feel. */
+  /** The number of the bundle of external effects. */
   readonly effects: number;
   readonly cost: number;
   readonly action: Action;
 }
 
-/** In synchronous time no timer fires before these have happened: something arrives, or is lost at a node that is down. */
+/** Whether the move precedes all timers in synchronous time: a delivery, or a loss at a node that is down. */
 function isUrgent({ action }: Move): boolean {
   if (action.kind === "down") return true;
   return action.kind === "deliver" && !action.stays && action.outcome.effectsKept === undefined;
 }
 
 /**
- * What nobody may count on: a way to a goal that needs it is none. That a node starts again is no fault, nor that a
- * node that is down does not read its messages.
+ * Whether the move is a fault, which a path to a goal must not rely on. A restart is not a fault, and neither is the
+ * loss of a message at a node that is down.
  */
 function isFault({ action }: Move): boolean {
   if (!("outcome" in action)) return action.kind !== "down";
   return action.outcome.effectsKept !== undefined || (action.kind === "deliver" && action.stays);
 }
 
-/** So many numbers stand for a move in the pool: its cell, its effects, its cost, and 1 if it is a fault. */
+/** The integers per move in the pool: its cell, its effects, its cost, and 1 if it is a fault. */
 export const moveWidth = 4;
 
-/** The order of moves: of two equally short runs to a state, the one that is easier to tell should be found first. */
+/**
+ * The order of moves: of two equally short runs to a state, the one that is easier to explain should be found first.
+ */
 function rank(move: Move): number {
   if (isUrgent(move)) return 0;
   const { action } = move;
@@ -224,7 +226,7 @@ export class NodeMoves {
     return { cell: after, effects: noEffects, cost, action: { kind: "crash", savedLost } };
   }
 
-  /** Adds the move in which the node reacts, and `inbox` is what is on its way to it then. */
+  /** Adds the move for a reaction. `inbox` is the node's inbox afterwards. */
   private add(
     { slot, effects, outcome }: Reaction,
     inbox: number,
@@ -243,14 +245,14 @@ export class NodeMoves {
 
 interface Reaction {
   readonly slot: number;
-  /** The bundle that others feel. */
+  /** The number of the bundle of external effects. */
   readonly effects: number;
   readonly outcome: Outcome;
 }
 
 /**
- * What a node does with an input: its handler's outcomes, and the crashes in the middle of them, as changes of its
- * slot. Whatever else is on its way to the node makes no difference, so it is worked out once for each slot and input.
+ * A node's reactions to an input: its handler's outcomes, and the crashes in the middle of them, as changes of its
+ * slot. They do not depend on the inbox, so they are computed once for each slot and input.
  */
 class Reactions {
   private readonly numbers = new PairMap();
@@ -304,7 +306,7 @@ class Reactions {
     const { catalogue, node } = this;
     const state = input.kind === "start" ? catalogue.values.intern(null) : given.state;
     const call: HandlerCall = { node, state, input };
-    // A start's result depends on what was saved, which is no part of the state that is null before it.
+    // The cache key of a start must include the saved data, since the state before a start is always null.
     const number = input.kind === "start" ? 3 * given.saved + 2 : inputNumber;
     const before =
       input.kind === "timer" ? { ...given, timers: catalogue.timers.without(given.timers, input.timer) } : given;

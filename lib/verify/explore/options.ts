@@ -1,5 +1,5 @@
 /**
- * What can be asked of `explore`. Each option stands here once, as a function that reads it: its parameter is the
+ * The options of `explore`. Each is defined once, as a function that reads it: its parameter is the
  * option's type and default, and its body refuses what is not allowed, before anything runs.
  */
 import type { Script } from "../../model/clients";
@@ -21,7 +21,7 @@ import type { ConfigOf, OptionsOf } from "../../options/table";
 /**
  * When a timer may fire.
  *
- * `asynchronous`: at any moment after it was set. Nobody can tell a slow message from a lost one.
+ * `asynchronous`: at any moment after it was set. No node can distinguish a slow message from a lost one.
  *
  * `synchronous`: messages are fast and timers are slow. A timer fires only when nothing is on its way that could
  * still arrive, and in the order that the timers' own ranges give: a timer of [300, 300] does not fire before one of
@@ -30,7 +30,7 @@ import type { ConfigOf, OptionsOf } from "../../options/table";
 export type Time = "asynchronous" | "synchronous";
 
 /**
- * What the network does with messages that it neither loses nor copies (`faults` says how often it may do that).
+ * How the network delivers messages that it neither loses nor copies (`faults` says how often it may do that).
  *
  * `unordered`: any message that is on its way may arrive next. `ordered`: those on one link arrive in the order in
  * which they were sent. `persistent`: a message stays after it has arrived and may arrive again, any number of
@@ -42,15 +42,15 @@ export type Network = "unordered" | "ordered" | "persistent";
 export interface Limits {
   /** Distinct states. Default 20,000,000; `Infinity` for no limit. */
   readonly states?: number;
-  /** Steps from the beginning. Default 10,000; `Infinity` for no limit, which is also the default depth first. */
+  /** Steps from an initial state. Default 10,000; `Infinity` for no limit, which is also the default depth first. */
   readonly depth?: number;
   /** Milliseconds of real time. Default: no limit. */
   readonly milliseconds?: number;
-  /** Memory that the process may use, in megabytes. Default 3000, or three quarters of the heap's own limit for the heap. */
+  /** The memory limit of the process, in megabytes. Default 3000. The heap may also use at most 75% of V8's limit. */
   readonly megabytes?: number;
 }
 
-/** How far an exploration has come. */
+/** The progress of an exploration. */
 export interface Progress {
   readonly distinct: number;
   readonly generated: number;
@@ -60,10 +60,10 @@ export interface Progress {
   readonly milliseconds: number;
 }
 
-/** For the options that `simulate` has too, and refuses null in. In the others, null stands for the default. */
+/** Rejects null, as `simulate` does for the same options. In the other options, null means the default. */
 const seesNull = { seesNull: true };
 
-/** Reads one of some words. The first is the default. */
+/** A parser for one of the allowed strings. The first is the default. */
 function oneOf<Word extends string>(name: string, ...allowed: readonly Word[]): (given?: Word) => Word {
   return (given = allowed[0]!) => {
     if (allowed.includes(given)) return given;
@@ -91,9 +91,9 @@ const forSearch = {
     return given;
   }),
   /**
-   * Groups of names that can be exchanged without changing anything that matters; states that differ by such an
-   * exchange count once. `true` takes all nodes. Whether the names really are interchangeable is checked. Keep a set
-   * of names as a record (`{ A: true }`): an array has an order. Default: no symmetry.
+   * Symmetry reduction: groups of names that can be exchanged without changing anything that matters; states that
+   * differ by such an exchange count once. `true` takes all nodes. Whether the names really are interchangeable is
+   * checked. Keep a set of names as a record (`{ A: true }`): an array has an order. Default: no symmetry.
    */
   symmetry: option.readBy(
     (given: boolean | Groups = false, { nodes }: { readonly nodes?: readonly NodeId[] }): Groups => {
@@ -111,11 +111,11 @@ const forSearch = {
     },
   ),
   /**
-   * What happens when a handler throws or does what it may not: `throw`, the default, throws its HandlerError, with
+   * What happens when a handler throws or breaks a rule: `throw`, the default, throws its HandlerError, with
    * the run that leads there in the field `run`; `report` puts both into the result's `failure`.
    */
   onFailure: option.readBy(oneOf("onFailure", "throw", "report")),
-  /** Stops the exploration, with an honest partial result, between two of `exploreInSlices`'s slices. */
+  /** Stops the exploration, with a partial result, between two of `exploreInSlices`'s slices. */
   signal: option.readBy((given?: AbortSignal): AbortSignal | undefined => given),
   /** Called about four times a second. Default: a line on standard error, after a second, if that is a terminal. */
   onProgress: option.readBy((given?: (progress: Progress) => void): typeof given => given),
@@ -126,7 +126,7 @@ export type Groups = readonly (readonly string[])[];
 
 type Scripts = { readonly [client: NodeId]: Script };
 
-/** What the options that come later depend on. */
+/** The parsed options that later options depend on. */
 interface Earlier {
   readonly protocol: ProtocolOrProtocols;
   readonly nodes: readonly NodeId[];
@@ -168,7 +168,7 @@ const forProtocol = {
   }),
   /** Default `unordered`. */
   network: option.readBy(oneOf<Network>("network", "unordered", "ordered", "persistent")),
-  /** How often what may go wrong. `simulate` and `checkSeeds` take the same. */
+  /** The maximum number of faults of each kind in a run. `simulate` and `checkSeeds` accept the same bounds. */
   faults: option.readBy((given: FaultBounds = {}, { nodes, network }: Earlier): FaultBounds => {
     if (Array.isArray(given)) {
       throw new RangeError(
@@ -184,17 +184,23 @@ const forProtocol = {
     }
     return given;
   }),
-  /** How many timers may fire in one run. What only this bound forbids is not counted against a property. Default: any number. */
+  /**
+   * How many timers may fire in one run. A goal that only this bound prevents does not count as a violation. Default:
+   * any number.
+   */
   firings: option.readBy((given: number = Infinity): number => {
     checkBound("firings", given);
     return given;
   }),
-  /** Clients written as scripts, by name, as for `simulate`. Their chance is gone through; they have no time to read. */
+  /**
+   * Clients written as scripts, by name, as for `simulate`. All their random choices are explored; they cannot read the
+   * time.
+   */
   clients: option.readBy((given: Scripts = {}, { nodes }: Earlier): Scripts => {
     checkClients(given, nodes);
     return given;
   }, seesNull),
-  /** Guards (`out.guard`) that are out of force, by name; `save` stands for every save. Default: none. */
+  /** Guards (`out.guard`) to disable, by name; `save` stands for every save. Default: none. */
   knockedOut: option.readBy((given: readonly string[] = []): ReadonlySet<string> => guardNames("knockedOut", given)),
   /** Default: the safety and the liveness of the protocol's contract card. */
   properties: option.readBy((given: readonly Property[] | undefined, earlier: Earlier): readonly Property[] => {
@@ -213,10 +219,10 @@ const forModel = {
   within: option.readBy((given?: (state: Fields) => boolean): typeof given => checkWithin(given || undefined)),
 };
 
-/** How the search goes, for protocols and plain models alike. */
+/** The search options, shared by protocols and plain models. */
 export interface SearchOptions extends OptionsOf<typeof forSearch> {}
 
-/** What to explore: a protocol. */
+/** The options of `explore` for a protocol. */
 export interface ExploreOptions<Given extends ProtocolOrProtocols = ProtocolOrProtocols>
   extends SearchOptions, OptionsOf<Omit<typeof forProtocol, "protocol" | "within">> {
   /** One protocol for all nodes, or one for each: clients, coordinators and traitors are protocols of their own. */
@@ -234,15 +240,15 @@ export interface ModelStep<State extends Data> {
   readonly state: State;
 }
 
-/** A specification without nodes: where it begins, and what can happen next. */
+/** A specification without nodes: initial states and a next-state function. */
 export interface Model<State extends Fields = Fields> {
-  /** How it is called in texts. Default `model`. */
+  /** The model's name in reports. Default `model`. */
   readonly name?: string;
   readonly initial: readonly State[];
   /**
    * Every step from `state`, which must stay as it is: build a new one (`{ ...state, x: 1 }`). Must be a pure function.
    * Keep a set, of messages for example, as a record (`{ ...state.sent, [message]: true }`): however large, it is
-   * remembered as what it adds to another. Several small fields take less memory and time than one that holds all.
+   * stored as its difference from another. Several small fields take less memory and time than one that holds all.
    */
   next(state: State): Iterable<ModelStep<State>>;
 }
@@ -254,7 +260,7 @@ export interface ModelProperty<State> {
   holds(state: State): boolean | string;
 }
 
-/** What to explore: a plain model. */
+/** The options of `explore` for a plain model. */
 export interface ExploreModelOptions<State extends Fields> extends SearchOptions {
   readonly model: Model<State>;
   /** Default: none; only the states are counted. */
@@ -272,7 +278,7 @@ export type SearchSetting = ConfigOf<typeof forSearch>;
 export interface Setting extends SearchSetting, ConfigOf<typeof forProtocol> {
   /** `nodes` without the clients that are scripts, which come last. */
   readonly members: readonly NodeId[];
-  /** By place among `nodes`. */
+  /** Each node's protocol, in the order of `nodes`. */
   readonly protocols: readonly AnyProtocol[];
 }
 

@@ -1,4 +1,4 @@
-/** A protocol's states as rows of integers: what the symmetry and the text of a run read of `ProtocolSubject`. */
+/** The part of `ProtocolSubject` that symmetry reduction and run formatting use: states as rows of integers. */
 import type { World } from "../../protocol";
 import type { Catalogue } from "./catalogue";
 import type { CheckedProperty } from "./exploration";
@@ -20,7 +20,7 @@ export interface ProtocolRows {
   readonly surroundingsColumn: number;
 }
 
-/** What happened at a node. */
+/** An action, with the index of its node. */
 export interface Doing {
   readonly node: number;
   readonly action: Action;

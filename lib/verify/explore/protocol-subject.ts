@@ -27,7 +27,7 @@ import type { Doing } from "./protocol-rows";
 const nothingChanges =
   "No handler ever changed its node's state. Assign to the state's fields (state.count += 1), not to a copy of them.";
 
-/** So many nodes have a bit in what `asleep` answers. */
+/** The number of nodes that fit in the bit mask that `asleep` returns. */
 const sleepersMax = 30;
 
 export class ProtocolSubject extends Subject {
@@ -47,15 +47,15 @@ export class ProtocolSubject extends Subject {
   /** Whether nodes can crash for good: then what is sent to them is lost. */
   private readonly forgetful: boolean;
   private readonly synchronous: boolean;
-  /** What led to the current row: a node, and which of its moves (`at` in its pool), or which firing of a timer. */
+  /** The move that led to the current row: its node, and its index (`at` in the pool) or its timer. */
   private readonly doing = { node: 0, move: 0, at: 0, cell: 0, timer: "" };
-  /** While the beginnings are reached: which outcome of each node's boot. */
+  /** The outcome of each node's boot, while initial states are generated. */
   private booted: readonly Move[] = [];
   /** For each initial state, the combinations of boots that lead to it, by their index. */
   private readonly beginnings = new Map<number, Map<number, readonly Move[]>>();
   private budget = 0;
   private history = 0;
-  /** The nodes whose moves are only counted in the row that is loaded. */
+  /** The loaded row's sleep set: a bit mask of the nodes whose moves are counted but not taken. */
   private sleeping = 0;
   private readonly unmetGuards: () => readonly string[];
 
@@ -127,7 +127,7 @@ export class ProtocolSubject extends Subject {
     this.catalogue.handlers.checkHiddenState();
   }
 
-  /** All nodes boot, before anything else happens; each combination of their choices is a beginning. */
+  /** All nodes boot, before anything else happens; each combination of their choices is an initial state. */
   begin(visitor: Visitor): void {
     for (const [index, boots] of combinations(this.nodes.map((node) => node.boots())).entries()) {
       const state = this.arriveAfter(boots, this.catalogue.budgets.initial, visitor, false);
@@ -195,9 +195,10 @@ export class ProtocolSubject extends Subject {
   }
 
   /**
-   * A bit for each earlier or sleeping node whose cell this move has left alone. Its moves lead to known states, and each
-   * followed by this move ends in the same state as this move followed by it. That need not be so after a fault, a move
-   * that a bound counts or one that the history records, nor where all timers depend on each other.
+   * The sleep set: a bit for each earlier or sleeping node whose cell this move has left alone. Its moves lead to known
+   * states, and each followed by this move ends in the same state as this move followed by it. That need not be so
+   * after a fault, a move that a bound counts or one that the history records, nor where all timers depend on each
+   * other.
    */
   override asleep(): number {
     if (this.synchronous || this.booted.length > 0) return 0;
@@ -237,7 +238,7 @@ export class ProtocolSubject extends Subject {
     return changed;
   }
 
-  /** Makes the current row what it is after a move of the node; returns false where the budget does not allow it. */
+  /** Applies a move to the current row. Returns false if the budget does not allow it. */
   private apply(cell: number, effects: number, cost: number): boolean {
     const { states, doing } = this;
     if (cost === free) {
@@ -264,7 +265,7 @@ export class ProtocolSubject extends Subject {
     return true;
   }
 
-  /** Others feel the effects: messages are on their way, the history goes on. */
+  /** Applies external effects: adds messages to inboxes and events to the history. */
   private spread(effects: number): void {
     if (effects === noEffects) return;
     const { states, nodes, catalogue } = this;
@@ -281,7 +282,7 @@ export class ProtocolSubject extends Subject {
     }
   }
 
-  /** What is on its way to a node that will never start again is lost. */
+  /** Empties the inboxes of nodes that will never restart. */
   private forget(): void {
     if (!this.forgetful) return;
     for (let node = 0; node < this.nodes.length; node++) {
@@ -300,8 +301,8 @@ export class ProtocolSubject extends Subject {
   }
 
   /**
-   * Nothing can arrive any more, so time passes until a timer fires: one whose least time is not above the most that
-   * another may still take. All other timers come as much nearer.
+   * No message can arrive, so time passes until a timer fires: any timer whose minimum remaining time exceeds no
+   * other's maximum. All other timers advance by the same amount.
    */
   private letTimePass(visitor: Visitor): void {
     const { states, nodes, doing } = this;
@@ -341,7 +342,7 @@ export class ProtocolSubject extends Subject {
     );
   }
 
-  /** What led to the current row, in a visitor's `arrive`: one move, or to a beginning the boot of each node. */
+  /** The actions that led to the current row, during `arrive`: one move, or all boots for an initial state. */
   private doings(): readonly Doing[] {
     if (this.booted.length > 0) return this.booted.map(({ action }, node) => ({ node, action }));
     const { node, move, cell, timer } = this.doing;
@@ -370,7 +371,7 @@ class RowWorld implements World {
   /** Nodes with a protocol: a client that is a script has no state to look at. */
   readonly nodes: readonly NodeId[];
   private readonly places: ReadonlyMap<NodeId, number>;
-  /** For each node, what is on its way, by the number of the inbox. */
+  /** A cache of each node's in-flight messages, by inbox number. */
   private readonly envelopes: (readonly Envelope[])[][];
   private readonly cells: readonly Cells[];
   private readonly row: Int32Array;
@@ -387,14 +388,14 @@ class RowWorld implements World {
     this.row = subject.states.current;
   }
 
-  /** Properties mostly go through the nodes in their order: the next one is tried before the name is looked up. */
+  /** A node's index. Properties usually visit nodes in order, so the next one is tried before the lookup. */
   private place(node: NodeId): number {
     const place = this.nodes[this.likely] === node ? this.likely : this.placeOf(node);
     this.likely = place + 1 === this.nodes.length ? 0 : place + 1;
     return place;
   }
 
-  /** −1 for a client that is a script. */
+  /** A node's index; −1 for a scripted client. */
   private placeOf(node: NodeId): number {
     const place = this.places.get(node);
     if (place !== undefined) return place;
@@ -441,7 +442,7 @@ function soonest(timers: readonly { readonly maxMs: number }[]): number {
   return timers.reduce((most, { maxMs }) => Math.min(most, maxMs), Infinity);
 }
 
-/** Every way to take one from each list, the first list changing most slowly. */
+/** The Cartesian product of the lists, the first list varying most slowly. */
 function combinations<Item>(lists: readonly (readonly Item[])[]): readonly (readonly Item[])[] {
   return lists.reduce<readonly (readonly Item[])[]>(
     (found, list) => found.flatMap((start) => list.map((item) => [...start, item])),

@@ -1,4 +1,4 @@
-/** Interchangeable nodes of a protocol: exchanging two of them exchanges their cells, and their names everywhere. */
+/** Symmetry reduction for protocols: swapping two nodes swaps their cells, and their names everywhere. */
 import { canonical, ownField } from "../../model/data";
 import type { Data } from "../../model/data";
 import type { NodeId } from "../../protocol";
@@ -18,7 +18,7 @@ const owner = 2;
 const others = 3;
 
 /**
- * What replaces the current row by the one that stands for its orbit.
+ * Returns a function that replaces the current row with the canonical representative of its orbit.
  * @throws RangeError where a bound on faults names one of the interchangeable nodes
  */
 export function protocolSymmetry(subject: ProtocolRows): () => void {
@@ -62,7 +62,7 @@ class ExchangeableNodes implements Exchangeable {
     return sum;
   }
 
-  /** The part that the node at `place` plays in a cell of `node`. */
+  /** A fingerprint of how the node with index `place` occurs in a cell of `node`. */
   private partInCell(node: number, cell: number, place: number): number {
     const known = this.weights[node]!.get(cell, place);
     if (known >= 0) return known;
@@ -90,7 +90,7 @@ class ExchangeableNodes implements Exchangeable {
     });
   }
 
-  /** All that a cell holds, as one value. Messages on their way come in no order, but for those of one ordered link. */
+  /** A cell's whole content as one value. The order of messages counts only on an ordered link. */
   private contents(node: number, cell: number): Data {
     const { catalogue, nodes } = this.subject;
     const { cells } = nodes[node]!;
@@ -171,7 +171,7 @@ class ExchangeableNodes implements Exchangeable {
   }
 }
 
-/** A list as a record of counts by a shape that does not change when names are exchanged: its order does not count. */
+/** Sorts a list by a fingerprint that ignores interchangeable names. On a tie, returns only the fingerprints. */
 function countedByShape(list: readonly Data[], groupOf: ReadonlyMap<NodeId, number>): Data {
   if (list.length < 2) return list;
   const sorted = list.map((item) => ({
@@ -184,7 +184,7 @@ function countedByShape(list: readonly Data[], groupOf: ReadonlyMap<NodeId, numb
     : sorted.map(({ item }) => item);
 }
 
-/** A handler of an interchangeable node must do the same as that of another, but for the names. */
+/** Checks that a handler is symmetric: with names permuted, its outcomes must be the same up to that permutation. */
 function checkHandler(
   subject: ProtocolRows,
   generators: readonly Renaming[],

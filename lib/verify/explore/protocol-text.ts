@@ -19,7 +19,7 @@ import type { Path } from "./subject";
 import type { Doing, ProtocolRows } from "./protocol-rows";
 import { counted } from "../../text/plural";
 
-/** Tells a path, of which `wayOn` is the last part. */
+/** Builds the counterexample for a path, whose last part is the continuation `wayOn`. */
 export function tell(
   subject: ProtocolRows,
   { steps, states }: Path<readonly Doing[]>,
@@ -134,12 +134,12 @@ class Teller {
   readonly opening: string[] = [];
   /** For each node, the messages that it received without any effect, in words. */
   readonly ignored: string[][];
-  /** The number of each node's state before the step that is told. */
+  /** The number of each node's state before the step being described. */
   private statesBefore: readonly number[] = [];
   /** For each node, the ids of messages on their way to it, oldest first, by the message's number. */
   private readonly onTheirWay: Map<number, number[]>[];
   private readonly arrived = new Set<number>();
-  /** What was sent, by id, with its fields in the order in which the sender wrote them. */
+  /** The sent messages by id, with their fields in the order in which the sender wrote them. */
   private readonly sent = new Map<number, Data>();
   private readonly openOperations: number[][];
   private lastMessage = 0;
@@ -176,7 +176,7 @@ class Teller {
     }
   }
 
-  /** What each node has saved, as far as told. */
+  /** Each node's saved data, as of the steps described so far. */
   private readonly savedBefore = new Map<number, Data>();
 
   private deliver(node: number, message: number, stays: boolean, outcome: Outcome, at: number): void {
@@ -223,7 +223,7 @@ class Teller {
     return known.get(message)!;
   }
 
-  /** A handler has run: its effects, and the crash that cut them short. */
+  /** Records a handler's effects, and the crash that interrupted them, if any. */
   private handled(node: number, what: string, outcome: Outcome, at: number): void {
     const name = this.name(node);
     const kept = outcome.effectsKept ?? outcome.effects.length;
@@ -241,7 +241,7 @@ class Teller {
       this.opening.push([`${name} starts`, ...texts].join(", "));
   }
 
-  /** Adds an effect's event; returns what it does in words, where that matters to others. */
+  /** Adds an effect's event to the trace and returns its description. Timer effects have neither. */
   private effect(node: number, effect: Effect, at: number): string | undefined {
     const name = this.name(node);
     switch (effect.kind) {
@@ -275,7 +275,7 @@ class Teller {
     }
   }
 
-  /** After each step. What is not on its way any more, though nobody received it, is lost: its receiver is down for good. */
+  /** Called after each step. Records as lost the messages that were removed because their receiver is down for good. */
   reconcile(at: number): void {
     const { catalogue, nodes, states } = this.subject;
     this.statesBefore = nodes.map(({ cells }, node) => cells.partsOf(states.get(node)).state);
@@ -304,7 +304,7 @@ class Teller {
   }
 }
 
-/** What a handler drew and how many of its effects were kept, where there is something to tell. */
+/** An outcome's `choices` and `effectsKept` as trace fields, omitted if empty. */
 function drawn({ choices, effectsKept }: Outcome): { choices?: readonly number[]; effectsKept?: number } {
   return {
     ...(choices.length === 0 ? {} : { choices }),
@@ -312,7 +312,7 @@ function drawn({ choices, effectsKept }: Outcome): { choices?: readonly number[]
   };
 }
 
-/** What is explored, in a line. */
+/** A one-line summary of the exploration's options. */
 export function describe(setting: Setting): string {
   const names = [...new Set(setting.protocols.map((protocol) => protocol.name))].join(" + ");
   const count = setting.nodes.length;

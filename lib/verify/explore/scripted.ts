@@ -1,7 +1,6 @@
 /**
- * A client's script as a protocol. A generator cannot be copied, so the client's state is what its script has been
- * handed so far, and the script runs anew up to there whenever something happens to it. All that it can draw is gone
- * through, as for a handler.
+ * A client's script as a protocol. A generator cannot be copied, so the client's state is the log of its inputs, and
+ * the script is replayed from that log for each event. All its random choices are explored, as for a handler.
  */
 import { isReply, scriptContext } from "../../model/clients";
 import type { Random, Script, ScriptCommand } from "../../model/clients";
@@ -9,19 +8,19 @@ import { OptionError } from "../../options/errors";
 import type { AnyProtocol, Data, NodeId, Out } from "../../protocol";
 
 type ScriptedState = {
-  /** What each wait ended with: a message, or null where none came in time. */
+  /** The result of each wait: a message, or null after a timeout. */
   heard: Data[];
-  /** What it has drawn. */
+  /** The random choices so far. */
   drawn: number[];
-  /** What it waits for; null once the script has ended. */
+  /** The kind of command that the script waits on; null once it has ended. */
   waitsFor: Pause["kind"] | null;
 };
 
 type ScriptOut = Out<Data, string, Data>;
-/** What a script waits for. */
+/** A command that suspends the script. */
 type Pause = Exclude<ScriptCommand, { readonly kind: "send" }>;
 
-/** So many messages without a wait between them are taken for a loop that never ends. */
+/** A script that sends this many messages without waiting is assumed to be in an infinite loop. */
 const sendsInARowMax = 1000;
 
 /** The client `self` as a protocol, for a host that runs no scripts. It cannot read `client.nowMs`. */
@@ -54,7 +53,7 @@ export function scripted(self: NodeId, script: Script): AnyProtocol {
 
 /** A script that has been run up to the state that it is given. */
 class ScriptRun {
-  /** What it waits for now. */
+  /** The command that the script waits on now. */
   pause: Pause | undefined;
   private readonly generator: ReturnType<Script>;
   private draws = 0;
@@ -80,13 +79,13 @@ class ScriptRun {
     for (const answer of state.heard) this.pause = this.next(answer, false);
   }
 
-  /** Its wait is over. */
+  /** Logs the result of a wait, and resumes the script. */
   hear(answer: Data): void {
     this.state.heard.push(answer);
     this.goOn(answer);
   }
 
-  /** Runs on until it waits again, and does what it asks for. */
+  /** Runs the script until it waits again, and executes its commands. */
   goOn(answer: Data): void {
     this.pause = this.next(answer, true);
     this.state.waitsFor = this.pause?.kind ?? null;
@@ -126,7 +125,7 @@ class ScriptRun {
   }
 }
 
-/** A stream of chance of which every result is tried. */
+/** A `Random` whose possible results are all explored. */
 function chanceOf(draw: (options: number) => number): Random {
   const refuse = (name: string) => (): never => {
     throw new Error(

@@ -13,7 +13,7 @@ import type { Subject, Visitor } from "./subject";
 import { Integers } from "./tables";
 import type { CheckedProperty } from "./exploration";
 
-/** What is known of a state from which a goal is out of reach. */
+/** The diagnosis of a state that cannot reach a goal. */
 export interface Stuck {
   readonly wayOn: WayOn;
   readonly isSavedByFaults: boolean;
@@ -26,13 +26,13 @@ export class Search implements Visitor {
   /** Steps from the beginning to the states that are being expanded; of a depth-first search, the most so far. */
   depth = 0;
   stop: Stop | undefined;
-  /** What was thrown, in a step from `state`; −1 is before any beginning, undefined in no step at all. */
+  /** The error thrown in a step from `state`: −1 while initial states are generated, undefined outside any step. */
   failure: { readonly error: unknown; readonly state: number | undefined } | undefined;
   /** States from which no step is possible at all. */
   deadEnds = 0;
-  /** States that were left alone because they are outside of `within`. */
+  /** The number of states that were not expanded because `within` excludes them. */
   leftOut = 0;
-  /** States where only the bound on timer firings kept something from happening. */
+  /** The number of states in which only the bound on timer firings prevented a step. */
   heldBack = 0;
   /** Whether `within` has returned undefined. */
   isBoundVague = false;
@@ -40,11 +40,11 @@ export class Search implements Visitor {
   readonly gauge: Gauge;
   /** For each property, the state where an `always` fails, a `sometimes` holds, or from which a goal is out of reach. */
   readonly findings: (number | undefined)[];
-  /** The state before each state on the way by which it was found, −1 for a beginning. */
+  /** Each state's parent in the search tree; −1 for an initial state. */
   readonly parents = new Integers(1024);
   private readonly depths: Integers | undefined;
   private readonly stack: Integers | undefined;
-  /** For each state, the steps that need not be taken. Only where all states are expanded in order, and edges do not matter. */
+  /** Each state's sleep set. Used only if all states are expanded in order, and edges are not needed. */
   private readonly asleep: Integers | undefined;
   private readonly graph: Graph | undefined;
   private readonly goals: readonly CheckedProperty[];
@@ -55,7 +55,7 @@ export class Search implements Visitor {
   private expanded = 0;
   private begun = false;
   private stopAfterwards: Stop | undefined;
-  /** Everything has been explored, and what handlers did is looked at once more. */
+  /** Whether the search has ended and the final checks of the handlers are running. */
   private checking = false;
 
   constructor(readonly subject: Subject) {
@@ -75,7 +75,7 @@ export class Search implements Visitor {
     return this.parents.size;
   }
 
-  /** Runs on, for about so many milliseconds; `finished` says whether there is more to do. */
+  /** Continues the search for about `sliceMs`. `finished` says whether it has ended. */
   run(sliceMs = Infinity): void {
     this.gauge.resume();
     try {
@@ -133,7 +133,7 @@ export class Search implements Visitor {
     return -1;
   }
 
-  /** Steps from the beginning: up to there every state has been judged, or there a violation ended the search. */
+  /** The depth up to which every state was checked, or at which a violation ended the search. */
   get reached(): number {
     if (this.stop !== "violation") return this.depth;
     return this.depths?.at(this.distinct - 1) ?? this.depth + (this.distinct > this.levelEnd ? 1 : 0);
@@ -167,7 +167,10 @@ export class Search implements Visitor {
     this.graph?.end(state, !heldBack);
   }
 
-  /** A bound without a `return` leaves out the beginning. Later, `world.state(node)?.isReady` may well be undefined. */
+  /**
+   * Calls `within`. Undefined for an initial state suggests a missing `return`, and is an error. Later,
+   * `world.state(node)?.isReady` may well be undefined.
+   */
   private isWithin(state: number): boolean {
     const answer: unknown = this.subject.within!();
     if (typeof answer === "boolean") return answer;
@@ -186,7 +189,7 @@ export class Search implements Visitor {
     return this.leftOut === this.distinct && this.leftOut > 0;
   }
 
-  /** Looks at the clock and at memory; returns how long the exploration has run. */
+  /** Checks the limits and reports progress. Returns the elapsed milliseconds. */
   private look(): number {
     const { gauge } = this;
     this.stop ??= gauge.stopsNow();
@@ -218,7 +221,7 @@ export class Search implements Visitor {
     return this.stop !== undefined;
   }
 
-  /** A state that has not been seen before. */
+  /** Registers a new state, and checks the properties in it. */
   private welcome(state: number): void {
     this.parents.push(this.current);
     this.asleep?.push(this.subject.asleep());
@@ -254,7 +257,7 @@ export class Search implements Visitor {
     return goals;
   }
 
-  /** A shorter way to a state that a depth-first search with a limit must expand again. */
+  /** A depth-limited depth-first search must expand a state again when it finds a shorter path to it. */
   private shorten(state: number): void {
     const depth = this.current < 0 ? 0 : this.depths!.at(this.current) + 1;
     if (depth >= this.depths!.at(state)) return;
@@ -279,7 +282,7 @@ export class Search implements Visitor {
     return { wayOn: graph.wayOn(state), isSavedByFaults: graph.isSavedByFaults(state, this.goals.indexOf(property)) };
   }
 
-  /** The states on the way to `state`, from a beginning. */
+  /** The path from an initial state to `state`. */
   pathTo(state: number): readonly number[] {
     const path: number[] = [];
     for (let at = state; at >= 0; at = this.parents.at(at)) path.push(at);

@@ -1,7 +1,7 @@
 /**
- * The set of states that have been seen. A state is a row of integers, one for each column; it is kept as a binary
+ * The set of states that have been seen. A state is a row of integers, one for each column; it is stored as a binary
  * tree whose inner nodes are numbered pairs, so that two states which differ in one column share all the rest. A
- * state then costs eight bytes and its place in a table, however many columns it has, and looking up a neighbour
+ * state then costs eight bytes and a hash table entry, however many columns it has, and looking up a neighbour
  * costs one small table for each level of the tree (tree compression: Laarman, van de Pol and Weber, "Parallel
  * recursive state compression for free", SPIN 2011).
  */
@@ -37,7 +37,7 @@ export class States {
     this.above = paths.map((path) => Int32Array.from(path));
   }
 
-  /** Builds the tree over the columns from `from` to before `to`; returns the place of its root in a row. */
+  /** Builds the tree over the columns from `from` to before `to`; returns the index of its root in a row. */
   private grow(from: number, to: number, paths: number[][]): number {
     if (to - from === 1) return from;
     const middle = (from + to) >> 1;
@@ -95,7 +95,7 @@ export class States {
     return this.changed.size === 1 ? this.addClimbing(this.changed.at(0)) : this.addMerging();
   }
 
-  /** Only one column has changed: only the inner nodes above it have. */
+  /** The fast path for one changed column: only its ancestors are interned again. */
   private addClimbing(column: number): number {
     const { loaded, left, right, tables, width } = this;
     const path = this.above[column]!;

@@ -1,6 +1,6 @@
 /**
- * What is explored: something that has beginnings and next states, as rows of integers, and that can tell a run in
- * words. Protocols and plain models are the two kinds.
+ * The subject of an exploration: a transition system whose states are rows of integers, and which can describe its
+ * runs. Protocols and plain models are the two kinds.
  */
 import { noVerdictText } from "../../options/common";
 import type { Property } from "../../protocol";
@@ -9,20 +9,20 @@ import type { WayOn } from "./graph";
 import type { SearchSetting } from "./options";
 import type { States } from "./states";
 
-/** Is told of every state that is reached. */
+/** Receives every state that is reached. */
 export interface Visitor {
   /**
    * The current row of the subject's `states` has been reached from the row that was loaded. Returns its number.
-   * @param byFault whether it took a fault, which nobody may count on. Default false.
+   * @param byFault whether the step is a fault. Default false.
    */
   arrive(byFault?: boolean): number;
-  /** So many steps were not taken, because they lead to states that are known. */
+  /** Counts steps that were skipped because they lead to known states. */
   skip?(steps: number): void;
-  /** Whether the search has been stopped, or its time is up: what can take long by itself asks now and then. */
+  /** Whether the search was stopped or has run out of time. Long-running loops poll it. */
   isOver?(): boolean;
 }
 
-/** Nobody reads more steps than these. */
+/** The maximum length of an example continuation. */
 const usualStepsMax = 40;
 
 export abstract class Subject {
@@ -31,11 +31,11 @@ export abstract class Subject {
   abstract readonly properties: readonly CheckedProperty[];
   /** Whether steps are taken from the current row. */
   abstract readonly within: (() => boolean) | undefined;
-  /** Replaces the current row by the one that stands for all that are symmetric to it. */
+  /** Replaces the current row with the canonical representative of its symmetry class. */
   abstract readonly canonicalise: (() => void) | undefined;
-  /** In words: what, how many, in which time, with which faults. */
+  /** A one-line summary of the subject: protocols, nodes, timing model and faults. */
   abstract readonly text: string;
-  /** How many runs of the user's code have been remembered, so far. */
+  /** The number of calls of the user's code so far, without repeats. */
   abstract readonly runs: number;
   /** The guards that have been met. */
   abstract readonly guards: readonly string[];
@@ -58,13 +58,13 @@ export abstract class Subject {
     return 0;
   }
 
-  /** Whether the user's code still does what it did, as far as a sample shows; throws where not. */
+  /** Repeats a sample of calls, and throws if the user's code is not deterministic. */
   checkSamples(): void {}
 
   /** After a complete search: adds a remark if the code has behaviour that the states do not show. */
   checkHiddenState(): void {}
 
-  /** What the reader should know about the options, after a search without a failure. */
+  /** Advice on the options, after a search without a failure. */
   advice(_isComplete: boolean): string | undefined {
     return undefined;
   }
@@ -74,8 +74,9 @@ export abstract class Subject {
 
   /**
    * The run that visits the states of `path`, or, with symmetry, those that they stand for.
-   * @param concludeHere is asked when the last of them is the current row, so that it can name the nodes of this very run
-   * @param wayOn what happens after it
+   * @param concludeHere is called when the last of them is the current row, so that it can name the nodes of this very
+   * run
+   * @param wayOn the continuation after the path
    */
   abstract run(path: readonly number[], concludeHere: () => Conclusion, wayOn?: WayOn): Counterexample;
 
@@ -84,7 +85,7 @@ export abstract class Subject {
     return false;
   }
 
-  /** What usually happens from a state on: no fault, and timers fire only when nothing else can happen. */
+  /** A typical continuation from a state: no faults, and timers fire only when nothing else can happen. */
   usualWayOn(from: number): WayOn {
     const states: number[] = [];
     for (let at = from; states.length < usualStepsMax;) {
@@ -107,8 +108,8 @@ export abstract class Subject {
   }
 
   /**
-   * The search remembers only which state came before which: what happened between two of them is found by taking the
-   * steps of the earlier one again. On the way on, no step takes a fault.
+   * Reconstructs the steps of a path. The search stores only each state's parent, so each step is found by expanding
+   * the parent again. The continuation `wayOn` uses no faults.
    * @param stepHere the step that led to the current row
    */
   protected follow<Step>(path: readonly number[], wayOn: WayOn | undefined, stepHere: () => Step): Path<Step> {
@@ -138,9 +139,9 @@ export abstract class Subject {
   }
 }
 
-/** The way to a state, from a beginning. */
+/** A path from an initial state. */
 export interface Path<Step> {
-  /** What happened, in order; the first led to the beginning. */
+  /** The steps in order. The first leads to the initial state. */
   readonly steps: readonly Step[];
   readonly states: readonly number[];
 }
@@ -150,7 +151,7 @@ class PropertyError extends Error {
   override readonly name = "PropertyError";
 }
 
-/** A property with what it is judged on. */
+/** Wraps a property's predicate, normalising its result and its errors. */
 export function checkedProperty(
   { kind, name }: Pick<Property, "kind" | "name">,
   holds: () => boolean | string,

@@ -1,18 +1,17 @@
 /**
- * Symmetry: where names can be exchanged, states that differ by an exchange are one orbit, and the search visits one
- * state of each orbit. The one it visits must be the same wherever it enters the orbit, so it is chosen by what does
- * not change under an exchange: every name gets a weight from the part that it plays in the state, and the names are
- * handed out in the order of weights. Where weights are equal, the names either are twins (exchanging them leaves the
- * state as it is), so that their order makes no difference, or every order is tried and the least row is taken. So
- * the orbits are the true ones, not merely fewer states.
+ * Symmetry reduction: states that differ only by a permutation of interchangeable names form an orbit, and the search
+ * visits one canonical state per orbit. Each name gets a weight from its role in the state, which no permutation
+ * changes, and the names are assigned in order of weight. Names of equal weight are either twins (swapping them leaves
+ * the state unchanged), or every order is tried and the least row is taken. So the reduction is exact: each orbit has
+ * exactly one representative.
  */
 import type { Data } from "../../model/data";
 import type { Subject } from "./subject";
 import type { Renaming } from "./values";
 
-/** The current row of a subject, as far as exchanges of names are concerned. */
+/** The operations that symmetry reduction needs on a subject's current row. */
 export interface Exchangeable {
-  /** The part that a name plays in the current row: the same number after any exchange of other names. */
+  /** A hash of the name's role in the current row. Permuting other names does not change it. */
   weight(name: string): number;
   /** The current row with its names exchanged. */
   renamedRow(renaming: Renaming): readonly number[];
@@ -36,13 +35,13 @@ class Renamings {
     return renaming;
   }
 
-  /** An exchange of the first two and a shift by one: together they make every exchange within the group. */
+  /** A swap of the first two names and a rotation by one. Together they generate every permutation of the group. */
   generators(group: readonly string[]): readonly Renaming[] {
     const exchange = this.of(group.slice(0, 2), [group[1]!, group[0]!]);
     return group.length === 2 ? [exchange] : [exchange, this.of(group, [...group.slice(1), group[0]!])];
   }
 
-  /** Every exchange within the group; within a large one, those of two names. */
+  /** Every permutation of the group; for a large group, only the swaps of two names. */
   all(group: readonly string[]): readonly Renaming[] {
     if (group.length <= allOrdersMax) {
       return arrange(group.map((name) => [name]))
@@ -53,14 +52,16 @@ class Renamings {
   }
 }
 
-/** So many rows are judged with all names exchanged in every way, and after them one in `sampled` with some. */
+/**
+ * The properties' symmetry is tested thoroughly on this many first rows, then with the generators on one in `sampled`.
+ */
 const checkedAtFirst = 500;
 const sampled = 256;
 /** Larger groups have too many orders to try them all. */
 const allOrdersMax = 4;
 
 export class Canonicaliser {
-  /** Together they make every exchange. */
+  /** Renamings that together generate every permutation. */
   readonly generators: readonly Renaming[];
   private readonly renamings = new Renamings();
   private readonly everyExchange: readonly Renaming[];
@@ -69,14 +70,14 @@ export class Canonicaliser {
   constructor(
     private readonly subject: Pick<Subject, "setting" | "states" | "properties" | "within">,
     private readonly names: Exchangeable,
-    /** What the names are, in messages. */
+    /** The word for the names in error messages. */
     private readonly called: "nodes" | "names",
   ) {
     this.generators = subject.setting.symmetry.flatMap((group) => this.renamings.generators(group));
     this.everyExchange = subject.setting.symmetry.flatMap((group) => this.renamings.all(group));
   }
 
-  /** @throws RangeError where a property, or `within`, tells the current row from itself with names exchanged */
+  /** @throws RangeError if a property or `within` gives a different result once the names are permuted */
   private requireSymmetric(): void {
     const isEarly = this.rows++ < checkedAtFirst;
     if (!isEarly && this.rows % sampled !== 0) return;
@@ -97,7 +98,7 @@ export class Canonicaliser {
     }
   }
 
-  /** Replaces the current row by the one that stands for its orbit. */
+  /** Replaces the current row with the canonical representative of its orbit. */
   run(): void {
     this.requireSymmetric();
     let arrangements: readonly (readonly string[])[] = [[]];
@@ -159,7 +160,7 @@ function comesBefore(row: readonly number[], other: readonly number[]): boolean 
   return place >= 0 && row[place]! < other[place]!;
 }
 
-/** Every order of the names in which it matters only where each class stands, not which of its names stands there. */
+/** All orders of the names, treating the names of one class as indistinguishable. */
 function arrange(classes: readonly (readonly string[])[]): readonly (readonly string[])[] {
   if (classes.every((names) => names.length === 0)) return [[]];
   return classes.flatMap((names, place) => {
@@ -194,7 +195,7 @@ function hashText(text: string): number {
   return hash;
 }
 
-/** A number from 0 to 2³¹ − 1 that depends on both. */
+/** Combines two hashes into a number from 0 to 2³¹ − 1. */
 export function mix(left: number, right: number): number {
   let hash = Math.imul(left ^ 0x9e3779b1, 0x85ebca6b) ^ Math.imul(right ^ 0x27d4eb2f, 0xc2b2ae35);
   hash ^= hash >>> 15;
@@ -202,10 +203,7 @@ export function mix(left: number, right: number): number {
   return (hash ^ (hash >>> 12)) & 0x7fffffff;
 }
 
-/**
- * What to do where something is not symmetric: `usual`, unless a name stands within a longer text, where it is not
- * exchanged.
- */
+/** Advice for a symmetry error: `usual`, unless a name occurs inside a longer string, where it is not renamed. */
 export function symmetryAdvice(values: readonly Data[], { names }: Renaming, usual: string): string {
   const texts = values.flatMap(textsOf);
   for (const name of names.keys()) {
@@ -219,7 +217,7 @@ export function symmetryAdvice(values: readonly Data[], { names }: Renaming, usu
   return usual;
 }
 
-/** Every text in a value, fields among them. */
+/** Every string in a value, including field names. */
 function textsOf(value: Data): readonly string[] {
   if (typeof value === "string") return [value];
   if (typeof value !== "object" || value === null) return [];

@@ -1,5 +1,5 @@
 /**
- * Hash tables on typed arrays: pairs of integers that become small integers themselves, and maps from a pair to an
+ * Hash tables on typed arrays: they intern pairs of integers as small integers, and map a pair to an
  * integer. Everything that the checker remembers is named by such integers, so that a state is a few numbers, equal
  * things are equal numbers, and ten million states fit into memory.
  */
@@ -17,7 +17,7 @@ function scramble(left: number, right: number): number {
 export class Pairs {
   /** How many distinct pairs have been seen. */
   size = 0;
-  /** The pairs one after the other: what stands for number n is at 2n and 2n + 1. */
+  /** The pairs in a flat array: pair n is at 2n and 2n + 1. */
   private pairs: Int32Array = new Int32Array(2 * firstCapacity);
   /**
    * Open addressing with linear probing. A slot is 0 where it is empty. Otherwise its bits within `mask` are a number
@@ -80,12 +80,12 @@ export class Pairs {
   }
 }
 
-/** Remembers an integer for a pair of integers. */
+/** A map from pairs of integers to integers. */
 export class PairMap {
   private readonly keys = new Pairs();
   private readonly values = new Integers();
 
-  /** What was remembered, or −1. */
+  /** The pair's value, or −1. */
   get(left: number, right: number): number {
     const key = this.keys.find(left, right);
     return key < 0 ? -1 : this.values.at(key);
@@ -116,7 +116,7 @@ export class Integers {
     this.items[this.size++] = item;
   }
 
-  /** Sets the item at `index`; what lies between the old end and it is `filler`. */
+  /** Sets the item at `index`, padding with `filler` if the list must grow. */
   put(index: number, item: number, filler = 0): void {
     while (this.size <= index) this.push(filler);
     this.items[index] = item;
@@ -126,7 +126,7 @@ export class Integers {
     return this.items[--this.size]!;
   }
 
-  /** The items themselves, for loops that must be fast; good until the next `push`. */
+  /** The backing array, for fast loops. Valid until the next `push`. */
   get raw(): Int32Array {
     return this.items;
   }

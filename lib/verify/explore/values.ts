@@ -1,17 +1,17 @@
 /**
- * Plain data as small integers. Equal data (by canonical form: the order of an object's fields does not count) has
- * one number, and a number has one frozen value with its fields sorted.
+ * Interns plain data as small integers. Equal data (by canonical form: the order of an object's fields does not count)
+ * has one number, and a number has one frozen value with its fields sorted.
  */
 import { canonical } from "../../model/data";
 import type { Data } from "../../model/data";
 import { Integers, PairMap, Pairs } from "./tables";
 
-/** Thrown inwardly where a value is not plain data; `intern` turns it into an error that names the place. */
+/** Thrown internally for a value that is not plain data. `intern` turns it into an error with the value's path. */
 const notPlain = new Error("not plain data");
 
-/** So many sets are kept as objects; what comes after them is made anew from its chain, which takes a tenth of the memory. */
+/** This many sets are stored as objects. Later ones are rebuilt from their chains, which take a tenth of the memory. */
 const setsKept = 20_000;
-/** So many of those that are made anew are at hand at a time. */
+/** The size of the cache of rebuilt sets. */
 const setsAtHand = 1000;
 /** Where the chain of a set begins. */
 const setStart = -3;
@@ -21,11 +21,11 @@ interface Shape {
   /** Where the chain of an object of these fields begins: the same for every order of insertion. */
   readonly start: number;
   readonly sortedFields: readonly string[];
-  /** For each sorted field, its place in this order of insertion. */
+  /** For each sorted field, its index in this order of insertion. */
   readonly places: readonly number[];
 }
 
-/** A place in the tree of all orders of fields that have been seen. */
+/** A node in the trie of all field orders seen so far. */
 class ShapeNode {
   shape: Shape | undefined;
   private readonly children = new Map<string, ShapeNode>();
@@ -235,7 +235,7 @@ export class Values {
   }
 }
 
-/** Whether there is something in the record, and all of it is `true`. */
+/** Whether the record is non-empty, and all its values are `true`. */
 function isSet(value: Record<string, unknown>): boolean {
   let isEmpty = true;
   for (const name in value) {

@@ -1,4 +1,4 @@
-/** Reads and writes of values, key by key: what the weaker checks are about. */
+/** The reads and writes of a history, as the checks of weaker consistency models use them. */
 import { canonical } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import { comesBefore } from "./events";
@@ -7,11 +7,11 @@ import { describeAccess } from "./register";
 
 /** A read or a write, in the vocabulary of `model.ts`. */
 export interface Access {
-  /** Its place in the history. */
+  /** The operation's index in the history. */
   readonly index: number;
   readonly operation: Operation;
   readonly isWrite: boolean;
-  /** Canonical forms. */
+  /** The key and the value, in canonical form. */
   readonly key: string;
   readonly value: string;
 }
@@ -57,7 +57,7 @@ export function sourcesOf(read: Access, writes: readonly Access[], initial: Data
   return canonical(initial) === read.value ? [...found, "initial"] : found;
 }
 
-/** How an access reads in a sentence after its client's name. */
+/** Describes an access, as the words that follow its client's name. */
 export function describedAccess({ operation, result }: Operation): string {
   return describeAccess(operation, result);
 }

@@ -1,4 +1,4 @@
-/** A text that was read with an appended piece in it more often than clients have appended it. */
+/** Detects an append that was applied more than once: a read contains the piece more often than clients appended it. */
 import type { Operation } from "../../protocol";
 import type { AnyModel } from "./model";
 import type { Fields } from "./operations";
@@ -6,12 +6,12 @@ import { isRegister } from "./register";
 
 /** An append that took effect several times. */
 export interface Repeated {
-  /** Its place among the operations. */
+  /** The append's index among the operations. */
   readonly append: number;
   readonly times: number;
 }
 
-/** Longer texts are not taken apart. */
+/** Longer strings are not analysed. */
 const lengthMax = 10_000;
 
 /**

@@ -1,4 +1,4 @@
-/** Rows of integers, and the bits in them. */
+/** Bit sets in `Int32Array`s, and a cheap allocator for such arrays. */
 
 export function has(bits: Int32Array, start: number, slot: number): boolean {
   return (bits[start + (slot >>> 5)]! & (1 << (slot & 31))) !== 0;
@@ -16,7 +16,7 @@ const blockBytes = 2 ** 16;
 let block = new ArrayBuffer(0);
 let used = 0;
 
-/** So many zeros. Short rows share a block of memory: one of their own costs more than a small search does. */
+/** An array of `count` zeros. Short arrays share a buffer, since allocating one costs more than a small search. */
 export function integers(count: number): Int32Array {
   if (count <= 16 || 4 * count > blockBytes / 8) return new Int32Array(count);
   if (used + 4 * count > block.byteLength) [block, used] = [new ArrayBuffer(blockBytes), 0];

@@ -26,7 +26,7 @@ export interface Missed {
 /** `undefined`: everything fits. `"cycle"`: something would have to come before itself. */
 export type CausalFault = Missed | "cycle" | undefined;
 
-/** A relation between numbered things: a bit for each pair. */
+/** A binary relation, stored as a bit matrix. */
 class Relation {
   readonly #bits: Uint32Array;
   readonly #words: number;
@@ -50,7 +50,7 @@ class Relation {
     return other;
   }
 
-  /** Adds whatever follows from it step by step. */
+  /** Computes the transitive closure in place. */
   close(): this {
     for (let via = 0; via < this.size; via++) {
       for (let from = 0; from < this.size; from++) {

@@ -1,4 +1,4 @@
-/** Which writes were read is not always known: the search through all ways that there may be, and what is wrong in all. */
+/** The search over all possible reads-from relations, for when a read's source is ambiguous, and conflict shrinking. */
 import type { Data } from "../../protocol";
 import { sourcesOf } from "./accesses";
 import type { Access, Source } from "./accesses";
@@ -14,7 +14,7 @@ export interface SourceSearch {
   readonly triesMax: number;
 }
 
-/** A step is a pair of operations of which it is found out whether one comes before the other. */
+/** A search with a budget, in which each compared pair of operations costs one step. */
 interface Limited extends SourceSearch {
   readonly effort: Effort;
 }
@@ -61,13 +61,13 @@ export interface CausalConflict {
   readonly conflict: readonly Access[];
   /** Writes that are there only to show where a value came from. */
   readonly origins: readonly Access[];
-  /** What is wrong with them, in the last of the ways that were gone through. */
+  /** The fault found in the last reads-from relation that was tried. */
   readonly fault: CausalFault;
 }
 
 /**
- * Reads are left out, and writes are made by clients of their own, as long as it is still wrong: so what remains is
- * wrong whatever the other operations were there for.
+ * Shrinks a violation by removing reads and moving writes to clients of their own. The remaining operations conflict
+ * regardless of the others.
  */
 export function smallestConflict(
   accesses: readonly Access[],
@@ -96,7 +96,7 @@ export function smallestConflict(
 /** No more steps than these are spent on making the conflict smaller. */
 const shrinkSteps = 16_000_000;
 
-/** Without the reads that are not kept; each write that is not kept is by a client of its own. */
+/** Removes the reads outside `kept`, and moves each write outside it to a client of its own. */
 function among(accesses: readonly Access[], kept: readonly Access[]): readonly Access[] {
   const stay = new Set(kept);
   return accesses.flatMap((access): readonly Access[] => {
@@ -106,7 +106,7 @@ function among(accesses: readonly Access[], kept: readonly Access[]): readonly A
   });
 }
 
-/** The same as indices into the history. */
+/** A conflict and its origins, as indices into the history. */
 export function partOf(
   conflict: readonly Access[],
   origins: readonly Access[],

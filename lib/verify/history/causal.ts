@@ -16,11 +16,11 @@ import type { HistoryVerdict } from "./verdict";
 /** Whether a history is causally consistent. */
 export type CausalVerdict = HistoryVerdict<"causally consistent">;
 
-/** How a causal check goes. */
+/** The options of `checkCausal`. */
 export interface CausalOptions extends HistoryOptions {
   /** Which of the definitions, see `CausalVariant`. Default "memory". */
   readonly variant?: CausalVariant;
-  /** What every key holds before the first write. Default null. */
+  /** The value of every key before the first write. Default null. */
   readonly initial?: Data;
 }
 
@@ -28,8 +28,8 @@ export interface CausalOptions extends HistoryOptions {
  * Whether a history of reads and writes is causally consistent: nobody sees an effect without its cause. Times do not
  * matter, only what each client did one after the other and what it read.
  *
- * Where one value is written to a key more than once, any of these writes may be the one that was read, and all ways
- * are gone through: let clients write values that differ, and this takes no time.
+ * Where one value is written to a key more than once, any of these writes may be the one that was read, and all
+ * combinations are tried. To keep the check fast, let clients write distinct values.
  * @throws RangeError where an operation is neither a read nor a write, or an option is not allowed
  */
 export function checkCausal(history: readonly Operation[], options: CausalOptions = {}): CausalVerdict {

@@ -1,8 +1,8 @@
 /**
- * Sets of configurations. A configuration is one way in which things may stand: the object's state; which of the
- * operations under way have taken effect, and which may have, unseen; and which of those that never returned have.
+ * Sets of configurations. A configuration is one possible state of the search: the object's state; which pending
+ * operations have taken effect, and which may have, unobserved; and which of those that never returned have.
  *
- * Only what may still matter is kept. Of two configurations with the same state, one can do whatever the other can if
+ * Dominated configurations are pruned. Of two configurations with the same state, one can do whatever the other can if
  * it has the same changes done, the same reads or more, fewer unreturned operations spent, and every write on which
  * they differ is one that it may still count as done or not: the other is dropped.
  */
@@ -10,13 +10,13 @@ import { integers } from "./bits";
 import type { Multisets } from "./multisets";
 import { enlarged } from "./witness";
 
-/** Where a row of `Configurations` has its fields; the bits `done` follow, one for each slot, and then `optional`. */
+/** The field offsets in a row of `Configurations`; the bits `done` follow, one for each slot, and then `optional`. */
 export const field = { state: 0, spent: 1, node: 2, done: 3 } as const;
 
 /** The state of a row that another has replaced. */
 const dropped = -1;
 
-/** Bits of the slots whose operations never change the state, and of those that overwrite whatever is there. */
+/** Bit masks of slots: `quiet` for read-only operations, `blind` for blind writes, which overwrite any state. */
 export interface Masks {
   readonly quiet: Int32Array;
   readonly blind: Int32Array;
@@ -61,7 +61,7 @@ export class Configurations {
     this.alive--;
   }
 
-  /** Adds a configuration unless one that can do as much is there, and answers its row, or -1. */
+  /** Adds a configuration unless an existing one dominates it. Returns its row, or -1. */
   offer(state: number, spent: number, bits: Int32Array): number {
     const slot = this.#slotOf(state, bits, 0);
     for (let row = this.#stamps[slot] === this.#stamp ? this.#heads[slot]! : -1; row >= 0; row = this.#chain[row]!) {
@@ -88,7 +88,7 @@ export class Configurations {
     return row;
   }
 
-  /** 1: the row can do as much as what is compared with it; -1: the other way round; 0: neither. */
+  /** 1 if the row dominates the given configuration; -1 if it is dominated by it; otherwise 0. */
   #compare(row: number, spent: number, bits: Int32Array): number {
     const { rows } = this;
     const { quiet, blind } = this.#masks;
@@ -111,7 +111,7 @@ export class Configurations {
     return otherLacks === 0 && this.#multisets.within(spent, rowSpent) ? -1 : 0;
   }
 
-  /** By the state and what must be equal in configurations that can be compared. */
+  /** The hash bucket, from the state and the bits that must be equal for one configuration to dominate another. */
   #slotOf(state: number, bits: Int32Array, start: number): number {
     const { quiet, blind } = this.#masks;
     let hash = Math.imul(state, 0x9e3779b1);

@@ -9,14 +9,14 @@ import { atTime } from "./sentences";
 import { verdictOf } from "./verdict";
 import type { HistoryVerdict } from "./verdict";
 
-/** Whether replicas ended alike. */
+/** The result of `checkConvergence`. */
 export type ConvergenceVerdict = HistoryVerdict<"convergent">;
 
-/** What is checked for convergence. */
+/** The options of `checkConvergence`. */
 export interface ConvergenceOptions extends HistoryOptions {
   /** How long after the last write of a key its readers must agree, in the history's unit. From 0, default 0. */
   readonly settleMs?: number;
-  /** What every key holds before the first write. Default null. */
+  /** The value of every key before the first write. Default null. */
   readonly initial?: Data;
 }
 
@@ -95,8 +95,8 @@ function originsOf(reads: readonly Access[], writes: readonly Access[], initial:
 }
 
 /**
- * Whether replicas hold the same: true, or a sentence that names the first two that do not, and where they differ. It
- * can be what a property answers.
+ * Whether replicas hold the same data: true, or a sentence that names the first two that do not, and where they differ.
+ * A property can return this result directly.
  * @param replicas each replica's data, by its name
  */
 export function replicasAgree(replicas: { readonly [node: NodeId]: Data }): true | string {

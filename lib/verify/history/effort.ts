@@ -1,26 +1,25 @@
 /**
- * When a search gives up.
+ * Search budgets.
  *
- * Whether a history is right may take as long, on the clock, as whoever asks allows: where time runs out the answer is
- * "unknown". How small the wrong part of a wrong one becomes is another matter: it is counted in steps, so that a slow
- * machine, or a busy one, shows the same part as a fast one.
+ * Deciding a history is limited by the caller's time limit, after which the verdict is "unknown". Shrinking a violation
+ * is limited by a number of steps instead, so that a slow machine, or a busy one, shows the same part as a fast one.
  */
 import { isCountedOnly } from "../counted";
 import { noticeInterrupt } from "../../step/interrupt";
 
-/** What may be spent on a search. */
+/** A search's budget, in time or in steps. */
 export interface Effort {
-  /** Nothing is left to be spent. */
+  /** Whether the budget is exhausted. */
   readonly isSpent: boolean;
   /** How many steps are left; Infinity where steps do not count. */
   readonly left: number;
   spend(steps: number): void;
 }
 
-/** What takes about ten seconds on an ordinary machine. */
+/** The step budget during grading: about ten seconds on an ordinary machine. */
 const judgedSteps = 30_000_000;
 
-/** @param deadlineMs on `performance.now()`'s clock, which does not count while an answer is judged */
+/** @param deadlineMs a time of `performance.now()`; during grading, a step budget replaces it */
 export function untilTime(deadlineMs: number): Effort {
   if (isCountedOnly()) return new Steps(judgedSteps);
   return {
@@ -33,29 +32,26 @@ export function untilTime(deadlineMs: number): Effort {
   };
 }
 
-/** To ask a model what an operation does in a state takes as long as so many steps. */
+/** The cost of one call of the model, in steps. */
 export const stepsOfAsking = 20;
 
-/** So many steps take about a millisecond. */
+/** The approximate speed of an ordinary machine. */
 const stepsPerMs = 3_000;
 
-/** A sentence that says what is wrong needs these, however short the time limit is. */
+/** The minimum budget for explaining a violation, however short the time limit is. */
 const stepsLeast = 100_000;
 
-/**
- * What may be spent on showing why a history is wrong: `most` steps, or as many as the time limit has room for on an
- * ordinary machine.
- */
+/** The budget for explaining a violation: `most` steps, or as many as fit in the time limit on an ordinary machine. */
 export function explaining(timeLimitMs: number, most: number): Steps {
   return new Steps(Math.min(most, Math.max(stepsLeast, stepsPerMs * timeLimitMs)));
 }
 
-/** So many steps, wherever the search is run. */
+/** A budget of steps, which is the same on every machine. */
 export class Steps implements Effort {
   #left: number;
   readonly #whole: Effort | undefined;
 
-  /** @param whole of which these steps are a part: they are spent there too, and end where it does */
+  /** @param whole a parent budget, which is charged too, and whose exhaustion also ends this one */
   constructor(steps: number, whole?: Effort) {
     this.#left = steps;
     this.#whole = whole;
@@ -75,7 +71,7 @@ export class Steps implements Effort {
   }
 }
 
-/** A part of what is left, so that something is left for what comes after: `most` steps at most. */
+/** A sub-budget: the fraction `part` of what is left, and at most `most` steps. */
 export function share(part: number, whole: Effort, most = Infinity): Steps {
   return new Steps(Math.min(most, part * whole.left), whole);
 }

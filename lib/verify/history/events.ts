@@ -27,7 +27,7 @@ export function comesBefore(first: Operation, second: Operation): boolean {
   return first.returned < second.invoked || first.client === second.client;
 }
 
-/** The events of the operations at `indices`; numbers in the answer count within `indices`. */
+/** The events of the operations at `indices`; the result numbers them by their position in `indices`. */
 export function eventsOf(history: readonly Operation[], indices: readonly number[]): Events {
   const invoked = indices.map((index) => history[index]!.invoked);
   const returned = indices.map((index) => history[index]!.returned ?? Infinity);
@@ -43,7 +43,7 @@ export function eventsOf(history: readonly Operation[], indices: readonly number
   return { codes, after: sameMoment(calls, (position) => history[indices[position]!]!) };
 }
 
-/** Positions by their times, and at one time in order. Histories are nearly sorted, so each is moved back to its place. */
+/** Positions sorted stably by time. It uses insertion sort, since histories are nearly sorted. */
 function byTime(times: readonly number[]): number[] {
   const sorted: number[] = [];
   for (let position = 0, moves = 0; position < times.length; position++) {

@@ -1,12 +1,13 @@
 /**
- * The search: goes through the calls and returns in the order of time and keeps every configuration that is possible
- * so far. When an operation returns, it must have taken effect: configurations in which it has not are led there by
- * every sequence of operations under way that ends with it ("just in time"). If none is left, there is no order.
+ * The linearizability search: goes through the calls and returns in the order of time and keeps every configuration
+ * that is possible so far. When an operation returns, it must have taken effect: configurations in which it has not are
+ * led there by every sequence of operations under way that ends with it ("just in time"). If none is left, there is no
+ * order.
  *
  * The number of configurations depends on how many operations are under way at once, not on how long the history is.
  * Source: Wing and Gong, "Testing and verifying concurrent objects", JPDC 17, 1993; Lowe, "Testing for
  * linearizability", CCPE 29(4), 2017, section 5 (just-in-time linearization). Four rules are our own:
- * - An operation that never changes the state takes effect as soon as it can: it never gets in anybody's way.
+ * - An operation that never changes the state takes effect as soon as it can: it cannot block another.
  * - When a write takes effect, each other write under way may have done so just before, unseen. Which of them did is
  *   left open ("optional") until it matters, instead of following every subset of them.
  * - One that never returned takes effect only where it changes the state, and one that does without is preferred.
@@ -28,7 +29,7 @@ export type { Limits, Outcome, Problem, Watch } from "./problem";
 export function searchForward(problem: Problem, limits: Limits, watch?: Watch): Outcome {
   for (;;) {
     const outcome = new Forward(problem, limits).run(watch);
-    // An operation that had been taken to be a mere read was none: what followed from that is void.
+    // An operation that was assumed to be read-only has changed the state, so the search starts again.
     if (outcome.found !== "a mistake") return outcome;
   }
 }
@@ -42,7 +43,7 @@ class Forward {
   readonly #multisets = new Multisets();
   readonly #witness = new Witness();
   readonly #words: number;
-  /** The configuration in the making: its bits, and what took effect on the way to it. */
+  /** The configuration being built: its bits, and the operations that took effect on the way to it. */
   readonly #bits: Int32Array;
   readonly #steps: number[] = [];
   #now: Configurations;
@@ -51,10 +52,10 @@ class Forward {
   #explored = 0;
   #returned = 0;
   #exact = true;
-  /** Steps that have not been spent yet, and whether there were none left. */
+  /** Steps not yet charged to the budget, and whether the budget ran out. */
   #unspent: number;
   #gaveUp = false;
-  /** How often the model had been asked when steps were last counted. */
+  /** The number of model calls when steps were last counted. */
   #asked: number;
 
   constructor(problem: Problem, limits: Limits) {
@@ -95,7 +96,7 @@ class Forward {
     return this.#outcome("an order", -1);
   }
 
-  /** Counts steps. They are spent many at a time: the clock, where that is asked, costs more than a step. */
+  /** Counts steps, and says whether to give up. They are charged in batches, since reading the clock is slow. */
   #givesUp(steps: number): boolean {
     const { asked } = this.#space;
     this.#unspent += steps + stepsOfAsking * (asked - this.#asked);
@@ -112,7 +113,7 @@ class Forward {
 
   #outcome(found: Outcome["found"], stuckAt: number): Outcome {
     this.#spend();
-    // Most searches are only asked whether there is one.
+    // Computed lazily: most callers only ask whether an order exists.
     const order = (): readonly number[] =>
       found === "an order"
         ? orderOf(this.#witness.path(this.#nodes()[0] ?? -1), this.#problem, this.#pending.alike)
@@ -157,7 +158,7 @@ class Forward {
     }
   }
 
-  /** Leads every configuration to where the operation has taken effect. Answers false where there is none. */
+  /** Advances every configuration until the operation has taken effect. Returns false if none remains. */
   #return(operation: number): boolean {
     const slot = this.#pending.slotOf(operation);
     if (!this.#allHave(slot) && !this.#settle(slot)) return false;
@@ -177,7 +178,7 @@ class Forward {
     return false;
   }
 
-  /** The usual case: it has taken effect in all configurations, and only its slot is to be cleared. */
+  /** The usual case: the operation has taken effect in all configurations, and only its slot is to be cleared. */
   #allHave(slot: number): boolean {
     const { rows, stride, count } = this.#now;
     for (let row = 0; row < count; row++) {
@@ -228,7 +229,7 @@ class Forward {
     return has(this.#bits, this.#words, slot);
   }
 
-  /** Puts the configuration in the making to those where `target` has taken effect, or may have, or else must yet. */
+  /** Adds the configuration being built to `#next` if `target` may have taken effect, and to `#work` if it may not. */
   #place(state: number, spent: number, node: number, target: number): void {
     const isDone = this.#isDone(target);
     const isOptional = this.#isOptional(target);
@@ -244,7 +245,7 @@ class Forward {
     if (isDone || isOptional) this.#add(this.#next, state, spent, node);
   }
 
-  /** What waits for an operation that is now known not to have taken effect cannot have done so either. */
+  /** An operation cannot have taken effect if its predecessor is now known not to have. */
   #revoke(): void {
     const { slots, waitsFor } = this.#pending;
     for (const slot of slots) {
@@ -273,7 +274,7 @@ class Forward {
     }
   }
 
-  /** Lets the operation in `slot`, or one of those alike at `place`, take effect. */
+  /** Applies the operation in `slot`, or one of the unreturned operations in `alike[place]`. */
   #step(row: number, kind: number, slot: number, place: number, target: number): void {
     const state = this.#work.rows[row * this.#work.stride]!;
     const next = this.#space.next(state, kind);
@@ -285,7 +286,7 @@ class Forward {
   #stepTo(state: number, row: number, slot: number, place: number, target: number): void {
     const { rows, stride } = this.#work;
     const start = row * stride;
-    // One that never returned need not take effect at all: it does so only to change something.
+    // An operation that never returned need not take effect at all: it does so only to change something.
     if (slot < 0 && rows[start] === state) return;
     this.#load(rows, start);
     if (slot >= 0 && this.#isDone(slot)) return;
@@ -304,7 +305,7 @@ class Forward {
     this.#place(state, spent, rows[start + field.node]!, target);
   }
 
-  /** What the same client did just before must have taken effect. If that was left open, it is now decided. */
+  /** The client's previous operation must have taken effect. If that was left open, it is now decided. */
   #takeBefore(slot: number): boolean {
     if (slot < 0 || this.#isDone(slot)) return true;
     if (!this.#isOptional(slot)) return false;
@@ -327,7 +328,7 @@ class Forward {
     }
   }
 
-  /** Lets everything take effect that can and never changes the state. Answers whether anything did. */
+  /** Applies every read-only operation that is possible now. Returns whether there was any. */
   #settleUnchanging(state: number): boolean {
     const { slots, waitsFor, kind, operation } = this.#pending;
     const before = this.#steps.length;
@@ -346,7 +347,7 @@ class Forward {
     return this.#steps.length > before;
   }
 
-  /** Whether something that is not a write, or waited for this one, can be next: only then is it worth showing. */
+  /** Whether a non-write, or an operation waiting for this write, can come next. Only then is the write observable. */
   #enables(state: number, by: number): boolean {
     if (this.#pending.isAwaited(by)) return true;
     const { slots, kind, alike } = this.#pending;

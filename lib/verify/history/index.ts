@@ -1,4 +1,4 @@
-/** Checks of histories: what clients called and were answered. */
+/** The public names of the consistency checkers for histories of client operations. */
 export { checkCausal } from "./causal";
 export type { CausalOptions, CausalVerdict } from "./causal";
 export type { CausalVariant } from "./causal-order";

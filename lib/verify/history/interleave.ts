@@ -1,9 +1,9 @@
 /**
- * The search for one order of all operations that keeps each client's own, whatever the times.
+ * The sequential consistency search: one order of all operations that preserves each client's order, ignoring times.
  *
- * Depth first, with a memory of where it has failed. A place in the search is how far each client has come, and the
- * state of each part of the object. Operations that never change a state are taken as soon as they can be; a place is
- * given up at once where a client waits for a value that nobody is left to bring.
+ * It is depth first, and memoises failures. A search state (`Place`) is each client's progress and each partition's
+ * state. Read-only operations are applied as early as possible, and a branch is pruned if a read needs a value that no
+ * remaining operation writes.
  */
 import { canonical } from "../../model/data";
 import type { Operation } from "../../protocol";
@@ -42,7 +42,7 @@ export function sessionsOf(history: readonly Operation[], judged: readonly numbe
 
 export interface InterleaveLimits {
   readonly configurationsMax: number;
-  /** When it is spent, the search gives up. For each operation that is tried next, a step a client. */
+  /** The search's budget. Each operation tried costs one step per client. */
   readonly effort: Effort;
 }
 
@@ -77,7 +77,7 @@ function askedOf({ spaces }: Sessions): number {
   return spaces.reduce((sum, { asked }) => sum + asked, 0);
 }
 
-/** A place of the search: what has been done on the way to it, and what is still to be tried from it. */
+/** A frame of the depth-first search: the operations applied to reach it, and the options left to try. */
 interface Place {
   readonly states: readonly number[];
   readonly did: readonly number[];
@@ -87,7 +87,7 @@ interface Place {
 class Interleave {
   readonly #sessions: Sessions;
   readonly #limits: InterleaveLimits;
-  /** Each client's operations in order; one that need not take effect is alone. */
+  /** Each client's operations in order. An optional operation has a lane of its own. */
   readonly #lanes: readonly (readonly number[])[];
   readonly #strict: ReadonlySet<number>;
   #left: number;
@@ -95,7 +95,7 @@ class Interleave {
   readonly #before = new Map<number, readonly number[]>();
   readonly #done = new Set<number>();
   readonly #failed = new Set<string>();
-  /** How many operations are left that leave a value, by part and value. */
+  /** The number of remaining operations that write each value, by partition and value. */
   readonly #bringers = new Map<string, number>();
   readonly #leaves = new Map<number, string>();
   readonly #sees = new Map<number, string>();
@@ -116,14 +116,14 @@ class Interleave {
     for (const lane of lanes) for (const [place, index] of lane.entries()) this.#follow(index, lane.slice(0, place));
     for (const index of free) {
       const own = lanes.find((lane) => history[lane[0]!]!.client === history[index]!.client) ?? [];
-      // One that never returned still comes after what its client did before; one that was let go comes anywhere.
+      // An unreturned operation still follows its client's earlier ones; a relaxed one may come anywhere.
       this.#follow(index, strict.has(index) ? own.filter((other) => byCall(other, index) < 0) : []);
     }
     this.#lanes = [...lanes, ...free.map((index) => [index])];
     for (const index of [...this.#strict, ...free]) this.#note(index);
   }
 
-  /** Without those that need not take effect and could only leave a value that nobody sees. */
+  /** Removes the optional operations that only write a value that no operation reads. */
   #worthTaking(free: readonly number[]): readonly number[] {
     const { history, spaces, partOf } = this.#sessions;
     const seen = new Set<string>();
@@ -149,7 +149,7 @@ class Interleave {
     );
   }
 
-  /** What an operation brings and waits for, where the model says so. */
+  /** Records the value that an operation writes or reads, if the model declares it. */
   #note(index: number): void {
     const part = this.#sessions.partOf.get(index)!;
     const { values } = this.#sessions.spaces[part]!.model;
@@ -210,7 +210,7 @@ class Interleave {
     return answer("no order");
   }
 
-  /** For what the models have been asked since the last time. */
+  /** The cost of the model calls since the last count. */
   #stepsOfAsking(): number {
     const asked = askedOf(this.#sessions);
     const steps = stepsOfAsking * (asked - this.#asked);
@@ -243,7 +243,7 @@ class Interleave {
     return key;
   }
 
-  /** Takes what never changes a state, and finds what can be next. */
+  /** Applies the possible read-only operations, and lists the operations that can come next. */
   #settle(states: readonly number[], did: readonly number[]): Place {
     const all = [...did];
     let options: Place["options"] = [];
@@ -266,7 +266,7 @@ class Interleave {
             if (this.#matters(index, state, states[part]!)) options.push({ operation: index, state });
       }
     }
-    // The last one is tried first: what was called first, as it most probably was.
+    // Options are popped from the end, so the earliest call, which is the most likely, is tried first.
     const { history } = this.#sessions;
     return {
       states,
@@ -291,12 +291,12 @@ class Interleave {
     return found;
   }
 
-  /** One that need not take effect does so only to change something. */
+  /** An optional operation is applied only if it changes the state. */
   #matters(index: number, state: number, before: number): boolean {
     return state !== before || this.#strict.has(index);
   }
 
-  /** Whether a read waits for a value that nobody is left to bring. */
+  /** Whether a read needs a value that no remaining operation writes. */
   #isHopeless(index: number, part: number): boolean {
     const sees = this.#sees.get(index);
     return sees !== undefined && !this.#bringers.has(`${part}`) && (this.#bringers.get(sees) ?? 0) === 0;

@@ -27,7 +27,7 @@ export type LinearizabilityVerdict = HistoryVerdict<"linearizable">;
 /**
  * Whether a history is linearizable: as if each operation had taken effect at one moment between its call and its
  * return. An operation that never returned may have taken effect at any time after its call, or never.
- * @param model what the object does when used by one client at a time; `models` has some. Default: a key-value store
+ * @param model the object's sequential specification; `models` has some. Default: a key-value store
  * whose operations read, write, delete, append or compare and set, with or without a key
  * @example
  * const write = { client: "A", operation: { kind: "write", value: 1 }, result: "ok", invoked: 0, returned: 1 };
@@ -45,7 +45,7 @@ export function checkLinearizable(
   const limits = limitsOf(options);
   const { timeLimitMs, configurationsMax, unit } = limits;
   const judged = judgedOf(history);
-  // Whoever bounds the configurations asks for the search that has them.
+  // A limit on configurations applies only to the full search, so setting it skips the fast path.
   const guessed = options.configurationsMax === undefined ? guessOrders(history, judged, model) : undefined;
   const parts = guessed ? [] : partsOf(history, judged, model);
   const search = searchParts(parts, configurationsMax, started + timeLimitMs);
@@ -74,7 +74,7 @@ export interface PartsSearch {
   readonly explored: number;
 }
 
-/** Widths of the search: narrow ones find an order, where there is one, long before all others have been ruled out. */
+/** Increasing beam widths. A narrow search usually finds an existing order long before an exhaustive one ends. */
 function widths(configurationsMax: number): readonly number[] {
   const found: number[] = [];
   for (let width = 512; width < configurationsMax; width *= 32) found.push(width);
@@ -105,7 +105,7 @@ type Found = Pick<LinearizabilityVerdict, "verdict" | "why" | "linearization" | 
 
 type Orders = readonly (readonly number[])[];
 
-/** Undefined unless each part has one. */
+/** Each part's order, or undefined if any part has none. */
 function ordersOf(parts: readonly Part[], { orders }: PartsSearch): Orders | undefined {
   return orders.size === parts.length ? parts.map((part) => part.restore(orders.get(part)!)) : undefined;
 }
@@ -131,10 +131,10 @@ interface Stuck {
   readonly width: number;
 }
 
-/** Letting operations go makes a search wider than it was. */
+/** The minimum beam width for shrinking: relaxing operations widens the search. */
 const shrinkWidth = 4096;
 
-/** So much is spent on finding the smallest wrong part. */
+/** The step budget for shrinking a violation. */
 const shrinkSteps = 12_000_000;
 
 function violation(stuck: Stuck): Found {

@@ -1,5 +1,6 @@
 /**
- * What an object does when one client uses it at a time: the measure that a history of many clients is judged by.
+ * Models: the sequential specifications against which a concurrent history is checked. A model says what an object does
+ * when one client uses it at a time.
  *
  * Operations and results are plain data. The library's own models share one vocabulary, and so do the clients of its
  * protocols; a register is a key-value store without keys:
@@ -23,9 +24,9 @@
  */
 import type { Data, NodeId, Operation } from "../../protocol";
 
-/** What is common to both ways of writing a model. States are plain data. */
+/** The fields shared by deterministic and nondeterministic models. States are plain data. */
 export interface ModelBase<State extends Data, Op extends Data> {
-  /** What it is called in sentences, for example `register`. Default `object`. */
+  /** The object's name in reports, for example `register`. Default `object`. */
   readonly name?: string;
   readonly initial: State;
   /**
@@ -33,49 +34,49 @@ export interface ModelBase<State extends Data, Op extends Data> {
    * by one, which is much faster. Null means that it touches them all. Default: everything is one part.
    */
   partition?(operation: Op): string | null;
-  /** How an operation reads in a sentence after the client's name, for example `wrote 2`. Default: its data. */
+  /** Describes an operation in the words after the client's name, for example `wrote 2`. Default: its data. */
   describe?(operation: Op, result: Data | undefined): string;
-  /** Whether, with this answer, it never changes the state, whatever it is. Only for speed. Default: found by trying. */
+  /** Whether the operation, with this result, never changes any state. Only for speed. Default: found by trying. */
   readOnly?(operation: Op, result: Data | undefined): boolean;
   /**
-   * Whether it is always possible and leaves a state that depends on nothing but the operation, as a write does. Only
-   * for speed. Default: false.
+   * Whether the operation is always possible and leaves a state that depends on nothing but the operation, as a write
+   * does. Only for speed. Default: false.
    */
   overwrites?(operation: Op): boolean;
-  /** What operations have to do with each other. Only for speed, and to find what is wrong in long histories. */
+  /** The data flow between operations. Only for speed, and to locate violations in long histories. */
   readonly values?: ValueFlow<Op>;
   /** Whether a step depends on who calls, as a lock's does. Default false. */
   readonly perClient?: boolean;
-  /** What an operation might answer in this state, for sentences. Default: what `apply` says, if there is one. */
+  /** The possible results of an operation in this state, for reports. Default: the result of `apply`, if any. */
   answers?(state: State, operation: Op, client: NodeId): readonly Data[];
-  /** How a state reads after "it must have". Default: `been` and its data. */
+  /** Describes a state in the words after "it must have". Default: `been` and its data. */
   describeState?(state: State): string;
   /** An equivalent model with fewer states, for this very history. Only for speed. */
   prepare?(operations: readonly Operation[]): PreparedModel;
 }
 
-/** A model for one history: it finds an order for exactly those operations for which the model that made it does. */
+/** A model specialised for one history. It admits an order exactly when the original model does. */
 export interface PreparedModel {
   readonly model: HistoryModel;
   /** Whether it relies on operations taking effect between their calls and returns. Default false. */
   readonly needsTimes?: boolean;
   /** Whether it is known to depend on nothing but its arguments, so that it is not tested for that. Default false. */
   readonly isPure?: boolean;
-  /** What stands for each of the operations. */
+  /** The history's operations, translated for this model. */
   readonly operations: readonly Data[];
-  /** Makes an order that this model allows into one that the model that made it allows. Default: it is one. */
+  /** Converts an order that this model allows into one that the original model allows. Default: the same order. */
   restore?(order: readonly number[]): readonly number[];
 }
 
-/** Which values an operation leaves and sees: one that never returned and whose value nobody sees can be forgotten. */
+/** The values that operations write and read. An unreturned operation whose value is never read can be ignored. */
 export interface ValueFlow<Op extends Data = Data> {
-  /** The one value that it may leave for others to see; undefined where it may do anything else as well. */
+  /** The one value that the operation may write; undefined if it may have other effects. */
   leaves(operation: Op): Data | undefined;
-  /** The values that its result depends on; null where it may depend on any. */
+  /** The values that the operation's result depends on; null where it may depend on any. */
   sees(operation: Op, result: Data | undefined): readonly Data[] | null;
   /**
-   * The values that it has to do with; null where that may be any. If all operations that have to do with a value are
-   * left out of a right history, the others must still be a right history.
+   * The values that the operation involves; null if it may involve any. Removing all operations that involve one value
+   * from a correct history must leave a correct history.
    */
   concerns(operation: Op, result: Data | undefined): readonly Data[] | null;
 }
@@ -88,14 +89,14 @@ export interface DeterministicModel<State extends Data = Data, Op extends Data =
 
 /** A model where an operation may have several outcomes. */
 export interface NondeterministicModel<State extends Data = Data, Op extends Data = Data> extends ModelBase<State, Op> {
-  /** Every state that it may leave, given what it answered; none where it cannot have answered this here. */
+  /** All possible next states, given the operation's result. Empty if that result is impossible in this state. */
   next(state: State, operation: Op, result: Data | undefined, client: NodeId): readonly State[];
 }
 
-/** What a history is judged by; see the top of this file. */
+/** The sequential specification against which a history is checked; see the top of this file. */
 export type HistoryModel<State extends Data = Data, Op extends Data = Data> =
   | DeterministicModel<State, Op>
   | NondeterministicModel<State, Op>;
 
-/** A model whose types are no longer of interest. */
+/** A model with its types erased. */
 export type AnyModel = HistoryModel;

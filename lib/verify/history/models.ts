@@ -1,4 +1,4 @@
-/** The models that the library brings. `model.ts` lists their operations and results. */
+/** The built-in models. `model.ts` lists their operations and results. */
 import { canonical, ownField, sameData } from "../../model/data";
 import { refuseUnknown } from "../../options/errors";
 import type { Data } from "../../protocol";
@@ -9,9 +9,9 @@ import { compareAndSetKinds, registerKinds, registerLike } from "./register";
 import { shown } from "./sentences";
 import type { DeterministicModel, NondeterministicModel } from "./model";
 
-/** What a model begins with. */
+/** The options of the register and key-value models. */
 export interface ModelOptions {
-  /** What it holds before the first write. Default null. */
+  /** The value before the first write. Default null. */
   readonly initial?: Data;
 }
 
@@ -27,7 +27,7 @@ function compareAndSet(options: ModelOptions = {}): DeterministicModel {
   return registerLike("compare-and-set register", compareAndSetKinds, options.initial ?? null);
 }
 
-/** One such register for each key, each judged alone; an operation without a key concerns one more, nameless. */
+/** One compare-and-set register per key, each checked separately. Operations without a key share one register. */
 function keyValue(options: ModelOptions = {}): DeterministicModel {
   refuseUnknown("", options, ["initial"]);
   return {
@@ -108,10 +108,10 @@ function describeSet(operation: Data, result: Data | undefined): string {
   }
 }
 
-/** Who holds the lock, and the last fencing token that was given out. */
+/** The lock's holder, and the last fencing token issued. */
 export type LockState = { readonly holder: string | null; readonly token: number };
 
-/** Held by one client at a time. A client that holds it already is not given it again. */
+/** A lock that one client holds at a time. It is not reentrant. */
 function lock(): NondeterministicModel<LockState> {
   return {
     name: "lock",
@@ -140,7 +140,7 @@ function lock(): NondeterministicModel<LockState> {
   };
 }
 
-/** Balances by account; one that is not in there holds what accounts are opened with. */
+/** Balances by account. A missing account has the opening balance. */
 export type Balances = { readonly [account: string]: number };
 
 /**

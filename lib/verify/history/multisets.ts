@@ -1,4 +1,4 @@
-/** Multisets of small integers, each known by a number. */
+/** Interned multisets of small integers. */
 import { PairTable, missing } from "./pair-table";
 
 /** Equal multisets have the same number; 0 is the empty one. */

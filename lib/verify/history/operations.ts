@@ -1,4 +1,4 @@
-/** The vocabulary of `model.ts`, read from plain data. */
+/** Helpers that parse the standard operations listed in `model.ts`. */
 import { canonical } from "../../model/data";
 import type { Data } from "../../protocol";
 

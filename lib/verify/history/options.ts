@@ -1,21 +1,21 @@
-/** What all checks of histories have in common. */
+/** The options and limits shared by all history checkers. */
 import { optionNames, refuseUnknown } from "../../options/errors";
 import type { Operation } from "../../protocol";
 import { wasRefused } from "./events";
 import type { TimeUnit } from "./sentences";
 import { assertHistory } from "./well-formed";
 
-/** How a check of a history goes. */
+/** The options of a history checker. */
 export interface HistoryOptions {
   /**
-   * After this time the answer is "unknown". From 1, default 10,000; `Infinity` waits. What makes the wrong part of a
-   * history smaller comes after the answer. It takes as long again at most, and a few seconds with a longer limit, but
-   * is counted in steps: so every machine shows the same part.
+   * After this time the answer is "unknown". From 1, default 10,000; `Infinity` waits. Shrinking a violation comes
+   * after the verdict. It takes as long again at most, and a few seconds with a longer limit, but is counted in steps:
+   * so every machine shows the same part.
    */
   readonly timeLimitMs?: number;
-  /** So many configurations are kept at most. From 1, default 2,000,000; they take 50 to 200 MB. */
+  /** The maximum number of stored search states. From 1, default 2,000,000; they take 50 to 200 MB. */
   readonly configurationsMax?: number;
-  /** What the history's times count, for sentences. Default "ms". */
+  /** The unit of the history's times, for reports. Default "ms". */
   readonly time?: TimeUnit;
 }
 

@@ -44,7 +44,7 @@ export class PairTable {
   }
 }
 
-/** What a `PairTable` answers where it knows nothing. */
+/** The result of `PairTable.get` for an absent pair. */
 export const missing = -0x7fffffff;
 
 function hashPair(left: number, right: number): number {

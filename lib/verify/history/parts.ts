@@ -45,7 +45,7 @@ function partOf(history: readonly Operation[], all: readonly number[], model: An
   return { indices, problem, restore: (order) => inHistory(prepared?.restore?.(order) ?? order) };
 }
 
-/** What is to be remarked on the model, after the parts have been judged. */
+/** A warning about the model, if checking the parts produced one. */
 export function remarkOnModel(parts: readonly Part[]): string | undefined {
   return parts.map(({ problem }) => problem.space.remark).find((remark) => remark !== undefined);
 }
@@ -66,7 +66,7 @@ export function spaceOf(
   return { space, kinds };
 }
 
-/** Leaves out what never returned and could only have left a value that nobody saw. */
+/** Removes the unreturned operations that only write a value that no operation read. */
 export function withoutUnseen(
   history: readonly Operation[],
   indices: readonly number[],

@@ -1,4 +1,6 @@
-/** The operations under way: each that will return has a slot, and those that never will stand together by kind. */
+/**
+ * The pending operations of a search. Each that will return has a slot; those that never return are grouped by kind.
+ */
 import { integers } from "./bits";
 import type { Masks } from "./configurations";
 import type { StateSpace } from "./states";
@@ -20,7 +22,7 @@ export class PendingOperations implements Masks {
   readonly alike: Alike[] = [];
   readonly quiet: Int32Array;
   readonly blind: Int32Array;
-  /** For bits of all slots, 32 in a word. */
+  /** The number of 32-bit words in a bit set of all slots. */
   readonly words: number;
   readonly #space: StateSpace;
   readonly #slotOf: Int32Array;
@@ -30,7 +32,7 @@ export class PendingOperations implements Masks {
   #waiting = 0;
   #alikeWaiting = 0;
 
-  /** @param most so many operations that return are under way at once */
+  /** @param most the maximum number of concurrent operations that return */
   constructor(space: StateSpace, operations: number, most: number) {
     this.#space = space;
     this.#slotOf = integers(operations).fill(-1);
@@ -63,7 +65,7 @@ export class PendingOperations implements Masks {
     return this.#waiting > 0;
   }
 
-  /** Called; it will return. Answers its slot. */
+  /** Registers the call of an operation that will return. Returns its slot. */
   enter(operation: number, kind: number, waitsFor: number): number {
     const slot = this.#free.pop() ?? this.operation.length;
     this.#slotOf[operation] = slot;
@@ -77,7 +79,7 @@ export class PendingOperations implements Masks {
     return slot;
   }
 
-  /** Called; it will never return. One that changes nothing is forgotten. */
+  /** Registers the call of an operation that never returns. A read-only one is ignored. */
   enterUnreturned(operation: number, kind: number, waitsFor: number): void {
     if (this.#space.isQuiet(kind)) return;
     const known = waitsFor < 0 ? this.#alikeOf.get(kind) : undefined;
@@ -91,7 +93,7 @@ export class PendingOperations implements Masks {
     else this.#alikeWaiting++;
   }
 
-  /** Returned: its slot may be used again. Answers the slots that waited for it. */
+  /** Frees the slot of an operation that has returned. Returns the slots that waited for it. */
   leave(slot: number): readonly number[] {
     const { slots } = this;
     for (let place = slots.indexOf(slot) + 1; place < slots.length; place++) slots[place - 1] = slots[place]!;

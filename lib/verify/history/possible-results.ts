@@ -1,4 +1,4 @@
-/** What the last operation of a conflict could have answered instead, where there is not much to choose from. */
+/** Finds the results that a conflict's last operation could have returned instead, if there are only a few. */
 import { canonical } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import { explaining } from "./effort";
@@ -13,7 +13,7 @@ import { Window, placesOf } from "./window";
 import type { TimeUnit } from "./sentences";
 import type { Wrong } from "./shrink";
 
-/** What a sentence is made of. */
+/** The inputs for explaining a violation. */
 export interface Case {
   readonly history: readonly Operation[];
   readonly model: AnyModel;
@@ -23,19 +23,19 @@ export interface Case {
   readonly timeLimitMs: number;
 }
 
-/** In histories of more operations, what could have been answered instead is not found out. */
+/** Alternative results are not computed for an operation that returns after more events than this. */
 const insteadMax = 2_000;
 
-/** Where more steps than these would be needed, neither. */
+/** The step budget for finding alternative results. */
 const insteadSteps = 2_000_000;
 
 /** More answers than this are not worth naming. */
 export const insteadNamed = 3;
 
-/** So many values that no operation saw are tried; where there are more, nothing is said. */
+/** The maximum number of unread values to try. If there are more, no alternatives are reported. */
 const unseenMax = 8;
 
-/** The end of a sentence, or nothing. */
+/** A clause that lists the possible results, or an empty string. */
 export function instead(each: Case, width: number): string {
   const { part, wrong, timeLimitMs } = each;
   const { problem } = part;

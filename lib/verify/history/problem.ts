@@ -1,8 +1,10 @@
-/** What a search for an order of operations is given, how far it may go, and what it says. */
+/** The input, limits and result of a search for a linearization. */
 import type { Effort } from "./effort";
 import type { StateSpace } from "./states";
 
-/** What to search. Operations are numbered; `codes` and `after` are as in `Events`, but returns may be left out. */
+/**
+ * The input of a search. Operations are numbered; `codes` and `after` are as in `Events`, but returns may be left out.
+ */
 export interface Problem {
   readonly space: StateSpace;
   /** States that the object may be in to begin with. */
@@ -14,23 +16,23 @@ export interface Problem {
 }
 
 export interface Limits {
-  /** So many configurations are kept at each moment; the others are left out. */
+  /** The beam width: the maximum number of configurations retained at each event. */
   readonly width: number;
-  /** When it is spent, the search gives up. Steps: an event, before and in the search; an operation tried next. */
+  /** The search's budget. Each event costs a step in set-up and in the search, and so does each operation tried. */
   readonly effort: Effort;
 }
 
 export interface Outcome {
   readonly found: "an order" | "no order" | "gave up" | "a mistake";
-  /** Whether every possible configuration was kept: if not, "no order" proves nothing. */
+  /** Whether no configuration was discarded because of the width. Otherwise, "no order" proves nothing. */
   readonly exact: boolean;
-  /** Operations in an order that explains everything, those of them that took effect. */
+  /** The linearization: the operations that took effect, in an order that explains every result. */
   order(): readonly number[];
-  /** Place in `codes` of the return that no order explains; -1 if there is none. */
+  /** Index in `codes` of the return that no order explains; -1 if there is none. */
   readonly stuckAt: number;
   /** How many operations had returned before. */
   readonly returned: number;
-  /** Configurations that were made. */
+  /** The number of configurations created. */
   readonly explored: number;
 }
 

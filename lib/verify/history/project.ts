@@ -1,5 +1,5 @@
 /**
- * What is wrong with a history without the values that have nothing to do with it.
+ * Shrinks a violation by removing the operations on irrelevant values.
  *
  * Where a model says which values its operations concern (`ValueFlow`), all operations of a value can be left out
  * together: if the others are wrong, so is the whole. For a queue that is the difference between a thousand operations

@@ -1,4 +1,4 @@
-/** Linearizability as a property of a protocol: what its clients have been answered so far is always right. */
+/** Linearizability as a protocol property, checked on the clients' history so far. */
 import { canonical } from "../../model/data";
 import { always } from "../../protocol";
 import type { Operation, Property } from "../../protocol";
@@ -7,23 +7,23 @@ import { checkLinearizable } from "./linearizable";
 import type { HistoryModel } from "./model";
 import type { HistoryOptions } from "./options";
 
-/** So many histories that are right are remembered: states that differ often have the same history. */
+/** The size of the cache of linearizable histories. Different states often have the same history. */
 const rememberedMax = 20_000;
 
 /**
- * A property for `explore`, `simulate` and contracts: the clients' history so far is linearizable. What has been
- * found to be right is remembered, whatever its times are, as long as the order of calls and returns is the same.
+ * A property for `explore`, `simulate` and contracts: the clients' history so far is linearizable. Linearizable
+ * histories are cached by their order of calls and returns, ignoring times.
  *
- * In a simulation it is asked after each event. Where there are more than some hundred operations, judge the whole
+ * In a simulation it is checked after each event. Where there are more than some hundred operations, judge the whole
  * history at the end instead: `checkLinearizable(run.history, model)`.
  * @param model see `checkLinearizable`
- * @param options as there, but `time` is "order" by default: a property does not know what times count
- * @throws Error, when asked, where a history is beyond the limits: that is neither right nor wrong
+ * @param options as there, but `time` is "order" by default: a property does not know the unit of time
+ * @throws Error, when checked, where a history is beyond the limits: that is neither right nor wrong
  */
 export function linearizable(model?: HistoryModel, options: HistoryOptions = {}): Property {
   const right = new Set<string>();
   const limits: HistoryOptions = { time: "order", ...options };
-  /** The history that was asked about last, if it was right: most events leave it as it is. */
+  /** The last history that passed. Most events leave the history unchanged. */
   let last: { readonly operation: Operation; readonly returned: number | undefined }[] = [];
   const isAsLast = (history: readonly Operation[]): boolean =>
     history.length === last.length &&
@@ -33,7 +33,7 @@ export function linearizable(model?: HistoryModel, options: HistoryOptions = {})
     if (right.has(key)) return true;
     const { verdict, why } = checkLinearizable(history, model, limits);
     if (verdict === "unknown") throw new Error(`it is unknown whether the history is linearizable: ${why}`);
-    // What is wrong is not remembered: its sentence may name times.
+    // Violations are not cached, because their messages may contain times.
     if (verdict === "violation") return why;
     if (right.size >= rememberedMax) right.clear();
     right.add(key);
@@ -53,7 +53,7 @@ function nameFor(model: HistoryModel | undefined): string {
   return `linearizable as a ${model.name === "key" && model.partition ? "key-value store" : model.name}`;
 }
 
-/** The same for histories that differ only in their times. */
+/** A cache key that is equal for histories that differ only in their times. */
 function keyOf(history: readonly Operation[]): string {
   const { codes, after } = eventsOf(history, [...history.keys()]);
   const calls = history.map(({ client, operation, result }) => canonical([client, operation, result ?? null]));

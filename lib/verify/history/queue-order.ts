@@ -1,4 +1,4 @@
-/** From an order of a queue whose values stand in no order to one that is first in, first out. */
+/** Converts a linearization of the unordered queue model (see `queue.ts`) into a FIFO one. */
 import type { Operation } from "../../protocol";
 import { eventsOf } from "./events";
 
@@ -12,7 +12,7 @@ export function takenBy(
   order: readonly number[],
   next: (items: Items, operation: number) => readonly Items[],
 ): ReadonlyMap<number, number> {
-  // One that never returned may have taken any item: those choices are gone through until all others fit.
+  // An unreturned dequeue may have taken any item: backtrack over those choices until all others fit.
   const path: { items: Items; rest: Items[] }[] = [{ items: [], rest: [] }];
   for (let place = 0; place < order.length;) {
     const top = path.at(-1)!;
@@ -39,8 +39,8 @@ export function takenBy(
 }
 
 /**
- * Puts items in in the order in which they are taken, and those that are never taken after them. Those that put
- * something in are one chain then, all others are another, and the two are merged as the times allow.
+ * Orders the enqueues as their items are dequeued, with items that are never dequeued last. It then merges the sequence
+ * of enqueues with that of dequeues, as their times allow.
  */
 export function firstInFirstOut(
   order: readonly number[],

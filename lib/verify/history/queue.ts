@@ -37,7 +37,7 @@ const vocabulary: Pick<ModelBase<Data, Data>, "name" | "readOnly" | "describe" |
       const { kind, value } = operation as Fields;
       return kind === "enqueue" ? (value ?? null) : undefined;
     },
-    // A value that nobody takes can only be in the way of others: without it, everything else still fits.
+    // An item that is never dequeued can only block others, so removing it keeps a history valid.
     sees: (_operation, result) => (result === undefined ? [] : [result]),
     concerns(operation, result) {
       const { kind, value } = operation as Fields;
@@ -47,7 +47,7 @@ const vocabulary: Pick<ModelBase<Data, Data>, "name" | "readOnly" | "describe" |
   },
 };
 
-/** First in, first out. */
+/** The model of a FIFO queue. */
 export function queue(options: { readonly initial?: readonly Data[] } = {}): DeterministicModel<readonly Data[]> {
   refuseUnknown("", options, ["initial"]);
   const { initial = [] } = options;
@@ -63,7 +63,7 @@ export function queue(options: { readonly initial?: readonly Data[] } = {}): Det
   };
 }
 
-/** Items are known by the place of the operation that put them in. */
+/** Items are identified by the index of their enqueue. */
 type Items = readonly number[];
 type ItemOperation = { readonly kind: string; readonly value?: Data; readonly item?: number };
 
@@ -76,7 +76,7 @@ function prepare(operations: readonly Operation[]): PreparedModel {
   const returnOf = (item: number): number => operations[item]!.returned ?? Infinity;
   const isAfter = (item: number, other: number): boolean =>
     other < item ? comesBefore(operations[other]!, operations[item]!) : returnOf(other) < operations[item]!.invoked;
-  /** What may be taken: one item of each value, because of equal ones the first to return is the best to be rid of. */
+  /** The items that may be dequeued. Among equal values, it is best to remove the one whose enqueue returned first. */
   const takeable = (items: Items): Items => {
     const returned = Math.min(...items.map(returnOf));
     const first = items.filter((item) => {

@@ -1,7 +1,7 @@
 /**
  * The model of a register, and of each key of a store.
  *
- * For a given history, all values that no operation sees are one: nobody can tell which of them is there. A text that
+ * For a given history, all values that no operation sees are merged, since they cannot be distinguished. A text that
  * is appended to counts as seen where one that was read begins with it.
  */
 import { canonical, sameData } from "../../model/data";
@@ -120,7 +120,7 @@ export function isRegister(model: HistoryModel): boolean {
   return model.values === registerValues;
 }
 
-/** A value, or none: then it is one that no operation of the history sees. */
+/** A register's content. `value` is absent if no operation of the history observes it. */
 type Content = { readonly value?: Data };
 
 function prepare(
@@ -157,7 +157,7 @@ function prepare(
   };
 }
 
-/** Only what does not look at the value is possible; what is appended to an unseen value is unseen. */
+/** The next states from an unobserved value. No operation may observe it, and appending leaves it unobserved. */
 function nextUnseen(fields: Fields & { readonly kind: string }, result: Data | undefined): readonly Data[] {
   switch (fields.kind) {
     case "read":
@@ -174,7 +174,7 @@ function nextUnseen(fields: Fields & { readonly kind: string }, result: Data | u
   }
 }
 
-/** Stands for every value that no operation sees; it is none of a client's, because these are never seen either. */
+/** A sentinel for every value that no operation observes. */
 const unseen: Data = { kind: "a value that no operation of the history sees" };
 
 /** Whether some operation's answer depends on a value being there, or on a text that begins with it. */

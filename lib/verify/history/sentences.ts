@@ -1,4 +1,4 @@
-/** Words for operations, values and times. */
+/** Formats operations, values and times for reports. */
 import { canonical } from "../../model/data";
 import type { Data, Operation } from "../../protocol";
 import type { AnyModel } from "./model";
@@ -9,7 +9,7 @@ export function shown(value: Data | undefined): string {
   return typeof value === "string" && /^[\w.-]+$/.test(value) ? value : canonical(value);
 }
 
-/** What a history's times count. "order": only which comes first matters, and sentences name no times. */
+/** The unit of a history's times. "order": only which comes first matters, and sentences name no times. */
 export type TimeUnit = "ms" | "steps" | "order";
 
 /** ` at 40 ms`, ` at step 12`, or nothing. */
@@ -25,12 +25,12 @@ export function fromTo({ invoked, returned }: Operation, unit: TimeUnit): string
   return unit === "ms" ? ` (${times} ms)` : ` (steps ${times})`;
 }
 
-/** To the microsecond: what virtual time has behind that tells a reader nothing. */
+/** Rounds to the microsecond, since further digits do not help a reader. */
 export function rounded(time: number): number {
   return Math.round(time * 1000) / 1000;
 }
 
-/** How an operation reads after its client's name. */
+/** Describes an operation, as the words that follow its client's name. */
 export function described(model: AnyModel, { operation, result }: Operation): string {
   if (model.describe) return model.describe(operation, result);
   const answered = result === undefined || result === null ? "" : ` and got ${shown(result)}`;
@@ -58,6 +58,6 @@ export function clientByClient(operations: readonly Operation[], describe: (oper
   return [...named, ...others].join("; ");
 }
 
-/** More than this would not be read. */
+/** Limits that keep a sentence readable. */
 const clientsNamed = 4;
 const stepsNamed = 4;

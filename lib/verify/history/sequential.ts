@@ -65,7 +65,7 @@ interface Found extends Pick<
   readonly outOfTime: boolean;
 }
 
-/** So wide is the search for an order that also fits the times: where there is one, it is found at once. */
+/** The beam width of a quick first search for a linearization, which implies sequential consistency. */
 const quickWidth = 512;
 
 function judge(
@@ -115,9 +115,7 @@ function judge(
   return { verdict: "unknown", why: "", outOfTime: search.outOfTime, explored };
 }
 
-/**
- * What is not even causally consistent is found fast, and is small: for reads and writes it is looked for first.
- */
+/** Looks for a causal violation first in histories of reads and writes: it is quick to find, and small. */
 function causalConflict(
   history: readonly Operation[],
   judged: readonly number[],
@@ -166,11 +164,11 @@ function searchComponents(sessions: Sessions, limits: InterleaveLimits): Compone
   return { ...(unknown ? {} : { order }), outOfTime, explored };
 }
 
-/** So much is spent on one or two parts of the object, before all are looked at together. */
+/** The limit on configurations for one or two partitions, before all are checked together. */
 const partsTry = 10_000;
 const pairsMax = 100;
 
-/** The operations of each part, those of each two parts, and at last all: what is wrong with a few is so with all. */
+/** Yields the operations of each partition, of pairs, then of all. A violation in a subset is one in the whole. */
 function* fewerParts({ partOf }: Sessions, component: readonly number[]): Generator<readonly number[]> {
   const parts = [...new Set(component.map((index) => partOf.get(index)!))];
   if (parts.length > 1) for (const part of parts) yield component.filter((index) => partOf.get(index) === part);
@@ -206,8 +204,8 @@ function componentsOf({ indices, history, partOf }: Sessions): readonly (readonl
 }
 
 /**
- * Leaves out values, lets clients go, then operations: what is let go may take effect at any time, or never, and its
- * client is not asked. What remains is wrong whatever the others did.
+ * Shrinks a violation: removes values, then relaxes operations. A relaxed operation may take effect at any time, or
+ * never, regardless of its client's order. The remaining operations conflict whatever the others did.
  */
 function smallestWrong(
   sessions: Sessions,
@@ -267,5 +265,5 @@ function whyWrong(history: readonly Operation[], model: AnyModel, wrong: readonl
   return `no single order explains what the clients did: ${did}`;
 }
 
-/** More operations than this say nothing in a sentence. */
+/** The maximum number of operations that a sentence lists. */
 const namedMax = 16;

@@ -12,8 +12,10 @@ import type { HistoryVerdict } from "./verdict";
 /**
  * - `read your writes`: a client that has written reads this, or something newer.
  * - `monotonic reads`: a client that has read something reads this, or something newer, from then on.
- * - `monotonic writes`: who has read a client's write also sees, from then on, what that client wrote before.
- * - `writes follow reads`: who has read a client's write also sees, from then on, what that client had read before.
+ * - `monotonic writes`: any client that has read a client's write also sees, from then on, what that client wrote
+ *   before.
+ * - `writes follow reads`: any client that has read a client's write also sees, from then on, what that client had read
+ *   before.
  */
 export type SessionGuarantee = "read your writes" | "monotonic reads" | "monotonic writes" | "writes follow reads";
 
@@ -25,17 +27,17 @@ export const sessionGuarantees: readonly SessionGuarantee[] = [
   "writes follow reads",
 ];
 
-/** Whether a history keeps a session guarantee. */
+/** Whether a history satisfies a session guarantee. */
 export type SessionVerdict = HistoryVerdict<SessionGuarantee>;
 
-/** Which guarantees are checked. */
+/** The options of `checkSession`. */
 export interface SessionOptions extends HistoryOptions {
-  /** What every key holds before the first write. Default null. */
+  /** The value of every key before the first write. Default null. */
   readonly initial?: Data;
 }
 
 /**
- * Whether a history of reads and writes keeps a session guarantee.
+ * Whether a history of reads and writes satisfies a session guarantee.
  *
  * A value is older than another of the same key where its write had returned before the other's was called, or where
  * it was there at the beginning. Of two writes at the same time neither is older: there the store has the benefit of
@@ -85,13 +87,13 @@ function returnOf({ operation }: Access): number {
   return operation.returned ?? Infinity;
 }
 
-/** A read that is older than it may be. */
+/** A stale read that violates a guarantee. */
 interface Broken {
   readonly read: Access;
   readonly source: Source;
-  /** What it should have seen, or something newer: a write, or what an earlier read had seen. */
+  /** The write that the read should have seen, unless it saw a newer one. */
   readonly expected: Access;
-  /** What the client did before, for which it should have seen that: its own write, or a read. */
+  /** The client's earlier write or read that requires this. */
   readonly own: Access;
   /** The write that `own` read, and what its client had done before it. */
   readonly other?: { readonly write: Access; readonly before: Access };
@@ -117,7 +119,7 @@ class Store {
     return this.#sources.get(read)!;
   }
 
-  /** What the same client did before, the latest first. */
+  /** The same client's earlier accesses, the latest first. */
   before(access: Access): readonly Access[] {
     const session = this.#sessions.get(access.operation.client)!;
     return session
@@ -125,7 +127,7 @@ class Store {
       .toSorted((a, b) => b.operation.invoked - a.operation.invoked);
   }
 
-  /** One of the writes, if whichever of them it was, the read has seen something older. */
+  /** The first of `writes`, if the read saw a value older than all of them. */
   missedBy(read: Access, writes: readonly Source[]): Access | undefined {
     const [first] = writes;
     if (first === undefined || first === "initial") return undefined;
@@ -181,7 +183,7 @@ function otherSession(store: Store, guarantee: SessionGuarantee, read: Access): 
 interface Implied {
   /** The write that must be seen. */
   readonly expected: Access;
-  /** What the other client did before its write: that write, or the read that saw it. */
+  /** The other client's access before its write: `expected` itself, or the read that saw it. */
   readonly before: Access;
 }
 

@@ -1,9 +1,10 @@
 /**
- * The smallest wrong part of a history.
+ * Shrinks a linearizability violation to the smallest conflicting set of operations.
  *
  * Leaving operations out is no way to find it: a history without the write that a read saw is wrong for a reason that
- * the whole history does not have. Instead, operations are let go, see `window.ts`: first all that came before the
- * last stretch that is wrong by itself, then, one after the other, every one that is not needed for it to be wrong.
+ * the whole history does not have. Instead, operations are relaxed (let go), see `window.ts`: first all that came
+ * before the last window that is wrong by itself, then, one after the other, every one that is not needed for it to be
+ * wrong.
  */
 import { share } from "./effort";
 import type { Effort } from "./effort";
@@ -15,31 +16,31 @@ import { impossible } from "./states";
 import { Window, alone, placesOf } from "./window";
 import type { Places } from "./window";
 
-/** The wrong part, in numbers of the problem's operations. */
+/** A violation, as operation numbers of the problem. */
 export interface Wrong {
   /** Operations that do not fit together, the one that no order explains last. */
   readonly conflict: readonly number[];
-  /** Earlier ones that show where a value came from which one of the conflict saw. */
+  /** Earlier operations that wrote the values which the conflict observed. */
   readonly origins: readonly number[];
-  /** The stretch in which the conflict was found. */
+  /** The window in which the conflict was found. */
   readonly window: Window;
-  /** Where the conflict is none by itself, only because the object must have been in one of these states before. */
+  /** The possible states before the window. Set if the operations conflict only given these states. */
   readonly given?: readonly number[];
 }
 
-/** Up to this many states are tried as those that a stretch may begin with. */
+/** The maximum number of initial states tried for a window. */
 const startsMax = 64;
 
-/** With so many kinds of operations of a stretch, states are made up that it may begin with. */
+/** The maximum number of kinds of operation used to generate a window's initial states. */
 const kindsMax = 16;
 
-/** So many earlier operations are tried as the origin of a value. */
+/** The maximum number of earlier operations tried as the origin of a value. */
 const originsTried = 2_000;
 
-/** Letting go makes searches wide: what takes more steps than these is not let go. */
+/** The step budget of one attempt. Relaxing widens the search, so an attempt that needs more is abandoned. */
 const trySteps = 1_200_000;
 
-/** @param stuckAt the place of the return that no order explains */
+/** @param stuckAt the event index of the return that no order explains */
 export function smallestWrong(problem: Problem, stuckAt: number, limits: Limits): Wrong {
   const places = placesOf(problem);
   const sought = { problem, places, stuckAt, end: endOf(problem, places, stuckAt), limits };
@@ -59,12 +60,12 @@ interface Sought {
   readonly problem: Problem;
   readonly places: Places;
   readonly stuckAt: number;
-  /** Where stretches end. */
+  /** The index of the last event of every window. */
   readonly end: number;
   readonly limits: Limits;
 }
 
-/** Stretches end at `stuckAt`, or with the return of what others that were called before it had to wait for. */
+/** Windows end at `stuckAt`, or at the last return that an operation called by then has to wait for. */
 function endOf({ codes, after }: Problem, { returned }: Places, stuckAt: number): number {
   let end = stuckAt;
   for (let place = 0; place <= stuckAt; place++) {
@@ -88,8 +89,8 @@ function lengths(stuckAt: number): readonly number[] {
 }
 
 /**
- * The shortest stretch that is wrong whatever the object's state was before. Only where some state would have allowed
- * the last operation: else the stretch would not show why the object was not in it.
+ * The shortest window that fails from any initial state. Some state must allow the last operation, or the window would
+ * not show why the object was not in that state.
  */
 function byItself(
   { problem, places, stuckAt, end, limits: whole }: Sought,
@@ -111,7 +112,7 @@ function byItself(
   return undefined;
 }
 
-/** The whole history up to there, where leaving out and letting go get far enough. */
+/** A conflict in the whole prefix of the history, if removing values and relaxing operations make it small enough. */
 function fromTheStart({ problem, stuckAt, end, limits }: Sought): Conflict | undefined {
   const some = { ...limits, effort: share(0.5, limits.effort, wholeSteps) };
   const until = { ...problem, codes: problem.codes.subarray(0, end + 1) };
@@ -134,7 +135,7 @@ function fromTheStart({ problem, stuckAt, end, limits }: Sought): Conflict | und
   return strict.size <= conflictMax ? { strict, window } : undefined;
 }
 
-/** No more steps than these are spent on it: what state the object must have been in is explanation enough. */
+/** The step budget of `fromTheStart`. Beyond it, the object's prior state is explanation enough. */
 const wholeSteps = 4_000_000;
 
 /** Whole histories of more events than this are not shrunk: each attempt would take too long. */
@@ -143,7 +144,7 @@ const wholeMax = 4_000;
 /** More operations than this are no explanation; what state the object must have been in is a better one. */
 const conflictMax = 12;
 
-/** The shortest stretch that is wrong given the states that were possible before it. */
+/** The shortest window that is wrong given the states that were possible before it. */
 function givenItsStates(
   { problem, places, end, limits }: Sought,
   windows: readonly number[],
@@ -161,7 +162,7 @@ function givenItsStates(
   return { strict: letGo(window, new Set(window.within), limits), window };
 }
 
-/** The states that were possible before a place; undefined where that cannot be found out. */
+/** The states that were possible before an event; undefined where that cannot be found out. */
 type StatesAt = (from: number) => readonly number[] | undefined;
 
 function statesAt(problem: Problem, froms: readonly number[], limits: Limits): StatesAt {
@@ -175,10 +176,9 @@ function statesAt(problem: Problem, froms: readonly number[], limits: Limits): S
 }
 
 /**
- * States that a stretch may begin with, beside those that were possible then: the first one, all that were possible at
- * any time, and those that the latest operations lead to in whatever order. With them, a stretch tells by itself why
- * the object was in none of these when its last operation returned. Undefined where these are too many to be all tried,
- * unless writes make the object forget what it was before.
+ * Extra initial states for a window: the model's initial state, all states seen at any time, and those that the latest
+ * operations reach in any order. With them, the window alone shows why the object was in none of these when its last
+ * operation returned. Undefined if there are too many to try, unless the model has blind writes.
  */
 function otherStates({ space, kinds, codes }: Problem, stuckAt: number): readonly number[] | undefined {
   const last = kinds[codes[stuckAt]! >>> 1]!;
@@ -204,15 +204,15 @@ function oneTry({ effort }: Limits): Effort {
   return share(0.1, effort, trySteps);
 }
 
-/** Lets go of as many operations as can be. */
+/** Relaxes as many operations as possible. */
 function letGo(window: Window, all: ReadonlySet<number>, limits: Limits): ReadonlySet<number> {
   const fails = (strict: readonly number[]): boolean => window.fails(new Set(strict), limits.width, oneTry(limits));
   return new Set(fewest([...all], fails, limits.effort));
 }
 
 /**
- * Without any one of the conflict, the others should be explained by themselves. Where they are not, an earlier
- * operation is missing that wrote what one of them saw.
+ * Finds the writes whose values the conflict observed. Without any one of its operations, the rest of a conflict should
+ * be linearizable; if not, such an earlier write is missing.
  */
 function originsOf({ problem, places, stuckAt, limits }: Sought, conflict: readonly number[]): readonly number[] {
   const explained = (operations: readonly number[]): number => {

@@ -1,5 +1,5 @@
 /**
- * A quick try for small histories of registers, before anything is set up for the real search. It goes depth first
+ * A fast path for small histories of registers, before anything is set up for the real search. It goes depth first
  * through the returns, and lets operations take effect as late as they can. It only ever finds an order: where it
  * finds none within a few steps for each operation, that proves nothing.
  */
@@ -15,7 +15,7 @@ const operationsMax = 500;
 const stepsPerOperation = 5;
 
 export interface Guessed {
-  /** For each part of the history, as indices into it. */
+  /** Each part's order, as indices into the history. */
   readonly orders: readonly (readonly number[])[];
   readonly explored: number;
 }
@@ -46,7 +46,7 @@ class Guess {
   private readonly operations: readonly Operation[];
   private readonly isQuiet: readonly boolean[];
   private readonly isDone: boolean[];
-  /** Hashes of what was done, by the value that it left, where no order followed. A collision only loses an order. */
+  /** Dead ends: hashes of the sets of applied operations, by register value. A collision can only miss an order. */
   private readonly failed = new Map<Data, Set<number>>();
 
   constructor(
@@ -59,14 +59,14 @@ class Guess {
     this.isQuiet = this.operations.map(({ operation, result, returned, client }) => {
       checkPlain(operation, "operation");
       checkPlain(result ?? null, "result");
-      // The model refuses what is none of its operations, even one that no order needs.
+      // Let the model reject an invalid operation, even one that no order needs.
       if (returned === undefined) register.apply(register.initial, operation, client);
       return changesNothing(operation, result);
     });
     this.isDone = this.operations.map(({ returned }, each) => returned === undefined && this.isQuiet[each]!);
   }
 
-  /** Whether the rest has an order. All before the place `open` is done, and all that returned before `next`. */
+  /** Whether the rest has an order. Operations called before event `open`, or returned before `next`, are applied. */
   goOn(open: number, next: number, value: Data, hash: number): boolean {
     const { codes, isDone } = this;
     let [first, due] = [open, next];
@@ -75,7 +75,7 @@ class Guess {
     while (isDone[codes[first]! >>> 1]!) first++;
     if (this.failed.size > 0 && this.failed.get(value)?.has(hash) === true) return false;
     if (++this.steps > stepsPerOperation * isDone.length) return false;
-    // What changes nothing, and is possible now, is in nobody's way.
+    // A read-only operation that is possible now blocks nothing, so apply it at once.
     for (let place = first; place < due; place++) {
       const each = codes[place]! >>> 1;
       if (this.isQuiet[each]! && this.leaves(each, value) !== undefined)

@@ -9,21 +9,21 @@ import type { AnyModel, DeterministicModel } from "./model";
 import { PairTable, missing } from "./pair-table";
 import { mayBeSilent, mustAnswer } from "./well-formed";
 
-/** One way of being called and answered: equal operations with equal results are one kind. */
+/** An operation with its result. Equal operations with equal results are one kind. */
 export interface Kind {
   readonly operation: Data;
-  /** Undefined: it is not known what it answered, or whether it did. */
+  /** Undefined if the result is unknown, or the operation never returned. */
   readonly result: Data | undefined;
   readonly client: NodeId;
 }
 
-/** So many pairs of a state and a kind are tried to find out which kinds never change the state. */
+/** The maximum number of (state, kind) pairs tried to infer which kinds are read-only. */
 const triesMax = 50_000;
 
-/** So many steps are asked for twice: a model that remembers something outside its state answers differently. */
+/** This many first steps are computed twice, to detect a model that has hidden state. */
 const stepsAskedTwice = 100;
 
-/** `next` answers this where a step is not possible. */
+/** The result of `next` for a step that is not possible. */
 export const impossible = -1;
 
 export class StateSpace {
@@ -36,7 +36,7 @@ export class StateSpace {
   readonly #several: (readonly number[])[] = [];
   readonly #quiet: boolean[] = [];
   readonly #blind: boolean[] = [];
-  /** What the model does that makes a verdict say less than it seems to. */
+  /** A warning about model behaviour that weakens the verdict. */
   remark: string | undefined;
   #candidates: number[] = [];
   #tries = 0;
@@ -90,24 +90,24 @@ export class StateSpace {
   }
 
   /**
-   * Whether a step of this kind never changes the state: so the model says, or so it is in every state met so far.
-   * What rests on that is void once `mistakes` has grown.
+   * Whether this kind is read-only, by the model's declaration or in every state seen so far. Results that rely on this
+   * are invalid once `mistakes` has grown.
    */
   isQuiet(kind: number): boolean {
     return this.#quiet[kind]!;
   }
 
-  /** Whether a step of this kind is always possible, and what it leaves depends on nothing that was before. */
+  /** Whether this kind is a blind write: always possible, and independent of the previous state. */
   isBlind(kind: number): boolean {
     return this.#blind[kind]!;
   }
 
-  /** How often the model has been asked. */
+  /** The number of steps computed by calling the model. */
   get asked(): number {
     return this.#asked;
   }
 
-  /** How often a kind that had been taken to be quiet turned out to change a state. */
+  /** How often a kind that had been assumed to be read-only turned out to change a state. */
   get mistakes(): number {
     return this.#mistakes;
   }
@@ -157,7 +157,7 @@ export class StateSpace {
     return found;
   }
 
-  /** Kinds that leave the value which a step of this kind sees, as far as the model says. */
+  /** The kinds that write the value which this kind reads, according to the model. */
   seen(kind: number): readonly number[] {
     const { values } = this.model;
     const { operation, result } = this.kinds[kind]!;
@@ -208,12 +208,12 @@ export class StateSpace {
     return [frozenCopy(outcome.state, `${this.name}: state`)];
   }
 
-  /** States are kept frozen; the model is given a copy, because a write to a frozen one may be lost without a word. */
+  /** A writable copy of a state for the model, because a write to the frozen original could fail silently. */
   #draft(state: number): Data {
     return thawedCopy(this.states[state]!);
   }
 
-  /** A read that answers undefined, as it does where a record has no such key, has found nothing. */
+  /** Calls the model's `apply`. If a read returns undefined, as for a missing key, its result counts as null. */
   #apply(
     model: DeterministicModel,
     state: number,
@@ -232,7 +232,7 @@ export class StateSpace {
     );
   }
 
-  /** Elsewhere an undefined answer allows every result, as one that is left out does: perhaps by mistake. */
+  /** Warns that another operation returned undefined, which allows every result and may be a mistake. */
   #notice(state: number, { operation, result }: Kind): void {
     if ((result ?? null) === null || mayBeSilent(operation)) return;
     this.remark ??=

@@ -1,14 +1,14 @@
-/** From the steps of a search, as its witness keeps them, to the order of the operations. */
+/** Converts the steps stored in a search's witness into an order of operations. */
 import type { Alike } from "./pending-operations";
 import type { Problem } from "./problem";
 
-/** Added to an operation: it took effect just before the last write, unseen. */
+/** A flag added to an operation's number: it took effect just before the last write, unseen. */
 export const hidden = 0x4000_0000;
 
 /**
  * The operations in the order in which they took effect.
  * @param steps operations; hidden ones, which took effect just before the last write before them, in the order of
- * their calls; and -1 minus a place in `alike`, for the next of those that are alike
+ * their calls; and -1 minus an index into `alike`, for the next of those that are alike
  */
 export function orderOf(steps: readonly number[], problem: Problem, alike: readonly Alike[]): readonly number[] {
   const order: number[] = [];

@@ -1,51 +1,53 @@
-/** What a check of a history answers. */
+/** The result of a history check, and its text. */
 import type { Operation } from "../../protocol";
 import { rounded } from "./sentences";
 import { remarksOn } from "./well-formed";
 
-/** The answer of a check: it held, or here is why not, or this could not be found out within the limits. */
+/** The result of a history check: the condition held, was violated, or could not be decided within the limits. */
 export interface HistoryVerdict<Held extends string = string> {
   /** What was checked, for example `linearizable`: the same word as the verdict where it holds. */
   readonly checked: Held;
   readonly verdict: Held | "violation" | "unknown";
   /** A sentence: what went wrong, or what could not be found out; or that there is an order that explains all. */
   readonly why: string;
-  /** Where it holds: an order of the operations that explains every result, as indices into the history. */
+  /** If the condition holds: an order of the operations that explains every result, as indices into the history. */
   readonly linearization?: readonly number[];
   /**
-   * Where it does not: the smallest part that is wrong, as ascending indices into the history. Whatever the other
+   * On a violation: the smallest part that is wrong, as ascending indices into the history. Whatever the other
    * operations did, and whenever they took effect after their calls, these do not fit together; and none of them can
-   * be spared.
+   * be omitted.
    */
   readonly wrong?: readonly number[];
   /** Those of `wrong` that are there only to show where a value came from. */
   readonly origins?: readonly number[];
-  /** What makes the verdict say less than it seems to, such as an answer that is missing. Absent where there is nothing. */
+  /** Warnings that weaken the verdict, such as a missing result. Absent if there are none. */
   readonly remarks?: readonly string[];
   /** How many operations were judged. */
   readonly operations: number;
-  /** How many configurations were looked at. */
+  /** The number of search states (configurations) explored. */
   readonly explored: number;
-  /** How long it took. */
+  /** The duration of the check. */
   readonly ms: number;
-  /** The verdict, its reason and, where it does not hold, the operations that are wrong, one a line; then the remarks. */
+  /**
+   * The verdict, its reason and, where it does not hold, the operations that are wrong, one per line; then the remarks.
+   */
   toString(): string;
 }
 
 export interface VerdictParts<Held extends string> extends Omit<HistoryVerdict<Held>, "toString" | "remarks"> {
   readonly history: readonly Operation[];
-  /** What is to be remarked on the model. Default: nothing. */
+  /** A warning about the model. Default: none. */
   readonly remark?: string | undefined;
-  /** Whether `checked` is what was kept or broken, not what the history is or is not. Default false. */
+  /** Whether `checked` is a noun ("monotonic reads") rather than an adjective ("linearizable"). Default false. */
   readonly noun?: boolean;
-  /** How an operation reads. */
+  /** Describes the operation at this index of the history. */
   readonly describe: (index: number) => string;
 }
 
 const linesMax = 20;
 const notShown: readonly string[] = ["history", "describe", "noun", "remark"];
 
-/** The parts as a value that prints itself. Neither the history nor anything else large is part of it. */
+/** Builds a printable verdict. It contains neither the history nor anything else that is large. */
 export function verdictOf<Held extends string>(parts: VerdictParts<Held>): HistoryVerdict<Held> {
   const { history, describe, remark, wrong = [] } = parts;
   const remarks = remarksOn(history).concat(remark ?? []);

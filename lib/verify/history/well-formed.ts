@@ -1,4 +1,4 @@
-/** What a history must have to be judged, and what is remarked on: records that clients can hardly have made so. */
+/** Validates a history, and warns of records that real clients are unlikely to have produced. */
 import { canonical, sameData } from "../../model/data";
 import { printed } from "../../options/errors";
 import type { Data, Operation } from "../../protocol";
@@ -24,12 +24,12 @@ export function assertHistory(history: readonly Operation[]): void {
   }
 }
 
-/** What makes a verdict say less than it seems to, each in a sentence. The history has been judged as it stands. */
+/** Warnings about the history that weaken its verdict. The history is still checked as given. */
 export function remarksOn(history: readonly Operation[]): readonly string[] {
   return [onMissingResults(history), onOverlaps(history), onTimes(history)].filter((remark) => remark !== undefined);
 }
 
-/** Of the operations in `model.ts` those whose answer is looked at, and those whose answer is not. */
+/** The operations of `model.ts` whose results are checked, and those whose results are ignored. */
 const answering = ["read", "get", "contains", "members", "dequeue", "compareAndSet", "transfer"];
 const silent = ["write", "put", "delete", "append", "enqueue"];
 
@@ -67,7 +67,7 @@ function onOverlaps(history: readonly Operation[]): string | undefined {
   const known = new Map<Operation, number>();
   for (let index = 0; index < history.length; index++) {
     const operation = history[index]!;
-    // Given twice, one that took some time overlaps with itself.
+    // A duplicate with a positive duration overlaps itself, and is found below.
     if (operation.invoked < (operation.returned ?? -Infinity)) continue;
     const before = known.get(operation);
     if (before !== undefined) return givenTwice(history, before, index);

@@ -23,7 +23,7 @@ export function whyWrong(each: Case, width: number): string {
   return `${said}, ${whyGeneral(each, conflict.slice(0, -1))}${instead(each, width)}`;
 }
 
-/** Where the last operation of the conflict shows an append twice: the sentence, and both by their places in the history. */
+/** Explains a read that shows a repeated append: the sentence, and the history indices of both operations. */
 export function whyTwice(each: Case): { readonly why: string; readonly operations: readonly number[] } | undefined {
   const { history, model, part, wrong, unit } = each;
   const last = part.indices[wrong.conflict.at(-1)!]!;
@@ -84,7 +84,7 @@ function whyStale({ model, unit }: Case, earlier: Operation, last: Operation): s
   if (model.readOnly(earlier.operation, earlier.result) !== true) return undefined;
   const reader = earlier.client === last.client ? "it" : earlier.client;
   const read = seenBy(model, earlier);
-  // What was refused, as a compare-and-set is, saw that a value was not there, and not which one was.
+  // A failed compare-and-set shows only that one value was absent, not which value was there.
   const did = read === undefined ? described(model, earlier) : `had read ${shown(read)}`;
   return `although ${reader} ${did}${when}${again}`;
 }
@@ -93,7 +93,7 @@ function owner(earlier: Operation, last: Operation): string {
   return earlier.client === last.client ? "its own" : `${earlier.client}'s`;
 }
 
-/** So many operations are named in a sentence; the lines below it have the others. */
+/** The maximum number of operations named in a sentence. The lines below it list the others. */
 const namedMax = 4;
 
 function whyGeneral({ model, unit }: Case, before: readonly Operation[]): string {
@@ -105,7 +105,7 @@ function whyGeneral({ model, unit }: Case, before: readonly Operation[]): string
   return `which contradicts every possible order of the earlier operations: ${list.join(", ")}`;
 }
 
-/** The states that the object must have been in, where the conflict is none by itself. */
+/** Explains a conflict that depends on the object's prior states. */
 function whyGiven({ model, part, wrong }: Case, before: readonly Operation[]): string {
   const { space } = part.problem;
   const states = wrong.given!.map((state) => {

@@ -1,10 +1,10 @@
 /**
- * A stretch of a history that is judged without what came before it.
+ * A window: a range of a history's events that is checked without the events before it.
  *
- * What returned before the stretch is left out; instead, the object may be in any of several states to begin with.
- * The operations that are looked at (`strict`) must take effect between their calls and returns. All others are let
- * go: they may take effect at any time after their calls, or never. So if no order explains the stretch, none explains
- * the history: the operations that are looked at are wrong, whatever the others did.
+ * Operations that returned before the window are omitted; instead, the object may start in any of several states. The
+ * `strict` operations must take effect between their calls and returns. All others are relaxed (let go): they may take
+ * effect at any time after their calls, or never. So if no order explains the window, none explains the history: the
+ * strict operations conflict, whatever the others did.
  */
 import { integersOf } from "./bits";
 import type { Effort } from "./effort";
@@ -31,14 +31,14 @@ export function placesOf({ codes, kinds }: Problem): Places {
 export class Window {
   /** Operations that were called by the end and had not returned before the start. */
   readonly operations: readonly number[];
-  /** Those of them that were called and returned within: they can be looked at. */
+  /** The operations that were both called and returned inside the window. Only these can be strict. */
   readonly within: readonly number[];
   /** States that the object may be in to begin with. */
   readonly starts: readonly number[];
   readonly #whole: Problem;
   readonly #codes: readonly number[];
 
-  /** The events from place `from` to place `to` inclusive. */
+  /** The events from index `from` to index `to`, inclusive. */
   constructor(whole: Problem, { called, returned }: Places, from: number, to: number, starts: readonly number[]) {
     this.#whole = whole;
     this.starts = starts;
@@ -54,7 +54,7 @@ export class Window {
     this.#codes = [...earlier.map((operation) => 2 * operation), ...whole.codes.subarray(from, to + 1)];
   }
 
-  /** Whether no order explains it when only `strict` is looked at. False also where that was not found out. */
+  /** Whether no order explains the window with all but `strict` relaxed. False also if that stays undecided. */
   fails(strict: ReadonlySet<number>, width: number, effort: Effort): boolean {
     const { found, exact } = this.search(strict, width, effort);
     return found === "no order" && exact;
@@ -66,7 +66,7 @@ export class Window {
   }
 }
 
-/** Only these operations, from the object's first state. */
+/** A problem with only these operations, starting from the initial state. */
 export function alone(whole: Problem, { called, returned }: Places, operations: readonly number[]): Problem {
   const codes: number[] = [];
   const placeOf = (code: number): number => (code & 1 ? returned : called)[code >>> 1]!;
@@ -92,7 +92,7 @@ function renumbered(
   }
   const after = (operation: number): number => {
     const before = whole.after[operation]!;
-    // What has been let go is waited for no longer, but what it came after still is.
+    // A relaxed operation is no longer waited for, but its predecessor still is.
     return before < 0 || returning.has(before) ? before : after(before);
   };
   return {

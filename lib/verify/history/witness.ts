@@ -1,8 +1,8 @@
 /**
  * How each configuration came about: a forest in which a node is one more operation that took effect.
  *
- * A search keeps only the configurations of the moment. Their histories soon share one ancestor, and what no living
- * configuration descends from is thrown away now and then: so the cost is one node for each operation of the history.
+ * A search keeps only the configurations of the moment. Their histories soon share one ancestor, and unreachable nodes
+ * are garbage-collected periodically: so the cost is one node for each operation of the history.
  */
 import { integers } from "./bits";
 
@@ -27,7 +27,7 @@ export class Witness {
     return this.#size > this.#collectAt;
   }
 
-  /** Forgets what none of `roots` descends from, and answers where each of them is now. */
+  /** Garbage-collects the nodes that are not on a path to one of `roots`. Returns the new index of each root. */
   collect(roots: readonly number[]): readonly number[] {
     const moved = integers(this.#size);
     for (const root of roots) if (root >= 0) moved[root] = 1;

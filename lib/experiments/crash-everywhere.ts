@@ -16,7 +16,7 @@ import { stepAgain } from "../trace/replay";
 import { checkMeasure, namedValues, withFields } from "./measure";
 import type { StatesMeasure } from "./measure";
 
-/** How the runs of `crashEverywhere` go, and how they should end. */
+/** The options of `crashEverywhere`. */
 export interface CrashEverywhereOptions<Value extends Data = Data> {
   /** The right result, or a test for it. Default: the result of the run without a crash. */
   readonly expected?: Value | ((value: Value) => boolean);
@@ -30,16 +30,16 @@ export interface CrashEverywhereOptions<Value extends Data = Data> {
 
 /** One run with one crash. */
 export interface CrashRun<Value extends Data = Data, System = Nodes> {
-  /** What the node did last: `db.save`, `reply to ann` or `saving`. */
+  /** The node's last action before the crash: `db.save`, `reply to ann` or `saving`. */
   readonly after: string;
   readonly value: Value;
   readonly isRight: boolean;
   readonly run: Run<Data, Data, StatesOf<System>>;
 }
 
-/** A table with a row for each kind of call. */
+/** The result of `crashEverywhere`, drawn as a table with a row for each kind of call. */
 export interface Crashes<Value extends Data = Data, System = Nodes> extends Drawing {
-  /** In the order of their crashes. */
+  /** The runs, in the order of their crash points. */
   readonly runs: readonly CrashRun<Value, System>[];
   /** Whether every run ended with the right result. */
   readonly holds: boolean;
@@ -171,7 +171,7 @@ function crashPoints(run: Run, node: NodeId): readonly Point[] {
     state = done.state;
     for (const [place, effect] of done.effects.entries()) {
       const at = { event, effects: place + 1 };
-      // What a node saves first at its boot comes before any of its work.
+      // Skip the initial save at boot, which precedes all of the node's work.
       if (effect.kind === "save" && (event > 1 || place > 0)) points.add({ after: "saving", ...at });
       if (effect.kind !== "send") continue;
       const [kind, id] = [kindOf(effect.message), idOf(effect.message)];

@@ -17,7 +17,7 @@ import type { Exploration } from "../verify/explore";
 import { checkMeasure, namedValues, withFields } from "./measure";
 import type { StatesMeasure } from "./measure";
 
-/** Which runs `endings` goes through. */
+/** The options of `endings`. */
 export interface EndingsOptions {
   /** As for `explore`. Default `ordered`: each link keeps the order of its messages. */
   readonly network?: "ordered" | "unordered";
@@ -25,11 +25,11 @@ export interface EndingsOptions {
   readonly time?: "synchronous" | "asynchronous";
   /** How many timers may fire in one run. In asynchronous time, retries never end without it. Default: any number. */
   readonly firings?: number;
-  /** The most states to go through. Default 200,000. */
+  /** The maximum number of states to explore. Default 200,000. */
   readonly states?: number;
 }
 
-/** A sentence that says how the runs can end. */
+/** The result of `endings`, shown as a sentence that lists the final results. */
 export interface Endings<Value extends Data = Data> extends Drawing {
   /** Every final result, in order. Null stands for a result that cannot be read, because its node is down for good. */
   readonly values: readonly Value[];
@@ -39,7 +39,7 @@ export interface Endings<Value extends Data = Data> extends Drawing {
 
 const known = optionNames<EndingsOptions>({ network: true, time: true, firings: true, states: true });
 
-/** The checker takes so many goals at once. */
+/** The checker's limit on `canAlwaysReach` properties in one search. */
 const goalsAtOnce = 30;
 const valuesMax = 300;
 
@@ -149,7 +149,7 @@ function measured(world: World, measure: StatesMeasure<Nodes>): Data {
   }
 }
 
-/** An ending is no violation. */
+/** Removes the checker's violation event, since an ending is not a failure. */
 function withoutVerdict(run: Traced): Traced {
   const { protocols, trace, isOrdered = false } = run;
   return { protocols, isOrdered, trace: { ...trace, events: trace.events.filter(({ kind }) => kind !== "violation") } };

@@ -1,6 +1,7 @@
 /**
- * Puts counters into code: a call of the global `__ran` before each statement of a function, and one for the outcome of
- * each condition. They do nothing while `__ran` is undefined. No line moves, and `withoutCounters` takes them out again.
+ * Instruments code with coverage counters: a call of the global `__ran` before each statement of a function, and one
+ * for the outcome of each condition. They do nothing while `__ran` is undefined. No line moves, and `withoutCounters`
+ * takes them out again.
  */
 import type ts from "@tslab/typescript-for-tslab";
 import { marked } from "./marks";
@@ -24,7 +25,7 @@ export interface Counted {
 /** JavaScript that a compiler made of a text. */
 export interface Compiled {
   readonly code: string;
-  /** Where a place of the JavaScript was written. Lines and columns count from 1. */
+  /** Maps a position in the JavaScript to the source. Lines and columns count from 1. */
   source(position: Position): Position | undefined;
 }
 
@@ -54,7 +55,7 @@ export function withCounters(
     const key = keyOf(place, written.positionOf(place));
     numbers.set(key, [...(numbers.get(key) ?? []), number]);
   }
-  // What the compiler has added was written nowhere.
+  // Code that the compiler generated has no source position, and gets no counter.
   const known = emitted.found.flatMap((place) => {
     const position = compiled.source(emitted.positionOf(place));
     const number = position && numbers.get(keyOf(place, position))?.shift();
@@ -72,7 +73,7 @@ function inserted(text: string, places: readonly (readonly [number, Place])[], f
       comma: [`(${count()},`, ")"],
       outcome: ["((", `)?(${count(",1")},true):(${count(",0")},false))`],
     }[wrap];
-    // At one offset, what ends there is closed from the inside, and then what begins there is opened from the outside.
+    // At the same offset, closing text comes first (innermost first), then opening text (outermost first).
     return [
       { at: node.getStart(), order: order + 1, added: before! },
       { at: node.end, order: -order - 1, added: after! },
@@ -91,7 +92,7 @@ class Places {
   readonly rules: Rule[] = [];
   readonly found: Place[] = [];
   private readonly tree: ts.SourceFile;
-  /** The conditions that lie ahead, with their kinds. */
+  /** The conditions that the traversal has yet to visit, with their kinds. */
   private readonly conditions = new Map<ts.Node, Site["kind"]>();
 
   constructor(
@@ -132,7 +133,7 @@ class Places {
     if (kind) add(kind, "outcome", node.end, guard);
   }
 
-  /** @param isTested whether only its truth is used. If its value is, only a part that is true or false gets a counter. */
+  /** @param isTested whether only the condition's truthiness is used. Otherwise, only boolean parts get counters. */
   private expect(condition: ts.Expression, kind: Site["kind"], isTested: boolean): void {
     const { ts } = this;
     const node = this.bare(condition);
@@ -192,7 +193,7 @@ class Places {
     return within < 0 || !ts.isCallExpression(node.parent);
   }
 
-  /** In `const ann = sequential(function* () { … })`, the function goes by the name of what is made of it. */
+  /** In `const ann = sequential(function* () { … })`, the function is named after the variable. */
   private nameAround({ parent }: ts.Node): string {
     const { ts } = this;
     const made = ts.isCallExpression(parent) ? parent.parent : parent;

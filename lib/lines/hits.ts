@@ -1,7 +1,7 @@
-/** What is noted of one step: the sites that ran, and the fields that changed. */
+/** Records one step: the sites that ran, and the fields that changed. */
 import type { FieldChange, Hit } from "./model";
 
-/** Takes the calls of `__ran`. A loop adds nothing after its first rounds. */
+/** Collects the calls of `__ran`. Each site and outcome is stored once, however often it runs. */
 export class Hits {
   private readonly noted = new Map<number, Hit>();
 
@@ -12,7 +12,7 @@ export class Hits {
     this.noted.set(key, [file, site, outcome]);
   }
 
-  /** Those since the last call. */
+  /** Returns the hits since the last call, and clears them. */
   take(): readonly Hit[] {
     const hits = [...this.noted.values()];
     this.noted.clear();

@@ -1,12 +1,12 @@
 /**
- * Counters in code that runs. They call the global `__ran`, which is undefined unless somebody looks. Whatever is added
- * for them stands between two marks, so that it can be taken out again.
+ * Runtime support for coverage counters. They call the global `__ran`, which is undefined unless lines are being
+ * recorded. All inserted code stands between two marker comments, so that it can be removed again.
  */
 import { withCleanUp } from "../step/interrupt";
 
 export const marked = (added: string): string => `/*<#*/${added}/*#>*/`;
 
-/** The code as it was. Of the beginning of a line, a counter that is cut in two is taken out too. */
+/** The code without counters, including one that is cut off at the end of the text. */
 export const withoutCounters = (code: string): string => code.replaceAll(/\/\*<#\*\/.*?(?:\/\*#>\*\/|$)/g, "");
 
 function define(value: unknown): void {

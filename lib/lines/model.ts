@@ -1,6 +1,6 @@
 /** The lines of a run, as plain data: the code, and for each step the parts of it that ran. */
 
-/** A function with a name. Callbacks are part of the function in which they stand. */
+/** A named function. Callbacks count as part of the enclosing function. */
 export interface Rule {
   readonly name: string;
   /** Its first and last line, counted from 1. */
@@ -11,11 +11,11 @@ export interface Rule {
 }
 
 /**
- * A piece of code that has a counter. Of an `if`, a loop or a `switch`, it is only the head.
+ * A piece of code that has a counter. For an `if`, a loop or a `switch`, it is only the head.
  * Each branch of `a ? b : c` counts as a statement.
  */
 export interface Site {
-  /** `if`: a condition of an `if`; `test`: any other condition. Of `a && b`, each part is a condition. */
+  /** `if`: a condition of an `if`; `test`: any other condition. In `a && b`, each part is a condition. */
   readonly kind: "statement" | "if" | "test";
   /** Index into the file's rules. */
   readonly rule: number;
@@ -49,30 +49,33 @@ export interface FieldChange {
 export interface StepLines {
   /** Index of its event in the trace, or the number of the call. */
   readonly event: number;
-  /** Who took the step; empty where there are no nodes. */
+  /** The node that took the step; empty if there are no nodes. */
   readonly node: string;
   /** `326 ms` or `step 7`. */
   readonly when?: string;
   /** A sentence about what went wrong in this step. */
   readonly note?: string;
-  /** Each once: statements in the order in which they first ran, conditions in the order of their last test. */
+  /**
+   * The sites that ran, each once: statements in the order in which they first ran, conditions in the order of their
+   * last test.
+   */
   readonly hits: readonly Hit[];
   readonly changes: readonly FieldChange[];
-  /** What is said where no line of these files ran in it. */
+  /** The text to show if no line of these files ran in this step. */
   readonly silence?: string;
-  /** Of a run, what the handler was given. Of an answer, the local variables as the step left them: `onMessage: index = 3`. */
+  /** In a run, the handler's input. In an exercise answer, the locals after the step: `onMessage: index = 3`. */
   readonly locals?: readonly string[];
-  /** Of an answer, what it printed in this step. */
+  /** The output that an exercise answer printed in this step. */
   readonly printed?: readonly string[];
 }
 
 export interface RunLines<File = CodeFile> {
   readonly files: readonly File[];
   readonly steps: readonly StepLines[];
-  /** Of a long run: the first and last event that `steps` cover. */
+  /** For a long run, the first and last event that `steps` cover. */
   readonly part?: readonly [first: number, last: number];
-  /** The event at which the run with counters went another way than the run itself; `steps` end before it. */
+  /** The event at which the instrumented replay diverged from the run. `steps` end before it. */
   readonly differsAt?: number;
-  /** What is said of a step in which none of these files runs, where there is something better to say than usually. */
+  /** Replaces the default text for steps in which no line of these files runs. */
   readonly silence?: string;
 }

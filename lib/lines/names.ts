@@ -1,6 +1,6 @@
-/** The files of the library's protocols, as a reader finds them. */
+/** Names and summaries of the library's protocol files, as shown to readers. */
 
-/** @param path below `protocols/`. Lists of exports and the reading of options are no protocols. */
+/** @param path below `protocols/`. Index files and option parsing are not protocols. */
 export const isProtocolFile = (path: string): boolean =>
   path.endsWith(".ts") && !/(?:^|\/)(?:index|define)\.ts$/.test(path);
 
@@ -14,7 +14,7 @@ export const hasRules = (path: string): boolean => isProtocolFile(path) && path 
 const withParts: ReadonlySet<string> = new Set(["broken", "paxos", "raft", "sharded-bank", "transactional-store"]);
 
 /**
- * What `distlab read` and the page call a file: `commit/two-phase-commit.ts` is `two-phase-commit`. A part whose own
+ * A file's name in `distlab read` and in the page: `commit/two-phase-commit.ts` is `two-phase-commit`. A part whose own
  * name does not say what it belongs to keeps its folder, as in `raft/reads`.
  * @param path below `protocols/`
  */
@@ -24,7 +24,7 @@ export function protocolName(path: string): string {
 }
 
 /**
- * The files whose exports some cells call. What is called most often comes first.
+ * The files whose exports the cells' `code` calls, the most called first.
  * @param files each with its name, as in `raft-election.ts`
  */
 export function filesUsedBy<File extends { name: string; text: string }>(code: string, files: readonly File[]): File[] {

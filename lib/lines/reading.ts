@@ -1,4 +1,4 @@
-/** What the hits of a step mean to a reader: which rules and lines ran. */
+/** Maps a step's hits to the functions (rules) and lines that ran. */
 import type { CodeFile, Hit, RunLines, Site, StepLines } from "./model";
 
 /** A line of a file. */
@@ -8,7 +8,7 @@ export interface Line {
   /** Its offset in the file. */
   readonly start: number;
   readonly text: string;
-  /** It has run if one of these has: those that begin in it, or else the innermost one that it continues. */
+  /** The line ran if one of these sites did: those that begin in it, or else the innermost one that spans it. */
   readonly sites: readonly number[];
 }
 
@@ -52,8 +52,8 @@ export interface RuleRun {
 }
 
 /**
- * In the order in which they began, except that a rule comes before those that override it. Those at the beginning that
- * only pass the event on are left out.
+ * The rules that ran in a step, in the order in which they began, except that a rule comes before those that override
+ * it. Those at the beginning that only pass the event on are left out.
  */
 export function rulesOf(files: readonly CodeFile[], { hits }: StepLines): readonly RuleRun[] {
   const sitesByRule = new Map<string, Set<number>>();
@@ -81,7 +81,7 @@ function overrides(files: readonly CodeFile[], one: RuleRun, other: RuleRun): bo
   return linesOf(files[one.file]!)[from - 1]!.text.trimStart().startsWith("override ");
 }
 
-/** Whether all of a rule is one call of the next one. */
+/** Whether a rule only forwards to the next one. */
 function passesOn(files: readonly CodeFile[], { file, rule }: RuleRun, next: RuleRun | undefined): boolean {
   const { sites, text } = files[file]!;
   const [only, ...more] = sites.filter((site) => site.rule === rule);

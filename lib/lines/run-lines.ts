@@ -1,6 +1,6 @@
 /**
- * The lines of a run. Its handlers are called again with what the trace says they were given, and this time their
- * counters count. A kernel has loaded the protocols with counters; elsewhere a step has no hits.
+ * Finds the lines that ran in each step, by replaying a run's handlers with coverage counters on. Only a kernel loads
+ * the protocols with counters; elsewhere a step has no hits.
  */
 import { ownField, sameData } from "../model/data";
 import type { AnyProtocol, Data, NodeId } from "../protocol";
@@ -15,7 +15,7 @@ import { briefly, changesBetween, Hits, isSame } from "./hits";
 import { counting } from "./marks";
 import type { CodeFile, RunLines, StepLines } from "./model";
 
-/** A long run is answered in parts of so many events. */
+/** A long run is processed in parts of this many events. */
 export const partEvents = 5000;
 
 /** A cell's counters carry its text. Those of the library's protocols carry only a key, since a page has these files. */
@@ -69,7 +69,7 @@ export function linesOfRun(run: Traced, around = 0): RunLines<CountedFile> {
   return differsAt === undefined ? lines : { ...lines, differsAt };
 }
 
-/** Why no line of sequential code or of a service ran: the library has done what there was to do. */
+/** Explains a step of sequential code or of a service in which only library code ran. */
 function silenceOf(protocol: AnyProtocol, event: Handled, state: Data): string | undefined {
   const { node } = event;
   if (isService(protocol)) {
@@ -111,7 +111,7 @@ function isAsRecorded(events: readonly TraceEvent[], index: number, done: Transi
     const event = events[at]!;
     if (event.kind === "fail") return true;
     if (event.kind === "send" && event.node === node) sent.push([event.to, event.message]);
-    // A disk that fails holds something else than the node saved.
+    // After a disk fault, the disk's content differs from what the node saved.
     if (event.kind === "save" && event.node === node && !event.fate) saved.push(event.saved);
   }
   if (!done) return false;

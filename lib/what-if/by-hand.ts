@@ -1,5 +1,5 @@
 /**
- * A run that its reader takes further by hand: nothing happens by itself, and at each step the reader chooses what comes
+ * Stepping through a run by hand: nothing happens by itself, and at each step the reader chooses what comes
  * next. It begins in any run that counts steps, such as a counterexample, or in one that has only just begun.
  */
 import { canonical } from "../model/data";
@@ -13,7 +13,7 @@ import { ScheduledRun } from "../seeds/shrunk-run";
 import type { Traced } from "../trace/replay";
 import type { NextStep, Outlook, Standing } from "./messages";
 
-/** Whether a run can be taken further by hand: its steps are moves, and not moments of a simulation. */
+/** Whether a run can be continued by hand: its steps are moves, and not moments of a simulation. */
 export function isPlayable(run: Traced): boolean {
   return run instanceof ScheduledRun || run.trace.time === "steps";
 }
@@ -41,7 +41,7 @@ export function nextStep(prefix: Prefix): Pick<NextStep, "moves" | "standings"> 
   };
 }
 
-/** @param message what the move's message is called */
+/** @param message the label of the move's message */
 function labelOf(move: Move, message: string): string {
   switch (move.kind) {
     case "deliver":
@@ -91,7 +91,7 @@ export function playOn({ participants, schedule }: Prefix, moves: readonly Move[
   return new ScheduledRun(participants, { ...schedule, moves: [...schedule.moves, ...moves] }, "played by hand");
 }
 
-/** A reader need not deliver forty heartbeats one by one. */
+/** The number of messages that one `onward` move delivers at most, so that the reader need not deliver each. */
 const onwardMost = 12;
 
 /** What a network without faults would do next: messages arrive in the order in which they were sent. */
@@ -134,7 +134,7 @@ export function canGoWrong(prefix: Prefix, runsMost = 4000): Omit<Outlook, "kind
   return {};
 }
 
-/** All that decides what can happen next, and what a property can look at. */
+/** A key for deduplicating states: everything that determines the next moves or that a property can read. */
 function stateText(replay: ScheduleReplayer, moves: readonly Move[]): string {
   const { now, participants, events, world } = replay;
   const states = participants.nodes.map((node) => [
@@ -150,7 +150,7 @@ function stateText(replay: ScheduleReplayer, moves: readonly Move[]): string {
     if (event.kind === "invoke") return [[event.node, event.operation]];
     return event.kind === "complete" ? [[event.op, event.result]] : [];
   });
-  // Where a script stands follows from what it has been given, and from when it went on without.
+  // A script's state follows from the messages that it received, and from when its waits timed out.
   const deliveries = events
     .filter((event) => event.kind === "deliver")
     .filter(({ node }) => Object.hasOwn(participants.clients, node));

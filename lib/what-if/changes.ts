@@ -1,4 +1,4 @@
-/** A run with a reader's changes. They are plain data, and may come from anybody: each is checked before it is made. */
+/** Applies a reader's changes to a run. They are untrusted plain data, so each is validated first. */
 import { replayFrom } from "../draw/space/changes";
 import { brief, list, timeText } from "../draw/words";
 import { checkFinite, checkList, checkOneOf, checkPositive, checkTime, OptionError } from "../options/errors";
@@ -21,7 +21,7 @@ import { changedAt, isMirror } from "./simulation";
 /** A run, and what was done to get it. */
 export interface Changed {
   readonly run: Traced;
-  /** Without the steps that a later change took back. */
+  /** The changes, except those that a later change undid. */
   readonly changes: readonly RunChange[];
   /** A clause for each change: `C crashes at 301 ms`. */
   readonly story: readonly string[];
@@ -61,7 +61,7 @@ export function withOneMore(before: Changed, change: RunChange): Changed {
     const other = changedAt(run, change.at, change);
     replayFrom(run, other, eventFrom(other, change.at));
     const words = changeText(change, possibilitiesAt(run, change.at), ` at ${timeText("ms", change.at)}`);
-    // A slider takes back its own later positions, unless another kind of change has built on them.
+    // A slider's new value replaces its later ones, unless another kind of change has built on them.
     const built = changes.findLastIndex((one) => !("factor" in one));
     const stays = (_: unknown, at: number): boolean =>
       at <= built || changes[at]!.kind !== change.kind || changes[at]!.at < change.at;
@@ -129,7 +129,7 @@ function check(change: RunChange, name: string): void {
   checkList(`${name}.to`, change.to);
 }
 
-/** What a reader can take hold of at a time of a simulation. */
+/** The nodes, messages and cuts that a reader can change at a given time of a simulation. */
 export function possibilitiesAt(run: Run, atMs: Millis): Possibilities {
   const { conditions, underway, cuts } = momentAt(run.trace, atMs);
   return {

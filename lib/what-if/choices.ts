@@ -1,14 +1,14 @@
-/** What a reader is offered at a moment of a simulation, and each change in words. The page uses this file too. */
+/** The changes offered at a moment of a simulation, and each change in words. The page uses this file too. */
 import { list, number } from "../draw/words";
 import type { NodeId } from "../protocol";
 import type { Intervention } from "./intervention";
 import type { Possibilities } from "./messages";
 
-/** How much later a message comes, and how far a node's clock jumps, unless the reader says otherwise. */
+/** The default message delay and clock jump. */
 export const usualMs = 100;
 
 export interface Choice {
-  /** On the button, after the name of what it is done to. */
+  /** The button's text, which follows the target's name. */
   readonly verb: string;
   readonly change: Intervention;
 }
@@ -17,7 +17,7 @@ type Condition = Possibilities["nodes"][number]["condition"];
 
 const lasting = (forMs: number | undefined): { readonly forMs?: number } => (forMs === undefined ? {} : { forMs });
 
-/** @param forMs how long it lasts; default: until the reader ends it */
+/** @param forMs the fault's duration; default: until the reader ends it */
 export function choicesOfNode(
   node: NodeId,
   condition: Condition,

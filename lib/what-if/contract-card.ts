@@ -11,8 +11,8 @@ import { howFar } from "../verify/explore/exploration";
 export type ContractCardOptions = Omit<ContractOptions, "switchOff">;
 
 /**
- * A reader waits for every switch. Most runs that go wrong are found long before, and the table says how far it got. No
- * limit in seconds: the same card must show the same on every machine.
+ * A low limit, because the reader waits after every switch. Most violations are found long before it, and the table
+ * says how far the search got. There is no time limit: a card must show the same on every machine.
  */
 const defaultLimits = { states: 50_000 };
 
@@ -38,7 +38,7 @@ export function contractCard(protocol: ExploreOptions["protocol"], options: Cont
   if (found.counterexample) show(player(found.counterexample));
 }
 
-/** Lets the reader choose one of these, or nothing; returns its place. */
+/** Lets the reader choose one of the options, or none. Returns the option's index. */
 function chosen(label: string, nothing: string, options: readonly string[]): number | undefined {
   if (options.length === 0) return undefined;
   const place = options.indexOf(choice(nothing, [nothing, ...options], { label }));
@@ -50,7 +50,7 @@ function verdictsOf(found: Exploration): ReturnType<typeof table> {
   // The search ends where something goes wrong: what it had not decided by then is of no interest.
   const decided = counterexample ? verdicts.filter(({ outcome }) => outcome !== "unknown") : verdicts;
   const isCutShort = stoppedBy !== undefined && !counterexample && !failure;
-  // How far a search got that has no end is said once, and not for every property.
+  // Report the extent of an incomplete search once, in the caption, not for every property.
   const result = (text: string): string => (isCutShort ? text.replace(/: checked .*/, "") : text);
   const rows = decided.map(({ property, text }) => ({ property, result: result(text) }));
   const failed = failure ? [{ property: "no handler fails", result: failure.error.message }] : [];

@@ -15,23 +15,26 @@ import type { Difference } from "./messages";
 interface Telling {
   /** The words with which the first sentence begins. */
   readonly opening?: string;
-  /** Whether only properties, answers and the protocol's own events are told. */
+  /** Whether only properties, answers and the protocol's own events are reported. */
   readonly onlyNews?: boolean;
 }
 
-/** The first sums up what matters most, and says so if clients notice nothing. Empty where the runs are alike. */
+/**
+ * The differences between two runs; empty if there are none. The first is a summary of the most important ones, and
+ * says so if clients notice nothing.
+ */
 export function differencesBetween(
   original: Traced,
   changed: Traced,
   { opening = "", onlyNews = false }: Telling = {},
 ): readonly Difference[] {
-  // The same thing may have another number in each of two runs that count steps.
+  // Step numbers are not comparable between two runs that count steps.
   const isTimed = changed.trace.time === "ms";
   const until = isTimed ? Math.min(stopOf(original), stopOf(changed)) : Infinity;
   const isComparable = ({ subject, was, isGain }: Finding): boolean => {
     if (isTimed || subject === "property") return true;
     if (subject === "delay" || stopOf(changed) < Infinity) return false;
-    // What the changed run does beyond the original's failure is not owed to the change.
+    // Events after the point where the original failed cannot be attributed to the change.
     return (was !== undefined && !isGain) || stopOf(original) === Infinity;
   };
   const isTold = (one: Finding): boolean =>
@@ -77,7 +80,7 @@ function stopOf({ trace: { events } }: Traced): number {
   return events.find(({ kind }) => kind === "violation" || kind === "fail")?.at ?? Infinity;
 }
 
-/** A longer sentence is not read. */
+/** The length limit of the summary sentence, in characters. */
 const lettersMost = 190;
 
 /** How many findings of a subject the first sentence may have, and how many others may stand before them. */
@@ -90,7 +93,7 @@ const room = {
   detail: { most: 0, after: 0 },
 } as const;
 
-/** The findings for the first sentence. Where nothing is drawn of what follows a change, decisions stand beside a property. */
+/** The findings for the first sentence. If the continuation is not drawn, decisions may accompany a property. */
 function leadingOf(findings: readonly Finding[], isDrawn: boolean): readonly Finding[] {
   const chosen: Finding[] = [];
   for (const next of findings) {
@@ -105,7 +108,7 @@ function leadingOf(findings: readonly Finding[], isDrawn: boolean): readonly Fin
   return chosen;
 }
 
-/** @param same what is said where nothing has changed for the users */
+/** @param same the text to use if nothing has changed for the users */
 function summaryOf(findings: readonly Finding[], same: string): string {
   const [first, ...others] = findings;
   if (!first) return same;
@@ -122,9 +125,9 @@ function summaryOf(findings: readonly Finding[], same: string): string {
 
 function differenceOf({ subject, clause, was, is }: Finding, after: Side, parting: Omit<Fact, "text">): Difference {
   const dated = (fact: Fact | undefined): string | undefined => fact && `${fact.text} at ${after.time(fact.at)}`;
-  // A node's name keeps its small letter.
+  // Do not capitalise a node's name.
   const isName = after.run.trace.nodes.includes(/^[^ ,']*/.exec(clause)![0]);
-  // What both runs share shows no difference.
+  // An event in the runs' common prefix cannot show a difference.
   const seen = [is, was].find((fact) => fact && fact.event >= parting.event);
   const event = seen?.event ?? Math.min(parting.event, after.run.trace.events.length - 1);
   return {

@@ -1,4 +1,4 @@
-/** What would have happened: another future of a run, from any moment on. */
+/** The public names of what-if analysis: rerunning a run with a change at any moment. */
 export { contractCard } from "./contract-card";
 export type { ContractCardOptions } from "./contract-card";
 export { whatIf } from "./simulation";

@@ -1,16 +1,16 @@
-/** What a reader can do to a run at one moment: plain data, as a page sends it. */
+/** The changes that a reader can make to a run, as the plain data that the page sends. */
 import type { Millis, NodeId } from "../protocol";
 import type { Move } from "../seeds/schedule";
 
-/** Something that befalls a node. Without `forMs`, a crash lasts until a `restart` and a pause until a `resume`. */
+/** A change to a node. Without `forMs`, a crash lasts until a `restart` and a pause until a `resume`. */
 export type NodeIntervention =
   | { readonly kind: "crash" | "restart" | "pause" | "resume"; readonly node: NodeId; readonly forMs?: Millis }
   /** The node's clock jumps, back where `byMs` is negative. */
   | { readonly kind: "clock"; readonly node: NodeId; readonly byMs: Millis };
 
-/** Something that befalls the links between nodes. */
+/** A change to the links between nodes. */
 export type LinkIntervention =
-  /** Nothing gets from the first nodes to the second; with `bothWays`, nor back. */
+  /** Cuts the links from `from` to `to`; with `bothWays`, also the reverse links. */
   | {
       readonly kind: "cut";
       readonly from: readonly NodeId[];
@@ -22,7 +22,7 @@ export type LinkIntervention =
   /** `cut` is the id of the `cut` event in the trace. A cut in both directions is repaired in both. */
   | { readonly kind: "heal"; readonly cut: number };
 
-/** Something that befalls a message on its way: `message` is its id in the trace. */
+/** A change to a message in flight. `message` is its id in the trace. */
 export type MessageIntervention =
   | { readonly kind: "drop" | "duplicate"; readonly message: number }
   | { readonly kind: "delay"; readonly message: number; readonly byMs: Millis };
@@ -36,7 +36,9 @@ export type Intervention = NodeIntervention | LinkIntervention | MessageInterven
 /** In a run that is played by hand: what comes next, or what a network without faults would do for a while. */
 export type HandMove = { readonly kind: "play"; readonly move: Move } | { readonly kind: "onward" };
 
-/** In a simulation: no node has this `out.guard`, from the beginning. Its moment is the first at which that shows. */
+/**
+ * Disables this `out.guard` on all nodes for a whole simulation. Its time is that of the first resulting difference.
+ */
 export type GuardRemoval = { readonly kind: "without"; readonly guard: string };
 
 /** A change with its moment: milliseconds in a simulation, the number of steps that stay in a run that counts steps. */

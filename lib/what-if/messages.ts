@@ -1,4 +1,4 @@
-/** What a page asks of a run that it shows, and what it is told: plain data. */
+/** The requests that a page sends about a displayed run, and the responses, as plain data. */
 import type { Finds } from "../draw/player/find";
 import type { FutureVerdict, PlayerModel } from "../draw/player/model";
 import type { CodeFile, RunLines } from "../lines/model";
@@ -7,18 +7,18 @@ import type { NextMove } from "../seeds/schedule";
 import type { GuardRemoval, HandMove, Intervention, RunChange } from "./intervention";
 
 /**
- * Asks about a moment of a run; with a `change`, for the future that would have come of it; with `outlook`, whether the
- * run can still go wrong from there.
+ * A request about a moment of a run. With `change`, it asks for the changed run; with `outlook`, whether the run can
+ * still fail from there.
  */
 export interface WhatIfRequest {
-  /** The player's name, as its HTML bears it. */
+  /** The player's name, as given in its HTML. */
   readonly player: string;
-  /** Asks about the future that these changes make of the player's run. */
+  /** Changes that are applied to the player's run first. */
   readonly changes?: readonly RunChange[];
   /** An index into the trace's events: the change comes after it. */
   readonly event: number;
   readonly change?: Intervention | HandMove | GuardRemoval;
-  /** The reader has not made this change yet: its future takes the place of no run that is remembered. */
+  /** Marks a preview. Its result is not cached, so it evicts no other run. */
   readonly tentative?: boolean;
   readonly outlook?: boolean;
   /** Asks for the part of a long run in which the event is: a page has only what is in view. `before`: an event of the original. */
@@ -27,11 +27,11 @@ export interface WhatIfRequest {
   readonly show?: boolean;
   /** Asks for the steps that match what a reader has typed. */
   readonly query?: string;
-  /** Asks which lines of code ran in each step; of a long run, in the part in which the event is. */
+  /** Asks which lines of code ran in each step; for a long run, in the part that contains the event. */
   readonly lines?: boolean;
 }
 
-/** What a reader can take hold of at a moment of a simulation. */
+/** The nodes, messages and cuts that a reader can change at a given time of a simulation. */
 export interface Possibilities {
   readonly kind: "possible";
   readonly atMs: Millis;
@@ -56,7 +56,7 @@ export interface Possibilities {
   }[];
 }
 
-/** How a property stands after a step. A goal that must stay within reach cannot be judged from one run. */
+/** A property's status after a step. A `canAlwaysReach` cannot be decided from one run. */
 export interface Standing {
   readonly property: string;
   readonly state: "holds" | "broken" | "not yet" | "not known here";
@@ -67,7 +67,7 @@ export interface NextStep {
   readonly kind: "next";
   /** How many steps there have been. */
   readonly step: number;
-  /** `label` is short, and tells the move from the others; `text` has all that a message says. */
+  /** The next moves. `label` is short and unique; `text` includes the whole message. */
   readonly moves: readonly (NextMove & { readonly label: string })[];
   readonly standings: readonly Standing[];
 }
@@ -75,20 +75,20 @@ export interface NextStep {
 /** Whether a run can still go wrong without a further fault. */
 export interface Outlook {
   readonly kind: "outlook";
-  /** In how many steps, at the least; missing where none of the runs that were tried goes wrong. */
+  /** The minimum number of steps to a failure. Absent if no run that was tried fails. */
   readonly steps?: number;
-  /** All runs of up to so many steps were tried; missing where there is nothing else to try. */
+  /** The depth to which all runs were tried. Absent if every possible run was tried. */
   readonly tried?: number;
 }
 
-/** Something that went another way. A text is undefined where nothing of the kind happens. */
+/** A difference between two runs. `changed` or `original` is undefined if that run has no such event. */
 export interface Difference {
   readonly at: number;
   /** For a reader: `Sam's “get seat” returns Sam instead of Ben.` */
   readonly text: string;
   /** Whether it says that a property or a handler fails in the changed run. */
   readonly isFailure?: true;
-  /** Where it is seen: in the changed run, unless it happens only in the original. */
+  /** The event that shows the difference: in the changed run, unless it happens only in the original. */
   readonly where: { readonly run: "before" | "after"; readonly event: number };
   /** A sentence without a full stop, for example `C becomes leader at 350 ms`. */
   readonly changed: string | undefined;
@@ -99,7 +99,7 @@ export interface Difference {
 export interface OtherPart {
   readonly kind: "part";
   readonly model: PlayerModel;
-  /** Of a future: the same time in the run that it is compared with. */
+  /** For a changed run: the same time range in the run that it is compared with. */
   readonly other?: PlayerModel;
   /** How many events the whole run has. */
   readonly events: number;
@@ -119,27 +119,27 @@ export interface ChangedRun {
   /** All that was done to the original, and each change in words: `C crashes at 301 ms`. */
   readonly changes: readonly RunChange[];
   readonly story: readonly string[];
-  /** Until when it is the same as the original, in the run's unit. */
+  /** The time at which this run diverges from the original, in the run's unit. */
   readonly partsAt: number;
   /** The moment of the last change: `161 ms` or `step 7`. */
   readonly when: string;
-  /** What went another way than in the original, the most important first. */
+  /** The differences from the original, the most important first. */
   readonly differences: readonly Difference[];
-  /** When it first goes another way, for the checksum of a link: these do not depend on what is said. */
+  /** The points of divergence, for a shared link's checksum. They do not depend on the wording of `differences`. */
   readonly turningPoints: readonly number[];
   /** What the player's `outcome` says of the original run and of this one. */
   readonly outcome?: { readonly before: string; readonly after: string };
   /** What the player's `verdict` says of it. */
   readonly verdict?: FutureVerdict;
-  /** Of a run that is played by hand: what can happen after its last step. */
+  /** For a run played by hand, what can happen after its last step. */
   readonly next?: NextStep;
   /** Why the moves of an answer were not played to their end. */
   readonly stopped?: string;
-  /** What gives this run: the `faults` of `simulate`, or the `moves` of `playSchedule`. */
+  /** Code that reproduces this run: the `faults` of `simulate`, or the `moves` of `playSchedule`. */
   readonly code: string;
 }
 
-/** `unknown`: the kernel has not shown this run, or not lately. */
+/** The response to a `WhatIfRequest`. `unknown`: the run is not among those that the kernel has shown recently. */
 export type WhatIfAnswer =
   | Possibilities
   | NextStep

@@ -1,4 +1,4 @@
-/** A run at one moment: who is up, what is on its way, which links are cut. */
+/** A run at one moment: which nodes are up, which messages are in flight, and which links are cut. */
 import type { Data, Millis, NodeId } from "../protocol";
 import type { Trace, TraceEvent } from "../trace/trace";
 
@@ -8,14 +8,14 @@ export interface Underway {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Data;
-  /** Which message of its link it is, from 1. */
+  /** The message's number on its link, from 1. */
   readonly nth: number;
   readonly sentAt: Millis;
 }
 
 type CutEvent = Extract<TraceEvent, { kind: "cut" | "heal" }>;
 
-/** What is going on after all that happened up to a moment. */
+/** The status of nodes, messages and cuts at one moment. */
 export interface Moment {
   readonly conditions: ReadonlyMap<NodeId, "up" | "down" | "paused">;
   readonly underway: readonly Underway[];

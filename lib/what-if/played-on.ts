@@ -1,6 +1,6 @@
 /**
- * What a change means in a run that counts steps. Such a run stops after the reader's move, where nothing has come of
- * it yet, so it is played on out of sight and then compared.
+ * The consequences of a change in a run that counts steps. Such a run stops right after the reader's move, so it is
+ * continued without being drawn, and then compared with the original.
  */
 import { canonical } from "../model/data";
 import type { Prefix } from "../seeds/prefix";
@@ -40,7 +40,9 @@ function settled({ participants, schedule }: Prefix, moves: readonly Move[]): Sc
   return playOn(prefix, asTheNetworkWould(prefix, deliveriesMost));
 }
 
-/** What is not drawn cannot be gone to: each difference leads to the first step that is another one. */
+/**
+ * The differences of a run played by hand. The continuation is not drawn, so each links to the first differing step.
+ */
 export function differencesByHand(original: Prefix, run: ScheduledRun): readonly Difference[] {
   const [planned, chosen] = [original.schedule.moves.map(keyOf), run.schedule.moves.map(keyOf)];
   const parting = chosen.findIndex((key, place) => key !== planned[place]);

@@ -52,7 +52,7 @@ export function answerRequest(request: WhatIfRequest): WhatIfAnswer {
 const nameOf = (original: string, changes: readonly RunChange[]): string =>
   changes.length === 0 ? original : `${original}${fingerprint(JSON.stringify(changes))}`;
 
-/** A future that is no longer remembered is made again. */
+/** Looks up a run with these changes, and recomputes it if it is no longer cached. */
 function subjectOf(player: string, changes: readonly RunChange[]): Subject | undefined {
   const shown: (ShownRun & Partial<Subject>) | undefined = recentRun(player);
   if (!shown) return undefined;
@@ -121,7 +121,7 @@ export function shownByHand(run: ScheduledRun, moves: readonly Move[] = []): Cha
   return futureOf(kept(subject));
 }
 
-/** A part that is drawn holds so many events: more would take long to draw, and longer to read. */
+/** The number of events in a drawn part. More would be slow to draw and to read. */
 const partMost = 160;
 
 function partOf(run: Traced, model: OtherPart["model"]): OtherPart {
@@ -158,7 +158,7 @@ function futureOf(subject: Subject): ChangedRun {
   const { begin: _, title: __, ...others } = options;
   const [model, before] = playerModels(run, original, { ...others, highlight: event, ...windowFor(subject, event) });
   const partsAt = Math.min(...changes.map(({ at }) => at), byHand ? events.at(-1)!.at : Infinity);
-  // A run that has only just begun has no future of its own.
+  // If the original has no steps after the change, there is nothing to compare with.
   const isCompared = !byHand || original.trace.events.at(-1)!.at > partsAt;
   const verdict = changes.length > 0 ? options.verdict?.(run, changes) : undefined;
   const was = (): Prefix => prefixOf(original, original.trace.events.length - 1);
@@ -209,7 +209,7 @@ function windowFor({ run, options }: Subject, event: number): Pick<PlayerOptions
   return { window: {}, ...windowAround(run, event) };
 }
 
-/** The turning point of a run that is played by hand: its first step, if that is another one. Links depend on it. */
+/** The turning point of a run that is played by hand: its first chosen step, if it differs. Links depend on it. */
 function otherStep({ story: [changed] }: Subject, was: Prefix, partsAt: number): readonly number[] {
   if (changed === undefined || was.schedule.moves[partsAt] === undefined) return [];
   return moveLabel(playOn(was, []), partsAt) === changed ? [] : [partsAt + 1];
@@ -229,7 +229,7 @@ function codeOf(run: Traced): string {
   return `faults: [\n${faults.map((fault) => `  ${faultText(fault)},\n`).join("")}]`;
 }
 
-/** Where a kernel finds the function. */
+/** The global key under which a kernel finds `answerRequest`. */
 const whatIfHook = Symbol.for("distlab.whatIf");
 
 (globalThis as { [whatIfHook]?: typeof answerRequest })[whatIfHook] = answerRequest;

@@ -23,8 +23,8 @@ function withState(world: World, node: NodeId, state: Data): World {
 }
 
 /**
- * The same property, for which a crash undoes nothing: what a node had decided or committed still counts after the node
- * has forgotten it. It remembers the past of a run, so it is for `simulate` and not for `explore`.
+ * Wraps a property so that a crash cannot hide a violation: what a node had decided or committed still counts after the
+ * node has forgotten it. It remembers the past of a run, so it is for `simulate` and not for `explore`.
  * @example
  * const system = { protocol: raft({ members: 3 }), untilMs: 500 };
  * simulate({ ...system, properties: safetyOf(system).map(despiteCrashes) }).violation; // → undefined
@@ -48,8 +48,8 @@ export function despiteCrashes(property: Property): Property {
 }
 
 /**
- * The nodes that a rescue must leave running and within reach of the other nodes, each with what follows if it does not:
- * `{ dns: "no name is found" }`.
+ * The nodes that a rescue must leave running and within reach of the other nodes, each with the consequence if it does
+ * not: `{ dns: "no name is found" }`.
  */
 export interface Witnesses {
   readonly [node: NodeId]: string;
@@ -79,7 +79,7 @@ function missingWitness({ trace }: Traced, witnesses: Witnesses): Pick<FailureEv
   return { at, what: `${node} is ${condition}, so ${witnesses[node]!}` };
 }
 
-/** The first witness that, when the run ends, can exchange messages with none of the nodes that are no witnesses. */
+/** The first witness that is cut off from all non-witness nodes when the run ends. */
 function isolatedWitness({ trace }: Traced, witnesses: Witnesses): Pick<FailureEvent, "at" | "what"> | undefined {
   const { cuts } = momentAt(trace, Infinity);
   const others = trace.nodes.filter((node) => !Object.hasOwn(witnesses, node));

@@ -1,5 +1,5 @@
 /**
- * A simulation that goes another way from one moment on. Because a run is its options and its seed, the other future is
+ * A simulation that diverges from one moment on. Because a run is its options and its seed, the other future is
  * another simulation with one more fault; every event before that moment is the same.
  */
 import { sameData } from "../model/data";
@@ -40,7 +40,7 @@ export function whatIf(run: Run, event: number, change: Intervention): OtherFutu
   return { run: changedAt(run, atMs, change), atMs };
 }
 
-/** The same at a time. */
+/** Like `whatIf`, with a time instead of an event. */
 export function changedAt(run: Run, atMs: Millis, change: Intervention): Run {
   return simulate({ ...run.options, faults: withChange(run, atMs, change), onFailure: "report" });
 }
@@ -54,7 +54,7 @@ export function isMirror(one: Cut, other: Cut): boolean {
   return one.links.length === other.links.length && one.links.every(hasBack);
 }
 
-/** The end of a change that lasts for a time, without the last digits of a sum. */
+/** The end time of a temporary change, rounded to remove floating-point noise. */
 const endOf = (atMs: Millis, forMs: Millis): Millis => Number((atMs + forMs).toPrecision(12));
 
 /** The schedule of faults with the change in it. */
@@ -77,7 +77,7 @@ function withChange(run: Run, atMs: Millis, change: Intervention): readonly Faul
   }
 }
 
-/** It lasts to the end: what was planned for later does not take it back. */
+/** Adds a scaling that lasts to the end of the run, and removes later scalings of the same kind. */
 function withScaling({ options, scalings }: Run, atMs: Millis, change: ScaleIntervention): readonly Fault[] {
   if (scalings?.[change.kind] === undefined)
     throw new RangeError("This run has no load to change, because none of its protocols has a workTimer.");
@@ -110,7 +110,7 @@ function withNodeChange(run: Run, atMs: Millis, change: NodeIntervention, { cond
     trace.events.some((event) => event.kind === kind && event.node === node && event.at === fault.atMs);
   switch (change.kind) {
     case "crash": {
-      // It stays down until the reader restarts it, so that what was planned for it later is not possible any more.
+      // The node stays down until the reader restarts it, so its later scheduled crashes and restarts are removed.
       const later = (fault: Fault): boolean =>
         (fault.kind === "crash" || fault.kind === "restart") && fault.node === node && fault.atMs >= atMs;
       const restart = change.forMs === undefined ? {} : { restartAtMs: endOf(atMs, change.forMs) };
@@ -123,7 +123,7 @@ function withNodeChange(run: Run, atMs: Millis, change: NodeIntervention, { cond
       return others.map((fault) => (fault === cause ? ({ ...cause, restartAtMs: atMs } as Fault) : fault));
     }
     case "pause": {
-      // Not until the run's own end: one that a broken property has ended may now go on.
+      // Pause until the time limit, not the original's end: a run that a violation ended may now continue.
       const { untilMs = defaultUntilMs } = options;
       const end = change.forMs === undefined ? Math.max(untilMs, atMs) + 1 : endOf(atMs, change.forMs);
       return [...faults, { kind: "pause", node, atMs, untilMs: end }];
@@ -173,7 +173,7 @@ function withMessageChange(
     case "duplicate":
       return [...faults, { kind: "duplicate", ...what, afterMs: 1 }];
     case "delay": {
-      // A delay leaves no event, so that a second one can fall on the same moment.
+      // A delay adds no trace event, so a second one can have the same time. The two are added up.
       const before = faults.find(
         (fault) => fault.kind === "delay" && sameData({ ...fault, byMs: 0 }, { kind: "delay", ...what, byMs: 0 }),
       );

@@ -1,14 +1,14 @@
 /**
- * The moments at which a changed run first goes another way, one for each node, client and property. A link to a run
- * carries a checksum of them, so their definition is part of the link's format and must not change. What a reader is
- * told is free to change, and comes from `difference.ts`.
+ * The moments at which a changed run first diverges, one for each node, client and property. A link to a run
+ * carries a checksum of them, so their definition is part of the link's format and must not change. The text shown to
+ * readers is free to change, and comes from `difference.ts`.
  */
 import { canonical } from "../model/data";
 import { changes } from "../draw/space/changes";
 import type { NodeId, NodeView } from "../protocol";
 import type { Traced } from "../trace/replay";
 
-/** A value that one thing takes, for example C's role. */
+/** A new value of one observed item, for example C's role. */
 interface Turn {
   readonly at: number;
   readonly key: string;
@@ -16,10 +16,10 @@ interface Turn {
   readonly isObvious?: boolean;
 }
 
-/** For each thing its values, in order. */
+/** Each observed item's values, in order. */
 type Turns = Map<string, Turn[]>;
 
-/** Earliest first. Only where all outcomes are the same do times and states count, and then single messages. */
+/** The times of divergence, earliest first. If all outcomes are equal, times and states count, and then messages. */
 export function turningPoints(original: Traced, changed: Traced): readonly number[] {
   const outcomes = [outcomesOf(original), outcomesOf(changed)] as const;
   const levels = [
@@ -76,7 +76,7 @@ function outcomesOf(run: Traced): Turns {
     if (leading.has(role)) add(turns, lead, { at, key: role });
     else if (turns.has(lead)) add(turns, lead, { at, key: "", isObvious: !view });
   }
-  // Which operation is begun first may differ: each is known by its client and its place there.
+  // The order of invocations may differ, so an operation is identified by its client and its sequence number there.
   const operations = new Map<number, string>();
   const begun = new Map<NodeId, number>();
   for (const one of events) {

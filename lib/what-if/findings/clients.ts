@@ -1,4 +1,4 @@
-/** Who the clients of a run are, and what they got. A client that keeps no history is judged by its messages. */
+/** Identifies a run's clients and compares their results. A client without a history is compared by its messages. */
 import { canonical } from "../../model/data";
 import { valuesLabel } from "../../draw/space/values";
 import { list } from "../../draw/words";
@@ -8,7 +8,7 @@ import { groupsOf, isNoticeable, stoppedIn, times } from "./finding";
 import type { Fact, Finding, Side } from "./finding";
 import { callsIn, historyIn, operationFindings } from "./operations";
 
-/** The clients, by what tells their results. */
+/** The clients, grouped by where their results are found. */
 export interface Clients {
   readonly withHistory: readonly NodeId[];
   /** Sequential code that calls others, and that nobody calls. */
@@ -43,7 +43,7 @@ export function clientsOf(before: Side, after: Side): Clients {
   const isClient = (node: NodeId): boolean => {
     const { role = "" } = before.views.get(node) ?? {};
     if (protocols[node]?.workTimer !== undefined || role === "client" || /^client/i.test(node)) return true;
-    // It begins each of its conversations, with nodes of another kind than its own, and hears no more than it says.
+    // A client starts all its conversations, with other kinds of node, and receives no more messages than it sends.
     const own = openers.filter(({ from, to }) => from === node || to === node);
     const isUnlike = (other: NodeId): boolean => protocols[other]?.name !== protocols[node]?.name || isCalling(node);
     const asks = sent.filter(({ from }) => from === node).length >= sent.filter(({ to }) => to === node).length;
@@ -60,8 +60,8 @@ export function clientsOf(before: Side, after: Side): Clients {
 }
 
 /**
- * That a node which has stopped hears no more is no news. Only an operation of the history is still worth telling, after
- * those of the others: it stands for a user's wish.
+ * Compares the clients' results. Missing replies to a stopped client are expected, and so only a detail. Its history
+ * operations are still reported, after the others, since they are users' requests.
  */
 export function clientFindings(
   before: Side,
@@ -171,7 +171,7 @@ class Comparison {
     return `“${added.text}” reaches ${is.client} ${times(countOf(is.replies, "text", added.text))} instead of once`;
   }
 
-  /** Only where nearly every request had a reply are replies answers: other replies may be refusals. */
+  /** Reports unanswered requests, but only if most requests originally had a reply. Rarer replies may be refusals. */
   private unanswered(): string | undefined {
     const { was } = this;
     // A kind of message that is new may need no answer.

@@ -1,4 +1,4 @@
-/** One thing that went another way in a changed run, as a clause; and the two runs, as far as they can be compared. */
+/** Findings, each a clause about one difference between two runs, and the comparable part of each run. */
 import { changes } from "../../draw/space/changes";
 import type { Change } from "../../draw/space/changes";
 import { list, timeText } from "../../draw/words";
@@ -18,14 +18,14 @@ export interface Fact {
 /** What findings are about, the most important first. A `detail` is never part of the first sentence. */
 export const subjects = ["property", "answer", "protocol", "state", "delay", "detail"] as const;
 
-/** It has at least one of the two facts. */
+/** One difference between the runs. At least one of `was` and `is` is set. */
 export interface Finding {
   readonly subject: (typeof subjects)[number];
-  /** Without a capital and a full stop, so that it can be joined with others. */
+  /** The description, without a capital or full stop, so that it can be joined with others. */
   readonly clause: string;
   readonly was?: Fact | undefined;
   readonly is?: Fact | undefined;
-  /** It tells of an answer that the original run was still waiting for. */
+  /** Set if the finding reports an answer that the original run was still waiting for. */
   readonly isGain?: true;
 }
 
@@ -35,7 +35,7 @@ export class Side {
   readonly changes: readonly Change[];
   /** The nodes that are down or paused in the end. */
   readonly absent: ReadonlySet<NodeId>;
-  /** What each node showed last, also one that has crashed since. */
+  /** Each node's last view, even if the node has crashed since. */
   readonly views = new Map<NodeId, NodeView>();
 
   /** @param until where one of the runs was stopped by a failure, when that was; otherwise Infinity */
@@ -68,7 +68,7 @@ export class Side {
 export const stoppedIn = (before: Side, after: Side): readonly NodeId[] =>
   [...after.absent].filter((node) => !before.absent.has(node));
 
-/** Less than this is only another draw of the latencies. */
+/** Whether two times differ by more than 20%. A smaller difference is attributed to random latencies. */
 export const isNoticeable = (was: number, is: number): boolean => Math.abs(is - was) > 0.2 * Math.min(was, is);
 
 /** `A, B and C`; of many, `A, B and 5 others`. */
@@ -77,7 +77,7 @@ export const named = (nodes: readonly NodeId[]): string =>
 
 export const times = (count: number): string => ["never", "once", "twice"][count] ?? `${count} times`;
 
-/** The items that have the same key, in the order of their first. */
+/** Groups items by key, in order of first occurrence. */
 export function groupsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly (readonly Item[])[] {
   const groups = new Map<string, Item[]>();
   for (const item of items) {

@@ -1,4 +1,4 @@
-/** What became of the operations of clients: those of the history, and the calls of sequential code. */
+/** Compares the operations of clients: those of the history, and the calls of sequential code. */
 import { canonical } from "../../model/data";
 import { count, data, list, operation as called, phrase } from "../../draw/words";
 import type { Data, NodeId } from "../../protocol";
@@ -14,7 +14,7 @@ interface Operation {
   answer?: Fact & { readonly result: Data };
 }
 
-/** By client, by what it asks, and by how often it has asked that before. */
+/** Operations keyed by client, request, and the number of earlier identical requests. */
 export class Operations extends Map<string, Operation> {
   private readonly asked = new Map<string, number>();
 
@@ -94,7 +94,7 @@ function together(pairs: readonly Pair[], noun: string): string {
   return `${count(pairs.length, noun)} of ${named([...new Set(pairs.map(({ any }) => any.client))])}`;
 }
 
-/** @param noun what one of them is called */
+/** @param noun the word for one operation in the text */
 export function operationFindings(then: Operations, now: Operations, after: Side, noun: string): readonly Finding[] {
   const pairs = [...new Set([...now.keys(), ...then.keys()])].map((key): Pair => {
     const [was, is] = [then.get(key), now.get(key)];

@@ -1,4 +1,6 @@
-/** Which properties fail in only one of two runs. What a protocol's contract promises is judged, whether it was watched or not. */
+/**
+ * Finds properties that fail differently in two runs. The contract's invariants count even if a run did not check them.
+ */
 import { safetyOf } from "../../seeds/options";
 import { simulate } from "../../sim";
 import type { Run } from "../../sim";
@@ -40,10 +42,10 @@ export function propertyFindings(before: Side, after: Side): readonly Finding[] 
 /** A property that only returns false gives no reason. */
 const reason = ({ why }: Failure, when = ""): string => (why === "it does not hold" ? "" : ` (${when}${why})`);
 
-/** The original run is compared with many futures. */
+/** A cache, since the original run is compared with many changed runs. */
 const known = new WeakMap<Traced, readonly Failure[]>();
 
-/** Earliest first. */
+/** A run's failures, earliest first. */
 function failuresOf(run: Traced): readonly Failure[] {
   const failures = known.get(run) ?? [...(isSimulation(run) ? unwatchedIn(run) : []), ...recordedIn(run)];
   known.set(run, failures);

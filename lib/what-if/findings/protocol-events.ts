@@ -1,4 +1,4 @@
-/** The protocol's own events: who leads, and what each node has decided. */
+/** Compares the protocol's own events in two runs: changes of leader, and each node's decision. */
 import { decisionText, withS } from "../../draw/words";
 import type { NodeId } from "../../protocol";
 import { groupsOf, isNoticeable, named } from "./finding";
@@ -40,7 +40,7 @@ export function leaderFindings(before: Side, after: Side): readonly Finding[] {
       was ? `${is.node} ${verb}, in place of ${was.node}` : `${is.node} now ${verb}`.replace("now is", "is now"),
     );
   }
-  // That a node which was never elected leaves no successor when it stops needs no telling.
+  // A fixed leader, which was never elected, is expected to have no successor: that finding has lower priority.
   if (was && leads.length === 0)
     return found(
       `no running node is ${was.role} ${after.end} (before: ${nodes(led)})`,
@@ -60,7 +60,7 @@ function decisionsIn(side: Side): ReadonlyMap<NodeId, Decision> {
   const decisions = new Map<NodeId, Decision>();
   const values = new Map<NodeId, unknown>();
   for (const { event, node, view } of side.changes) {
-    // Nearly every event leaves it as it was.
+    // Most events leave the decision unchanged.
     if (view?.decided === undefined || view.decided === values.get(node)) continue;
     values.set(node, view.decided);
     const words = decisionText(view);
@@ -70,7 +70,7 @@ function decisionsIn(side: Side): ReadonlyMap<NodeId, Decision> {
   return decisions;
 }
 
-/** Nodes that fare alike share a finding. Those that have stopped come last: that they decide nothing is no surprise. */
+/** Compares decisions. Nodes with the same outcome share a finding; stopped nodes have lower priority. */
 export function decisionFindings(before: Side, after: Side, clients: readonly NodeId[]): readonly Finding[] {
   const [then, now] = [decisionsIn(before), decisionsIn(after)];
   const all = after.run.trace.nodes.map((node) => {

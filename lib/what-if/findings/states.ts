@@ -1,4 +1,4 @@
-/** What the nodes hold in the end, and how long their lists have grown; where all that is the same, single messages. */
+/** Compares the nodes' final states and the peak lengths of their lists; if these are equal, single messages. */
 import { canonical, ownField, sameData } from "../../model/data";
 import { brief, count, data, spaced } from "../../draw/words";
 import type { Data, NodeId } from "../../protocol";
@@ -24,7 +24,7 @@ function fieldsIn(side: Side): ReadonlyMap<string, Held> {
   return fields;
 }
 
-/** Fields by which protocols keep order among themselves. They say little about the result. */
+/** Internal bookkeeping fields of protocols, which say little about the result. */
 const bookkeeping =
   /^(?:term|epoch|ballot|view|round|token|version|tag|next|promised|accepted|voted|votes|heard|probing|attempts|operation|waits for)$/;
 
@@ -38,7 +38,9 @@ const widthMost = 48;
 const valueOf = (value: Data | undefined): string =>
   value === undefined || value === null || value === "" ? "none" : data(value, widthMost);
 
-/** `count = 8 instead of 12`. Of a record or a list only the part that differs is named, or else a long list's length. */
+/**
+ * `count = 8 instead of 12`. For a record or a list only the part that differs is named, or else a long list's length.
+ */
 function instead(name: string, was: Data | undefined, is: Data | undefined): string {
   if (isRecord(was) && isRecord(is)) {
     const differs = (field: string): boolean => !sameData(ownField(was, field) ?? null, ownField(is, field) ?? null);
@@ -56,7 +58,7 @@ function instead(name: string, was: Data | undefined, is: Data | undefined): str
   return `${name} = ${valueOf(is)} instead of ${valueOf(was)}`;
 }
 
-/** Where two lists differ in one item, and are too long to see that at a glance. */
+/** Describes two lists that differ in one item, if they are too long to compare at a glance. */
 function onlyItem(name: string, was: readonly Data[], is: readonly Data[]): string | undefined {
   const [short, long] = was.length < is.length ? [was, is] : [is, was];
   const more = long.length - short.length;
@@ -100,7 +102,7 @@ export function stateFindings(before: Side, after: Side, clients: Clients): read
     const isDecision = [before.views.get(node)?.decided, after.views.get(node)?.decided].some(
       (decided, side) => decided !== undefined && decided === [was, is][side]?.value,
     );
-    // Where a history tells what the users got, what only some of the replicas hold is the protocol's own affair.
+    // If a history shows the clients' results, a difference in only some replicas is an internal detail.
     const isInternal =
       clients.withHistory.length > 0 &&
       replicasOf(node, field, after, clients).some((other) => isRunning(other) && !isChanged(`${other}\n${field}`));
@@ -149,7 +151,7 @@ export function stateFindings(before: Side, after: Side, clients: Clients): read
   return [...findings, ...late];
 }
 
-/** On each link, how many messages arrive, or else the first that is another one. */
+/** For each link, the difference in the number of deliveries, or else the first message that differs. */
 export function messageFindings(before: Side, after: Side): readonly Finding[] {
   const arrivals = (side: Side): ReadonlyMap<string, readonly Arrival[]> => {
     const all = side.events.flatMap((one, event): Arrival | readonly [] => {

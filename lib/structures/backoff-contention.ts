@@ -1,6 +1,6 @@
 /**
  * Clients that contend for one row, to compare backoffs: every client reads the row's version and then writes if the
- * version has not changed; whoever loses waits and begins again, until all have written once.
+ * version has not changed; a client that loses waits and begins again, until all have written once.
  *
  * The server answers any number of calls at once. So the client that never waits is the quickest, and only its calls
  * are wasteful; a server with a limit, `serverMs` above 0, takes that quickness away.
@@ -13,18 +13,18 @@ import { optionNames, refuseUnknown, checkCount } from "../options/errors";
 import { backoffMs } from "./flow";
 import type { Backoff } from "./flow";
 
-/** Who contends, and how patiently. */
+/** The options of `simulateContention`. */
 export interface ContentionOptions {
   /** How many clients begin at time 0. */
   readonly clients: number;
   readonly backoff: Backoff;
-  /** Chance from 0 up to 1. */
+  /** A source of random numbers in [0, 1). */
   readonly random: () => number;
-  /** Default 5. */
+  /** The base delay of the backoff. Default 5. */
   readonly baseMs?: number;
-  /** Default 2000. */
+  /** The maximum delay of the backoff. Default 2000. */
   readonly capMs?: number;
-  /** Mean and standard deviation of one way over the network, in ms. Default [10, 2]. */
+  /** Mean and standard deviation of the one-way latency, in ms. Default [10, 2]. */
   readonly networkMs?: readonly [mean: number, standardDeviation: number];
   /** How long the server is busy with one call, one after the other. Default 0: no limit. */
   readonly serverMs?: number;
@@ -40,9 +40,9 @@ const knownOptions = optionNames<ContentionOptions>({
   serverMs: true,
 });
 
-/** What the contention cost. */
+/** The result of `simulateContention`. */
 export type ContentionResult = {
-  /** Writes that were tried, in vain or not: the server's wasted work. */
+  /** The number of writes attempted, successful or not: a measure of the server's work. */
   readonly writeAttempts: number;
   /** When the last client knew that it had written, in ms. */
   readonly completedMs: number;
@@ -91,7 +91,7 @@ export function simulateContention(options: ContentionOptions): ContentionResult
   return { writeAttempts, completedMs };
 }
 
-/** Calls in the order in which they reach the server: a binary heap by time, then by who was there first. */
+/** Calls in the order in which they reach the server: a binary heap by time, then by insertion order. */
 function createCalls(): { push(call: Call): void; pop(): Call | undefined } {
   const heap: { readonly call: Call; readonly order: number }[] = [];
   let order = 0;

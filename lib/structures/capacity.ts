@@ -10,7 +10,8 @@ import { checkCount, OptionError } from "../options/errors";
 export const hoursAYear: number = 365 * 24;
 
 /**
- * All must work: the product. Each availability is from 0 to 1, or a RangeError is thrown.
+ * The availability of components that must all work: the product. Each availability is from 0 to 1, or a RangeError is
+ * thrown.
  * @example
  * inSeries(0.5, 0.5); // → 0.25
  */
@@ -19,7 +20,8 @@ export function inSeries(...availabilities: readonly number[]): number {
 }
 
 /**
- * One is enough: one minus the chance that all are down, if they fail independently. None at all never works: 0.
+ * The availability of redundant components, of which one is enough: one minus the probability that all are down, if
+ * they fail independently. With no components it is 0.
  * @example
  * inParallel(0.5, 0.5); // → 0.75
  */
@@ -47,7 +49,7 @@ export function kOutOfN(needed: number, ...availabilities: readonly number[]): n
 }
 
 /**
- * The share of time that something works, from its mean time to failure and its mean time to repair, in the same unit.
+ * A component's availability, from its mean time to failure and its mean time to repair, in the same unit.
  * Halving the repair helps as much as doubling the time between failures. Throws a RangeError unless the first is above
  * 0 and the second from 0.
  * @example
@@ -60,7 +62,7 @@ export function availabilityOf(untilFailure: number, repair: number): number {
 }
 
 /**
- * Hours a year of 365 days that something of this availability is down.
+ * The downtime at this availability, in hours per year of 365 days.
  * @param availability from 0 to 1
  * @example
  * downtimeHoursAYear(0.999).toFixed(2); // → "8.76"

@@ -10,7 +10,7 @@
 import { exp } from "../math";
 import { hoursAYear } from "./capacity";
 
-/** One thing that fails. */
+/** A kind of failure, with its rate and repair time. */
 export type FailureKind = {
   readonly name: string;
   readonly perYear: number;
@@ -21,7 +21,7 @@ export type FailureKind = {
 };
 
 /**
- * The source's table.
+ * The failures in a typical year of a large data centre (Dean, 2009).
  * @param machineRepairHours how long the repair of one machine takes, in hours
  */
 export function dataCentreFailures(machineRepairHours: number): readonly FailureKind[] {

@@ -46,7 +46,7 @@ export interface WindowSumsOptions {
   readonly length: number;
   /** The watermark's steps, in order. It never goes back. */
   readonly watermark: readonly Watermark[];
-  /** An early pane comes so long after the first value that no pane contains yet. Default: no early panes. */
+  /** An early pane comes this long after the first value that no pane contains yet. Default: no early panes. */
   readonly earlyAfter?: number;
   /** Whether late values give late panes (`emit`) or are ignored (`drop`). Default `drop`. */
   readonly late?: "emit" | "drop";

@@ -1,6 +1,6 @@
 /**
- * What keeps an overloaded system upright: a queue that can say "full", a bucket that meters a rate, pauses between
- * retries, and a breaker that stops asking a service that does not answer.
+ * Overload protection: a bounded queue, a token bucket for rate limiting, backoff between retries, and a circuit
+ * breaker.
  *
  * Sources: Brooker, "Exponential backoff and jitter", AWS Architecture Blog, 2015 (the four backoffs); Nygard,
  * "Release it!", 2007, chapter 5 (circuit breaker); Turner, "New directions in communications", IEEE
@@ -8,19 +8,19 @@
  */
 import { optionNames, refuseUnknown, checkPositive, checkCount, OptionError } from "../options/errors";
 
-/** Tokens drip in at a rate, up to a limit; a request takes some or is refused. */
+/** A rate limiter. Tokens are added at a fixed rate, up to the capacity; a request takes some or is refused. */
 export type TokenBucket = {
   readonly capacity: number;
   readonly perSecond: number;
   readonly tokens: number;
-  /** When `tokens` was true. */
+  /** The time at which `tokens` was last updated. */
   readonly atMs: number;
 };
 
 /**
  * A full bucket. Throws a RangeError unless both numbers are above 0.
  * @param capacity the burst: how many tokens it holds
- * @param perSecond how many drip in; in any time of t seconds at most perSecond · t + capacity are taken
+ * @param perSecond the refill rate; in any time of t seconds at most perSecond · t + capacity are taken
  * @param nowMs default 0
  * @example
  * const bucket = createTokenBucket(2, 10);
@@ -36,7 +36,7 @@ export function createTokenBucket(capacity: number, perSecond: number, nowMs = 0
 }
 
 /**
- * Takes `cost` tokens if they are there, all or none. A clock that goes back drips nothing, and takes nothing away.
+ * Takes `cost` tokens if they are there, all or none. A clock that goes back neither adds nor removes tokens.
  * Throws a RangeError unless `cost` is from 0 to the bucket's capacity: more could never be had.
  * @param cost default 1
  */
@@ -56,11 +56,11 @@ export function takeTokens(
     : { bucket: filled, taken: false };
 }
 
-/** First in, first out, and never more than `capacity`: beyond that it says so, instead of dying later. */
+/** A FIFO queue that rejects items beyond its `capacity`, instead of growing without limit. */
 export type BoundedQueue<Item> = {
   readonly capacity: number;
   readonly items: readonly Item[];
-  /** How many have been turned away so far. */
+  /** The number of items rejected so far. */
   readonly refused: number;
 };
 
@@ -76,7 +76,7 @@ export function createBoundedQueue<Item>(capacity: number): BoundedQueue<Item> {
   return { capacity, items: [], refused: 0 };
 }
 
-/** Puts `item` at the end, or counts it as refused where the queue is full: the sender should be told. */
+/** Appends `item`, or counts it as refused if the queue is full. The caller should then notify the sender. */
 export function offerToQueue<Item>(
   queue: BoundedQueue<Item>,
   item: Item,
@@ -85,7 +85,7 @@ export function offerToQueue<Item>(
   return { queue: { ...queue, items: [...queue.items, item] }, accepted: true };
 }
 
-/** Takes the first item; there is no `item` in the answer where the queue is empty. */
+/** Takes the first item; there is no `item` in the result where the queue is empty. */
 export function takeFromQueue<Item>(queue: BoundedQueue<Item>): {
   readonly queue: BoundedQueue<Item>;
   readonly item?: Item;
@@ -101,13 +101,13 @@ export function takeFromQueue<Item>(queue: BoundedQueue<Item>): {
  */
 export type Backoff = "none" | "exponential" | "full jitter" | "equal jitter" | "decorrelated";
 
-/** What every backoff is measured in. */
+/** The parameters shared by all kinds of backoff. */
 export interface BackoffOptions {
   /** The first wait is about this, in ms: above 0. */
   readonly baseMs: number;
-  /** No wait is longer, in ms: from baseMs. */
+  /** The maximum wait in ms; at least `baseMs`. */
   readonly capMs: number;
-  /** Chance from 0 up to 1. */
+  /** A source of random numbers in [0, 1). */
   readonly random: () => number;
 }
 
@@ -144,7 +144,7 @@ export function backoffMs(kind: Backoff, attempt: number, previousMs: number, op
   }
 }
 
-/** Doubling reaches every cap long before a number of this size. */
+/** 2 to the power of `exponent`, at most 2^60, which exceeds any practical cap. */
 function powerOfTwo(exponent: number): number {
   let power = 1;
   for (let step = 0; step < Math.min(exponent, 60); step++) power *= 2;

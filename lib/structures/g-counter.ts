@@ -1,8 +1,8 @@
 /**
- * Counters that replicas can count apart and merge in any order, any number of times.
+ * Counter CRDTs: replicas update them independently, and merge them in any order, any number of times.
  *
  * A grow-only counter keeps one number for each replica, and each replica raises only its own. Merging takes the
- * larger of each: hearing the same news twice changes nothing. A counter that can also go down is two of them.
+ * larger of each: merging the same state twice changes nothing. A counter that can also go down is two of them.
  *
  * Source: Shapiro, Preguiça, Baquero and Zawirski, "A comprehensive study of convergent and commutative replicated
  * data types", INRIA RR-7506, 2011, specifications 6 and 7.
@@ -26,20 +26,20 @@ export function incrementGCounter(counter: GCounter, replica: string, by = 1): G
   return { ...counter, [replica]: countOf(counter, replica) + by };
 }
 
-/** Replica by replica the larger count: never the sum, or news heard twice would count twice. */
+/** Takes the maximum of each replica's count. A sum would count a state twice if it were merged twice. */
 export function mergeGCounters(left: GCounter, right: GCounter): GCounter {
   return mergeCounts(left, right);
 }
 
-/** What all replicas have counted together, as far as this one has heard. */
+/** The counter's value: the sum of all replicas' counts known here. */
 export function gCounterValue(counter: GCounter): number {
   return Object.values(counter).reduce((sum, count) => sum + count, 0);
 }
 
-/** What was added, and what was taken away. */
+/** A counter that can also decrease: one grow-only counter for increments, and one for decrements. */
 export type PNCounter = { readonly added: GCounter; readonly taken: GCounter };
 
-/** Zero. */
+/** A PN-counter with the value 0. */
 export const emptyPNCounter: PNCounter = { added: {}, taken: {} };
 
 /**
@@ -58,7 +58,7 @@ export function mergePNCounters(left: PNCounter, right: PNCounter): PNCounter {
   return { added: mergeGCounters(left.added, right.added), taken: mergeGCounters(left.taken, right.taken) };
 }
 
-/** What was added less what was taken away; may be negative. */
+/** The counter's value: increments minus decrements. It may be negative. */
 export function pnCounterValue(counter: PNCounter): number {
   return gCounterValue(counter.added) - gCounterValue(counter.taken);
 }

@@ -1,9 +1,9 @@
 /**
- * Consistent hashing: a ring on which keys and nodes have places, and a key belongs to the next node clockwise.
+ * Consistent hashing: a ring on which keys and nodes have positions, and a key belongs to the next node clockwise.
  *
- * When a node comes or goes, only the keys on its own arcs move. With one place a node the arcs differ wildly; so
- * each node takes many places (*virtual nodes*), and the differences average out: the standard error of the load is
- * √((n − 1) / (v·n + 1)) for n nodes with v places each.
+ * When a node comes or goes, only the keys on its own arcs move. With one position per node the arcs differ wildly; so
+ * each node takes many positions (*virtual nodes*), and the differences average out: the standard error of the load is
+ * √((n − 1) / (v·n + 1)) for n nodes with v positions each.
  *
  * Source: Karger et al., "Consistent hashing and random trees", STOC 1997; the standard error: Lamping and Veach,
  * "A fast, minimal memory, consistent hash algorithm", 2014, section 5.
@@ -11,15 +11,15 @@
 import { hash53 } from "./hash";
 import { checkCount } from "../options/errors";
 
-/** The places in order, each with its owner. */
+/** The positions on the ring in order, each with its node. */
 export type HashRing = {
   readonly places: readonly { readonly position: number; readonly node: string }[];
 };
 
 /**
  * The ring of these nodes. Throws a RangeError unless `virtualNodes` is a whole number from 1.
- * @param nodes names, each once; a name's places do not depend on the others
- * @param virtualNodes places a node takes on the ring; default 100
+ * @param nodes names, each once; a name's positions do not depend on the others
+ * @param virtualNodes the number of positions per node; default 100
  * @example
  * const before = createHashRing(["A", "B", "C"]);
  * const after = createHashRing(["A", "B", "C", "D"]);
@@ -69,7 +69,7 @@ export function ringShares(ring: HashRing): { readonly [node: string]: number } 
 
 /**
  * The standard error of the nodes' shares relative to the mean, to be expected of `nodes` nodes with `virtualNodes`
- * places each: √((n − 1) / (v·n + 1)).
+ * positions each: √((n − 1) / (v·n + 1)).
  * @example
  * ringStandardError(1000, 100).toFixed(4); // → "0.0999"
  */

@@ -1,14 +1,15 @@
 /**
  * A message authentication code: a short text that only somebody who knows the key can make for a message, and that
  * fits no other message. Here it is HMAC over SHA-256, written out, since the library needs it synchronous and the same
- * everywhere. For learning only: real programs use their platform's own, which takes care not to leak the key by time.
+ * everywhere. For learning only: real programs use their platform's own, which takes care not to leak the key through
+ * timing.
  *
  * Sources: FIPS 180-4 (2015), section 6.2, for SHA-256; RFC 2104 (1997), section 2, for HMAC.
  */
 
 /** The first 32 bits of the fractional parts of the cube roots of the first 64 primes (FIPS 180-4, section 4.2.2). */
 const roundConstants = Uint32Array.from(primes(64), (prime) => fraction(Math.cbrt(prime)));
-/** Of the square roots of the first 8 primes (section 5.3.3). */
+/** The first 32 bits of the fractional parts of the square roots of the first 8 primes (section 5.3.3). */
 const initialHash = Uint32Array.from(primes(8), (prime) => fraction(Math.sqrt(prime)));
 
 const blockBytes = 64;
@@ -85,7 +86,7 @@ function hexadecimal(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-/** The message, a one, noughts, and its length in bits at the end of the last block. */
+/** The padded message: a 1 bit, zeros, and the length in bits at the end of the last block. */
 function padded(message: Uint8Array): DataView {
   const length = Math.ceil((message.length + 9) / blockBytes) * blockBytes;
   const bytes = new Uint8Array(length);

@@ -12,7 +12,7 @@
 export type HybridTimestamp = { readonly wallMs: number; readonly counter: number };
 
 /**
- * The timestamp of an event of one's own, such as sending. `physicalMs` is what the owner's clock shows now.
+ * The timestamp of a local event, such as sending. `physicalMs` is what the owner's clock shows now.
  * @example
  * tickHybrid({ wallMs: 10, counter: 5 }, 9); // → { wallMs: 10, counter: 6 }
  * tickHybrid({ wallMs: 10, counter: 5 }, 11); // → { wallMs: 11, counter: 0 }

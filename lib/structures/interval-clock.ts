@@ -9,14 +9,14 @@
  */
 import { optionNames, refuseUnknown, OptionError } from "../options/errors";
 
-/** The true time is within it. Milliseconds. */
+/** An interval that contains the true time, in milliseconds. */
 export type TimeInterval = { readonly earliestMs: number; readonly latestMs: number };
 
-/** How good the clock is. */
+/** The accuracy of an interval clock. */
 export interface IntervalClockOptions {
   /** Uncertainty just after asking a time master, in ms. Spanner: 1. */
   readonly atSyncMs: number;
-  /** How fast the local clock may drift, in microseconds a second. Spanner assumes 200. */
+  /** How fast the local clock may drift, in microseconds per second. Spanner assumes 200. */
   readonly driftMicrosPerSecond: number;
 }
 
@@ -37,7 +37,7 @@ export function uncertaintyMs(sinceSyncMs: number, options: IntervalClockOptions
 }
 
 /**
- * What the clock answers when the local clock shows `localMs` and has asked `sinceSyncMs` ago (TrueTime's `now`).
+ * The current interval at local time `localMs`, `sinceSyncMs` after the last synchronisation (TrueTime's `now`).
  * @example
  * intervalNow(1000, 0, { atSyncMs: 1, driftMicrosPerSecond: 200 }); // → { earliestMs: 999, latestMs: 1001 }
  */

@@ -12,7 +12,7 @@
 export type LamportClock = number;
 
 /**
- * The clock after an event of one's own, such as sending: the event's timestamp. (Rule IR1.)
+ * The clock after a local event, such as sending: the event's timestamp. (Rule IR1.)
  * @example
  * tickLamport(2); // → 3
  */

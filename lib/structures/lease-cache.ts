@@ -3,8 +3,8 @@
  *
  * A reader misses, reads the database, and fills the cache. Between its read and its fill somebody may write the
  * database and invalidate the cache; the late fill then puts the old value back, for ever. So a miss hands out a
- * *lease*, a number; only the holder of the key's current lease may fill; an invalidation takes the lease away. As a
- * gift, only one reader at a time holds a lease: the others wait instead of stampeding to the database.
+ * *lease*, a number; only the holder of the key's current lease may fill; an invalidation takes the lease away. In
+ * addition, only one reader at a time holds a lease: the others wait instead of stampeding to the database.
  *
  * Source: Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, section 3.2.1.
  */
@@ -12,18 +12,20 @@
 import { ownField } from "../model/data";
 import { withoutField } from "./record";
 
-/** Plain data. `nextLease` only grows, also when entries are evicted: a number is never given out twice. */
+/** A cache with leases, as plain data. `nextLease` only grows, even after evictions, so no lease is issued twice. */
 export type LeaseCache = {
   readonly entries: { readonly [key: string]: string };
-  /** The lease that may fill the key, where one is out. */
+  /** The outstanding lease of each key that has one. */
   readonly leases: { readonly [key: string]: number };
   readonly nextLease: number;
 };
 
-/** Nothing cached, no lease out. */
+/** A cache with no entries and no leases. */
 export const emptyLeaseCache: LeaseCache = { entries: {}, leases: {}, nextLease: 1 };
 
-/** What a reader is told: the value; or a lease, and it should fill; or that another reader is filling already. */
+/**
+ * The result of a lookup: a hit; a miss, with a lease to fill the key; or a wait, as another reader holds the lease.
+ */
 export type LeaseLookup =
   | { readonly kind: "hit"; readonly value: string }
   | { readonly kind: "miss"; readonly lease: number }
@@ -56,17 +58,17 @@ export function fillLeased(cache: LeaseCache, key: string, value: string, lease:
   return { ...cache, entries: { ...cache.entries, [key]: value }, leases: withoutField(cache.leases, key) };
 }
 
-/** The key was written elsewhere: forget its value, and the lease of whoever is about to fill it. */
+/** Invalidates a key after a database write: removes its value and revokes its lease. */
 export function invalidateLeased(cache: LeaseCache, key: string): LeaseCache {
   return { ...cache, entries: withoutField(cache.entries, key), leases: withoutField(cache.leases, key) };
 }
 
-/** Room was needed. A lease that is out stays good: the database has not changed. */
+/** Evicts a key to make room. An outstanding lease stays valid, because the database has not changed. */
 export function evictLeased(cache: LeaseCache, key: string): LeaseCache {
   return { ...cache, entries: withoutField(cache.entries, key) };
 }
 
-/** The holder of the lease has not come back in time: the next reader may have one. */
+/** Expires a lease whose holder did not fill the key in time, so that the next reader can get one. */
 export function expireLease(cache: LeaseCache, key: string): LeaseCache {
   return { ...cache, leases: withoutField(cache.leases, key) };
 }

@@ -1,9 +1,9 @@
 /**
- * Who gets the next request? Round robin takes turns, random does not care, least loaded asks everybody, and two
- * choices asks two at random and takes the shorter queue: almost as good as asking all, for the price of two.
+ * Load balancing policies: round robin, random, least loaded, and two random choices. The last compares two random
+ * servers and takes the shorter queue, which is almost as good as comparing all.
  *
  * Source: Mitzenmacher, "The power of two choices in randomized load balancing", IEEE TPDS 12(10), 2001. What it gains
- * is `twoChoicesTime`, in queueing.ts. A balancer may remember (round robin does): make a new one for each run.
+ * is `twoChoicesTime`, in queueing.ts. A balancer may have state (round robin does): make a new one for each run.
  */
 import { checkCount } from "../options/errors";
 
@@ -18,7 +18,7 @@ export interface LoadBalancer {
 }
 
 /**
- * Each in turn, from the first, whatever the loads.
+ * Picks each server in turn, starting with the first, whatever the loads.
  * @example
  * const balancer = roundRobin();
  * [1, 2, 3, 4].map(() => balancer.pick([0, 0, 0])); // → [0, 1, 2, 0]
@@ -36,8 +36,8 @@ export function roundRobin(): LoadBalancer {
 }
 
 /**
- * Any, with the same chance.
- * @param random chance from 0 up to 1
+ * Picks a server uniformly at random.
+ * @param random a source of random numbers in [0, 1)
  */
 export function randomServer(random: () => number): LoadBalancer {
   return { name: "random", pick: (loads) => Math.floor(random() * requireServers(loads)) };
@@ -73,7 +73,7 @@ export function leastLoaded(random?: () => number): LoadBalancer {
 /**
  * The least loaded of `choices` servers drawn at random, with replacement; the first drawn among equals. Throws a
  * RangeError unless `choices` is a whole number from 1.
- * @param random chance from 0 up to 1
+ * @param random a source of random numbers in [0, 1)
  * @param choices default 2
  */
 export function randomChoices(random: () => number, choices = 2): LoadBalancer {
@@ -92,8 +92,9 @@ export function randomChoices(random: () => number, choices = 2): LoadBalancer {
 }
 
 /**
- * The same rule with old news: it sees the loads as they were at the last report, and there is one every `requests`
- * requests. With 1 it always sees today's. Throws a RangeError unless `requests` is a whole number from 1.
+ * Gives a balancer stale information: it sees the loads as they were at the last report, and there is one every
+ * `requests` requests. With 1 it always sees the current loads. Throws a RangeError unless `requests` is a whole number
+ * from 1.
  * @example
  * const balancer = withReportsEvery(2, leastLoaded());
  * [balancer.pick([0, 1]), balancer.pick([9, 1]), balancer.pick([9, 1])]; // → [0, 0, 1]

@@ -1,5 +1,5 @@
 /**
- * A cache that throws out what has not been used for longest. A Map keeps its keys in order of insertion, so to use
+ * A cache that evicts the least recently used entry (LRU). A Map keeps its keys in order of insertion, so to use
  * an entry is to insert it again, and the oldest is the first.
  *
  * Source: Sleator and Tarjan, "Amortized efficiency of list update and paging rules", CACM 28(2), 1985, section 3:
@@ -21,7 +21,7 @@ export class LruCache<Key, Value> {
   private readonly entries = new Map<Key, Value>();
   /** How many `get`s found something. */
   hits = 0;
-  /** How many did not. */
+  /** How many `get`s found nothing. */
   misses = 0;
 
   /** @param capacity how many entries it holds: a whole number from 1, or a RangeError is thrown */
@@ -47,7 +47,7 @@ export class LruCache<Key, Value> {
     return value;
   }
 
-  /** Puts the entry first in line, and returns the key that had to go, if one had to. */
+  /** Stores the entry as the most recently used. Returns the evicted key, if any. */
   set(key: Key, value: Value): Key | undefined {
     this.entries.delete(key);
     this.entries.set(key, value);
@@ -57,12 +57,12 @@ export class LruCache<Key, Value> {
     return oldest;
   }
 
-  /** Forgets the entry; whether there was one. Neither a hit nor a miss. */
+  /** Removes the entry, and returns whether it existed. Counts as neither a hit nor a miss. */
   delete(key: Key): boolean {
     return this.entries.delete(key);
   }
 
-  /** From least to most recently used. */
+  /** The keys, from least to most recently used. */
   keys(): readonly Key[] {
     return [...this.entries.keys()];
   }

@@ -1,7 +1,6 @@
 /**
- * What arrays can do in every Node that the course runs on, and what the TypeScript inside tslab has not heard of. The
- * exercises' files know it from TypeScript's own library; with this, an answer that is right in its file compiles in a
- * cell too.
+ * Declares the ES2023 array methods, which every supported Node has but tslab's older TypeScript lacks. With them, an
+ * answer that compiles in its exercise file compiles in a cell too.
  */
 
 /** Methods that return a changed copy. */
@@ -12,7 +11,7 @@ export interface CopyingMethods<T> {
   toSorted(compare?: (left: T, right: T) => number): T[];
   /** A copy in which `deleteCount` items from `start` on are replaced by others. */
   toSpliced(start: number, deleteCount?: number, ...items: T[]): T[];
-  /** A copy with another item at one place. */
+  /** A copy with the item at `index` replaced. */
   with(index: number, value: T): T[];
 }
 

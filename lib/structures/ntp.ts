@@ -11,11 +11,11 @@
 /** One exchange. All in milliseconds; t1 and t4 by the client's clock, t2 and t3 by the server's. */
 export type NtpSample = { readonly t1: number; readonly t2: number; readonly t3: number; readonly t4: number };
 
-/** What one exchange says. */
+/** The clock offset and network delay estimated from one exchange. */
 export type NtpEstimate = {
   /** What to add to the client's clock to have the server's time. */
   readonly offsetMs: number;
-  /** The round trip without the server's own time. */
+  /** The round-trip time, without the server's processing time. */
   readonly delayMs: number;
 };
 
@@ -30,7 +30,7 @@ export function estimateOffset(sample: NtpSample): NtpEstimate {
 }
 
 /**
- * The estimate of least delay: the exchange that waited least in queues was the least lopsided. Throws a RangeError
+ * The estimate of least delay: the exchange that waited least in queues was the least asymmetric. Throws a RangeError
  * where there is no sample.
  */
 export function bestEstimate(samples: readonly NtpSample[]): NtpEstimate {

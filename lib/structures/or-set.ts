@@ -1,9 +1,10 @@
 /**
- * A set that replicas can change apart, in which an addition wins over a removal that had not seen it.
+ * The observed-remove set (OR-set), a CRDT in which an addition wins over a concurrent removal.
  *
  * Every addition gets a tag that is never used again. Removing an element removes the tags that the remover has seen,
  * and no others. An element is in the set as long as one of its tags is left. What has been seen is remembered as one
- * counter for each replica (tags of a replica are numbered), so that a removed tag cannot come back with old news.
+ * counter for each replica (tags of a replica are numbered), so that a removed tag cannot come back when an old state
+ * is merged.
  *
  * Source: Shapiro et al., INRIA RR-7506, 2011, section 3.3.5; the compact form without tombstones: Bieniusa et al.,
  * "An optimized conflict-free replicated set", INRIA RR-8083, 2012.
@@ -18,9 +19,9 @@ export type Tag = { readonly replica: string; readonly number: number };
 
 /** A replica's set. Begins as `emptyOrSet`. */
 export type OrSet = {
-  /** The living tags of each element. */
+  /** Each element's tags that have not been removed. */
   readonly elements: { readonly [element: string]: readonly Tag[] };
-  /** How many additions of each replica are known, dead ones too. A replica must save its own count before reuse. */
+  /** How many additions of each replica are known, removed ones too. A replica must save its own count before reuse. */
   readonly seen: VectorClock;
 };
 
@@ -44,12 +45,12 @@ export function addToOrSet(set: OrSet, element: string, replica: string): OrSet 
   };
 }
 
-/** Removes what has been seen; an addition elsewhere that has not been heard of survives. */
+/** Removes the element's observed tags. A concurrent addition on another replica survives. */
 export function removeFromOrSet(set: OrSet, element: string): OrSet {
   return { elements: withoutField(set.elements, element), seen: set.seen };
 }
 
-/** A tag lives if both have it, or one has it and the other has never heard of it. */
+/** Merges two sets. A tag survives if both have it, or if one has it and the other has never seen it. */
 export function mergeOrSets(left: OrSet, right: OrSet): OrSet {
   const elements = Object.keys({ ...left.elements, ...right.elements }).flatMap((element) => {
     const living = livingTags(left, right, element);

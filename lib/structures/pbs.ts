@@ -11,33 +11,36 @@
  */
 import { exp, log } from "../math";
 import { optionNames, refuseUnknown, checkWhole } from "../options/errors";
-/** A Pareto distribution with this chance, an exponential one otherwise: the shape of the paper's fits. */
+/**
+ * A one-way latency: a Pareto distribution with `paretoChance`, an exponential one otherwise: the shape of the paper's
+ * fits.
+ */
 export interface PbsLeg {
-  /** 0 to 1. */
+  /** The probability of sampling the Pareto distribution, from 0 to 1. */
   readonly paretoChance: number;
   /** The Pareto distribution's least value, ms. */
   readonly leastMs: number;
-  /** The Pareto distribution's exponent: the higher, the fewer late ones. */
+  /** The Pareto distribution's exponent: the higher, the lighter the tail. */
   readonly alpha: number;
   /** The exponential distribution's rate, 1/ms. */
   readonly rate: number;
 }
 
-/** What to draw, and how often. */
+/** The options of `simulatePbs`. */
 export interface PbsOptions {
-  /** Copies; default 3. */
+  /** The number of replicas, N. Default 3. */
   readonly replicas?: number;
   /** Answers that a write waits for, 1 to `replicas`. */
   readonly writeQuorum: number;
   /** Answers that a read waits for, 1 to `replicas`. */
   readonly readQuorum: number;
-  /** The write's way to a replica. */
+  /** The latency of a write on its way to a replica. */
   readonly write: PbsLeg;
-  /** The other three legs. */
+  /** The latency of acknowledgements, read requests and read responses. */
   readonly other: PbsLeg;
   /** Default 100,000. */
   readonly trials?: number;
-  /** Where chance comes from: numbers from 0 to below 1, for example `createRandom(1).next`. */
+  /** A source of random numbers in [0, 1), for example `createRandom(1).next`. */
   readonly random: () => number;
 }
 
@@ -51,7 +54,7 @@ const knownOptions = optionNames<PbsOptions>({
   random: true,
 });
 
-/** What was found. */
+/** The result of `simulatePbs`. */
 export interface PbsResult {
   /** The chance, 0 to 1, that a read that begins `afterMs` after the acknowledgement sees the write. */
   consistentAfter(afterMs: number): number;

@@ -15,7 +15,7 @@ import { refuseUnknown, checkCount, OptionError } from "../options/errors";
 export type PhiDetector = {
   readonly intervalsMs: readonly number[];
   readonly lastHeartbeatMs: number | null;
-  /** How many intervals are kept. */
+  /** The size of the sliding window of intervals. */
   readonly window: number;
   /** The standard deviation is taken to be at least this: a perfectly regular past would make any delay a surprise. */
   readonly minStdDevMs: number;
@@ -58,8 +58,10 @@ export function phi(detector: PhiDetector, nowMs: number): number {
   return surprise === undefined ? 0 : -logNormalTail(surprise) / Math.LN10;
 }
 
-/** The same with Akka's logistic approximation of that tail; within 0.05 up to phi 3, 5% too high
- * at 4.5, a fifth too high at 9. */
+/**
+ * Like `phi`, with Akka's logistic approximation of the tail; within 0.05 up to phi 3, 5% too high
+ * at 4.5, a fifth too high at 9.
+ */
 export function phiLogistic(detector: PhiDetector, nowMs: number): number {
   const y = standardisedSilence(detector, nowMs);
   if (y === undefined) return 0;

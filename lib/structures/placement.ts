@@ -11,7 +11,8 @@ import { optionNames, refuseUnknown, checkCount, OptionError } from "../options/
 import { hash32, hash53 } from "./hash";
 
 /**
- * The simple way: when the number of nodes changes, almost every key moves. Throws a RangeError where `nodes` is empty.
+ * The key's owner by hash modulo the number of nodes. When the number of nodes changes, almost every key moves. Throws
+ * a RangeError where `nodes` is empty.
  * @example
  * moduloOwner(["A"], "bob"); // → "A"
  */
@@ -74,13 +75,13 @@ export function jumpHash(key: number | bigint, buckets: number): number {
 /** A set of nodes that together hold all copies of some chunk: when all fail at once, it is lost. */
 export type Copyset = readonly string[];
 
-/** How copies are spread. */
+/** The options of `copysets`. */
 export interface CopysetOptions {
   /** Copies of each chunk (R). */
   readonly replicas: number;
   /** How many other nodes share chunks with a node (S). More is faster recovery and more ways to lose something. */
   readonly scatterWidth: number;
-  /** Chance from 0 up to 1. */
+  /** A source of random numbers in [0, 1). */
   readonly random: () => number;
 }
 
@@ -145,7 +146,7 @@ export function chanceOfDataLoss(options: {
   return sets === 0 || dies === 0 ? 0 : -expm1(sets * log1p(-dies));
 }
 
-/** Fisher and Yates. */
+/** The Fisher–Yates shuffle. */
 function shuffle(items: readonly string[], random: () => number): string[] {
   const shuffled = [...items];
   for (let last = shuffled.length - 1; last > 0; last--) {

@@ -9,7 +9,7 @@ import { checkCount } from "../options/errors";
 /**
  * A function that draws an item, from 0 (the most popular) to `items` − 1, with a chance of 1 / (item + 1) relative to
  * the first. Throws a RangeError unless `items` is a whole number from 1.
- * @param random chance from 0 up to 1
+ * @param random a source of random numbers in [0, 1)
  * @example
  * const draw = zipf(2, () => 0.6);
  * draw(); // → 0

@@ -1,5 +1,5 @@
 /**
- * Waiting, in arithmetic: how long a request is in the system, how the slowest of many answers decides, and a model of
+ * Queueing theory: how long a request is in the system, tail latency under fan-out, and a model of
  * several servers behind a load balancer to try both on.
  *
  * Sources: Kleinrock, "Queueing systems", volume 1, 1975, section 3.2 (M/M/1); Dean and Barroso, "The tail at scale",
@@ -12,7 +12,7 @@ import type { LoadBalancer } from "./load-balancers";
 /**
  * One server, random arrivals, random service (M/M/1): the mean time in the system, in service times: 1 / (1 − load).
  * There is no knee, only steepness. Throws a RangeError unless `load` is from 0 up to, not including, 1.
- * @param load arrivals a service time
+ * @param load the utilisation: arrivals per service time
  * @example
  * singleServerTime(0.5); // → 2
  * singleServerTime(0.75); // → 4
@@ -54,18 +54,18 @@ export function chanceOfAny(chanceEach: number, calls: number): number {
   return calls === 0 ? 0 : -expm1(calls * log1p(-chanceEach)) + 0;
 }
 
-/** The servers, their load and who spreads it. */
+/** The options of `simulateBalancing`. */
 export interface BalancingOptions {
   /** How many servers, each with its own queue. */
   readonly servers: number;
   /** Arrivals for each server in a service time: from 0 up to, not including, 1. */
   readonly load: number;
   readonly balancer: LoadBalancer;
-  /** Chance from 0 up to 1. */
+  /** A source of random numbers in [0, 1). */
   readonly random: () => number;
   /** How many requests are counted. */
   readonly requests: number;
-  /** How many pass before counting begins: the queues start empty. Default: as many as are counted. */
+  /** How many requests pass before counting begins: the queues start empty. Default: as many as are counted. */
   readonly warmUp?: number;
 }
 

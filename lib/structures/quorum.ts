@@ -51,7 +51,7 @@ function countMembers(members: readonly string[], answered: readonly string[]): 
 export type VoteOutcome = "won" | "lost" | "pending";
 
 /**
- * What a vote has come to. It is lost as soon as those who have not refused are no majority.
+ * The outcome of a vote. It is lost as soon as the members that have not refused are no longer a majority.
  * @example
  * voteOutcome(["A", "B", "C", "D"], ["A"], ["B", "C"]); // → "lost"
  */
@@ -92,7 +92,7 @@ export type QuorumPromises = {
   readonly writesMeetWrites: boolean;
   /** How many nodes may fail while reads still find a quorum. */
   readonly readsSurvive: number;
-  /** The same for writes. */
+  /** How many nodes may fail while writes still find a quorum. */
   readonly writesSurvive: number;
 };
 

@@ -1,4 +1,6 @@
-/** Records of counts, and others whose names come from outside: only what a record itself holds counts (`ownField`). */
+/**
+ * Helpers for records with user-supplied keys, such as vector clocks. They ignore inherited fields (see `ownField`).
+ */
 import { ownField } from "../model/data";
 
 /** The count of this name; 0 where there is none. */
@@ -6,7 +8,7 @@ export function countOf(counts: { readonly [name: string]: number }, name: strin
   return ownField(counts, name) ?? 0;
 }
 
-/** Name by name the larger of the two counts. */
+/** The element-wise maximum of two records of counts. */
 export function mergeCounts(
   left: { readonly [name: string]: number },
   right: { readonly [name: string]: number },

@@ -1,5 +1,5 @@
 /**
- * Two registers that replicas can write apart and merge.
+ * Two register CRDTs, which replicas write independently and merge.
  *
  * The last-writer-wins register keeps the value of the highest timestamp and silently drops the others: of two
  * concurrent writes one is lost. The multi-value register keeps every value that no other write has seen, and leaves
@@ -11,18 +11,18 @@ import { contextOf, syncVersions, writeVersion } from "./version-vector";
 import type { Version } from "./version-vector";
 import { OptionError } from "../options/errors";
 
-/** Ties of time are broken by the replica's name, so that all replicas drop the same one. */
+/** A last-writer-wins register. Ties are broken by replica name, so that all replicas choose the same value. */
 export type LwwRegister<Value> = {
   readonly value: Value;
-  /** By the clock of the replica that wrote, in whatever unit all replicas agree on. */
+  /** The write's timestamp by the writer's clock, in whatever unit all replicas agree on. */
   readonly time: number;
   readonly replica: string;
 };
 
 /**
- * Writes at `replica` when its clock shows `time`. A write that is older than what the register holds is lost without
- * a word: this is what "last writer wins" means when clocks differ. Throws a RangeError where the replica has used
- * this time already: two values with one timestamp would leave the replicas apart for ever.
+ * Writes at `replica` when its clock shows `time`. A write that is older than what the register holds is lost silently:
+ * this is what "last writer wins" means when clocks differ. Throws a RangeError where the replica has used this time
+ * already: two values with one timestamp would leave the replicas divergent for ever.
  * @param register what the replica holds; null if nothing yet
  * @example
  * const slow = writeLww(null, "blue", 100, "A");
@@ -43,7 +43,7 @@ export function writeLww<Value>(
 }
 
 /**
- * The one of the higher time; ties go to the higher name.
+ * The register with the later timestamp. Ties go to the higher replica name.
  * @example
  * mergeLww({ value: "a", time: 5, replica: "A" }, { value: "b", time: 5, replica: "B" }).value; // → "b"
  */
@@ -52,7 +52,7 @@ export function mergeLww<Value>(left: LwwRegister<Value>, right: LwwRegister<Val
   return left.replica >= right.replica ? left : right;
 }
 
-/** The values that no other write has seen, with what each of them had seen. Begins as `[]`. */
+/** A multi-value register: the values that no other write has seen, each with its causal context. Begins as `[]`. */
 export type MvRegister<Value> = readonly Version<Value>[];
 
 /**
@@ -64,7 +64,7 @@ export function writeMv<Value>(register: MvRegister<Value>, value: Value, replic
   return writeVersion(register, value, contextOf(register), replica);
 }
 
-/** The values of both that no write in the other has seen. Sorted by who wrote them, so that replicas end up alike. */
+/** Merges two registers into the values that no write has replaced, sorted by writer so that replicas converge. */
 export function mergeMv<Value>(left: MvRegister<Value>, right: MvRegister<Value>): MvRegister<Value> {
   return syncVersions(left, right).toSorted(byDot);
 }

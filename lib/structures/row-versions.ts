@@ -1,9 +1,10 @@
 /**
- * A database that runs several transactions at once: what may each of them see of the others?
+ * Transaction isolation levels, in a database with multi-version concurrency control (MVCC) and locks.
  *
  * A write does not replace a row. It adds a *version*, which becomes visible to others when its transaction commits. So
  * a reader need not wait for a writer: it reads an older version. Which one, depends on the isolation level. Two
- * transactions that write the same row do wait for each other, at every level: the first one locks the row until it ends.
+ * transactions that write the same row do wait for each other, at every level: the first one locks the row until it
+ * ends.
  *
  * The levels differ in four rules, which are the table `rules` below. *Snapshot isolation* reads all rows as they were
  * when the transaction began, and refuses to overwrite what has changed since. *Serializable* is the same, but looks
@@ -17,7 +18,7 @@
  */
 import { ownField } from "../model/data";
 
-/** From the weakest to the strongest; the last two allow the same results. */
+/** The isolation levels, from the weakest to the strongest; the last two allow the same results. */
 export const isolationLevels = [
   "read uncommitted",
   "read committed",
@@ -40,7 +41,7 @@ interface Rules {
   readonly validates: boolean;
 }
 
-/** "repeatable read" is the one of the SQL standard and of locks. What PostgreSQL calls so is "snapshot". */
+/** "repeatable read" is the one of the SQL standard and of locks. PostgreSQL's level of that name is "snapshot". */
 const rules: { readonly [Level in IsolationLevel]: Rules } = {
   "read uncommitted": { sees: "all", readLocks: "nothing", overwrites: true, validates: false },
   "read committed": {
@@ -65,7 +66,7 @@ export type RowVersion = {
   committed: number | null;
 };
 
-/** What a transaction asks for. `rows` is the beginning of rows' names: `job/` means `job/1`, `job/2` and so on. */
+/** A statement of a transaction. `rows` is a prefix of row names: `job/` means `job/1`, `job/2` and so on. */
 export type Statement =
   | { kind: "Read"; row: string }
   /** How many such rows there are. */
@@ -78,7 +79,7 @@ export type Statement =
   | { kind: "Commit" }
   | { kind: "Abort" };
 
-/** What it is told. A transaction that is refused has been aborted; it may be tried again from its beginning. */
+/** The result of a statement. A refused transaction has been aborted, and may be retried from its beginning. */
 export type Answer =
   /** What a read has found: a value, a number of rows, or the name of the row that is locked now. */
   | { kind: "Found"; value: number | string | null }
@@ -149,7 +150,8 @@ export function committedRows(database: VersionedRows): { [row: string]: number 
 /**
  * Runs one statement of a transaction, which begins with its first one.
  * @param mayWrite takes the place of the level's own rule
- * @returns who is told what now. A transaction that waits for a lock is told later, when another one ends.
+ * @returns the answers that are ready, with their recipients. A transaction that waits for a lock is answered later,
+ * when another one ends.
  */
 export function execute(
   database: VersionedRows,
@@ -161,7 +163,7 @@ export function execute(
   const transaction = database.running.find((one) => one.name === name) ?? begin(database, name);
   transaction.waitsWith = statement;
   const told = [];
-  // Whatever ends a transaction may let others go on, so all that wait are tried again.
+  // A transaction's end may unblock others, so the waiting ones are retried.
   for (let next: RunningTransaction | undefined = transaction; next !== undefined;) {
     const answer = attempt(database, level, next, mayWrite);
     if (answer !== null) told.push({ to: next.name, answer });
@@ -171,7 +173,7 @@ export function execute(
 }
 
 /**
- * A transaction that need not wait any more, or else the youngest in a deadlock. A circle can close without a new
+ * A transaction that need not wait any more, or else the youngest in a deadlock. A cycle can close without a new
  * statement: when a transaction ends, a waiting `Lock` may want another row than before.
  */
 function nextToTry(database: VersionedRows, level: IsolationLevel): RunningTransaction | undefined {
@@ -192,7 +194,7 @@ function begin(database: VersionedRows, name: string): RunningTransaction {
   return database.running.at(-1)!;
 }
 
-/** Null: it has to wait. */
+/** Tries the transaction's pending statement. Returns null if it must wait. */
 function attempt(
   database: VersionedRows,
   level: IsolationLevel,
@@ -286,7 +288,7 @@ function valueOf(
   return visibleVersion(versions, { name, snapshot: since })?.value ?? null;
 }
 
-/** The rows that the transaction sees, by the beginning of their names. */
+/** The rows with this prefix that the transaction sees. */
 function existing(
   database: VersionedRows,
   level: IsolationLevel,
@@ -352,7 +354,7 @@ function locksFor(
   }
 }
 
-/** Readers share a lock; a writer shares it with nobody. */
+/** Whether two locks conflict: read locks are shared, and write locks are exclusive. */
 function conflict(one: Lock, other: Lock): boolean {
   const overlap =
     one.on === other.on || (one.range && other.on.startsWith(one.on)) || (other.range && one.on.startsWith(other.on));
@@ -371,7 +373,7 @@ function blockersOf(
   return others.filter(({ locks }) => locks.some((held) => wanted.some((lock) => conflict(held, lock))));
 }
 
-/** Whether it waits for a transaction that waits, perhaps by way of others, for it: a **deadlock**. */
+/** Whether the transaction is on a cycle of the waits-for graph: a deadlock. */
 function waitsForItself(database: VersionedRows, level: IsolationLevel, transaction: RunningTransaction): boolean {
   const met = new Set<RunningTransaction>();
   const visit = (one: RunningTransaction): boolean =>
@@ -397,6 +399,6 @@ function hasChanged(
 const hasReadOldRows = (database: VersionedRows, transaction: RunningTransaction): boolean =>
   transaction.read.some((read) => hasChanged(database, transaction, read));
 
-/** A transaction that only reads is as right as its snapshot. */
+/** A read-only transaction needs no validation, because its snapshot is consistent. */
 const hasWritten = (database: VersionedRows, { name }: RunningTransaction): boolean =>
   Object.values(database.versions).some((all) => all.some((one) => one.writer === name && one.committed === null));

@@ -1,24 +1,24 @@
 /**
- * Rumours in cycles: how many never hear, and what it costs.
+ * Rumour mongering (push gossip) in rounds: how many nodes an update never reaches, and how many messages it costs.
  *
- * In each cycle everybody who has news calls one other at random. Who is called knows it from the next cycle on. What
- * ends it is that callers lose interest: after `k` calls to somebody who knew already (*feedback, counter*), or with
- * probability 1/k after any call (*blind, coin*), or the other two combinations. Those who are left without the news
- * when nobody calls any more are the *residue*; the calls per node are the *traffic*. The residue falls about as
- * e^−traffic, whichever way it is done: that is why rumours are followed by anti-entropy, which leaves nobody out.
+ * In each cycle every node that is spreading the update calls another at random. The called node knows it from the next
+ * cycle on. The rumour ends because callers lose interest: after `k` calls to nodes that knew already (*feedback,
+ * counter*), or with probability 1/k after any call (*blind, coin*), or the other two combinations. The nodes that
+ * never get the update are the *residue*; the calls per node are the *traffic*. The residue falls about as e^−traffic,
+ * whichever way it is done: that is why rumours are followed by anti-entropy, which leaves nobody out.
  *
  * Source: Demers and others, "Epidemic algorithms for replicated database maintenance", PODC 1987, section 1.4 and
- * tables 1 and 2. As there, a call's usefulness is judged by what the called knew when the cycle began, and a useful
- * call sets the counter back.
+ * tables 1 and 2. As there, a call's usefulness is judged by what the called node knew when the cycle began, and a
+ * useful call sets the counter back.
  */
 import { optionNames, refuseUnknown, checkCount, OptionError } from "../options/errors";
-/** When a caller loses interest. */
+/** The options of `spreadRumour`: the number of nodes, and when a node stops spreading. */
 export interface RumourOptions {
   /** How many nodes, 2 or more. Default 1000. */
   readonly nodes?: number;
-  /** How many futile calls, or how unlikely it is to stop: 1 or more. */
+  /** A node stops after `k` counted calls, or with probability 1/k after each. At least 1. */
   readonly k: number;
-  /** Whether only futile calls count, or all. Default "feedback". */
+  /** Whether only calls to nodes that knew the rumour count ("feedback"), or all ("blind"). Default "feedback". */
   readonly judging?: "feedback" | "blind";
   /** Whether `k` calls are counted, or each of them stops it with probability 1/k. Default "counter". */
   readonly stopping?: "counter" | "coin";
@@ -26,18 +26,18 @@ export interface RumourOptions {
 
 const allOptions = optionNames<RumourOptions>({ nodes: true, k: true, judging: true, stopping: true });
 
-/** What is left when nobody calls any more. */
+/** The result once all nodes have stopped spreading. */
 export interface RumourOutcome {
   /** The share of the nodes that never heard. */
   readonly residue: number;
   /** Calls per node. */
   readonly traffic: number;
-  /** Cycles until nobody called any more. */
+  /** The number of cycles until all nodes had stopped. */
   readonly cycles: number;
 }
 
 /**
- * One rumour, begun by one node, until nobody is interested any more.
+ * Simulates one rumour, started by one node, until all nodes have stopped spreading it.
  * @param random numbers from 0 to below 1, for example `createRandom(1).next`
  * @throws RangeError where an option is not allowed
  */

@@ -1,6 +1,6 @@
 /**
- * Vector clocks: one counter for each node, so that "before" can be told from "at the same time as far as anybody
- * could know". A node that does not appear counts as 0.
+ * Vector clocks: one counter for each node, to distinguish happened-before from concurrent. A node that does not appear
+ * counts as 0.
  *
  * Source: Fidge, "Timestamps in message-passing systems that preserve the partial ordering", 1988; Mattern, "Virtual
  * time and global states of distributed systems", 1989.
@@ -23,7 +23,7 @@ export function tickVector(clock: VectorClock, node: string): VectorClock {
   return { ...clock, [node]: countOf(clock, node) + 1 };
 }
 
-/** Entry by entry the larger of the two: what is known by somebody who knows both. */
+/** The element-wise maximum of two clocks. */
 export function mergeVectors(left: VectorClock, right: VectorClock): VectorClock {
   return mergeCounts(left, right);
 }

@@ -1,10 +1,10 @@
 /**
- * Version vectors: vector clocks that count *writes to one item* by the replica that took them, to tell a newer
+ * Version vectors: vector clocks that count *writes to one item* by the replica that took them, to distinguish a newer
  * version from a conflict. Concurrent versions are kept side by side as siblings until somebody merges them.
  *
  * A vector alone cannot tell two clients apart that write through the same replica: [R1: 2] looks newer than [R1: 1]
- * even if the second client had not read the first's value. So a version also carries its *dot*, the one write that
- * it is: it is replaced by whoever had read that write, and by nobody else.
+ * even if the second client had not read the first's value. So a version also carries its *dot*, the id of its write.
+ * Only a writer that had read that write replaces it.
  *
  * Sources: Parker et al., "Detection of mutual inconsistency in distributed systems", IEEE TSE 9(3), 1983; the dot:
  * Preguiça, Baquero, Almeida, Fonte and Gonçalves, "Dotted version vectors", arXiv:1011.5808, 2010, section 4.
@@ -13,7 +13,7 @@ import { countOf } from "./record";
 import { mergeVectors } from "./vector-clock";
 import type { VectorClock } from "./vector-clock";
 
-/** A value, the write that it is, and the writes that its writer had read. */
+/** A value, the id of its write (the dot), and the writes that its writer had read. */
 export type Version<Value> = {
   readonly value: Value;
   /** The `number`-th write, from 1, to this item by `replica`. */

@@ -1,6 +1,6 @@
 /**
- * The steps of a check: compile the answer, judge it, add up the points. It needs nothing of Node, so the page of a site
- * takes the same steps as the terminal. What compiles and what judges is handed in.
+ * The steps of a check: compile the answer, judge it, add up the points. It uses no Node API, so the page of a site
+ * takes the same steps as the terminal. The compiler and the judge are passed in.
  */
 import type { CodeFile } from "../lines/model";
 import type { Bundled } from "./compiler/compile";
@@ -17,53 +17,53 @@ import type { ChecksModule, Found, JudgeLimits, StagedHow, Task, Watching } from
 export interface BundleOptions {
   /** The answer's text, or the bytes of its file. */
   readonly source: string | Uint8Array;
-  /** How problems name the file: `idempotent-receiver.ts`. */
+  /** The file's name in error messages: `idempotent-receiver.ts`. */
   readonly name: string;
   /** The course's folder. */
   readonly root: string;
-  /** What the exercise asks for: declared at the top, it counts as exported. Default: nothing. */
+  /** The names that the exercise requires. A top-level declaration of one counts as exported. Default: none. */
   readonly exports?: readonly string[];
   /** The values that may be imported from `distlab`. Types may always be. Default: none. */
   readonly imports?: readonly string[];
-  /** Whether there is to be a second script, which notes the lines that run. Default false. */
+  /** Whether to also build an instrumented script that records which lines run. Default false. */
   readonly lines?: boolean;
 }
 
 /** A file whose types are to be checked. */
 export interface TypedFile {
   readonly root: string;
-  /** Absolute. */
+  /** The file's absolute path. */
   readonly path: string;
-  /** Stands for what is in the file, which need not exist then. */
+  /** Overrides the file's contents; the file then need not exist. */
   readonly content?: string | undefined;
 }
 
-/** Where TypeScript objects, and why. */
+/** A type error and its location. */
 export interface TypeFault {
-  /** UTF-16 units from the start of the text, from 0. */
+  /** The error's range, as UTF-16 offsets from 0. */
   readonly from: number;
   readonly to: number;
-  /** From 1; 0 where the error belongs to no place. */
+  /** The line number, from 1; 0 if the error has no location. */
   readonly line: number;
   readonly message: string;
 }
 
-/** What a check needs: with Node a thread and a process (parts.ts), in a browser two workers. */
+/** The compiler and the judge of a check: with Node a thread and a process (parts.ts), in a browser two workers. */
 export interface CheckParts {
-  /** Makes a script of an answer that counts its own steps. */
+  /** Compiles an answer into a script that counts its own steps. */
   compile(answer: BundleOptions): Promise<Bundled>;
-  /** Nothing where the compiler cannot be asked. */
+  /** The file's type errors; none if the compiler is unavailable. */
   typeFaults(file: TypedFile): Promise<readonly TypeFault[]>;
-  /** Runs the checks in a place that can be ended, whatever the answer does. */
+  /** Runs the checks in a process or worker that can be killed, whatever the answer does. */
   judge(task: Task, limits: JudgeLimits, root: string, watching?: Watching): Promise<Found>;
 }
 
 /** An answer, and the exercise that it belongs to. */
 export interface AnswerToCheck {
   readonly root: string;
-  /** Of the answer's file. */
+  /** The path of the answer's file. */
   readonly path: string;
-  /** A text stands for what is in the file; bytes are what is in it. */
+  /** The file's bytes, or a string that overrides its contents. */
   readonly source: string | Uint8Array;
   readonly exercise: Outline;
   readonly checks: ChecksModule;
@@ -75,7 +75,7 @@ export interface HowToCheck extends StagedHow, Watching {
   readonly seedOffset?: number;
   /** Which failing runs are drawn. Default: the smallest. */
   readonly drawings?: "none" | "smallest" | "all";
-  /** The name of the one check that is to be run; of the others nothing is known then. Default: all of them. */
+  /** The name of the only check to run; the others get no result. Default: all of them. */
   readonly only?: string;
   /**
    * The name of a check of which only the verdict is wanted. No failure is explained, and the checks end as soon as
@@ -84,7 +84,7 @@ export interface HowToCheck extends StagedHow, Watching {
   readonly verdictOf?: string;
   /** Milliseconds for all checks together, after which the answer counts as not judged. Default: `timeLimitMs`. */
   readonly timeMsMax?: number | undefined;
-  /** Megabytes, likewise. Default 512. */
+  /** The memory limit in megabytes. Default 512. */
   readonly memoryMbMax?: number;
   /** Whether TypeScript's errors are looked for too. Default true. */
   readonly types?: boolean;
@@ -95,20 +95,20 @@ export interface HowToCheck extends StagedHow, Watching {
 export const defaultLimits: JudgeLimits = { timeMsMax: 120_000, memoryMbMax: 512 };
 
 /**
- * The clock is only the last resort, for work that no counted step shows, such as a pattern that never matches. A right
- * answer takes a second without stages, and with them a minute or two.
+ * An exercise's time limit. It is only the last resort, for work that no counted step shows, such as a regular
+ * expression that backtracks. A right answer takes a second without stages, and with them a minute or two.
  */
 export const timeLimitMs = ({ stages }: Pick<Outline, "stages">): number =>
   stages === undefined ? defaultLimits.timeMsMax : 1_800_000;
 
-/** Leaves out a remedy that a failure gives already, for the same line. */
+/** Formats the type errors, except those that a failure already reports for the same line. */
 function otherTypeErrors(faults: readonly TypeFault[], failures: readonly string[]): readonly string[] {
   const isRepeated = ({ line, message }: TypeFault): boolean =>
     failures.some((failure) => failure.includes(message) && new RegExp(`:${line}\\b`).test(failure));
   return faults.filter((fault) => !isRepeated(fault)).map(({ line, message }) => `line ${line}: ${message}`);
 }
 
-/** What the answer does is never thrown; it is in the result. */
+/** Compiles, judges and scores an answer. The answer's errors are reported in the result, never thrown. */
 export async function checkAnswer(
   parts: CheckParts,
   answer: AnswerToCheck,

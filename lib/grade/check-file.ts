@@ -6,20 +6,20 @@ import { checksOf, exerciseFiles, exerciseOf } from "./loader";
 import { graderParts } from "./parts";
 import type { ExerciseResult } from "./result";
 
-/** What is to be checked, and how. */
+/** Options of `checkFile`. */
 export interface CheckFileOptions extends HowToCheck {
   readonly root: string;
   /** `NN-slug/name`. */
   readonly id: string;
   /** The file with the answer. Default: the learner's. */
   readonly path?: string;
-  /** The answer, if it is not what the file holds; the file need not exist then. */
+  /** Overrides the file's contents; the file then need not exist. */
   readonly source?: string;
 }
 
 /**
- * The result of one exercise, judged in a process of its own with limits on time and memory. What the answer does is
- * never thrown; it is in the result.
+ * The result of one exercise, judged in a process of its own with limits on time and memory. The answer's errors are
+ * reported in the result, never thrown.
  * @throws Error where there is no such exercise
  */
 export async function checkFile(options: CheckFileOptions): Promise<ExerciseResult> {
@@ -32,10 +32,10 @@ export async function checkFile(options: CheckFileOptions): Promise<ExerciseResu
 }
 
 /**
- * The errors in a text that would be the file at `path`, such as one that is being typed. Without the library's
- * declarations there are none to tell.
+ * The type errors in a text that would be the file at `path`, such as one that is being typed. Without the library's
+ * declarations none are reported.
  * @param path absolute; the file need not exist
- * @param content default: what is in the file
+ * @param content default: the file's contents
  */
 export function diagnose(root: string, path: string, content?: string): Promise<readonly TypeFault[]> {
   return graderParts().typeFaults({ root, path, content });

@@ -35,7 +35,7 @@ type RecordedCheck = (root: string, id: string, path: string, isQuick: boolean) 
 function present(result: ExerciseResult): void {
   const [words, ...pictures] = resultBundles(result);
   if (words !== undefined) show({ toMimeBundle: () => words, toString: () => String(words["text/plain"]) });
-  // Where there are no pictures the words have said it.
+  // Pictures need no text fallback: the text above covers them.
   for (const picture of pictures) show({ toMimeBundle: () => picture, toString: () => "" });
 }
 

@@ -1,5 +1,5 @@
 /**
- * What an exercise is, for those who write and those who judge one. A file `test/exercises/NN-slug/<name>.checks.ts`
+ * The definition of an exercise, for authors and for the grader. A file `test/exercises/NN-slug/<name>.checks.ts`
  * exports one by default: `export default grading.exercise({ … })`.
  */
 import type { LabEvidence } from "../labs/evidence";
@@ -10,7 +10,7 @@ import type { Answer } from "./realm/answer";
 import type { CheckKind, Measure } from "./result";
 import type { Stage } from "./stages";
 
-/** `write` it, `break` it, `predict` it, `measure` it. */
+/** The learner's task: to write code, break a protocol, predict an outcome or measure a number. */
 export type ExerciseKind = "write" | "break" | "predict" | "measure";
 
 /** An exercise and how it is judged. */
@@ -23,26 +23,29 @@ export interface Exercise {
   readonly exports: readonly string[];
   /** The values that an answer may import from `distlab`; types it may always import. Default: none. */
   readonly imports?: readonly string[];
-  /** Those of the exported functions that must leave what is passed in as it is, as the stub says. Default: none. */
+  /** The exported functions that must not mutate their arguments, as the stub says. Default: none. */
   readonly pure?: readonly string[];
   /**
    * Whether the same calls must always give the same results, so that an answer may keep nothing in variables outside
    * its functions. Default: false.
    */
   readonly stateless?: boolean;
-  /** One after the other, each says a little more; the last all but gives it away. */
+  /** Hints in order: each reveals a little more, and the last nearly gives the solution. */
   readonly hints: readonly string[];
-  /** What the reference solution does that a right answer need not do, and why. Told after a pass. */
+  /** What the reference solution does that a right answer need not do, and why. Shown after a pass. */
   readonly difference: string;
-  /** Of a prediction: the answers that there are, and the right one. */
+  /** For a prediction: the possible answers, and the right one. */
   readonly choices?: readonly string[];
   readonly right?: string;
   readonly checks: readonly Check[];
-  /** Of an answer that grows. Stages are checked in order, as far as they pass, either quickly or thoroughly. */
+  /**
+   * The stages, if the answer is built step by step. They are checked in order, as far as they pass, either quickly or
+   * thoroughly.
+   */
   readonly stages?: readonly Stage[];
 }
 
-/** What a check may know besides the answer. */
+/** The settings that a check receives along with the answer. */
 export interface Setting {
   /** Added to every seed, so that no answer can be tuned to known runs. 0 by default. */
   readonly seedOffset: number;
@@ -52,9 +55,9 @@ export interface Setting {
   readonly isBrief?: boolean;
   /** Whether a first verdict is wanted, from fewer runs. Only in an exercise with stages. */
   readonly isQuick?: boolean;
-  /** The one seed that is to be run, as it is. The outcome then has the run, even if it passes. */
+  /** The only seed to run, without `seedOffset`. The outcome then has the run, even if it passes. */
   readonly seed?: number;
-  /** Takes how far the check is, as often as it likes to tell. */
+  /** Reports the check's progress; may be called any number of times. */
   readonly onProgress?: (done: number, total: number) => void;
 }
 
@@ -66,17 +69,17 @@ export interface Check {
   readonly points: number;
   /** Shown when the check fails: where to look. */
   readonly hint?: string;
-  /** What the answer's moves are to break, where it is a schedule: the reader can play it by hand. */
+  /** If the answer is a schedule: the system that it must break, so that the reader can play it by hand. */
   readonly schedule?: { readonly wrong: SimulateOptions };
-  /** What is shown instead of a total or a long run, if the answer fails there too. */
+  /** A small case that is shown instead of a total or a long run, if the answer fails there too. */
   readonly smallCase?: SmallCase;
   /** Tried once the rest of the check has passed: more requests, keys or time than a fixed window would hold. */
   readonly largeCase?: (answer: Answer) => void;
-  /** Judges. What it throws, an AnswerError or a Wrong among them, has failed the check. */
+  /** Judges the answer. Any exception, including AnswerError and Wrong, fails the check. */
   run(answer: Answer, setting: Setting): Outcome;
-  /** Plays what an earlier failure has left to `keep`. Undefined where it cannot be played any more. */
+  /** Replays the `keep` of an earlier failure. Undefined if it can no longer be replayed. */
   again?(answer: Answer, kept: Data): Outcome | undefined;
-  /** Counted from 1. */
+  /** The check's stage, from 1. */
   readonly stage?: number;
 }
 
@@ -84,14 +87,14 @@ export interface Check {
 export interface SmallCase {
   /** Where to look when it fails. Default: the check's own hint. */
   readonly hint?: string;
-  /** As `run` of an example. */
+  /** Tests the answer, and throws if it is wrong. */
   readonly run: (answer: Answer) => void;
 }
 
-/** What a check found. */
+/** The verdict of one check, with its feedback. */
 export interface Outcome {
   readonly passed: boolean;
-  /** In one sentence. */
+  /** The verdict in one sentence. */
   readonly message: string;
   readonly expected?: string;
   readonly happened?: string;
@@ -100,7 +103,7 @@ export interface Outcome {
   readonly evidence?: LabEvidence;
   /** The calls that lead to the failure, as lines. Default: those that the check has made. */
   readonly calls?: readonly string[];
-  /** What else is needed to understand the case. */
+  /** A further explanation of the case. */
   readonly note?: string;
   /** Where to look, if the check's own hint is about something else. */
   readonly hint?: string;
@@ -108,7 +111,7 @@ export interface Outcome {
   readonly points?: number;
   /** The seed of the run that fails. */
   readonly seed?: number;
-  /** What `again` needs to play the failing run at the next check. */
+  /** The data that `again` needs to replay the failing run at the next check. */
   readonly keep?: Data;
   readonly measures?: readonly Measure[];
 }
@@ -134,17 +137,17 @@ export class Wrong extends Error {
 }
 
 /**
- * Whether a check's own code failed on what an answer returned: it looks for a field where there is nothing. By name,
- * since the checks may run in a realm of their own.
+ * Whether an error is a TypeError, as when a check reads a field of a malformed result. Compares the name, since the
+ * checks may run in another realm.
  */
 export function isOtherForm(error: unknown): boolean {
   return (error as Partial<Error> | null)?.name === "TypeError";
 }
 
-/** What is said of it. */
+/** The description of a malformed result in messages. */
 export const otherForm = "nothing, or a result that does not have the form that the task asks for";
 
-/** What is said of a check that fails by itself, whatever the answer's functions return. */
+/** The feedback for an error in the check's own code. */
 export function ownFault(check: string, error: unknown): Omit<Outcome, "passed"> {
   return {
     message: `the check itself failed: ${String(error)}`,
@@ -152,16 +155,16 @@ export function ownFault(check: string, error: unknown): Omit<Outcome, "passed">
   };
 }
 
-/** An exercise as it is written down. */
+/** Options of `exercise`. */
 export interface ExerciseOptions extends Omit<Exercise, "id" | "title"> {
-  /** Default: where the file is, `NN-slug/name`. */
+  /** Default: derived from the file's path, `NN-slug/name`. */
   readonly id?: string;
   /** Default: the first line of the stub. */
   readonly title?: string;
 }
 
 /**
- * Checks the exercise itself and returns it. What its file and its stub say is added when it is loaded.
+ * Validates and returns an exercise. The default id and title are added when it is loaded.
  * @throws RangeError that names what is not allowed
  */
 export function exercise(options: ExerciseOptions): Exercise {
@@ -182,7 +185,7 @@ export function exercise(options: ExerciseOptions): Exercise {
   return given;
 }
 
-/** An exercise with stages, as it is written down. */
+/** Options of `staged`. */
 export interface StagedOptions extends Omit<ExerciseOptions, "kind" | "hints" | "checks" | "stages"> {
   readonly stages: readonly (Stage & Pick<Exercise, "checks">)[];
 }

@@ -1,4 +1,4 @@
-/** What those who write an exercise's checks import, as `grading`. See docs/writing-exercises.md. */
+/** The API for writing an exercise's checks, imported as `grading`. See docs/writing-exercises.md. */
 export { AnswerError, code, protocolFrom, randomFrom } from "./realm/answer";
 export type { Answer, AnswerFault, AnyHandler, Argument, Code, Handle } from "./realm/answer";
 export { systemFrom } from "./realm/system";

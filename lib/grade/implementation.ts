@@ -20,7 +20,7 @@ export interface ImplementationOptions extends Pick<
   readonly timeMsMax?: number;
 }
 
-/** Never throws for what the implementation does. @param implementation what the answer's file would export */
+/** The implementation's errors are never thrown. @param implementation what the answer's file would export */
 export function judgeImplementation(
   exercise: Exercise,
   implementation: object,
@@ -30,7 +30,7 @@ export function judgeImplementation(
   const answer = directAnswer(implementation);
   const end = performance.now() + timeMsMax;
   const unfinished = new Map<string, string>();
-  // Nobody counts a cell's steps. Who loops for ever in one check takes the time of all.
+  // A cell's steps are not counted, so an endless loop in one check uses up the time of all.
   const left = (): number => Math.max(1, Math.ceil(end - performance.now()));
   const limited = withLimits(
     exercise,

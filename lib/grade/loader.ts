@@ -9,11 +9,11 @@ import { runModule } from "./modules";
 import { graderParts } from "./parts";
 import type { ChecksModule } from "./processes/messages";
 
-/** Where the parts of an exercise are. */
+/** The paths of an exercise's files. */
 export interface ExerciseFiles {
-  /** What the learner edits. */
+  /** The file that the learner edits. */
   readonly answer: string;
-  /** What it began as. */
+  /** The starting code of the answer. */
   readonly stub: string;
   readonly checks: string;
   readonly solution: string;
@@ -34,8 +34,8 @@ export const stageSolution = (root: string, id: string, stage: number): string =
   join(root, "solutions", `${id}.stage-${stage}.ts`);
 
 /**
- * The answer that a cell or a program means: in the learner's folder, which is the current one wherever chapters run,
- * the one that DISTLAB_HOME names elsewhere, or the course's; where nobody has begun, it is the stub.
+ * The path of the learner's answer. Looks in the current folder (where chapters run), then in DISTLAB_HOME, then in the
+ * course's folder, and falls back to the stub.
  */
 export function learnersAnswer(root: string, id: string): string {
   const { answer, stub } = exerciseFiles(root, id);
@@ -79,7 +79,7 @@ export function checksOf(root: string, id: string): ChecksModule {
   return { id, path, text: graderParts().checksText(root, path) };
 }
 
-/** Runs the module. @throws Error when it is of another exercise */
+/** Runs the module. @throws Error when it belongs to another exercise */
 export function exerciseOf({ id, path, text }: ChecksModule): Exercise {
   const { default: found } = runModule(text, path) as { readonly default?: Exercise };
   if (found?.id !== id)
@@ -95,7 +95,7 @@ export function loadExercise(root: string, id: string): Exercise {
   return exerciseOf(checksOf(root, id));
 }
 
-/** Says which exercises there are. */
+/** The error for an unknown id, which lists the existing exercises. */
 export function unknownExercise(root: string, id: string): Error {
   const [chapter = ""] = id.split("/");
   const ids = exerciseIds(root);

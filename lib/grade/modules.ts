@@ -6,7 +6,7 @@ import { runInThisContext } from "node:vm";
 import { scriptOf } from "../bundler";
 
 /**
- * The text of a module that loads a file with checks, and exports its exercise. The file's place is the exercise's id,
+ * The text of a module that loads a file with checks, and exports its exercise. The file's path is the exercise's id,
  * and the first line of the stub beside it the title: neither need be said again in the checks.
  */
 export function exerciseModule(path: string): string {
@@ -21,13 +21,13 @@ export function exerciseModule(path: string): string {
   );
 }
 
-/** What a stub's comment begins with, without its full stop. */
+/** The first line of a stub's opening comment, without its full stop. */
 function titleOf(stub: string): string {
   const text = textOf(stub) ?? "";
   return /^\/\*\*\s*(?:\* )?(.*?)\.?\s*(?:\*\/)?$/m.exec(text)?.[1] ?? "";
 }
 
-/** A module's text: everything that it imports is in it, but for the library itself. @param contents of the module */
+/** Bundles a module with all its imports except the library. @param contents the module's source */
 export function bundled(root: string, contents: string): string {
   return scriptOf(join(root, "package.json"), {
     stdin: { contents, resolveDir: root, loader: "ts" },
@@ -38,7 +38,7 @@ export function bundled(root: string, contents: string): string {
   });
 }
 
-/** Runs the text of a module that `bundled` made. @param file how it is called in stack traces */
+/** Runs the text of a module that `bundled` made. @param file its name in stack traces */
 export function runModule(text: string, file: string): { readonly [name: string]: unknown } {
   const wrapped = `(function (exports, require, module) {${text}\n})`;
   const make = runInThisContext(wrapped, { filename: file }) as (...given: unknown[]) => void;

@@ -1,6 +1,6 @@
 /**
- * What the grader needs of the machine: a bundler, a compiler, a place to judge in and a time limit. These are Node's,
- * unless a host hands in its own, as the kernel in a browser's tab does (app/browser-kernel/grade.ts).
+ * The grader's platform dependencies: a bundler, a compiler, a sandbox and a time limit. These are Node's, unless a
+ * host hands in its own, as the kernel in a browser's tab does (app/browser-kernel/grade.ts).
  */
 import type { CheckParts } from "./check-answer";
 import { bundledInThread, startCompiler, typeFaultsInThread } from "./compiler/thread";
@@ -9,11 +9,11 @@ import { judgedApart, prepareJudge } from "./processes/pool";
 import { withTimeLimit } from "./realm/realm";
 
 export interface GraderParts extends CheckParts {
-  /** Says that a check is coming: the compiler and the judge can load meanwhile. */
+  /** Preloads the compiler and the judge for a coming check. */
   prepare?(root: string, memoryMbMax: number): void;
   /** The file with an exercise's checks as one module, with all that it imports but the library. */
   checksText(root: string, path: string): string;
-  /** What the file with an answer to the exercise `id` exports, for a program to call. */
+  /** Loads an answer to the exercise `id`, and returns its exports. */
   answerModule(root: string, path: string, id: string): Promise<object>;
   /** Stops functions of a cell that take too long. */
   readonly withTimeLimit: typeof withTimeLimit;
@@ -34,7 +34,10 @@ let parts: GraderParts = {
 
 export const graderParts = (): GraderParts => parts;
 
-/** For a host that has no processes. A cell's `check` takes no parts, so they are handed in once, before any check. */
+/**
+ * Replaces the parts, for a host that has no processes. A cell's `check` takes no parts, so they are handed in once,
+ * before any check.
+ */
 export function setGraderParts(own: GraderParts): void {
   parts = own;
 }

@@ -8,7 +8,10 @@ import { shownByHand } from "../what-if/requests";
 import type { WhatIfAnswer } from "../what-if/messages";
 import { courseRoot, loadExercise } from "./loader";
 
-/** The run that an exercise's schedule is to break, after the moves of the answer so far. Never throws: what is wrong is part of the answer. */
+/**
+ * The run that an exercise's schedule is to break, after the moves of the answer so far. Never throws: an error is
+ * returned as `refused`.
+ */
 export function beginExercise({
   exercise: id,
   moves = [],
@@ -26,7 +29,7 @@ export function beginExercise({
   }
 }
 
-/** Where a kernel finds the function. */
+/** The global key under which a kernel finds the function. */
 const hook = Symbol.for("distlab.beginExercise");
 
 (globalThis as { [hook]?: typeof beginExercise })[hook] = beginExercise;

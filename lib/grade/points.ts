@@ -1,11 +1,11 @@
-/** `points`: what a cell that is graded by another program, such as nbgrader, ends with. */
+/** `points`: the last call of a cell that another program, such as nbgrader, grades. */
 import type { AnswerTo, ExerciseId } from "../exercise-types";
 import { judgeImplementation } from "./implementation";
 import { courseRoot, loadExercise } from "./loader";
 
 /**
- * The points that an implementation earns, from 0 to all that the exercise gives. It never throws for what the
- * implementation does.
+ * The points that an implementation earns, from 0 to all that the exercise gives. The implementation's errors are never
+ * thrown.
  * @param id `NN-slug/name`
  * @param implementation what the answer's file would export
  * @throws Error where there is no such exercise

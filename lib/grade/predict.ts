@@ -9,7 +9,7 @@ import { isSameChoice } from "../draw/units";
 
 /** A question to answer before a run, and what was answered. */
 export interface Prediction {
-  /** `NN-slug/name`, by which the answer is kept. */
+  /** `NN-slug/name`, the key under which the answer is stored. */
   readonly id: string;
   readonly question: string;
   readonly choices: readonly string[];
@@ -20,8 +20,8 @@ export interface Prediction {
 }
 
 /**
- * Asks, and shows what was answered.
- * @throws RangeError where `mine` or `confidence` is not one that can be
+ * Shows the question, and your answer if there is one.
+ * @throws RangeError where `mine` or `confidence` is invalid
  * @example
  * const question = { id: "05-two-generals/one-more", question: "Is one more enough?", choices: ["yes", "no"] };
  * predictionDrawing(question).toString().includes("Is one more enough?"); // → true
@@ -59,7 +59,7 @@ export function predictionDrawing(prediction: Prediction): Drawing {
         question,
         choices,
         ...(mine === undefined ? {} : { mine }),
-        // From 0 to 1, as the page keeps it.
+        // From 0 to 1, as the page stores it.
         ...(mine === undefined || confidence === undefined ? {} : { confidence: confidence / 100 }),
       },
       "text/markdown": [

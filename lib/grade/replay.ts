@@ -1,4 +1,4 @@
-/** `replay`: the run in which one check fails, again, as large as it is. Feedback prints the cell that calls it. */
+/** `replay`: shows the whole run in which one check fails. Feedback prints the cell that calls it. */
 import { textual } from "../draw/drawing";
 import { show } from "../draw/show";
 import type { AnswerTo, ExerciseId } from "../exercise-types";

@@ -1,6 +1,6 @@
 /**
- * Adds up. The score is reckoned from outside: against the checks that are expected, whatever an answer's own process
- * has reported; a check that is missing has failed, unless the clock ended it.
+ * Computes an exercise's score outside the answer's process, against the expected checks, whatever that process
+ * reported. A check without a result has failed, unless it timed out.
  */
 import type { Check, Exercise } from "./exercise";
 import type { CheckResult, ExerciseResult } from "./result";
@@ -10,12 +10,12 @@ export interface Outline extends Omit<Exercise, "checks" | "hints"> {
   readonly checks: readonly Pick<Check, "name" | "kind" | "points" | "stage">[];
 }
 
-/** What is known besides the checks' results. */
+/** The fields of a result that do not come from its checks. */
 export type Circumstances = Partial<
   Pick<ExerciseResult, "typeErrors" | "problems" | "printed" | "milliseconds" | "isQuick" | "startedFrom" | "unjudged">
 >;
 
-/** Whether another try could finish what the machine ended. An answer that needs too much memory does so every time. */
+/** Marks a result as unjudged if a retry could finish it. An answer that needs too much memory does so every time. */
 export const unjudgedBy = (unfinished: readonly string[]): Pick<ExerciseResult, "unjudged"> =>
   unfinished.some((what) => !/(?:MB of memory|memory than there is)$/.test(what)) ? { unjudged: true } : {};
 
@@ -92,7 +92,7 @@ function clamped(points: unknown, most: number): number {
 }
 
 /**
- * What is said where a limit on time or memory ended the checks.
+ * The message for when a limit on time or memory ended the checks.
  * @param what one or more sentences, such as "the answer took longer than 30 s"
  * @param during the check that ran then, if the sentences do not name it
  */

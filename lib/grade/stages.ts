@@ -1,4 +1,4 @@
-/** What follows from the stages of an exercise, for all who show, keep or grade a result. It needs nothing of Node. */
+/** Derives stage states and summary texts from the result of an exercise with stages. It uses no Node API. */
 import { wasStopped } from "./processes/messages";
 import type { CheckProgress, CheckResult, ExerciseResult } from "./result";
 
@@ -13,7 +13,10 @@ export interface StageResult {
   /** From 1. */
   readonly number: number;
   readonly title: string;
-  /** `ahead`: it was not checked, because an earlier one has not passed. `stopped`: nothing in it had failed by then. */
+  /**
+   * `ahead`: it was not checked, because an earlier one has not passed. `stopped`: it was interrupted before any
+   * failure.
+   */
   readonly state: "passed" | "failed" | "stopped" | "ahead";
   readonly checks: readonly CheckResult[];
   readonly points: number;
@@ -25,15 +28,15 @@ export function stageReached({ stages = [] }: Pick<ExerciseResult, "stages">): n
   return stages.findIndex(({ passed }) => !passed) + 1 || stages.length;
 }
 
-/** Whether the learner or the clock stopped the checking before this check had a verdict. */
+/** Whether the learner or a timeout stopped the checking before this check had a verdict. */
 export const isStopped = ({ passed, message, unjudged }: CheckResult): boolean =>
   !passed && (unjudged ?? message === wasStopped);
 
-/** What stands beside a bar of progress. */
+/** The label of the progress bar. */
 export const progressText = ({ stage, check }: CheckProgress): string =>
   stage === undefined ? check : `Stage ${stage}: ${check}`;
 
-/** Empty for an exercise without stages. */
+/** The result of each stage; empty for an exercise without stages. */
 export function stageResults(result: Pick<ExerciseResult, "stages" | "checks">): readonly StageResult[] {
   const reached = stageReached(result);
   return (result.stages ?? []).map(({ title, passed }, at) => {
@@ -45,7 +48,7 @@ export function stageResults(result: Pick<ExerciseResult, "stages" | "checks">):
   });
 }
 
-/** How a result is summed up. A quick check names no points, since it awards none. */
+/** A result's one-line summary. A quick check names no points, since it awards none. */
 export function standing(
   result: Pick<ExerciseResult, "stages" | "isQuick" | "score" | "maxScore" | "unjudged">,
 ): string {
@@ -55,17 +58,17 @@ export function standing(
   return `Quick check: ${stages.filter(({ passed }) => passed).length} of ${stages.length} stages passed`;
 }
 
-/** The solution of a stage as an answer to go on from. Its first line travels with the file, to a grader too. */
+/** A stage's solution as starting code for the next. A first-line comment marks its origin, also for graders. */
 export const continuedFrom = (stage: number, solution: string): string =>
   `// Continued from the course's solution of stage ${stage}.\n${solution}`;
 
-/** The stage from whose solution an answer says that it has gone on. */
+/** Reads the stage from the comment that `continuedFrom` adds. */
 export function startedFrom(source: string | Uint8Array): Pick<ExerciseResult, "startedFrom"> {
   const text = typeof source === "string" ? source : new TextDecoder().decode(source);
   const stage = /^\/\/ Continued from the course's solution of stage ([1-9]\d?)\./m.exec(text)?.[1];
   return stage === undefined ? {} : { startedFrom: Number(stage) };
 }
 
-/** What a report says of it. */
+/** The report's line about an answer that continues from a solution. */
 export const startedFromText = ({ startedFrom: stage }: Pick<ExerciseResult, "startedFrom">): readonly string[] =>
   stage === undefined ? [] : [`This answer goes on from the course's solution of stage ${stage}.`];

@@ -25,7 +25,7 @@ const partIds = [
 
 type PartId = (typeof partIds)[number];
 
-/** One part, and whose it is. */
+/** One part of the bank, and whose implementation it uses. */
 export interface CapstonePart {
   readonly exercise: string;
   readonly whose: "yours" | "the solution" | "the library";
@@ -38,7 +38,7 @@ export interface Capstone {
   readonly parts: readonly CapstonePart[];
   /** The bank's nodes, as `shardedBank` gives them. */
   bank(options: ShardedBankOptions): ShardedBank;
-  /** Who owns which slot in that bank, by the ring that is among the parts. */
+  /** The bank's routing table: each slot's owner, according to the hash ring among the parts. */
   map(options: Parameters<typeof bankMap>[0]): RoutingTable;
 }
 
@@ -78,7 +78,7 @@ async function choose(root: string, id: PartId): Promise<{ part: CapstonePart; p
   };
 }
 
-/** The rules that answers stand for. */
+/** Converts the answers into replacements for the bank's rules. */
 function built(found: { readonly [Id in PartId]?: Answers[Id] }): {
   readonly replaced: ReplacedBankRules;
   readonly ownerOf: ShardedBankOptions["ownerOf"];

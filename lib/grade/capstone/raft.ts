@@ -1,4 +1,6 @@
-/** Makes rules of a whole Raft from answers to the exercises of chapters 14 and 15, which speak of smaller servers. */
+/**
+ * Adapts answers to the exercises of chapters 14 and 15, which use simplified servers, into handlers of the full Raft.
+ */
 import { canonical } from "../../model/data";
 import type { NodeId } from "../../protocol";
 import type { Entry } from "../../protocols/raft/raft";
@@ -9,11 +11,11 @@ import { entriesFrom, entryAt, lastIndex, truncateAfter } from "../../structures
 import type { RequestVoteAnswer } from "../../exercise-types/14-raft-election";
 import type { AdvanceCommitAnswer, AppendEntriesAnswer, LogEntry } from "../../exercise-types/15-raft-log";
 
-/** The vote of a server whose log is known to the answer by its end only. */
+/** A `requestVote` handler that calls the answer. The answer sees only the last index and term of the log. */
 export function voteWith(answer: RequestVoteAnswer): Pick<RaftHandlers, "requestVote"> {
   return {
     requestVote(state, request, candidate, out, config) {
-      // What belongs to an office in a log's server is laid down here; the vote is the answer's.
+      // The full server steps down on a higher term; the answer decides only the vote.
       const own = serverOf(state, out, config);
       own.adoptHigherTerm(request.term);
       const { self, role, currentTerm, votedFor, votesGranted } = state;
@@ -30,7 +32,7 @@ export function voteWith(answer: RequestVoteAnswer): Pick<RaftHandlers, "request
   };
 }
 
-/** A vote's effects, on a server that saves more than its vote. */
+/** An `out` for the answer's vote, whose `save` saves the full server's state. */
 function electionOut(own: CompleteServer): RaftElectionOut {
   const { state, out } = own;
   return {
@@ -52,7 +54,7 @@ function electionOut(own: CompleteServer): RaftElectionOut {
   };
 }
 
-/** Appends as the answer does, on logs whose entries it sees as texts. */
+/** An `appendEntries` handler that calls the answer, which sees commands as strings. */
 export function appendWith(answer: AppendEntriesAnswer): Pick<RaftHandlers, "appendEntries"> {
   return {
     appendEntries(state, request, leader, out, config) {
@@ -61,7 +63,7 @@ export function appendWith(answer: AppendEntriesAnswer): Pick<RaftHandlers, "app
       own.adoptHigherTerm(term);
       if (term === state.currentTerm) own.follow(leader);
       const mine = entriesFrom(state.log, 1);
-      // Of entries that it has already, the server keeps its own.
+      // For duplicate entries, the server's own object wins.
       const entryOf = new Map([...entries, ...mine].map((entry) => [textOf(entry).command, entry]));
       const { currentTerm, commitIndex } = state;
       const before = { currentTerm, commitIndex, log: mine.map(textOf) };
@@ -83,7 +85,7 @@ export function appendWith(answer: AppendEntriesAnswer): Pick<RaftHandlers, "app
 
 const texts = new WeakMap<Entry, LogEntry>();
 
-/** An entry as the exercises know it. Two entries of one term with the same command are the same client's, twice. */
+/** An entry in the exercises' format. Two entries with equal term and command are one client's repeated request. */
 function textOf(entry: Entry): LogEntry {
   const known = texts.get(entry);
   if (known) return known;
@@ -92,7 +94,7 @@ function textOf(entry: Entry): LogEntry {
   return text;
 }
 
-/** Makes the log this one, and saves it if it was another. */
+/** Replaces the log with `wanted`, and saves it if it changed. */
 function takeLog(own: CompleteServer, wanted: readonly Entry[]): void {
   const { state } = own;
   let same = 0;
@@ -103,7 +105,7 @@ function takeLog(own: CompleteServer, wanted: readonly Entry[]): void {
   own.save();
 }
 
-/** Counts as the answer does. */
+/** An `advanceCommit` handler that calls the answer. */
 export function commitWith(answer: AdvanceCommitAnswer): Pick<RaftHandlers, "advanceCommit"> {
   return {
     advanceCommit(state, out, config) {

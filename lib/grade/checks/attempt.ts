@@ -7,7 +7,7 @@ import { AnswerError } from "../realm/answer";
 import type { AnyHandler } from "../realm/answer";
 import { callLog } from "../feedback/call-log";
 
-/** What a handler did. */
+/** A handler's resulting state and its effects. */
 export interface Attempt<State> {
   readonly state: State;
   readonly sent: readonly { readonly to: NodeId; readonly message: Data }[];
@@ -22,7 +22,7 @@ export interface Attempt<State> {
 
 /**
  * Runs `handler` on a copy of `state`. `choose` always takes the first option, and the clock stands at 0.
- * @param args what comes after the state, given the `out`
+ * @param args builds the arguments after the state from the `out`
  * @example
  * const greet = (state: { met: string[] }, who: string, out: { send(to: string, text: string): void }) => { state.met.push(who); out.send(who, "hi"); };
  * grading.attempt(greet, { met: [] }, (out) => ["B", out]).sent; // → [{ to: "B", message: "hi" }]
@@ -46,7 +46,7 @@ export function attempt<State extends Data>(
   return { state: after as State, effects, ...sorted(effects) };
 }
 
-/** What an answer did wrong is told as the answer's, and not as that of a protocol which the learner has never seen. */
+/** Unwraps an AnswerError, so that the message does not name a wrapper protocol that the learner has never seen. */
 function itself<Result>(run: () => Result): Result {
   try {
     return run();

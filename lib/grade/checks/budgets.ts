@@ -1,7 +1,4 @@
-/**
- * Budgets: what an answer may spend, in messages, in memory or in calls. For exercises where cost is the subject: an
- * answer that does the right thing with ten times what it takes has missed the point there, and nowhere else.
- */
+/** Budgets: limits on an answer's messages, memory or calls. Only for exercises whose subject is cost. */
 import { canonical } from "../../model/data";
 import type { Data } from "../../model/data";
 import { always } from "../../protocol";
@@ -9,7 +6,7 @@ import type { NodeId, Property } from "../../protocol";
 import type { Run } from "../../sim";
 import { expectTrue } from "./kinds";
 
-/** @throws Wrong that names both figures if more was used than there is; the budget itself may be used up */
+/** @throws Wrong with both figures if `used` exceeds `most` */
 export function expectBudget(used: number, most: number, what: string): void {
   expectTrue(used <= most, `${what}: used ${used}, but the budget is ${most}`, {
     expected: `at most ${most}`,

@@ -5,7 +5,7 @@ import { lateRule, planOf } from "../../labs/challenges/play";
 import type { Exercise } from "../exercise";
 import { lab } from "./lab";
 
-/** What an exercise adds to a challenge. */
+/** The points, hints and closing note that turn a challenge into an exercise. */
 export interface ChallengeExerciseOptions {
   readonly difference: string;
   /** One for each stage. `hint` is shown with a failure, and `hints` one by one when the learner asks. */

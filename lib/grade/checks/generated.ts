@@ -20,7 +20,7 @@ import { isOtherForm, otherForm, ownFault, Wrong } from "../exercise";
 import type { Check } from "../exercise";
 import { kindsOfNames } from "./inputs";
 
-/** What is compared, and on which inputs. */
+/** Options of `generated`. */
 export interface GeneratedOptions<Args extends readonly Argument[]> extends CheckOptions {
   /** How many inputs. Default 1000. */
   readonly count?: number;
@@ -30,7 +30,7 @@ export interface GeneratedOptions<Args extends readonly Argument[]> extends Chec
   readonly expected: (...args: Args) => Data;
   /** By how much a number may differ from the right one. Default: 0. */
   readonly tolerance?: number;
-  /** How the answer is asked. Default: the function that the exercise names first is called with the input. */
+  /** Calls the answer. Default: the function that the exercise names first is called with the input. */
   readonly call?: (answer: Answer, args: Args) => Data;
   /** The input in words, for the message. Default: the call as it would be written. */
   readonly describe?: (args: Args) => string;
@@ -111,16 +111,16 @@ function needsOddNames<Args>(
   return odd !== undefined && judge(inTurn(drawn.with(odd.at, 0))) === undefined;
 }
 
-/** These random numbers, and then zeros. */
+/** A random source that replays these numbers, then returns zeros. */
 function inTurn(drawn: readonly number[]): () => number {
   let at = 0;
   return () => drawn[at++] ?? 0;
 }
 
-/** An item that was picked from a list, by the place of its random number. */
+/** An item that was picked from a list, with the index of its random number. */
 type Picked = { readonly at: number; readonly list: readonly unknown[]; readonly item: unknown };
 
-/** A generator that notes the numbers which it draws, and what it picks. */
+/** A random generator that records its numbers and picks. */
 function noting(next: () => number, drawn: number[], picks: Picked[]): Random {
   const random = randomOf(() => drawn[drawn.push(next()) - 1]!);
   const pick = <Item>(list: readonly Item[]): Item => {
@@ -131,7 +131,7 @@ function noting(next: () => number, drawn: number[], picks: Picked[]): Random {
   return Object.assign(Object.create(random) as Random, { pick });
 }
 
-/** How much there is to read. All plain names count the same; an odd one draws attention, and counts more. */
+/** An input's size, for shrinking. All plain names count the same; an odd one draws attention, and counts more. */
 function sizeOf(args: unknown): number {
   const weighed = (text: string): string => (text in Object.prototype || text === "" ? "odd" : "");
   return JSON.stringify(args, (_field, value: unknown) => (typeof value === "string" ? weighed(value) : value)).length;
@@ -181,7 +181,7 @@ function differing(right: Data, happened: Data, isSame: (one: Data, other: Data)
   );
 }
 
-/** What fails here is the check's own: it is not to be taken for what the answer returned. */
+/** Runs the check's own code, so that a TypeError in it is not blamed on the answer. */
 function withoutAnswer<Result>(check: string, run: () => Result): Result {
   try {
     return run();
@@ -191,7 +191,7 @@ function withoutAnswer<Result>(check: string, run: () => Result): Result {
   }
 }
 
-/** An answer that throws is wrong for this input; one that cannot be asked at all is wrong for every input. */
+/** An answer that throws is wrong for this input; one that cannot be called at all is wrong for every input. */
 function attempted(ask: () => Data): Happened {
   try {
     return { value: ask() };
@@ -223,10 +223,13 @@ function smaller<Args>(one: Failing<Args>, other: Failing<Args>): Failing<Args> 
   return sum(other.drawn) < sum(one.drawn) ? other : one;
 }
 
-/** How many more inputs are tried in search of a smaller one. */
+/** The maximum number of shrinking attempts. */
 const attemptsMost = 2000;
 
-/** Leaves out some of the random numbers, or makes them smaller, for as long as the answer is wrong in the same way. */
+/**
+ * Shrinks a failing input: removes some of the random numbers, or makes them smaller, for as long as the answer is
+ * wrong in the same way.
+ */
 function smallest<Args>(first: Failing<Args>, judge: (next: () => number) => Failing<Args> | undefined): Failing<Args> {
   let best = first;
   let attempts = 0;
@@ -288,7 +291,7 @@ function renamings({ drawn, picks }: Failing<unknown>, name: unknown): readonly 
   });
 }
 
-/** As it would be written in code. */
+/** Formats an argument as source code. */
 function argumentText(argument: Argument): string {
   return argument === undefined ? "undefined" : dataText(argument as Data);
 }

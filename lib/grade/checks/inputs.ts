@@ -5,7 +5,9 @@ import type { Random } from "../../sim";
 
 const values: readonly Data[] = [1, 0, false, "", "x", "0", 10, -1, true, null, [], { n: 0 }];
 
-/** Something that a client may store. Many of these values are falsy, or look like another one. Null is among them. */
+/**
+ * A random value that a client may store. Many of these values are falsy, or look like another one. Null is among them.
+ */
 export function anyValue(random: Random): Data {
   return random.pick(values);
 }
@@ -21,7 +23,7 @@ export function anyCount(random: Random, most: number = 1_760_000_000_000): numb
 
 const names: readonly NodeId[] = ["A", "B", "C", "A1", "A10", "a", "node-2", "node-10"];
 
-/** What a generator picks from to choose between plain names and odd ones: the smallest input has the first. */
+/** The list from which a generator picks plain or odd names. Shrinking moves towards the first item. */
 export const kindsOfNames = ["plain", "odd", "odd"] as const;
 
 /**

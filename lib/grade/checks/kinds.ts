@@ -22,29 +22,29 @@ import { otherForm, Wrong } from "../exercise";
 import type { Check, FailingRun, Outcome, Setting, SmallCase } from "../exercise";
 import { endingOf, statesNote } from "../feedback/run-ending";
 
-/** What every check says of itself. */
+/** The options that all kinds of checks share. */
 export interface CheckOptions {
-  /** A claim: "a repeated request is answered and not performed again". */
+  /** The check's name, worded as a claim: "a repeated request is answered and not performed again". */
   readonly name: string;
   readonly points: number;
   /** Where to look when it fails. */
   readonly hint?: string;
-  /** What is shown instead of a total or a long run, if the answer fails there too. */
+  /** A small case that is shown instead of a total or a long run, if the answer fails there too. */
   readonly smallCase?: SmallCase;
   /** Tried once the rest of the check has passed: more requests, keys or time than a fixed window would hold. */
   readonly largeCase?: (answer: Answer) => void;
 }
 
-/** A check by example. */
+/** Options of `example`. */
 export interface ExampleOptions extends CheckOptions {
   /**
-   * Tries the answer. It is wrong where this throws: `expectEqual` and its like throw what can be told well. It may
-   * return what was looked at, such as "12 requests".
+   * Tests the answer, and throws if it is wrong; `expectEqual` and the like give readable messages. It may return a
+   * summary of what was covered, such as "12 requests".
    */
   readonly run: (answer: Answer, setting: Setting) => string | void;
 }
 
-/** Tries the answer on what its author thought of. */
+/** A check that tests the answer on hand-written cases. */
 export function example({ run, ...check }: ExampleOptions): Check {
   return {
     ...check,
@@ -65,7 +65,7 @@ export function expectEqual(happened: Data, expected: Data, what: string): void 
   throw new Wrong({ message: `${what}${place}: expected ${texts.expected}, got ${texts.happened}`, ...texts });
 }
 
-/** @throws Wrong unless `happened` lies between the two, which may both be reached */
+/** @throws Wrong unless `happened` is from `least` to `most`, inclusive */
 export function expectBetween(happened: Data, least: number, most: number, what: string): void {
   if (typeof happened === "number" && happened >= least && happened <= most) return callLog()?.met();
   const expected = `from ${least} to ${most}`;
@@ -87,13 +87,13 @@ export function simulation(options: SimulateOptions): Run {
   return run;
 }
 
-/** A check by seeds. */
+/** Options of `seeds`. */
 export interface SeedsOptions extends CheckOptions {
-  /** How many. Default 200. */
+  /** How many seeds. Default 200. */
   readonly seeds?: number;
-  /** As `checkSeeds` wants it, of the answer. */
+  /** Builds the options of `checkSeeds` from the answer. */
   readonly simulate: (answer: Answer) => Omit<CheckSeedsOptions, "seeds" | "onProgress">;
-  /** When a failing run has gone wrong; what happens later is not shown. Default, and if undefined: at its end. */
+  /** The time at which a failing run went wrong; later events are not shown. Default, and if undefined: at its end. */
   readonly wrongAtMs?: (run: Run) => Millis | undefined;
 }
 
@@ -123,7 +123,7 @@ export function seeds({ seeds: count = 200, simulate, wrongAtMs, ...check }: See
   };
 }
 
-/** What `expectBetween` and its like throw is said of the run, which is then shown as any other that fails. */
+/** Turns a `Wrong` from `expectBetween` and the like into the run's verdict, so that the run is shown as failing. */
 function verdictOf<Verdict>(judge: () => Verdict): Verdict | string {
   try {
     return judge();
@@ -169,7 +169,7 @@ function failingSeed(
   return simulated(endMs === undefined ? fewestFaults : upTo(fewestFaults, endMs), sentence);
 }
 
-/** A simulation as a failure shows it. */
+/** Converts a simulation into a `FailingRun` for feedback. */
 export function simulated(traced: Traced, sentence: string): FailingRun {
   const lines = traceText(traced.trace, { withoutSaves: true, arrivalsOnly: true }).trimEnd().split("\n");
   return { traced, sentence, lines, size: lines.length };
@@ -182,7 +182,7 @@ function upTo({ trace, protocols }: Run, endMs: Millis): Traced {
   return { protocols, trace: { ...trace, events: trace.events.filter(({ at }) => at <= endMs) } };
 }
 
-/** A run as a failure shows it. */
+/** Converts a scheduled run or a counterexample into a `FailingRun` for feedback. */
 export function shown(run: ScheduledRun | Counterexample): FailingRun {
   // That a run is stuck shows only in what still happens afterwards.
   const after = linesAfter(run);
@@ -192,7 +192,7 @@ export function shown(run: ScheduledRun | Counterexample): FailingRun {
 
 const linesAfter = (run: ScheduledRun | Counterexample): readonly string[] => ("size" in run ? [] : run.linesAfter);
 
-/** The name of a property says what should hold. By itself it would read as if it did. */
+/** Words the run's sentence as a violation: a property's name alone would read as if it held. */
 function asMistake(run: ScheduledRun | Counterexample): string {
   const { property, sentence, lines } = run;
   if (property === undefined) return sentence;
@@ -208,16 +208,16 @@ function asMistake(run: ScheduledRun | Counterexample): string {
   return `the run below is stuck: ${when}, ${way} to the goal "${property}"; the remaining events show one way the run could continue`;
 }
 
-/** The name of our own error says nothing to a learner, nor does where a check failed on what the answer returned. */
+/** Removes internal details from a message: the name `AnswerError`, and a check's TypeError on a malformed result. */
 function bare(sentence: string): string {
   return sentence.replace(/threw (?:AnswerError: |(TypeError: .*))/s, (_all, ofCheck: string | undefined) =>
     ofCheck === undefined ? "failed: " : `failed: the answer returned ${otherForm}`,
   );
 }
 
-/** An exhaustive check. */
+/** Options of `exhaustive`. */
 export interface ExhaustiveOptions extends CheckOptions {
-  /** As `explore` wants it, of the answer. Bounds should keep the right answer under a second. */
+  /** Builds the options of `explore` from the answer. Bounds should keep the right answer under a second. */
   readonly explore: (answer: Answer) => ExploreOptions;
 }
 
@@ -231,7 +231,7 @@ export function exhaustive({ explore: options, ...check }: ExhaustiveOptions): C
   };
 }
 
-/** @throws OutOfMemory where it was this machine that ended the search */
+/** @throws OutOfMemory if the search ran out of memory */
 function explorationOutcome(found: Exploration): Outcome {
   if (found.stoppedBy === "memory") throw new OutOfMemory("took more memory than there is");
   const { counterexample, failure, distinct } = found;
@@ -244,7 +244,7 @@ function explorationOutcome(found: Exploration): Outcome {
       ? `${neverText(wrong.property)} any run (${counted(distinct, "state")} checked)`
       : `${wrong?.property ?? "the exploration"}: ${wrong?.text ?? "unknown"}`;
   const message = bare(failure?.error.message ?? run?.sentence ?? unseen);
-  // What never happens, although it should, goes wrong at no step.
+  // An unreached goal has no failing step.
   const where = run || failure ? `violated ${whereWrong(found)}, ${counted(distinct, "state")} checked` : unseen;
   const instead = wrong?.instead && { ...shown(wrong.instead), sentence: message };
   const told = run ?? instead;
@@ -259,7 +259,7 @@ function nothingWentWrong({ complete, verdicts }: Exploration): boolean {
   );
 }
 
-/** How far from the beginning, as the run that is shown counts its steps. */
+/** Describes the depth of the violation, in steps of the run that is shown. */
 function whereWrong({ counterexample, depth }: Exploration): string {
   const steps = counterexample?.steps ?? depth;
   if (steps === 0) return "at the start";

@@ -22,7 +22,7 @@ export interface LabStage {
   /** Shown with a failure, unless `ruleHints` has a hint for the broken rule. */
   readonly hint?: string;
   readonly ruleHints?: { readonly [rule: string]: string };
-  /** The smallest first. Add new ones at the end, because a seed names its trial by its place. */
+  /** The stage's trials, smallest first. Add new ones at the end, because a seed names its trial by its index. */
   readonly trials: readonly LabTrial[];
   /** Other checks, such as an example. They come first. */
   readonly checks?: readonly Check[];
@@ -31,9 +31,9 @@ export interface LabStage {
   readonly search?: StagePlan["search"];
 }
 
-/** A lab as it is written down. The answer exports `server(config)`, which returns the protocol of its servers. */
+/** Options of `lab`. The answer exports `server(config)`, which returns the protocol of its servers. */
 export interface LabOptions {
-  /** One to nine. */
+  /** One to nine stages. */
   readonly stages: readonly LabStage[];
   /** What the solution does that a right answer need not do. Shown after a pass. */
   readonly difference: string;

@@ -10,25 +10,25 @@ import type { Exercise } from "../exercise";
 export interface Measured {
   /** The name under which the answer exports it. */
   readonly exported: string;
-  /** The claim, as the check is called: "the share that queues has been found". */
+  /** The check's name, worded as a claim: "the share that queues has been found". */
   readonly name: string;
   readonly points: number;
-  /** What it counts, for messages: "machines", "ms", "of the work". */
+  /** The unit, for messages: "machines", "ms", "of the work". */
   readonly unit: string;
-  /** The least and the most that are right. Both may be reached. */
+  /** The inclusive bounds of a right answer. */
   readonly least: number;
   readonly most: number;
-  /** Why these bounds: what an honest measurement can vary by, and which mistake lies outside. Told after a pass. */
+  /** Why these bounds: what an honest measurement can vary by, and which mistake lies outside. Shown after a pass. */
   readonly why: string;
   /** Where to look when it is wrong. */
   readonly hint: string;
-  /** What follows from a wrong number, as lines that can be checked by hand. They must not name the right number. */
+  /** The consequences of a wrong number, as lines that can be checked by hand. They must not name the right number. */
   readonly meaning?: (value: number, answer: Answer) => readonly string[];
 }
 
-/** What is to be measured. */
+/** Options of `measure`. */
 export interface MeasureOptions {
-  /** Default: where the file is, `NN-slug/name`. */
+  /** Default: derived from the file's path, `NN-slug/name`. */
   readonly id?: string;
   /** Default: the first line of the stub. */
   readonly title?: string;
@@ -40,8 +40,8 @@ export interface MeasureOptions {
 }
 
 /**
- * An exercise with one check for each number. A wrong number is told to be too low or too high, never by how much.
- * @throws RangeError where the bounds of a number are none, or say nothing of why
+ * An exercise with one check for each number. A wrong number is reported as too low or too high, never by how much.
+ * @throws RangeError where the bounds of a number are invalid, or its `why` is empty
  */
 export function measure({ numbers, ...about }: MeasureOptions): Exercise {
   for (const number of numbers) checkBounds(number);

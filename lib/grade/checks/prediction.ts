@@ -5,22 +5,22 @@ import { example, expectTrue } from "./kinds";
 import { exercise } from "../exercise";
 import type { Check, Exercise } from "../exercise";
 
-/** What is asked. */
+/** Options of `prediction`. */
 export interface PredictionOptions {
-  /** Default: where the file is, `NN-slug/name`. */
+  /** Default: derived from the file's path, `NN-slug/name`. */
   readonly id?: string;
   /** Default: the first line of the stub. */
   readonly title?: string;
-  /** The answers that there are, two or more. */
+  /** The possible answers, two or more. */
   readonly choices: readonly string[];
   /** The choice that is right. With it, learners are told whether theirs was; it never changes the points. */
   readonly right?: string;
   readonly hints: readonly string[];
-  /** What really happens, and why: told once the prediction is there. */
+  /** What really happens, and why: shown after the learner has predicted. */
   readonly outcome: string;
 }
 
-/** An exercise of three points: for an answer, for how sure one is of it, and for a reason. */
+/** An exercise of three points: one each for a choice, a confidence and a reason. */
 export function prediction({ choices, right, outcome, ...about }: PredictionOptions): Exercise {
   if (choices.length < 2) throw new RangeError(`choices has ${choices.length}; it must have two or more`);
   if (right !== undefined && !choices.includes(right))
@@ -50,7 +50,7 @@ export function prediction({ choices, right, outcome, ...about }: PredictionOpti
 
 const listed = (choices: readonly string[]): string => choices.map((choice) => JSON.stringify(choice)).join(", ");
 
-/** The first check. Its `happened` is the choice, from which the result tells whether it was the right one. */
+/** The first check. Its `happened` is the choice, from which the result derives whether it was the right one. */
 function chosenOf(choices: readonly string[]): Check {
   return {
     name: "one of the answers is chosen",
@@ -88,7 +88,7 @@ const shown = (answer: Answer, name: string): string => JSON.stringify(answer.va
 const unspaced =
   /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Hangul}\p{scx=Thai}\p{scx=Lao}\p{scx=Khmer}\p{scx=Myanmar}\p{scx=Tibetan}]/gu;
 
-/** Numbers count among words; a sum alone gives no reason. */
+/** Counts words. Numbers count too, but only in a text that has letters. */
 function wordsOf(sentence: string): number {
   const letters = (sentence.match(unspaced) ?? []).filter((sign) => /\p{L}/u.test(sign)).length;
   const words = sentence

@@ -1,6 +1,6 @@
 /**
- * Functions that must leave what is passed in as it is. An answer is only ever given copies, so a `merge` that changes
- * its arguments would do no harm here, and great harm wherever somebody else still holds them.
+ * Checks that pure functions do not mutate their arguments. An answer gets only copies, so a mutating `merge` would
+ * otherwise pass here and break real callers.
  */
 import type { Data } from "../../model/data";
 import type { Answer, Argument } from "../realm/answer";
@@ -9,7 +9,7 @@ import { argumentPlace, codeText, numberedSteps } from "../feedback/call-text";
 import { Wrong } from "../exercise";
 
 /**
- * What is said of a function that changed one of its arguments.
+ * The message for a function that changed one of its arguments.
  * @param index from 0
  * @param isHandler whether it changes a state and returns nothing
  */
@@ -17,7 +17,7 @@ export function changedText(name: string, index: number, isHandler = false): str
   return `${name} changed ${argumentPlace(index)}; it should leave it as it is${isHandler ? "" : " and return something new"}`;
 }
 
-/** Crosses to the answer as text, so it needs nothing from around it. */
+/** Sent to the answer's realm as source text, so it must be self-contained. */
 function deeplyFrozen(given: Data): Data {
   const open: unknown[] = [given];
   for (const value of open) {
@@ -53,15 +53,15 @@ export function callFrozen(answer: Answer, name: string, ...args: readonly Argum
   });
 }
 
-/** What is told of an answer that is watched. */
+/** The callbacks of `watched`. */
 export interface Watch {
-  /** One of its functions is used. */
+  /** Called whenever one of the answer's functions is used. */
   readonly onCall: () => void;
-  /** A function changed what it must leave as it is. */
+  /** Called when a pure function mutates an argument. */
   readonly onFault: () => void;
 }
 
-/** An answer whose functions of these names are held to this, as often as they are called. */
+/** Wraps an answer so that every call of the functions named in `pure` is checked for mutated arguments. */
 export function watched(answer: Answer, pure: readonly string[], { onCall, onFault }: Watch): Answer {
   const used = (): Answer => {
     onCall();

@@ -1,4 +1,4 @@
-/** Runs an exercise's checks on an answer. What comes of it is plain data. */
+/** Runs an exercise's checks on an answer. The results are plain data. */
 import { playerModel } from "../../draw/player";
 import { playerMimeType } from "../../draw/player/model";
 import { spaceTime } from "../../draw/space-time";
@@ -22,12 +22,14 @@ import type { CheckProgress, CheckResult, ShownRun } from "../result";
 
 /** How the checks are run. */
 export interface RunOptions extends Partial<Pick<Setting, "seedOffset">>, Omit<StagedHow, "stage"> {
-  /** Called when a check begins, and whenever one of an exercise with stages has got on by a hundredth. */
+  /** Called when a check begins, and whenever one of an exercise with stages advances by one per cent. */
   readonly onProgress?: (progress: CheckProgress) => void;
   /** Whether failing runs are drawn. Default: the smallest one. */
   readonly drawings?: "none" | "smallest" | "all";
-  /** Called with each result as soon as it is there: what has been earned is not lost if a later check never
-   *  ends. A result with a drawing is told again when it is drawn. */
+  /**
+   * Called with each result at once, so that points are not lost if a later check never ends. A result with a drawing
+   * is reported again when it is drawn.
+   */
   readonly onResult?: (result: CheckResult) => void;
   /** The name of the one check that is to be run. Default: all of them. */
   readonly only?: string;
@@ -38,7 +40,7 @@ export interface RunOptions extends Partial<Pick<Setting, "seedOffset">>, Omit<S
   readonly verdictOf?: string;
   /** Where the answer is, for the cell that shows a failing run again. Default: in its file. */
   readonly place?: AnswerPlace;
-  /** Called for each check that fails, with what it takes to play its case again. */
+  /** Called for each check that fails, with the data to replay its case. */
   readonly onFailure?: (failure: Failure) => void;
 }
 
@@ -85,7 +87,8 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
     options.onResult?.(resultOf(check, outcome, replay));
     return [{ check, outcome, replay, tried, again, failedLog: () => failedLog }];
   });
-  // Small cases, and kept runs where points are awarded, come after all verdicts, so that their calls cannot change any.
+  // Small cases, and in a thorough check the stored failing runs, come after all verdicts, so that their calls cannot
+  // change any.
   const found = verdicts.map(({ check, outcome: whole, replay, tried, again, failedLog }) => {
     const small = isBrief ? whole : orSmaller(check, whole, (one) => tried(one, false));
     const log = failedLog();
@@ -112,7 +115,7 @@ function wantedChecks({ checks, stages }: Exercise, { only, verdictOf }: RunOpti
   return [...new Set([...wanted.slice(0, 1), ...wanted.filter(({ name }) => name === verdictOf), ...wanted])];
 }
 
-/** Tells that a check begins. @returns what takes its progress */
+/** Reports that a check begins. @returns the check's progress callback */
 function progressOf(
   { name, stage }: Check,
   at: number,
@@ -135,7 +138,7 @@ function replayOf({ id, exports, checks }: Exercise, check: Check, { seed }: Out
   return replayText({ id, exports, number: checks.indexOf(check) + 1, seedOffset, place, seed });
 }
 
-/** The failure of a run that was kept, if it can be played and still fails. */
+/** Replays a stored failing run. Returns its outcome if it can be replayed and still fails. */
 function keptFailure(check: Check, kept: Data | undefined, tried: (one: Check) => Outcome): Outcome | undefined {
   if (kept === undefined || check.again === undefined) return undefined;
   let isPlayed = false;
@@ -152,7 +155,7 @@ function keptFailure(check: Check, kept: Data | undefined, tried: (one: Check) =
     : undefined;
 }
 
-/** Others have not kept that run, so it takes no points. */
+/** Notes that a stored run still fails. It costs no points, since other graders do not have that run. */
 function withRemark(passed: Outcome, kept: Outcome | undefined): Outcome {
   if (kept === undefined) return passed;
   return { ...passed, note: `A run from an earlier check still fails, which costs no points: ${kept.message}` };
@@ -183,13 +186,13 @@ function largeFailure({ name, points, largeCase }: Check, answer: Answer, settin
   return outcome.passed || log.isCutOff ? undefined : { hint: largeHint, ...outcome };
 }
 
-/** With a budget in steps, for the answer and for whatever searches its runs. */
+/** Runs one check with counted budgets, for both the answer and any search of its runs. */
 function inOneCheck<Result>(answer: Answer, run: () => Result): Result {
   return countedOnly(() => (answer.inOneCheck === undefined ? run() : answer.inOneCheck(run)));
 }
 
 /**
- * An outcome after some of its calls have been made again, with steps of their own.
+ * Replays some of a check's calls, on a new step budget, to detect hidden state and explain a failure.
  * @param before what earlier checks have shown of the answer's memory
  */
 function reviewed(
@@ -273,20 +276,22 @@ function resultOf(check: Check, outcome: Outcome, replay: string, drawnOf?: Answ
   };
 }
 
-/** What is kept stands in the learner's records, which are read at every visit. */
+/**
+ * The size limit of a stored failure, in characters: it goes into the learner's records, which are read at every visit.
+ */
 const keptLettersMost = 200_000;
 
 /** More than this fills several screens, and what goes wrong is among the last events. */
 const eventsDrawnMost = 60;
 
-/** A run that cannot be drawn, because the answer behaves otherwise the second time, is told in words. */
+/** A run that cannot be drawn, because the answer behaves otherwise the second time, is described in text only. */
 function shownRun({ traced, sentence, lines, size, isLaidOut }: FailingRun, drawnOf: Answer | undefined): ShownRun {
   const words = { sentence, lines, size, ...(isLaidOut === true && { isLaidOut }) };
   if (drawnOf === undefined) return { ...words, diagram: "" };
   try {
-    // To draw a run is to play it again.
+    // Drawing replays the run, so it needs a step budget.
     return inOneCheck(drawnOf, () => {
-      // What goes wrong is at the end; of an enormous run nothing else is drawn.
+      // The failure is at the end, so only the end of a very long run is drawn.
       const part = "end";
       const diagram = spaceTime(traced, { part, maxEvents: eventsDrawnMost });
       // The player's own HTML is left out: it is a hundred times as large, and the page has a player already.

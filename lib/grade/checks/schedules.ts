@@ -21,9 +21,9 @@ import { counted } from "../../text/plural";
 export interface ScheduleOptions extends CheckOptions {
   /** The name under which the answer exports its moves. Default "schedule". */
   readonly exported?: string;
-  /** What is to be broken: the moves must be possible, and a property must fail. */
+  /** The faulty system: the moves must be possible, and a property must fail. */
   readonly wrong: SimulateOptions;
-  /** The same without its mistake: the same moves must leave it unharmed. */
+  /** The correct system, which the same moves must not break. */
   readonly correct: SimulateOptions;
   /** How many events the shortest such run has. */
   readonly par: number;
@@ -31,15 +31,15 @@ export interface ScheduleOptions extends CheckOptions {
   readonly missed?: (end: ScheduleEnd) => string;
 }
 
-/** Where a schedule has led. */
+/** The node states and client operations at the end of a schedule. */
 export interface ScheduleEnd {
-  /** By node; null for one that is down. */
+  /** Each node's state; null if it is down. */
   readonly states: { readonly [node: string]: unknown };
-  /** What the clients have begun, in order, with the numbers of the moves that began and ended it. */
+  /** The clients' operations, in order, with the numbers of the moves that began and ended each. */
   readonly operations: readonly { client: string; began: number; ended?: number; result?: Data }[];
 }
 
-/** The schedule breaks what has the mistake and leaves its correct twin unharmed. How long it is beside par is told. */
+/** Checks that the schedule breaks the faulty system and not the correct one. Reports its length beside par. */
 export function breaks({ exported = "schedule", wrong, correct, par, missed, ...check }: ScheduleOptions): Check {
   return {
     ...check,
@@ -60,7 +60,7 @@ export function breaks({ exported = "schedule", wrong, correct, par, missed, ...
   };
 }
 
-/** What is said of moves that break nothing: what is missing, and how each node ends. */
+/** The feedback for moves that break nothing: what is missing, and how each node ends. */
 function harmless(
   wrong: SimulateOptions,
   moves: readonly Move[],
@@ -89,7 +89,7 @@ function harmless(
   };
 }
 
-/** A text that has quotes of its own gets no more. */
+/** Formats a field, without quoting a string that already contains quotes. */
 const fieldText = (value: Data): string =>
   typeof value === "string" && value.includes('"') ? value : shortText(value);
 
@@ -106,7 +106,7 @@ function operationsIn({ trace: { events: all } }: ScheduledRun): ScheduleEnd["op
 export interface PossibleOptions extends CheckOptions {
   /** The name under which the answer exports its moves. Default "schedule". */
   readonly exported?: string;
-  /** What the schedule is to break. */
+  /** The faulty system that the schedule must break. */
   readonly wrong: SimulateOptions;
   /** The kinds of moves that the task allows. Default: all. */
   readonly kinds?: readonly Move["kind"][];
@@ -114,7 +114,7 @@ export interface PossibleOptions extends CheckOptions {
   readonly forbidden?: (move: Move) => string | undefined;
 }
 
-/** The task allows every move of the schedule, and each is possible when its turn comes. */
+/** Checks that the task allows every move of the schedule, and each is possible when its turn comes. */
 export function possible({ exported = "schedule", wrong, kinds, forbidden, ...check }: PossibleOptions): Check {
   return example({
     ...check,
@@ -140,13 +140,13 @@ export function possible({ exported = "schedule", wrong, kinds, forbidden, ...ch
 export interface ShortOptions extends Omit<CheckOptions, "name"> {
   /** The name under which the answer exports its moves. Default "schedule". */
   readonly exported?: string;
-  /** What the schedule is to break: only then does its length count. */
+  /** The faulty system. A schedule's length counts only if it breaks this system. */
   readonly wrong: SimulateOptions;
   /** How many moves it may have. The stub must say so. */
   readonly most: number;
 }
 
-/** The schedule breaks the protocol with few moves. */
+/** Checks that the schedule breaks the protocol in at most `most` moves. */
 export function short({ exported = "schedule", wrong, most, ...check }: ShortOptions): Check {
   return example({
     ...check,
@@ -159,7 +159,7 @@ export function short({ exported = "schedule", wrong, most, ...check }: ShortOpt
 
 /**
  * For points that a short schedule earns: a schedule that breaks nothing is not short, it is unfinished.
- * @param wrong what is to be broken, as `breaks` has it
+ * @param wrong the faulty system, as for `breaks`
  * @param exported the name under which the answer exports its moves. Default "schedule"
  * @throws Wrong unless the moves can be played and a property fails
  */
@@ -176,7 +176,7 @@ export function expectBroken(answer: Answer, wrong: SimulateOptions, exported = 
 }
 
 /**
- * As `expectBroken`, with at most so many moves.
+ * As `expectBroken`, with at most `most` moves.
  * @throws Wrong that shows a longer schedule move by move
  */
 export function expectShort(answer: Answer, wrong: SimulateOptions, most: number, exported = "schedule"): void {
@@ -189,7 +189,7 @@ export function expectShort(answer: Answer, wrong: SimulateOptions, most: number
   throw new Wrong({ message, ...texts, ...longCase(wrong, moves) });
 }
 
-/** The moves that an answer exports. @throws Wrong that names what is no move */
+/** The moves that an answer exports. @throws Wrong that names an invalid item */
 function movesOf(answer: Answer, exported: string): readonly Move[] {
   const moves = answer.value(exported);
   if (!Array.isArray(moves)) throw notAllowed(exported, moves, "a list of moves");
@@ -206,7 +206,9 @@ const notAllowed = (place: string, value: Data, allowed: string): Wrong =>
 
 const events = (count: number): string => counted(count, "event");
 
-/** What the clients were told last; whoever looks for a wrong answer wants to know which ones there were. */
+/**
+ * Formats the clients' latest results and unfinished operations, to help a learner who is looking for a wrong result.
+ */
 function answersIn({ trace }: ScheduledRun): string {
   const open = new Map<string, Data>();
   const told: string[] = [];
@@ -239,7 +241,7 @@ function playToItsEnd(options: SimulateOptions, moves: readonly Move[], exported
   return playPossible(options, moves) ?? whole;
 }
 
-/** The correct twin may not even do what the moves ask of it: then it is unharmed as far as it goes. */
+/** Plays the longest possible prefix of the moves: the correct protocol may not allow all of them. */
 function playPossible(options: SimulateOptions, moves: readonly Move[]): ScheduledRun | undefined {
   for (let length = moves.length; length > 0; length--) {
     try {

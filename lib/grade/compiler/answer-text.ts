@@ -5,11 +5,11 @@ import type { Bundled } from "./compile";
 export interface AnswerFile {
   /** The answer's text, or the bytes of its file. */
   readonly source: string | Uint8Array;
-  /** How problems name the file. */
+  /** The file's name in error messages. */
   readonly name: string;
 }
 
-/** No exercise needs a hundredth of it, and a compiler can be kept busy with more. */
+/** An answer's size limit. No exercise needs a hundredth of it, and a compiler can be kept busy with more. */
 const bytesMax = 128 * 1024;
 
 /** The answer's text, or why it has none. */

@@ -8,7 +8,7 @@ import type { BundleOptions } from "../check-answer";
 import { compileAnswer } from "./compile";
 import type { Bundled, Compiler } from "./compile";
 
-/** Makes a script of an answer. It never throws for what the answer is. */
+/** Compiles an answer into a script. An invalid answer is refused in the result, never by throwing. */
 export async function bundleAnswer(options: BundleOptions): Promise<Bundled> {
   const text = answerText(options);
   if (typeof text !== "string") return text;
@@ -27,7 +27,10 @@ export function compilerOf(root: string): Compiler {
   return createRequire(course.resolve("tslab/dist/converter.js"))("@tslab/typescript-for-tslab") as Compiler;
 }
 
-/** By folder and names: most exercises allow none, and the others a few small functions. */
+/**
+ * A cache of bundled library values, by course folder and names. Most exercises allow none, and the others a few small
+ * functions.
+ */
 const libraries = new Map<string, Promise<string>>();
 
 /** An expression that makes an object of values of the library. */
@@ -62,7 +65,7 @@ async function bundledValues(root: string, names: readonly string[]): Promise<st
 }
 
 /**
- * Of the library's files only those count whose values are used. Two do something when they are loaded:
+ * An esbuild plugin that tree-shakes the library's files. Two have side effects when they are loaded:
  * `what-if/requests.ts` and `grade/play-exercise.ts` each set a global function that a page calls in its kernel. Where
  * answers are judged there is no page, so they may be left out, too.
  */

@@ -1,6 +1,6 @@
 /**
- * Makes a script of an answer: types are taken away, its steps are counted, and what it may not load is refused, in words
- * that say what is allowed. The compiler is given, and nothing of Node's is needed: a browser's tab has both as well.
+ * Compiles an answer into a script: strips types, adds step counting, and refuses forbidden imports with a message that
+ * lists the allowed ones. The compiler is passed in and no Node API is used, so this also runs in a browser.
  */
 import type ts from "@tslab/typescript-for-tslab";
 import type { CodeFile } from "../../lines/model";
@@ -15,18 +15,18 @@ import type { Compiler } from "./types";
 
 export type { Compiler } from "./types";
 
-/** What is compiled. */
+/** Options of `compileAnswer`. */
 export interface CompileOptions {
   readonly source: string;
-  /** How problems name the file: `idempotent-receiver.ts`. */
+  /** The file's name in error messages: `idempotent-receiver.ts`. */
   readonly name: string;
-  /** What the exercise asks for: declared at the top, it counts as exported. Default: nothing. */
+  /** The names that the exercise requires. A top-level declaration of one counts as exported. Default: none. */
   readonly exports?: readonly string[];
   /** The values that may be imported from `distlab`. Types may always be. Default: none. */
   readonly imports?: readonly string[];
   /** An expression that makes an object of those values where the answer runs. Default: an empty object. */
   readonly library?: string;
-  /** Whether there is to be a second script, which notes the lines that run. Default false. */
+  /** Whether to also build an instrumented script that records which lines run. Default false. */
   readonly lines?: boolean;
 }
 
@@ -36,31 +36,34 @@ export type Bundled =
   | { readonly kind: "bundled"; readonly script: string; readonly counted?: CountedAnswer }
   | { readonly kind: "refused"; readonly problems: readonly string[]; readonly unjudged?: true };
 
-/** The same answer with counters, and what their numbers stand for. */
+/** The answer instrumented with line counters, and the source locations of those counters. */
 export interface CountedAnswer {
   readonly script: string;
   readonly file: CodeFile;
 }
 
-/** What a compiled answer is, where it runs. */
+/** A compiled answer's interface inside its realm. */
 export interface Program {
   /** Runs the answer's file. @returns what it exports */
   run(): object;
   /** Sets how many steps it may take from now on. */
   grant(steps: number): void;
-  /** Takes steps for what was done for it. */
+  /** Charges steps for work done on the answer's behalf. */
   spend(steps: number): void;
-  /** Below 0 when it has tried to take more than it may. */
+  /** The remaining steps; negative once the budget is exceeded. */
   left(): number;
   /** Where the answer threw this error, as the end of a sentence. Only a compiled answer has it. */
   locate?(error: unknown): string;
-  /** Only with counters. @param object what the answer exports, or what one of its functions has made */
+  /**
+   * Instrumented answers only: line hits and variables.
+   * @param object what the answer exports, or what one of its functions has made
+   */
   look?(object: object): Seen;
-  /** Only with counters: what has run since the last look. @param hidden values that are not worth telling */
+  /** Instrumented answers only: line hits and locals since the last call. @param hidden values to omit */
   lookAtStep?(hidden: readonly unknown[], probe?: Probe): SeenInStep;
 }
 
-/** Compiles an answer. It never throws for what the answer is. */
+/** Compiles an answer. An invalid answer is refused in the result, never by throwing. */
 export function compileAnswer(typescript: Compiler, options: CompileOptions): Bundled {
   try {
     const plain = compiled(typescript, options);
@@ -75,10 +78,12 @@ export function refused(...problems: readonly string[]): Bundled {
   return { kind: "refused", problems: [...new Set(problems)] };
 }
 
-/** With counters a text is many times as long, and the compiler's time is limited. */
+/**
+ * The longest source, in characters, that is instrumented: counters multiply its length, and compile time is limited.
+ */
 const countedLettersMost = 60_000;
 
-/** An answer that cannot take counters is judged all the same. */
+/** Compiles the instrumented copy. If that fails, the answer is still judged. */
 function counted(typescript: Compiler, options: CompileOptions): { readonly counted?: CountedAnswer } {
   if (options.source.length > countedLettersMost) return {};
   try {
@@ -132,13 +137,13 @@ function compiled(typescript: Compiler, options: CompileOptions, isObserved = fa
     : { kind: "bundled", script: programText(name, outputText, library, isObserved) };
 }
 
-/** What is read from the answer before its types are gone. */
+/** Facts collected from the answer's source before its types are stripped. */
 interface Survey {
-  /** Declared at the top, and not exported. */
+  /** Top-level names that are not exported. */
   readonly hidden: ReadonlySet<string>;
-  /** It sets `exports` itself. */
+  /** Whether the answer sets CommonJS `exports` itself. */
   readonly isPlainScript: boolean;
-  /** What it would load while it runs. */
+  /** The modules that it loads with `import()` or `require`. */
   readonly loaded: ReadonlySet<string>;
   readonly problems: readonly string[];
 }
@@ -208,7 +213,7 @@ export function boundBy(typescript: Compiler, name: ts.BindingName): readonly st
   );
 }
 
-/** What is left of imports when types are gone is what the answer would use. */
+/** Finds forbidden imports in the compiled output, where only imports of values remain. */
 function loadingFaults(
   typescript: Compiler,
   output: string,
@@ -246,7 +251,7 @@ function loadingFaults(
   return problems;
 }
 
-/** A `Program`, as text. The answer's own names are in a function of their own, and may be any. */
+/** The source text of a `Program`. The answer gets its own function scope, so its names cannot collide. */
 function programText(name: string, output: string, library: string, isObserved: boolean): string {
   return `(() => {
   let ${counterName} = 0;

@@ -16,7 +16,7 @@ interface ErrorLines {
   locate(error: unknown): string;
 }
 
-/** It goes into the answer as text, so it uses nothing from around it. */
+/** Embedded in the compiled answer as source text, so it must be self-contained. */
 export function makeErrorLines(file: string): ErrorLines {
   let last: unknown;
   let lines: number[] = [];
@@ -35,7 +35,9 @@ export function makeErrorLines(file: string): ErrorLines {
   };
 }
 
-/** For the compiler's last stage, after `countingSteps`: an endless loop is then stopped at its own line. */
+/**
+ * The transformer that tracks lines. It runs after `countingSteps`: an endless loop is then stopped at its own line.
+ */
 export function trackingLines(typescript: Compiler): ts.TransformerFactory<ts.SourceFile> {
   return (context) => (file) => {
     const tracker = new LineTracker(typescript, context, typescript.getOriginalNode(file) as ts.SourceFile);

@@ -1,13 +1,13 @@
 /**
- * What answers import from `distlab`, as a module that leads only to those declarations. TypeScript reads all files that a
- * module leads to, and for the whole library that takes longer than the checks.
+ * Builds a module that re-exports only the declarations that answers import from `distlab`. TypeScript reads every
+ * reachable file, and for the whole library that takes longer than the checks.
  */
 import { dirname, join } from "node:path";
 
 const anyImport = /["']distlab["']/g;
 const namedImport = /^import\s+(?:type\s+)?\{([^}]*)\}\s+from\s+["']distlab["']/gm;
 
-/** Where the declarations are. */
+/** The file system that holds the declarations. */
 interface Files {
   fileExists(path: string): boolean;
   readFile(path: string): string | undefined;
@@ -20,7 +20,7 @@ export function importedNames(text: string): readonly string[] | null {
   return imports.flatMap(([, list = ""]) => namesIn(list).map(({ original }) => original));
 }
 
-/** `type A, B as C` */
+/** Parses an import or export list such as `type A, B as C`. */
 function namesIn(list: string): readonly { readonly original: string; readonly name: string }[] {
   return list.split(",").flatMap((one) => {
     const [original = "", name = original] = one
@@ -55,7 +55,7 @@ export function importedTypes(files: Files, index: string, names: ReadonlySet<st
 
 interface Found {
   readonly path: string;
-  /** What it is called there. */
+  /** The exported name in that file. */
   readonly name: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * What is added to a second copy of an answer, so that a learner can see it run: counters between its statements, and a
- * way to read the variables that last from one call to the next. This copy decides no points.
+ * Instruments a second copy of an answer, so that a learner can see it run: counters between its statements, and a way
+ * to read the variables that last from one call to the next. This copy decides no points.
  */
 import type ts from "@tslab/typescript-for-tslab";
 import { withCounters } from "../../lines/counters";
@@ -11,19 +11,19 @@ import { makeOrigins, withCallStack } from "./origins";
 import type { Origins, Probe } from "./origins";
 import type { Compiler } from "./types";
 
-/** Variables by name, with their values in words. */
+/** Variables by name, with their formatted values. */
 export type Variables = readonly (readonly [name: string, value: string])[];
 
-/** What has run since the last look, and what the answer holds now. */
+/** The line hits since the last `look`, and the answer's current variables. */
 export interface Seen {
   readonly hits: readonly Hit[];
-  /** Of the object: its fields, and the variables of the function that made it. */
+  /** The object's fields, and the variables of the function that made it. */
   readonly own: Variables;
-  /** At the top of the file. */
+  /** The file's top-level variables. */
   readonly shared: Variables;
 }
 
-/** What has run in one step of a node, and the local variables as they were left, by `function: name`. */
+/** The line hits of one step of a node, and the local variables as they were left, by `function: name`. */
 export interface SeenInStep {
   readonly hits: readonly Hit[];
   readonly locals: Variables;
@@ -35,11 +35,11 @@ export interface SeenInStep {
 /** The name of the observer in a compiled answer. */
 export const observerName = "distlab$observer";
 
-/** Statements that set it up there. */
+/** The source text that creates the observer in a compiled answer. */
 export const observerSource = `const ${observerName} = (${makeObserver.toString()})(new (${Hits.toString()})(), (${makeWords.toString()})(), (${makeOrigins.toString()})());
   const __ran = ${observerName}.ran;`;
 
-/** An answer's text with all that is added. No line moves. */
+/** Instruments an answer's source. Line numbers are preserved. */
 export function observed(typescript: Compiler, file: Pick<CodeFile, "name" | "text">, declared: Declared): Counted {
   const counted = withCounters(typescript, file, "0");
   const tree = typescript.createSourceFile("answer.ts", counted.code, typescript.ScriptTarget.ES2022, true);
@@ -70,7 +70,7 @@ interface Declared {
 const readersOf = (names: readonly string[]): string =>
   `[${names.map((name) => `[${JSON.stringify(name)}, () => ${name}]`).join(", ")}]`;
 
-/** Statements with variables of their own, and those that their function or loop gives them. */
+/** A block scope. `given` lists its function's parameters or its loop's variables. */
 interface Scope {
   readonly at: number;
   /** The nearest function that has a name. */
@@ -87,7 +87,7 @@ function scopesIn(typescript: Compiler, tree: ts.SourceFile, declared: Declared)
     return initializer && typescript.isVariableDeclarationList(initializer) ? initializer.declarations : [];
   };
   const visit = (node: ts.Node, around: string): void => {
-    // Its first statement must stay the first.
+    // Skip constructors, whose `super()` must stay first.
     if (typescript.isConstructorDeclaration(node)) return;
     const name = typescript.isFunctionLike(node) ? typescript.getNameOfDeclaration(node) : undefined;
     const owner = name?.getText() ?? around;
@@ -101,7 +101,7 @@ function scopesIn(typescript: Compiler, tree: ts.SourceFile, declared: Declared)
   return scopes;
 }
 
-/** Of the functions that can make an object: those at the top of the file. */
+/** The bodies of the top-level functions, which may be object factories. */
 function outermostBodies(typescript: Compiler, tree: ts.SourceFile): readonly ts.Block[] {
   const bodies: ts.Block[] = [];
   const visit = (node: ts.Node): void => {
@@ -116,12 +116,12 @@ function outermostBodies(typescript: Compiler, tree: ts.SourceFile): readonly ts
 
 type Readers = readonly (readonly [name: string, read: () => unknown])[];
 
-/** Crosses to the answer as text, so it needs nothing from around it. */
+/** Embedded in the compiled answer as source text, so it must be self-contained. */
 function makeObserver(hits: Hits, inWords: (value: unknown) => string, origins: ReturnType<typeof makeOrigins>) {
   let top: Readers = [];
   let entered: (() => Readers) | undefined;
   const makers = new Map<unknown, Readers>();
-  /** Of each scope, the last time that it was entered. */
+  /** Each scope's variables, from the last time that it was entered. */
   const scopes = new Map<number, readonly [owner: string, readers: () => Readers]>();
   const read = (readers: Readers, ...hidden: readonly unknown[]): Variables =>
     readers.slice(0, 40).flatMap(([name, reader]) => {
@@ -154,7 +154,7 @@ function makeObserver(hits: Hits, inWords: (value: unknown) => string, origins: 
       scopes.clear();
       return { hits: hits.take(), locals, stateNames, origins: origins.take(probe) };
     },
-    /** An object is first looked at when it has just been made, by the first function that was entered. */
+    /** The first `look` at an object directly follows its creation, so the first function entered is its factory. */
     look(object: object): Seen {
       if (!makers.has(object)) makers.set(object, entered?.() ?? []);
       entered = undefined;
@@ -166,7 +166,10 @@ function makeObserver(hits: Hits, inWords: (value: unknown) => string, origins: 
   };
 }
 
-/** Any value as it is written in code, of a large one the beginning. It calls no getter. Crosses as text, too. */
+/**
+ * Creates a formatter that prints values as code, truncates large ones and calls no getter. Also embedded as source
+ * text.
+ */
 function makeWords(): (value: unknown) => string {
   let left = 0;
   const list = <Item>(items: Iterable<Item>, each: (item: Item) => string): string => {

@@ -1,5 +1,5 @@
 /**
- * Finds the statement of an answer that changed a field or caused an effect. The copy with counters looks at the node
+ * Finds the statement of an answer that changed a field or caused an effect. The instrumented copy inspects the node
  * between any two statements, and keeps a stack of calls, so that `x = f()` is not taken for the last line of `f`.
  */
 import type ts from "@tslab/typescript-for-tslab";
@@ -8,7 +8,7 @@ import type { Compiler } from "./types";
 /** For each of `effect 0`, `state.log`, `view.leads` and `error`: the site that did it, its caller, and when. */
 export type Origins = { [what: string]: readonly [site: number, caller: number, order?: number] };
 
-/** What a node is like at the moment: its number of effects so far, and the values whose fields are watched. */
+/** Samples a node: its number of effects so far, and the values whose fields are watched. */
 export type Probe = () => { readonly effects: number; readonly state: unknown; readonly view: unknown };
 
 /** The code with calls of `push` and `pop` around the body of each ordinary function. No line moves. */
@@ -37,9 +37,10 @@ export function withCallStack(typescript: Compiler, code: string, observer: stri
   return result + code.slice(done);
 }
 
-/** Crosses to the answer as text, so it needs nothing from around it. */
+/** Embedded in the compiled answer as source text, so it must be self-contained. */
 export function makeOrigins() {
-  // `left` is in characters of JSON: a long loop over a large state loses its later changes, and not the check its time.
+  // `left` is a budget in characters of JSON: tracking stops in a long loop over a large state, to bound the check's
+  // time.
   const fresh = (probe?: Probe) => ({
     probe,
     site: -1,
@@ -60,7 +61,7 @@ export function makeOrigins() {
       now.left -= text.length + 200;
     }
   };
-  /** Whatever is new was done by the current site. @returns whether the answer is being followed */
+  /** Attributes new changes and effects to the current site. @returns whether tracking is active */
   const look = (): boolean => {
     if (now.probe === undefined || isLooking || now.left < 0) return false;
     isLooking = true;
@@ -86,7 +87,7 @@ export function makeOrigins() {
       const caller = look() ? now.callers.pop()! : -1;
       if (caller >= 0) now.site = caller;
     },
-    /** What was found since the last call. With a probe, the next step is followed. */
+    /** Returns the origins found since the last call. With a probe, the next step is tracked. */
     take(probe?: Probe): Origins {
       look();
       const { found } = now;

@@ -1,17 +1,17 @@
 /**
- * Counts what an answer does while it runs: a step for each turn of a loop and each call of a function that it declares.
- * So an endless loop ends after the same work on every machine, however busy it is. What would go on later (`async`) is
- * replaced by a word on why it cannot.
+ * Counts an answer's steps: one for each iteration of a loop and each call of a function that it declares. So an
+ * endless loop ends after the same work on every machine, however busy it is. An `async` function is replaced by one
+ * that throws an explanation.
  */
 import type ts from "@tslab/typescript-for-tslab";
 import type { Compiler } from "./types";
 
 /** The counter's name in a compiled answer; it is below 0 when the budget is used up. */
 export const counterName = "distlab$left";
-/** The function that is called then. */
+/** The name of the function that is called when the budget is used up. */
 export const stopName = "distlab$stop";
 
-/** For the compiler's last stage, in which types are gone. */
+/** The transformer that adds step counting. It runs after types are stripped. */
 export function countingSteps(typescript: Compiler): ts.TransformerFactory<ts.SourceFile> {
   return (context) => {
     const counting = new Counting(typescript, context);
@@ -22,7 +22,7 @@ export function countingSteps(typescript: Compiler): ts.TransformerFactory<ts.So
 type Called = ts.FunctionDeclaration | ts.FunctionExpression | ts.ArrowFunction | ts.MethodDeclaration;
 
 class Counting {
-  /** What is run once for each turn or call; it is met after the loop or function that it belongs to. */
+  /** Loop and function bodies still to be instrumented; each is visited after its parent. */
   private readonly bodies = new Set<ts.Node>();
   private readonly factory: ts.NodeFactory;
 
@@ -72,7 +72,7 @@ class Counting {
     return modifiers?.some(({ kind }) => kind === AsyncKeyword) === true;
   }
 
-  /** The same function, which does nothing but ask for a promise: where answers run, that says that there is none. */
+  /** Replaces an async function's body by `new Promise()`, which throws an explanation in the sandbox. */
   private refusing(node: Called): ts.Node {
     const { typescript, factory } = this;
     const asked = factory.createNewExpression(factory.createIdentifier("Promise"), undefined, []);

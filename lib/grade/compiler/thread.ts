@@ -1,6 +1,6 @@
 /**
- * The thread that has the compiler. To load it takes longer than all that is done with it, so there is one for all, and it
- * loads while whoever asks prepares something else.
+ * The compiler's worker thread. Loading the compiler takes longer than using it, so all checks share one thread, which
+ * loads while the caller prepares other things.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -10,33 +10,33 @@ import type { BundleOptions, TypedFile, TypeFault } from "../check-answer";
 import { refused } from "./compile";
 import type { Bundled } from "./compile";
 
-/** What it is asked. */
+/** A request to the compiler thread. */
 export type CompilerQuestion =
   | { readonly kind: "bundle"; readonly options: BundleOptions }
   | ({ readonly kind: "types" } & TypedFile);
 
-/** What it answers. Without an answer, it has failed. */
+/** The compiler thread's reply. `answer` is missing if the request failed. */
 export interface CompilerReply {
   readonly id: number;
   readonly answer?: unknown;
-  /** The thread has ended over this question. */
+  /** The thread died while it handled this request. */
   readonly isLost?: true;
 }
 
-/** TypeScript needs a second for most answers, and for some it would never finish. */
+/** A request's timeout. TypeScript needs a second for most answers, and for some it would never finish. */
 const patienceMs = 120_000;
 
 let thread: Worker | undefined;
 let questions = 0;
-/** A question without a reply, as yet. */
+/** A pending request. */
 interface Open {
   readonly from: Worker;
   readonly done: (reply: CompilerReply) => void;
-  /** Asks it again, in a new thread. */
+  /** Resends the request to a new thread. */
   readonly again: () => void;
 }
 
-/** In the order in which they were asked, and are answered. */
+/** The pending requests, in the order in which the thread handles them. */
 const open = new Map<number, Open>();
 
 /** Starts the thread, if there is none. Without a built library there cannot be one. */
@@ -69,8 +69,8 @@ function settle(reply: CompilerReply): void {
 }
 
 /**
- * @param otherwise gives the answer where the thread has none
- * @param lost gives it where the question has ended the thread, and would end this one, too. Default: as `otherwise`
+ * @param otherwise the fallback if there is no thread, or the request fails
+ * @param lost the fallback if the request killed the thread, and would kill this one too. Default: `otherwise`
  */
 function askCompiler<Answer>(
   root: string,
@@ -100,7 +100,7 @@ function askCompiler<Answer>(
   });
 }
 
-/** As `bundleAnswer`, beside what else is done here. */
+/** Runs `bundleAnswer` in the compiler thread. */
 export function bundledInThread(options: BundleOptions): Promise<Bundled> {
   const problem = `${options.name} could not be compiled: TypeScript did not finish, or needed too much memory. This is no verdict on the answer`;
   return askCompiler(
@@ -111,6 +111,6 @@ export function bundledInThread(options: BundleOptions): Promise<Bundled> {
   );
 }
 
-/** What TypeScript says about an answer: worth telling, but it costs no points. */
+/** An answer's type errors. They are reported, but cost no points. */
 export const typeFaultsInThread = (file: TypedFile): Promise<readonly TypeFault[]> =>
   askCompiler(file.root, { kind: "types", ...file }, async () => []);

@@ -1,6 +1,6 @@
 /**
- * TypeScript's opinion of answers, by any of its compilers. Nothing of Node's is needed: a site's page asks, too. The
- * second answer takes a tenth of the time of the first.
+ * Type-checks answers with a TypeScript language service of any version. It also runs in a site's page. The second
+ * answer takes a tenth of the time of the first.
  */
 import { dirname, join } from "node:path";
 import type ts from "@tslab/typescript-for-tslab";
@@ -9,7 +9,7 @@ import { importedNames, importedTypes, wholeLibrary } from "./imported-types";
 import { withRemedies } from "./remedies";
 import type { TypeFault } from "../check-answer";
 
-/** By the compiler's version and the course's folder. */
+/** Cached language services, by the compiler's version and the course's folder. */
 const services = new Map<string, Service>();
 
 interface Service {
@@ -18,7 +18,7 @@ interface Service {
   set(path: string, content?: string): void;
 }
 
-/** What a file holds while it is looked at, if not what is on the disk; each text has a number of its own. */
+/** A file's in-memory contents, which override the disk, and their version. */
 interface Held {
   readonly content: string | undefined;
   readonly version: number;
@@ -44,14 +44,14 @@ function serviceOf(root: string, typescript: Compiler): Service {
   return made;
 }
 
-/** Answers have no types of Node's, yet may print (guest.ts) and copy (clone.ts). No such file exists. */
+/** A virtual declaration file: answers have no Node types, yet may print (guest.ts) and clone (clone.ts). */
 const printing = {
   name: "what-answers-may-print-with.d.ts",
   text: `declare const console: { readonly [way in "log" | "info" | "warn" | "error" | "debug" | "table" | "trace"]: (...given: unknown[]) => void };
 declare function structuredClone<Value>(value: Value): Value;`,
 };
 
-/** The library as the answers see it that have been looked at so far. No such file exists. */
+/** A virtual declaration file with the library names that the answers checked so far import. */
 class ImportedLibrary {
   readonly path: string;
   readonly #files: ts.System;
@@ -126,7 +126,7 @@ function hostOf(
   };
 }
 
-/** @param content stands for what is in the file */
+/** A file's type errors. @param content overrides the file's contents */
 export function faultsBy(compiler: Compiler, root: string, path: string, content?: string): readonly TypeFault[] {
   const { typescript, service, set } = serviceOf(root, compiler);
   set(path, content);

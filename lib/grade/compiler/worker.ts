@@ -1,4 +1,4 @@
-/** What runs in the thread of compiler-thread.ts: it answers one question after the other. */
+/** The entry point of the compiler thread (thread.ts). It handles requests one at a time. */
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
@@ -18,9 +18,9 @@ function editorsCompiler(root: string): Compiler {
 }
 
 /**
- * Most answers have no errors, which the compiler that is loaded anyway finds out. What it objects to is told only if a
+ * Most answers have no errors, which the compiler that is loaded anyway finds out. Its errors are reported only if a
  * learner's editor would say so, too: its newer compiler understands more.
- * @param content stands for what is in the file
+ * @param content overrides the file's contents
  */
 function errorsIn(root: string, path: string, content?: string): readonly TypeFault[] {
   const isFine = faultsBy(compilerOf(root), root, path, content).length === 0;

@@ -1,6 +1,6 @@
 /**
- * What a check asks of an answer, noted while the check runs. When the check fails, the calls that led to the failure
- * are taken from here, so that no check has to tell its own story.
+ * Records the calls that a check makes to an answer. When the check fails, the calls that led to the failure are taken
+ * from here, so that no check has to describe them itself.
  */
 import type { Data } from "../../model/data";
 import type { Run } from "../../sim";
@@ -8,10 +8,10 @@ import type { GuestReply, GuestRequest } from "../realm/guest";
 import type { Place } from "../realm/place";
 import { withCleanUp } from "../../step/interrupt";
 
-/** One call, and what came of it. */
+/** One recorded call and its reply. */
 export interface Call {
   readonly request: GuestRequest;
-  /** The request and the reply as they crossed: unlike the objects in them, these never change. */
+  /** The request and the reply as JSON: unlike the objects in them, these never change. */
   readonly asked: string;
   readonly said: string;
   /** The object whose method was called, or that the call created; 0 for the answer's exports. */
@@ -22,7 +22,7 @@ export interface Call {
    * @throws AnswerError where there is no such copy
    */
   readonly copy: (which: WhichCopy, place?: Place) => Copy;
-  /** Of a handler that `attempt` called: the call that left the state with which this one began, if any. */
+  /** For a handler that `attempt` called: the call that left the state with which this one began, if any. */
   attempt?: { readonly after: Call | undefined };
 }
 
@@ -35,7 +35,7 @@ export type WhichCopy = "judged" | "fresh" | "any";
 /** A copy of an answer. It makes a call again, with `asked` as its request, and returns the reply as text. */
 export type Copy = (call: Call, asked?: string) => string;
 
-/** What a check compared when it failed. */
+/** The values that a check compared when it failed. */
 export interface Compared {
   readonly expected: Data;
   readonly happened: Data;
@@ -54,7 +54,7 @@ export class CallLog {
   readonly first: Call[] = [];
   /** The calls since the check began, or since its last input. Undefined where there are too many to keep. */
   calls: Call[] | undefined = [];
-  /** Where in `calls` those begin that the check's latest expectation is about. */
+  /** The index in `calls` of the first call that the latest expectation covers. */
   from = 0;
   /** The latest simulation, unless the check has called the answer itself since then. */
   run: Run | undefined;
@@ -83,19 +83,19 @@ export class CallLog {
     if (this.calls.push(call) > callsMost) this.calls = undefined;
   }
 
-  /** An expectation was met: the next call begins something new. */
+  /** Marks an expectation as met: the next call belongs to a new one. */
   met(): void {
     this.isJudged = true;
   }
 
-  /** Goes on with these calls alone, such as those of one generated input. */
+  /** Replaces the recorded calls by these, such as those of one generated input. */
   restart(calls: readonly Call[] = []): void {
     this.calls = [...calls];
     this.from = 0;
     this.isJudged = false;
   }
 
-  /** The same log, small enough to be kept while other checks run: they need the memory. */
+  /** Drops the log's large parts, to free memory for the other checks. */
   trimmed(): this {
     const isLarge = (calls: Iterable<Call>): boolean =>
       [...calls].reduce((sum, { asked, said }) => sum + asked.length + said.length, 0) > lettersKeptMost;
@@ -106,7 +106,7 @@ export class CallLog {
     return this;
   }
 
-  /** Notes that the handler which `run` calls is tried by itself. @param stateOf the state that it leaves */
+  /** Marks the handler call in `run` as made by `attempt`. @param stateOf extracts the resulting state */
   attempted<Result>(state: Data, run: () => Result, stateOf: (result: Result) => Data): Result {
     const before = this.latest;
     const after = isObject(state) ? this.leftBy.get(state) : undefined;
@@ -134,7 +134,7 @@ export function logged<Result>(log: CallLog, run: () => Result): Result {
   return withCleanUp(run, () => (current = undefined));
 }
 
-/** The calls so far have only prepared the case, or tried the answer out: they are not shown if it fails. */
+/** Marks the start of a test case. Earlier calls were only setup, and are not shown if it fails. */
 export function beginCase(): void {
   current?.restart();
 }
@@ -175,6 +175,6 @@ function resultsOf(call: Call): readonly string[] {
     .flatMap((result) => Object.values(result))
     .filter((one) => typeof one === "string" && one.length > 30);
   const texts = [...results, ...(long as string[])].map((value) => JSON.stringify(value));
-  // What a call only hands back comes from somewhere else.
+  // A value that was also an argument did not originate in this call.
   return texts.filter((text) => text.length > 4 && !call.asked.includes(text));
 }

@@ -1,4 +1,4 @@
-/** Calls of an answer in words: the state at the start, then one call after the other with what came of it. */
+/** Formats an answer's calls: the initial state, then each call with its result. */
 import { sameData } from "../../model/data";
 import type { Data } from "../../model/data";
 import { argumentsOf, replyOf } from "./call-log";
@@ -12,7 +12,7 @@ const places = ["first", "second", "third", "fourth"];
 export const argumentPlace = (index: number): string =>
   places[index] === undefined ? `argument ${index + 1}` : `its ${places[index]} argument`;
 
-/** The call whose result is the first wrong one, by its place among the calls, and what is written beside it. */
+/** Marks the first call with a wrong result: its index, and the text shown beside it. */
 export interface Mark {
   readonly at: number;
   /** Which of the calls of one `callAll`. Default: the last. */
@@ -23,7 +23,7 @@ export interface Mark {
 const valueMost = 900;
 const effectsMost = 12;
 
-/** Plain data as it is written in code. */
+/** Formats plain data as source code. */
 export function codeText(value: Data | undefined): string {
   const text = written(value);
   return text.length > valueMost ? `${text.slice(0, valueMost - 1)}…` : text;
@@ -34,7 +34,7 @@ function written(value: Data | undefined): string {
   if (Array.isArray(value)) return `[${(value as readonly Data[]).map((item) => written(item)).join(", ")}]`;
   if (!isRecord(value)) return JSON.stringify(value);
   if (value["$undefined"] === true) return "undefined";
-  // Code of the check's, such as a function.
+  // A `Code` argument from the check, such as a function.
   if (typeof value["$defined"] === "number") return "…";
   const fields = Object.entries(value).map(
     ([name, item]) => `${isName(name) ? name : written(name)}: ${written(item)}`,
@@ -44,13 +44,13 @@ function written(value: Data | undefined): string {
 
 const isName = (text: string): boolean => /^[a-z_$][\w$]*$/i.test(text);
 
-/** How a field is written after the name of its object. */
+/** Formats a property access: `.name` or `["name"]`. */
 export const fieldText = (name: string): string => (isName(name) ? `.${name}` : `[${JSON.stringify(name)}]`);
 
-/** How the calls of one case are written. */
+/** Formats the calls of one case. */
 export interface CallWriter {
   readonly objects: ReadonlyMap<number, string>;
-  /** What several calls are given: `config = { … }`. */
+  /** Arguments that several calls share: `config = { … }`. */
   readonly shared: readonly string[];
   /** A call with its result: one line, or one for each call of a `callAll`. */
   readonly written: (call: Call) => string[];
@@ -92,7 +92,7 @@ export function callLines(calls: readonly Call[], mark?: Mark): readonly string[
     if (kind === "create" && !writer.objects.has(call.objectId)) continue;
     const args = argumentsOf(call);
     const reply = replyOf(call);
-    // Such as `empty()` for each of five replicas.
+    // Collapse identical calls, such as `empty()` for each of five replicas.
     const isAgain = kind === "call" && call.objectId === 0 && args.length === 0 && at !== mark?.at;
     if (isAgain && calls[at - 1]?.asked === call.asked && calls[at - 1]?.said === call.said) continue;
     if (draft === true && !(state !== undefined && sameData(state, args[0]!))) {
@@ -116,7 +116,7 @@ const indent = "     ";
 export const numberedSteps = (steps: readonly string[]): readonly string[] =>
   steps.map((step, at) => `${String(at + 1).padStart(3)}. ${step}`);
 
-/** What stands after a call in its line, and then the lines below it. */
+/** Formats a call's outcome: first the suffix of its line, then the lines below it. */
 function outcomeOf(call: Call): readonly string[] {
   const reply = replyOf(call);
   if (reply.kind === "fault") {
@@ -134,7 +134,7 @@ function outcomeOf(call: Call): readonly string[] {
   return [returned, ...done.slice(0, effectsMost), ...more];
 }
 
-/** The calls of `callAll`. */
+/** Formats each call of a `callAll`. */
 function madeTogether(call: Call, object: string | undefined): string[] {
   const reply = replyOf(call);
   const values = reply.kind === "value" ? (reply.value as readonly Data[]) : [];

@@ -1,6 +1,6 @@
 /**
- * The steps of a failing case. Its calls are made again in the copy of the answer that has counters (observer.ts), after
- * all verdicts have been told. Lines are shown only if that copy gives the same results as the one that was judged.
+ * The steps of a failing case. Its calls are replayed in the instrumented copy of the answer (observer.ts), after all
+ * verdicts have been reported. Lines are shown only if that copy gives the same results as the one that was judged.
  */
 import type { Data } from "../../model/data";
 import { stepsOf } from "../../draw/player/build";
@@ -27,7 +27,7 @@ import { boundedStep, hitsMost, stepsMost } from "./stepped-case";
 import type { CaseStep, CaseSteps } from "./stepped-case";
 import { allFrames } from "./story-lines";
 
-/** The answer that was judged, and the same with counters. */
+/** The answer that was judged, and its instrumented copy. */
 export interface Copies {
   readonly judged: JudgedAnswer;
   readonly counted: JudgedAnswer;
@@ -36,7 +36,7 @@ export interface Copies {
 /** A step before its lines are known. */
 interface Planned extends Omit<CaseStep, "hits"> {
   readonly calls: readonly Call[];
-  /** Instead of calls, where the answer is a whole system. */
+  /** The node steps, used instead of `calls` if the answer is a whole system. */
   readonly ofNodes?: readonly NodeStep[];
 }
 
@@ -49,7 +49,10 @@ export interface Plan {
   readonly isPart: boolean;
 }
 
-/** Undefined where none of the answer's lines can be shown. Never throws for what the answer does. */
+/**
+ * The steps of a failing case; undefined if none of the answer's lines can be shown. The answer's errors are never
+ * thrown.
+ */
 export function caseSteps(failure: Failure, { judged, counted }: Copies): CaseSteps | undefined {
   for (const planned of plansOf(failure, judged)) {
     const plan = unlessItFails(planned);
@@ -75,7 +78,7 @@ function storyEvents({ evidence }: Outcome): ReadonlySet<number> {
   return new Set(frames.flatMap(({ event, actions }) => [event, ...actions.map(({ origin }) => origin?.[0] ?? event)]));
 }
 
-/** By event, the statements behind a storyboard's actions. Never throws for what the answer does. */
+/** By event, the statements behind a storyboard's actions. The answer's errors are never thrown. */
 export function storyOrigins({ outcome }: Failure, { judged, counted }: Copies): { readonly [event: number]: unknown } {
   const wanted = storyEvents(outcome);
   const origins: { [event: number]: unknown } = {};
@@ -91,7 +94,10 @@ export function storyOrigins({ outcome }: Failure, { judged, counted }: Copies):
   return origins;
 }
 
-/** An answer can reply in any form, and otherwise the second time. It is judged already, so only its lines are lost. */
+/**
+ * Ignores errors: a replayed answer may reply differently or malformed. It is judged already, so only its lines are
+ * lost.
+ */
 function unlessItFails<Result>(run: () => Result): Result | undefined {
   try {
     return run();
@@ -100,11 +106,11 @@ function unlessItFails<Result>(run: () => Result): Result | undefined {
   }
 }
 
-/** What could be shown, the best first. An answer's code may run only before a run begins, or need earlier calls. */
+/** Candidate cases to show, best first. An answer's code may run only before a run begins, or need earlier calls. */
 export function plansOf({ outcome, log }: Failure, judged: JudgedAnswer): readonly (() => Plan | undefined)[] {
   const { run, case: told, message } = outcome;
   const { calls: all = [], from, first, recent } = log;
-  // A check may also look into an answer by throwing errors through it. These calls are no part of the case.
+  // A check may also probe an answer by throwing errors through it. These calls are no part of the case.
   const isProbe = (call: Call): boolean => {
     const reply = replyOf(call);
     return reply.kind === "fault" && reply.fault === "threw" && !message.includes(reply.message.slice(0, 80));
@@ -189,7 +195,7 @@ function partsOf(call: Call): readonly Call[] {
   });
 }
 
-/** The steps are those of the run's player: the last ones, and those of these events. */
+/** Plans a run's case from its player's steps: the last ones, and those of the `wanted` events. */
 function runPlan(run: Traced, wanted: ReadonlySet<number>): Plan {
   const { events } = run.trace;
   const states = new Map<NodeId, Data>();
@@ -249,7 +255,7 @@ const stepsInCase = 5_000_000;
 /** Enough to see an endless loop go round. */
 const stepsInEndlessCall = 10_000;
 
-/** @throws AnswerError where the copy does not do what the judged one did */
+/** Replays a plan in the instrumented copy. @throws AnswerError if the copy behaves differently from the judged one */
 function played({ before, steps }: Plan, counted: JudgedAnswer): readonly CaseStep[] {
   if (steps.some(({ ofNodes = [] }) => ofNodes.length > 0)) return steps.map((step) => playedByNodes(step, counted));
   const first = before[0] ?? steps.find(({ calls }) => calls.length > 0)?.calls[0];
@@ -263,7 +269,7 @@ function played({ before, steps }: Plan, counted: JudgedAnswer): readonly CaseSt
     // A protocol's own variables are its settings.
     const own = calls[0]?.request.kind === "handle" ? [] : (seen[0]?.own ?? []);
     const given = [...own.map(([name, value]) => `${name} = ${value}`), ...step.given];
-    // The answer has a say in all of these, so they are cut to size before they leave its process.
+    // The answer controls these values, so they are truncated before they leave its process.
     return boundedStep({ ...step, hits: [...hits.values()], changes, given }, Infinity);
   });
 }
@@ -286,7 +292,7 @@ interface ObservedCall {
   readonly own: Variables;
 }
 
-/** Makes calls in the copy that has counters. */
+/** Replays calls in the instrumented copy. */
 class Replay {
   constructor(
     private readonly copy: Copy,
@@ -295,7 +301,7 @@ class Replay {
     this.grant(stepsInCase);
   }
 
-  /** @throws AnswerError where the result is another than before */
+  /** @throws AnswerError if the result differs from the recorded one */
   make(given: Call, isShown: boolean): ObservedCall | undefined {
     // A case that makes the same object twice gives the second one a negative number.
     const call = { ...given, objectId: Math.abs(given.objectId) };
@@ -337,7 +343,7 @@ class Replay {
 
 const lettersShown = 160;
 
-/** Of two long values, the part in which they begin to differ. */
+/** The variables that changed. Long values are cut to the part where they first differ. */
 function changed(before: Variables, after: Variables): readonly FieldChange[] {
   const old = new Map(before);
   return after.flatMap(([field, value]) => {

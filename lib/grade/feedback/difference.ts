@@ -1,10 +1,10 @@
-/** Two results that differ, as texts that differ too and in which the difference is easy to find. */
+/** Formats an expected and an actual result so that their difference is visible and easy to find. */
 import { sameData } from "../../model/data";
 import type { Data } from "../../model/data";
 
 const textMost = 200;
 
-/** Plain data as a message shows it. */
+/** Formats plain data as JSON, truncated for a message. */
 export function dataText(value: Data): string {
   const text = JSON.stringify(value) ?? "nothing";
   return text.length > textMost ? `${text.slice(0, textMost - 1)}…` : text;
@@ -17,7 +17,7 @@ export const sameResult = (one: unknown, other: unknown): boolean =>
 export const isRecord = (value: Data | undefined): value is { readonly [field: string]: Data } =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-/** What was expected and what happened. Of long results, only the first part that differs. */
+/** The expected and the actual result as text. Long results are cut to the first part that differs. */
 export interface Difference {
   /** Where that part is, such as ", at [3].text"; empty if the results are shown whole. */
   readonly place: string;
@@ -44,7 +44,7 @@ export function differenceOf(expected: Data, happened: Data, path = ""): Differe
   return { place, expected: part(one), happened: part(other) };
 }
 
-/** The first place at which two lists differ, which is the length of the shorter one if it is the other's beginning. */
+/** The first index at which two lists differ; the shorter one's length if it is a prefix of the other. */
 export function firstDifferent<Item>(
   one: ArrayLike<Item>,
   other: ArrayLike<Item>,

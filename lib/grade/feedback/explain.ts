@@ -1,4 +1,4 @@
-/** A result in words, for a terminal and for whoever has no pictures. */
+/** Formats a result as plain text, for terminals and other outputs without pictures. */
 import type { CheckResult, ExerciseResult, ShownRun } from "../result";
 import { evidenceLines } from "../../labs/story/text";
 import { counted } from "../../text/plural";
@@ -7,7 +7,7 @@ import { measureHistories, measureText } from "./measures";
 
 export { evidenceLines };
 
-/** How words are set off; plain by default. */
+/** Text styles, such as terminal colours; plain by default. */
 export interface Emphasis {
   good(text: string): string;
   bad(text: string): string;
@@ -18,21 +18,21 @@ export interface Emphasis {
 const same = (text: string): string => text;
 const plain: Emphasis = { good: same, bad: same, quiet: same, strong: same };
 
-/** How a result is told. */
+/** Options of `explainResult` and `explainCheck`. */
 export interface ExplainOptions {
   /** Default: none. */
   readonly emphasis?: Emphasis;
-  /** Whether long runs are told whole, instead of their beginning and their end. Default false. */
+  /** Whether long runs are printed in full, instead of their beginning and their end. Default false. */
   readonly full?: boolean;
   /** Whether diagrams are drawn as text. Default true. */
   readonly diagram?: boolean;
-  /** What to do to see all of a run that is told in part. Default: the command that tells it. */
+  /** The advice on how to see all of a truncated run. Default: the command that prints it. */
   readonly seeAll?: string;
 }
 
 type Manner = Required<ExplainOptions>;
 
-/** All of an exercise's result: a line for each check, and the first that failed in full. */
+/** Formats an exercise's result: a line for each check, and the first that failed in full. */
 export function explainResult(result: ExerciseResult, options: ExplainOptions = {}): string {
   const { id, title, checks, problems, typeErrors, printed, difference } = result;
   const manner = mannerOf(options, `distlab check ${id} --full`);
@@ -40,9 +40,9 @@ export function explainResult(result: ExerciseResult, options: ExplainOptions = 
   const head = `${emphasis.strong(title)}  ${standing(result)}  ${emphasis.quiet(id)}`;
   const lines = [head, ...problems.map((problem) => `  ${emphasis.bad("!")} ${problem}`)];
   lines.push(...startedFromText(result).map((line) => `  ${line}`));
-  // A check that a problem kept from running has nothing of its own to say.
+  // Skip checks that did not run because of a problem listed above.
   const failures = tellingFailures(checks).filter(({ message }) => !problems.includes(message));
-  // A storyboard needs the first screen.
+  // A storyboard goes first, so that it is visible without scrolling.
   const opening = failures[0]?.evidence?.storyboard ? failures.shift() : undefined;
   if (opening) lines.push(...failureLines(opening, manner), "");
   lines.push(...(result.stages ? stageLines(result, emphasis) : checks.map((check) => checkLine(check, emphasis))));
@@ -85,8 +85,8 @@ const eventsReadMost = 60;
 const eventsAddedMost = 12;
 
 /**
- * The failures that are told in full: the first, since checks go from simple to hard, and the first with a run that can
- * be read.
+ * The failures that are shown in full: the first, since checks go from simple to hard, and the first with a run that
+ * can be read.
  */
 export function tellingFailures(checks: readonly CheckResult[]): readonly CheckResult[] {
   const wrong = checks.filter(({ passed }) => !passed);
@@ -104,7 +104,7 @@ function beginning(printed: readonly string[]): readonly string[] {
   return printed.length <= printedShown ? printed : [...printed.slice(0, printedShown), "… and more"];
 }
 
-/** One check's result by itself. */
+/** Formats one check's result. */
 export function explainCheck(check: CheckResult, options: ExplainOptions = {}): string {
   const manner = mannerOf(options, "");
   if (!check.passed) return failureLines(check, manner).join("\n");
@@ -167,10 +167,10 @@ function labFailureLines(check: CheckResult, manner: Manner): readonly string[] 
   return lines;
 }
 
-/** What stands above the calls of a failing case. */
+/** The heading above the calls of a failing case. */
 export const callsTitle = "The case, step by step";
 
-/** The calls that lead to a failure, and what else is said of them. */
+/** A failure's note, and the calls that lead to it. */
 export function caseLines({ calls, note }: CheckResult): readonly string[] {
   return [...(note === undefined ? [] : [note]), ...(calls === undefined ? [] : ["", `${callsTitle}:`, ...calls])];
 }
@@ -209,7 +209,7 @@ export function printedLines({ printed = [] }: Pick<ShownRun, "printed">): reado
   return steps.length === 0 ? [] : ["Your code printed in this run:", ...steps];
 }
 
-/** What stands above a failing run. A schedule was the learner's choice: it is played as it is, right or wrong. */
+/** The heading of a failing run. A schedule was the learner's choice: it is played as it is, right or wrong. */
 export function runTitle({ size }: Pick<ShownRun, "size">, kind: CheckResult["kind"]): string {
   const events = counted(size, "event");
   if (kind === "schedule") return `Your schedule, ${events}:`;
@@ -221,10 +221,10 @@ const numbered = (lines: readonly string[]): readonly string[] =>
   lines.map((line, index) => `  ${String(index + 1).padStart(3)}. ${line}`);
 
 const lineMost = 320;
-/** How many lines may come round again and again, such as a request, its reply and a timer. */
+/** The longest cycle of lines that is collapsed, such as a request, its reply and a timer. */
 const roundMost = 8;
 
-/** The numbered lines of a run. What only repeats the lines before it, at later times, is counted instead. */
+/** The numbered lines of a run. Cycles that differ only in their times are collapsed into a count. */
 export function shortened(lines: readonly string[], seeAll = ""): readonly string[] {
   const timeless = lines.map((line) => line.replaceAll(/^\s*\d+\.\d+|[\d.,]+ ms\b/g, "").trim());
   const all = numbered(lines).map((line) => (line.length > lineMost ? `${line.slice(0, lineMost - 1)}…` : line));
@@ -249,10 +249,10 @@ const whereAll = (seeAll: string): string => (seeAll === "" ? "" : ` (${seeAll} 
 const firstKept = 25;
 const lastKept = 15;
 
-/** The first and the last lines of many: how it begins, and what goes wrong. */
+/** Keeps the first and the last lines of a long list: the start of a run, and its failure. */
 export function cutInTheMiddle(lines: readonly string[], seeAll = ""): readonly string[] {
   const left = lines.length - firstKept - lastKept;
-  // A line about a few that are missing is no shorter than they are.
+  // Omitting only a few lines saves nothing.
   if (left < 5) return lines;
   return [...lines.slice(0, firstKept), `       … ${left} more lines …${whereAll(seeAll)}`, ...lines.slice(-lastKept)];
 }

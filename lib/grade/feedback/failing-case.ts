@@ -24,15 +24,15 @@ const afterOthersNote =
 const memoryHint =
   "Which of your variables still has its value when the next call begins? Servers share no memory, and a restart clears it.";
 
-/** Whether an answer remembers something between calls: it may, it does although it must not, or none has been seen to. */
+/** Hidden state between an answer's calls: allowed, detected although forbidden, or not detected. */
 export type Memory = "allowed" | "seen" | "not seen";
 
-/** An outcome, and the calls that its lines tell, where the grader has written these. */
+/** An outcome, with the recorded calls behind its lines if the grader generated those. */
 export interface CaseOutcome extends Outcome {
   readonly case?: { readonly calls: readonly Call[]; readonly mark: Mark | undefined };
 }
 
-/** The failure of an example, with its calls. */
+/** Adds the calls that led to it to an example's failure. */
 export function withCase(outcome: Outcome, log: CallLog, memory: Memory): CaseOutcome {
   const isStateless = memory !== "allowed";
   // More calls would change what the judged copy remembers, and with it the verdicts of later checks.
@@ -85,7 +85,7 @@ export function withStoppedCall(outcome: Outcome, log: CallLog): Outcome {
   return { ...outcome, calls: lines.filter((line) => line.trim() !== "") };
 }
 
-/** Of a case that is too long to follow, the call that threw or changed an argument still shows its input. */
+/** For a case that is too long to follow, shows only the call that threw or changed an argument. */
 function withFailingCall(outcome: Outcome, { calls }: CallLog): Outcome {
   const last = calls?.at(-1);
   if (last === undefined || replyOf(last).kind !== "fault") return outcome;
@@ -93,7 +93,7 @@ function withFailingCall(outcome: Outcome, { calls }: CallLog): Outcome {
   return { ...outcome, calls: [...before, ...callLines([last], { at: 0, text: "fails" })] };
 }
 
-/** A handler's call in a simulation does not say whose it is, and nobody goes through a list of hundreds of keys. */
+/** Whether a reader can follow a call: not a simulated handler call, which names no node, nor one with a long list. */
 function canBeFollowed(call: Call): boolean {
   const { kind, out } = call.request;
   if (kind === "handle") return out === -1 || call.attempt !== undefined;
@@ -105,7 +105,7 @@ const hasOnlyCode = (call: Call): boolean =>
   call.asked.includes('"$defined"') &&
   argumentsOf(call).every((argument) => isRecord(argument) && "$defined" in argument);
 
-/** The first call whose result is wrong, where that can be told. */
+/** The first call whose result is wrong, where that can be determined. */
 export function markOf(calls: readonly Call[], { compared, calls: all = [], from }: CallLog): Mark | undefined {
   const last = calls.at(-1)!;
   if (replyOf(last).kind === "fault") return { at: calls.length - 1, text: "fails" };
@@ -145,7 +145,7 @@ export function markOf(calls: readonly Call[], { compared, calls: all = [], from
 const follows = (call: Call, before: Call): boolean =>
   call.attempt?.after === before || (call.objectId !== 0 && call.objectId === before.objectId);
 
-/** Undefined for a handler that answers through `out`, and for a call that fails. */
+/** A call's return value. Undefined for a handler that answers through `out`, and for a call that fails. */
 function returnedBy(call: Call): Data | undefined {
   const reply = replyOf(call);
   if (reply.kind === "value") return (reply.value ?? null) as Data;
@@ -153,8 +153,8 @@ function returnedBy(call: Call): Data | undefined {
 }
 
 /**
- * The same calls with what a copy of the answer says to them; undefined where it cannot be asked.
- * @param change what is changed in each request first
+ * Replays the calls in a copy of the answer, and returns them with the new replies; undefined if that fails.
+ * @param change rewrites each request first
  */
 function playedAgain(
   calls: readonly Call[],
@@ -174,7 +174,7 @@ function firstChanged(calls: readonly Call[], again: readonly Call[]): number | 
   return at < calls.length ? at : undefined;
 }
 
-/** The number of a new object is no result, and neither is the order of fields. */
+/** Compares replies, ignoring the ids of new objects and the order of fields. */
 export function sameReply(one: Pick<Call, "said">, other: Pick<Call, "said">): boolean {
   const [left, right] = [replyOf(one), replyOf(other)];
   return (left.kind === "created" && right.kind === "created") || sameResult(left, right);
@@ -183,7 +183,7 @@ export function sameReply(one: Pick<Call, "said">, other: Pick<Call, "said">): b
 /** Names that every object has. */
 const inherited = ["constructor", "toString", "valueOf", "hasOwnProperty", "__proto__"];
 
-/** An odd name stays only if the answer treats it differently from a plain one, and then that is said. */
+/** Replaces names such as "constructor" by plain ones. If that changes the results, keeps the name and adds a note. */
 function withPlainNames(outcome: CaseOutcome, calls: readonly Call[], which: WhichCopy): CaseOutcome {
   const requests = calls.map(({ asked }) => asked).join("");
   // The check's own code, such as a hash function, may treat two names differently, whatever the answer does.
@@ -216,10 +216,10 @@ function withPlainNames(outcome: CaseOutcome, calls: readonly Call[], which: Whi
   return told;
 }
 
-/** So many of a check's first calls, or of its first objects, are tried again. */
+/** How many of a check's first calls, or of its first objects, are tried again. */
 const storiesMost = 12;
 
-/** What is said of an answer whose results depend on earlier calls; undefined if the check's first calls show none. */
+/** The feedback for an answer whose results depend on earlier calls; undefined if the check's first calls show none. */
 export function remembering({ first }: CallLog): Pick<CaseOutcome, "message" | "hint" | "calls" | "case"> | undefined {
   const stories = storiesOf(first);
   const step = Math.ceil(stories.length / storiesMost);
@@ -236,7 +236,7 @@ export function remembering({ first }: CallLog): Pick<CaseOutcome, "message" | "
   return { message, hint: memoryHint, ...told };
 }
 
-/** Calls that need no others: a function's call by itself, and an object's calls from its creation on. */
+/** Groups calls into independent sequences: a function's call by itself, and an object's calls from its creation on. */
 function storiesOf(calls: readonly Call[]): readonly (readonly Call[])[] {
   const stories = new Map<Call | number, Call[]>();
   for (const call of calls) {
@@ -263,8 +263,9 @@ function twoResults(story: readonly Call[], all: readonly Call[]): ToldCase | un
 }
 
 /**
- * The calls in a fresh copy, after as few others as it takes to change a result: the first call may have left it behind.
- * @param alone what a fresh copy says to them by themselves
+ * The calls in a fresh copy, after as few others as it takes to change a result: the first call may have left it
+ * behind.
+ * @param alone a fresh copy's replies to these calls alone
  */
 function afterOthers(story: readonly Call[], alone: readonly Call[], all: readonly Call[]): ToldCase | undefined {
   const others = storiesOf(all.slice(0, 200)).filter((other) => !story.includes(other[0]!));
@@ -280,7 +281,7 @@ function afterOthers(story: readonly Call[], alone: readonly Call[], all: readon
   return undefined;
 }
 
-/** Calls, and then some of them again, up to the one whose result differs. The objects of the second time are others. */
+/** Calls, and then some of them again, up to the one whose result differs. The repeat's objects get negated ids. */
 function linesOfTwo(first: readonly Call[], second: readonly Call[]): ToldCase {
   const calls = [...first, ...second.map((call) => ({ ...call, objectId: -call.objectId || 0 }))];
   return toldCase(calls, { at: calls.length - 1, text: "the same input as before, but a different result" });

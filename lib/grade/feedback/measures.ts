@@ -1,8 +1,8 @@
-/** The figures of an answer beside their par and the learner's earlier attempts: in words, and as what a chart draws. */
+/** Formats an answer's metrics, with their par and the learner's earlier attempts, as text and as chart data. */
 import type { ChartOptions, ChartRow } from "../../draw/chart/options";
 import type { ExerciseResult, Measure } from "../result";
 
-/** One figure of a result, with what it was in each attempt that had it. The last is the present one. */
+/** One metric with its value in each attempt. The last value is the current one. */
 export interface MeasureHistory extends Measure {
   readonly values: readonly number[];
 }

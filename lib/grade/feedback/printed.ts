@@ -1,4 +1,4 @@
-/** What the nodes of a whole system print in a run. They are quiet while they are judged, so the run is played again. */
+/** Collects the console output of a system's nodes. Output is muted during judging, so the run is replayed. */
 import { stepsOf } from "../../draw/player/build";
 import { timeText } from "../../draw/words";
 import type { Data } from "../../model/data";
@@ -11,7 +11,7 @@ import { AnswerError } from "../realm/answer";
 import { nodeStepsIn } from "../realm/system";
 import type { ShownRun } from "../result";
 
-/** Of more steps that print, the last ones are told. */
+/** Only this many of the last steps with output are shown. */
 const stepsMost = 200;
 
 export function printedIn(run: Traced): NonNullable<ShownRun["printed"]> {

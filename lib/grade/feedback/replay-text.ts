@@ -1,9 +1,9 @@
-/** The cell that shows a failing run again: what feedback prints, and what works when it is pasted. */
+/** Generates the notebook cell that replays a failing run. Feedback prints it for the learner to paste. */
 
 /** Where the answer is that has been checked: in its file, or in the cell that called. */
 export type AnswerPlace = "file" | "cell";
 
-/** What the cell needs to name. */
+/** The parameters of the generated cell. */
 export interface ReplayCell {
   /** `NN-slug/name`. */
   readonly id: string;
@@ -13,7 +13,7 @@ export interface ReplayCell {
   /** The seed that fails, where the check can run one by itself. */
   readonly seed?: number | undefined;
   readonly place: AnswerPlace;
-  /** What an answer exports. */
+  /** The names that an answer exports. */
   readonly exports: readonly string[];
 }
 

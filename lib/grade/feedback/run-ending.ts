@@ -1,4 +1,4 @@
-/** What the events of a failing run do not show: the states at its end. */
+/** Describes the final node states of a failing run, which its events do not show. */
 import type { Data, NodeId } from "../../protocol";
 import { prefixOf } from "../../seeds/prefix";
 import { ScheduleReplayer } from "../../seeds/replayer";
@@ -6,13 +6,13 @@ import type { Traced } from "../../trace/replay";
 import { dataText } from "../../trace/text";
 import type { Outcome } from "../exercise";
 
-/** More than this hides the run. */
+/** Length limits in characters: longer states would hide the run. */
 const stateMost = 320;
 const statesMost = 1000;
 
 type States = { readonly [node: NodeId]: unknown };
 
-/** The states at the end of a run, as far as they are short. Of a long one, the fields that its protocol draws. */
+/** A note with a run's final states, if they are short. A long state is replaced by the fields of its view. */
 export function statesNote({ protocols, trace }: Traced, states: States): Pick<Outcome, "note"> {
   const texts = Object.entries(protocols).flatMap(([node, protocol]) => {
     const state = (states[node] ?? null) as Data;
@@ -28,7 +28,7 @@ export function statesNote({ protocols, trace }: Traced, states: States): Pick<O
   return texts.length === 0 || note.length > statesMost ? {} : { note };
 }
 
-/** The same for a run by an exact schedule, or from the checker: it is played again. */
+/** `statesNote` for a scheduled run or a counterexample, which is replayed to get its states. */
 export function endingOf(traced: Traced): Pick<Outcome, "note"> {
   const { participants, schedule } = prefixOf(traced, traced.trace.events.length - 1);
   const replay = new ScheduleReplayer({ ...participants, properties: [] }, schedule, { trace: false });

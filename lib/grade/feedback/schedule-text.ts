@@ -29,7 +29,7 @@ function follow(options: SimulateOptions, moves: readonly Move[]) {
   return { replay, lines };
 }
 
-/** A save of a whole log hides what is sent in the same move. */
+/** Drops long saves, which would hide the messages sent in the same move. */
 function shorter(effects: readonly string[]): readonly string[] {
   return effects.filter((one) => !one.startsWith("saves ") || one.length <= saveMost);
 }

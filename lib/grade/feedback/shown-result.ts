@@ -1,4 +1,4 @@
-/** A result as the outputs of a notebook's cell: its words, then the run that shows the problem. */
+/** A result as the outputs of a notebook's cell: its text, then the run that shows the problem. */
 import type { MimeBundle } from "../../draw/drawing";
 import { explainResult, tellingFailures } from "./explain";
 import type { ExerciseResult } from "../result";

@@ -5,7 +5,7 @@ import type { CodeFile, FieldChange, Hit, StepLines } from "../../lines/model";
 export interface CaseStep extends StepLines {
   /** The call with its result, or the event in a few words. */
   readonly title: string;
-  /** What the code was given, apart from what the title says: `state = { … }`. */
+  /** The inputs that the title does not show: `state = { … }`. */
   readonly given: readonly string[];
   /** In a whole system: each field of the node's state before the step, as in `term = 3`. */
   readonly state?: readonly string[];
@@ -13,13 +13,13 @@ export interface CaseStep extends StepLines {
   readonly stateNames?: readonly string[];
   /** What was sent, saved or thrown. */
   readonly effects: readonly string[];
-  /** Only where it goes wrong: what was expected, or else an empty text. */
+  /** Set only on the failing step: the expected result, or an empty string. */
   readonly wrong?: string;
 }
 
 const kinds = ["run", "calls", "retold", "sample"] as const;
 
-/** The steps of a case, as the judge tells them. */
+/** The steps of a case, as the judge reports them. */
 export interface CaseSteps {
   /**
    * `retold`: the same calls that the check's result lists as text. `sample`: a few of many calls that were judged
@@ -58,8 +58,8 @@ const isIndex = (value: unknown, length: number): value is number =>
   Number.isInteger(value) && (value as number) >= 0 && (value as number) < length;
 
 /**
- * What a judge has told, cut to size and with nothing in it that the file does not have. An answer counts its own lines,
- * and in a browser it shares a worker with its judge, so this may be anything.
+ * Validates a case that the judge reported: truncates it, and drops sites that the file does not have. An answer counts
+ * its own lines, and in a browser it shares a worker with its judge, so the input is untrusted.
  */
 export function steppedCase(told: unknown, file: CodeFile): SteppedCase | undefined {
   const { kind: said, steps: all, opening, isPart } = (told ?? {}) as Unknown<CaseSteps>;
@@ -70,7 +70,7 @@ export function steppedCase(told: unknown, file: CodeFile): SteppedCase | undefi
   return { kind, file, steps, opening, isPart: isPart === true };
 }
 
-/** @param sites how many the answer's file has */
+/** Validates and truncates one step. @param sites the number of counter sites in the answer's file */
 export function boundedStep(step: Unknown<CaseStep>, sites: number): CaseStep {
   const hits = listOf(step.hits, hitsMost).flatMap((hit): Hit[] => {
     const [, site, outcome] = listOf(hit, 3);

@@ -1,4 +1,4 @@
-/** Puts the answer's line numbers into a storyboard. It needs nothing of Node. */
+/** Puts the answer's line numbers into a storyboard. It uses no Node API. */
 import type { Storyboard, StoryAction, StoryFrame } from "../../labs/evidence";
 import type { CodeFile } from "../../lines/model";
 
@@ -10,7 +10,7 @@ export const allFrames = ({ frames, ending }: Storyboard): readonly StoryFrame[]
 /** In a function this short, such as one that only saves, the line says little without its caller. */
 const helperLines = 5;
 
-/** @param origins by event, what origins.ts has found. The answer has a say in it, so it may be anything. */
+/** @param origins by event, what origins.ts has found. The answer can influence it, so it is untrusted. */
 export function withLines(
   storyboard: Storyboard,
   origins: unknown,

@@ -1,13 +1,13 @@
 /**
- * What runs in a process of processes.ts. The answers are judged in a thread of it; the main thread is always free to
- * see how much memory that takes, and that whoever started the process is gone.
+ * The entry point of a judge process (pool.ts). Answers are judged in a worker thread, so that the main thread is
+ * always free to watch memory use and to notice when the parent is gone.
  */
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { tookMemory } from "./messages";
 import type { Told } from "./messages";
 
-/** What the process takes besides the answer: Node, the library, and what its collector has not freed yet. */
+/** The memory used besides the answer: Node, the library, and uncollected garbage. */
 const overheadMb = 256;
 const lookMs = 50;
 

@@ -1,7 +1,6 @@
 /**
  * Judges one answer by its exercise's checks, in a realm of its own: in the thread that `check` starts, and in the
- * sandbox of `distlab grade`. Each result is told as soon as it is there, so that what has been earned is kept whatever
- * happens next.
+ * sandbox of `distlab grade`. Each result is reported at once, so that earned points survive whatever happens next.
  */
 import { AnswerError } from "../realm/answer";
 import { caseSteps, storyOrigins } from "../feedback/case-steps";
@@ -17,7 +16,7 @@ import type { Judgement, Told } from "./messages";
 
 export type { Judgement, Told } from "./messages";
 
-/** Where an answer runs while it is judged, and what stops it there. */
+/** The sandbox that loads an answer, and its time limit. */
 export interface Confinement {
   load(script: string, options: { readonly millisecondsMax: number }): JudgedAnswer;
   readonly withTimeLimit: typeof withTimeLimit;
@@ -25,7 +24,7 @@ export interface Confinement {
 
 const inRealm: Confinement = { load: realmAnswer, withTimeLimit };
 
-/** Judges, and tells what comes of it. Never throws for what the answer does. */
+/** Judges a compiled answer, and reports the results through `tell`. The answer's errors are never thrown. */
 export function judgeScript(
   exercise: Exercise,
   judgement: Judgement,

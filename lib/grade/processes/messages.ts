@@ -1,6 +1,6 @@
 /**
- * What is said between whoever wants an answer judged and the thread, process or worker that judges it: plain data, and
- * the words for what its limits have ended.
+ * The plain-data messages to and from the thread, process or worker that judges an answer, and the texts for exceeded
+ * limits.
  */
 import type { Data } from "../../model/data";
 import type { CheckProgress, CheckResult } from "../result";
@@ -12,7 +12,7 @@ export interface ChecksModule {
   readonly text: string;
 }
 
-/** How the stages of an exercise are checked. An exercise without stages takes no notice. */
+/** How the stages of an exercise are checked. An exercise without stages ignores these. */
 export interface StagedHow {
   /** Whether a first verdict is wanted, from fewer runs. Default: the thorough check, which awards the points. */
   readonly isQuick?: boolean | undefined;
@@ -20,22 +20,22 @@ export interface StagedHow {
   readonly stage?: number | undefined;
   /** The one seed that is run and shown, by the check that `only` names. */
   readonly seed?: number | undefined;
-  /** By the names of checks, what their last failures have left to `keep`. */
+  /** The `keep` of each check's last failure, by check name. */
   readonly kept?: { readonly [check: string]: Data } | undefined;
 }
 
-/** For whoever waits for a check. */
+/** Progress reporting and cancellation of a check. */
 export interface Watching {
   readonly onProgress?: ((progress: CheckProgress) => void) | undefined;
   /** Ends the check. What was found until then is in the result. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What is judged, and how. */
+/** A compiled answer and the options for judging it. */
 export interface Judgement extends StagedHow {
   /** The answer, as `bundleAnswer` made it. */
   readonly script: string;
-  /** The same with counters, where the lines of failing cases are wanted. */
+  /** The instrumented script, where the lines of failing cases are wanted. */
   readonly counted?: string;
   /** Whether only storyboards get their lines, and no case its steps. */
   readonly onlyStoryboards?: boolean;
@@ -45,52 +45,52 @@ export interface Judgement extends StagedHow {
   readonly only?: string;
   /** The name of the one check whose verdict is wanted, without any explanation. */
   readonly verdictOf?: string;
-  /** After so many milliseconds a check is given up. This is no verdict: see `TakesTooLong`. */
+  /** The timeout of one check. Exceeding it is no verdict: see `TakesTooLong`. */
   readonly checkMsMax: number;
 }
 
-/** What is told of it. */
+/** A message from the judge. */
 export type Told =
   | { readonly kind: "result"; readonly result: CheckResult }
   | { readonly kind: "progress"; readonly progress: CheckProgress }
   | { readonly kind: "problem"; readonly problem: string }
-  /** The machine has ended something: what, and why. */
+  /** A time or memory limit was exceeded. */
   | { readonly kind: "unfinished"; readonly what: string }
   | { readonly kind: "printed"; readonly lines: readonly string[] }
-  /** All that counts has been told. Only cases follow. */
+  /** All verdicts have been reported. Only cases follow. */
   | { readonly kind: "judged" }
   /** The steps of the case in which a check fails, for `steppedCase` to read, with the `origins` of its storyboard. */
   | { readonly kind: "case"; readonly check: string; readonly steps: unknown }
   | { readonly kind: "done" };
 
-/** What whoever judges is to do. */
+/** A request to the judge. */
 export interface Task {
   readonly checks: ChecksModule;
   readonly judgement: Judgement;
 }
 
-/** What judging an answer may take at most. */
+/** The time and memory limits for judging one answer. */
 export interface JudgeLimits {
   readonly timeMsMax: number;
   readonly memoryMbMax: number;
 }
 
-/** What became known of an answer. */
+/** The judge's reports on one answer, accumulated. */
 export interface Found {
   readonly results: CheckResult[];
   readonly problems: string[];
   readonly printed: string[];
-  /** What the machine's limits ended. */
+  /** A message for each exceeded time or memory limit. */
   readonly unfinished: string[];
-  /** These two as they were when all verdicts were known. What goes wrong later costs only the cases. */
+  /** A snapshot of both lists from when all verdicts were known. Later errors lose only the cases. */
   judged?: Pick<Found, "problems" | "unfinished">;
-  /** By the names of the checks. */
+  /** The failing cases, by check name. */
   cases?: ReadonlyMap<string, unknown>;
 }
 
 export const nothingYet = (): Found => ({ results: [], problems: [], printed: [], unfinished: [] });
 
-/** Adds what was told to what is known. */
+/** Adds a message from the judge to `found`. */
 export function note(
   found: Found,
   told: Exclude<Told, { readonly kind: "done" }>,
@@ -112,6 +112,6 @@ export const tookLonger = (milliseconds: number): string =>
 
 export const tookMemory = (megabytes: number): string => `took more than ${megabytes} MB of memory`;
 
-/** Whether a process of Node's ended for want of memory. @param lastWords what it wrote on standard error */
+/** Whether a Node process ran out of memory. @param lastWords the end of its standard error */
 export const saysOutOfMemory = (lastWords: string): boolean =>
   /out of memory|allocation failed|bad_alloc|invalid size error/i.test(lastWords);

@@ -1,6 +1,6 @@
 /**
- * The processes in which answers are judged: whatever an answer does, no more than its process ends. One whose answer
- * came to its own end is used again, because it has the library ready.
+ * The pool of judge processes: an answer can crash only its own process. A process that finished normally is reused,
+ * because it has the library loaded.
  */
 import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
@@ -11,17 +11,17 @@ import type { Found, JudgeLimits, Task, Told, Watching } from "./messages";
 
 /** A process that judges one answer after the other. */
 interface Judge {
-  /** What it was started with. */
+  /** The pool key: the process's memory limit and script path. */
   readonly kind: string;
   readonly child: ChildProcess;
-  /** The last that it has written on standard error. */
+  /** The end of its standard error. */
   readonly lastWords: () => string;
 }
 
 const kindOf = (root: string, memoryMbMax: number): string =>
   `${memoryMbMax} ${join(root, "lib", "dist", "grade", "processes", "judge-process.js")}`;
 
-/** Has a process load the library, while whoever calls this prepares what it is to judge. */
+/** Starts a judge process early, so that it loads the library while the caller prepares the task. */
 export function prepareJudge(root: string, memoryMbMax: number): void {
   const kind = kindOf(root, memoryMbMax);
   if (!idle.some(({ judge }) => judge.kind === kind)) keep(started(kind));
@@ -55,7 +55,7 @@ export function judgedApart(task: Task, limits: JudgeLimits, root: string, watch
       settle(false);
     };
     watching.signal?.addEventListener("abort", stop);
-    // It keeps this process alive until there is a result; the judge does not.
+    // The timer keeps this process alive until there is a result; the judge does not.
     const timer = setTimeout(() => endBy(`the answer ${tookLonger(timeMsMax)}`), timeMsMax);
     child.on("message", (told: Told) => {
       if (told.kind === "done") settle(true);
@@ -65,7 +65,7 @@ export function judgedApart(task: Task, limits: JudgeLimits, root: string, watch
       found.problems.push(`the answer could not be checked: ${error.message}`);
       settle(false);
     });
-    // "close" and not "exit": then its last words have been read.
+    // "close" and not "exit": then its standard error has been read.
     child.on("close", (code, signal) => {
       const words = judge.lastWords();
       if (saysOutOfMemory(words)) return endBy(`the answer ${tookMemory(memoryMbMax)}`);
@@ -84,9 +84,9 @@ interface Idle {
 }
 
 const idle: Idle[] = [];
-/** Two answers are rarely checked at the same time, and more never. */
+/** The most idle processes: more than two answers are never checked at the same time. */
 const idleMax = 2;
-/** A process holds some 120 MB. */
+/** The idle timeout: a process holds some 120 MB. */
 const idleMsMax = 120_000;
 const lastWordsMax = 8192;
 
@@ -105,14 +105,14 @@ function started(kind: string): Judge {
   return { kind, child, lastWords: () => words };
 }
 
-/** Works on every system, and whatever the process does. */
+/** Kills a judge. SIGKILL works on every system, whatever the process is doing. */
 function end(child: ChildProcess): void {
   child.on("error", () => undefined);
   child.kill("SIGKILL");
 }
 
 function takeIdle(kind: string): Judge | undefined {
-  // One that has just ended is forgotten a moment later.
+  // A process that has just exited may still be listed.
   const at = idle.findIndex(({ judge }) => judge.kind === kind && judge.child.connected);
   if (at === -1) return undefined;
   const [{ judge, timer }] = idle.splice(at, 1) as [Idle];
@@ -125,7 +125,7 @@ function forgetAbout(child: ChildProcess): void {
   for (const event of ["message", "error", "close"]) child.removeAllListeners(event);
 }
 
-/** It does not keep this process alive. */
+/** Returns a judge to the idle pool, where it does not keep this process alive. */
 function keep(judge: Judge): void {
   const { child } = judge;
   const forget = (): void => {

@@ -1,4 +1,4 @@
-/** What runs in a thread of judge-process.ts: it judges one answer after the other. */
+/** The entry point of the worker thread of judge-process.ts: it judges one answer after the other. */
 import { parentPort } from "node:worker_threads";
 import { judgeScript } from "./judge";
 import { exerciseOf } from "../loader";
@@ -10,6 +10,6 @@ if (parentPort !== null) {
   port.on("message", ({ checks, judgement }: Task) => {
     judgeScript(exerciseOf(checks), judgement, (told) => port.postMessage(told));
   });
-  // Before there is anything to judge.
+  // Preload the library before the first task.
   library();
 }

@@ -1,7 +1,8 @@
 /**
- * What a check sees of an answer, wherever the answer runs: in a cell (`directAnswer`), or sandboxed in a realm of its own
- * (`realmAnswer`). Only data crosses: arguments and results are plain data, a handler's state goes over as a copy
- * and comes back changed, and what it asks of `out` is told in order. So an answer never holds anything of ours.
+ * A check's interface to an answer, wherever the answer runs: in a cell (`directAnswer`), or sandboxed in a realm of
+ * its own (`realmAnswer`). Only data crosses: arguments and results are plain data, a handler's state goes over as a
+ * copy and comes back changed, and its calls of `out` are reported in order. So an answer never holds an object of the
+ * host.
  */
 import type { Data } from "../../model/data";
 import type { AnyProtocol, NodeId, Out } from "../../protocol";
@@ -12,9 +13,9 @@ export interface Answer {
   readonly exports: readonly string[];
   /** An exported value that is plain data: a schedule, a number. @throws AnswerError */
   value(name: string): Data;
-  /** Calls an exported function. What it returns is plain data; nothing at all comes back as null. @throws AnswerError */
+  /** Calls an exported function. Its result is plain data; undefined comes back as null. @throws AnswerError */
   call(name: string, ...args: readonly Argument[]): Data;
-  /** As `call`, of a function that must leave its arguments as they are. @throws AnswerError also when it does not */
+  /** As `call`, for a function that must not mutate its arguments. @throws AnswerError also if it does */
   callPure(name: string, ...args: readonly Argument[]): Data;
   /**
    * Calls an exported function that returns an object (or class instance) with methods, or a function. @throws AnswerError
@@ -23,7 +24,7 @@ export interface Answer {
   /**
    * An exported handler, to be put in the place of one of a protocol's own. It may be called with a draft of a state as
    * its first argument, which it changes, and with an `out` anywhere among the others; everything else is plain data.
-   * @throws AnswerError when the answer exports no such function, and when what is returned is called and fails
+   * @throws AnswerError when the answer exports no such function, and when the returned handler is called and fails
    */
   handler<Handler extends AnyHandler>(name: string): Handler;
   /**
@@ -35,7 +36,7 @@ export interface Answer {
   readonly askNodes?: (request: string) => string;
 }
 
-/** What an answer's function returned, with methods that can be called again and again. */
+/** A handle to an object that an answer's function returned, for calling its methods. */
 export interface Handle {
   /** Calls one of its methods. The name "" calls the object itself, where it is a function. @throws AnswerError */
   call(method: string, ...args: readonly Argument[]): Data;
@@ -44,7 +45,7 @@ export interface Handle {
    * an answer that returns the same object each time, changed, is found out. @throws AnswerError
    */
   callAll(calls: readonly (readonly [method: string, ...args: Argument[]])[]): readonly Data[];
-  /** As `handler` of an answer. `isOptional`: returns undefined where there is no such method, instead of throwing. */
+  /** One of its methods as a handler, like `Answer.handler`. @throws AnswerError if there is no such method */
   handler<Handler extends AnyHandler>(method: string): Handler;
   /** Whether it has a method of this name. */
   has(method: string): boolean;
@@ -56,14 +57,14 @@ export type AnyHandler = (...args: never[]) => unknown;
 /** Plain data, or code that is set up where the answer runs. Code may stand inside of lists and objects too. */
 export type Argument = Data | Code | undefined | readonly Argument[] | { readonly [field: string]: Argument };
 
-/** A function that is given to an answer: its source text crosses, and it is made afresh on the other side. */
+/** A function that is given to an answer: it is sent as source text, and evaluated in the answer's realm. */
 export interface Code {
-  /** A JavaScript expression that needs nothing from around it. */
+  /** A self-contained JavaScript expression. */
   readonly $code: string;
 }
 
 /**
- * A function as an argument. It must need nothing from around it but `given`, which is plain data.
+ * A function as an argument. It must use no outer variables, only `given`, which is plain data.
  * @example
  * grading.code((offset: number) => (value: number) => value + offset, 3).$code; // → "((offset) => (value) => value + offset)(3)"
  */
@@ -87,7 +88,7 @@ function mulberry(seed: number): () => number {
   };
 }
 
-/** Whether a value is code that is to be set up where it is used. */
+/** Whether a value is a `Code` argument. */
 export function isCode(value: unknown): value is Code {
   return typeof (value as Partial<Code> | null | undefined)?.$code === "string";
 }
@@ -97,16 +98,16 @@ export type AnswerFault =
   /** It does not export what the exercise asks for, or something else under that name. */
   | "missing"
   | "threw"
-  /** It changed what it was given, and was to leave it as it is. */
+  /** It mutated an argument that it must not change. */
   | "changed an argument"
-  /** It returned, or left behind in a state, what is not plain data. */
+  /** It returned, or left behind in a state, a value that is not plain data. */
   | "not plain data"
   /** It took more steps than it may, or was called more often than it may be. */
   | "out of time"
   /** It imports what it may not, or is not TypeScript. */
   | "does not load";
 
-/** An answer did what no answer may. The message says what, in words that a learner understands. */
+/** Thrown when an answer fails or breaks a rule of the sandbox. The message is written for the learner. */
 export class AnswerError extends Error {
   override readonly name = "AnswerError";
   constructor(

@@ -1,6 +1,6 @@
 /**
- * What an answer in a notebook's cell finds around it while it is judged: what one that is sandboxed finds. The functions
- * of the machine are replaced for as long as a check runs, and refuse only the answer: everybody else has the real ones.
+ * Gives an answer in a notebook cell the same globals as a sandboxed one. While a check runs, clocks, timers and random
+ * sources are wrapped: they throw for the answer, and work normally for all other code.
  */
 import { reasons, timerFunctions, unsteadyFunctions, watchFormats } from "./clocks";
 import type { Unsteady } from "./clocks";
@@ -11,11 +11,11 @@ type Callable = (...given: unknown[]) => unknown;
 type Owner = { [name: string]: unknown };
 type Whose = { guest: Guest | undefined };
 
-/** What Node and browsers have beside the language, by the global object that has it; "" is the global scope. */
+/** The forbidden APIs of Node and browsers, by their owner; "" is the global scope. */
 const ofTheMachine: readonly (readonly [owner: string, names: readonly string[], why: keyof typeof reasons])[] = [
   ["", timerFunctions, "timer"],
   ["", ["setImmediate", "queueMicrotask", "fetch"], "once"],
-  // Both note when they were made.
+  // Both constructors record the current time.
   ["", ["Event", "File"], "time"],
   ["performance", ["now", "mark", "measure", "toJSON"], "time"],
   ["process", ["hrtime", "uptime"], "time"],
@@ -31,7 +31,7 @@ function notForAnswers(): readonly Unsteady[] {
   });
 }
 
-/** @param whose the guest whose answer runs now, if one does */
+/** Runs `run` with the globals wrapped. @param whose holds the guest whose answer is running, if any */
 export function lentTo<Result>(whose: Whose, run: () => Result): Result {
   const refuse = (what: string, why: keyof typeof reasons): void => {
     if (whose.guest !== undefined) throw new TypeError(`${what} is not available in an answer: ${reasons[why]}`);
@@ -60,7 +60,7 @@ export function lentTo<Result>(whose: Whose, run: () => Result): Result {
   });
 }
 
-/** The same function, or class, that first has a look at how it is called. */
+/** Wraps a function or class so that `look` runs before each call. */
 function watched(real: Callable, look: (given: readonly unknown[], isNew: boolean) => void): Callable {
   const made: Callable = new Proxy(real, {
     apply(target, self, given: unknown[]) {

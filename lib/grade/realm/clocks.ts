@@ -1,6 +1,6 @@
 /**
- * By what JavaScript itself tells the time and draws numbers. Where an answer is sandboxed in a realm of its own, these
- * functions are set up from their source text, so they need nothing from around them.
+ * JavaScript's built-in clocks and random numbers, which answers may not use. These functions are evaluated from their
+ * source text in the answer's realm, so they must be self-contained.
  */
 
 /** Why an answer cannot use something, and what to write instead. */
@@ -15,22 +15,25 @@ export const reasons = {
 
 export const timerFunctions = ["setTimeout", "setInterval", "clearTimeout", "clearInterval"];
 
-/** A function that gives something else in each run. */
+/** A nondeterministic built-in function. */
 export interface Unsteady {
   readonly owner: object;
   readonly name: string;
-  /** How messages call it. */
+  /** Its name in error messages. */
   readonly what: string;
   readonly why: keyof typeof reasons;
 }
 
-/** What is there in every realm. `Date` itself is not among them: `new Date(0)` does not read the clock. */
+/**
+ * The nondeterministic functions that every realm has. `Date` itself is not among them: `new Date(0)` does not read the
+ * clock.
+ */
 export function unsteadyFunctions(): Unsteady[] {
   const found: Unsteady[] = [
     { owner: Math, name: "random", what: "Math.random", why: "chance" },
     { owner: Date, name: "now", what: "Date.now", why: "time" },
   ];
-  // Node has it from version 26 on, and so do new browsers.
+  // Node has Temporal from version 26 on, and so do new browsers.
   const { Temporal } = globalThis as { readonly Temporal?: { readonly Now: object } };
   for (const name of Temporal === undefined ? [] : Object.getOwnPropertyNames(Temporal.Now)) {
     found.push({ owner: Temporal!.Now, name, what: `Temporal.Now.${name}`, why: "time" });
@@ -39,9 +42,9 @@ export function unsteadyFunctions(): Unsteady[] {
 }
 
 /**
- * To format no date is to format the present.
- * @param refuse called with what was asked for; it may throw
- * @returns takes all of it back
+ * Intercepts `Intl.DateTimeFormat` calls without a date, which read the clock.
+ * @param refuse called with the name of the call; it may throw
+ * @returns a function that restores the originals
  */
 export function watchFormats(refuse: (what: string) => void): () => void {
   const { defineProperty, getOwnPropertyDescriptor } = Object;

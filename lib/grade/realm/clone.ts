@@ -1,6 +1,6 @@
 /**
  * The `structuredClone` of an answer's realm. Node's own must not enter there, so this one is set up inside from its
- * source text, and needs nothing from around it.
+ * source text, and must be self-contained.
  */
 
 /** Copies plain data, and the `Map`, `Set` and `Date` that an answer may use on the way to it. */

@@ -1,7 +1,7 @@
 /**
- * An answer that runs in this realm: what `check(id, implementation)` judges in a notebook, and what tests use where
- * nobody needs to be kept out. The same guest judges it as one that is sandboxed, and it finds what that one finds: while
- * it runs it has no chance, no clock and no timer of its own, and what it prints is kept.
+ * An answer that runs in this realm: what `check(id, implementation)` judges in a notebook, and what tests use where no
+ * sandbox is needed. The same guest judges it as one that is sandboxed, with the same limits: no random numbers, clocks
+ * or timers, and its console output is captured.
  */
 import { AnswerError } from "./answer";
 import type { Program } from "../compiler/compile";
@@ -11,11 +11,11 @@ import { guestAnswer } from "./guest-answer";
 import type { JudgedAnswer, Place } from "./guest-answer";
 import { lentTo } from "./cell-globals";
 
-/** How often an answer may be called before it counts as one that does not come to an end. */
+/** How often an answer may be called before it counts as non-terminating. */
 const callsMaxDefault = 5_000_000;
 
 /**
- * An answer of what an implementation exports.
+ * Wraps an implementation's exports as an `Answer`.
  * @param implementation its functions and values by name
  * @param callsMax how often its functions may be called in all. Default 5,000,000
  */
@@ -36,12 +36,12 @@ function lent(answer: JudgedAnswer): JudgedAnswer {
   return { ...answer, inOneCheck: (run) => lentTo(answering, () => inOneCheck!(run)) };
 }
 
-/** Whose code runs: the answer's, while its guest has a request. */
+/** The guest that is handling a request, if any: while it is set, the running code is the answer's. */
 const answering: { guest: Guest | undefined } = { guest: undefined };
 
-/** Cells were compiled by the kernel, so their steps are not counted: who loops for ever is stopped by an interrupt. */
+/** Cells were compiled by the kernel, so their steps are not counted: an endless loop is stopped by an interrupt. */
 function uncounted(implementation: object): Program {
-  // All that was granted is left: a whole system reckons from this what a node has spent.
+  // Report the whole grant as left: a node's cost is computed from the difference.
   let left = 1;
   return {
     run: () => implementation,

@@ -22,9 +22,9 @@ export interface JudgedAnswer extends Answer {
 }
 
 /**
- * How many steps an answer may take in one check: turns of its loops and calls of its functions, and some for each time
- * that it is called and for what is handed to it. Of all right answers that the course has, the one that takes the most
- * takes 11 million; an endless loop uses this up in less than half a second.
+ * How many steps an answer may take in one check: iterations of its loops and calls of its functions, and some for each
+ * time that it is called and for what is handed to it. Of all right answers that the course has, the one that takes the
+ * most takes 11 million; an endless loop uses this up in less than half a second.
  */
 export const stepsMax = 100_000_000;
 
@@ -78,9 +78,9 @@ function handleOf(client: RpcClient, objectId: number): Handle {
   };
 }
 
-/** The strings that go to and fro. */
+/** The host's side of the JSON requests and replies between a check and the guest. */
 class RpcClient {
-  /** Why nothing more is asked in this check. */
+  /** The error that stopped the answer; later requests in this check rethrow it. */
   private stopped: AnswerError | undefined;
   /** The functions that are known to be there, by object and name: checks ask for the same one again and again. */
   private readonly found = new Set<string>();
@@ -92,7 +92,7 @@ class RpcClient {
     private steps: number,
   ) {}
 
-  /** @throws AnswerError when the guest tells of a fault, or says what no guest says */
+  /** @throws AnswerError if the guest reports a fault or sends a malformed reply */
   ask(request: GuestRequest): GuestReply {
     if (this.stopped !== undefined) throw this.stopped;
     const asked = JSON.stringify(request);
@@ -109,7 +109,7 @@ class RpcClient {
     }
     if (fault !== "out of time" || reply.message !== "") throw new AnswerError(fault, String(reply.message));
     this.stopped = new AnswerError(fault, endless(request, this.steps));
-    // Who loops in one check mostly does so in the next: that should not take as long again.
+    // An answer that loops in one check usually loops in the next, so lower its budget.
     if (this.steps === stepsMax) this.steps = stepsMax / 4;
     throw this.stopped;
   }
@@ -137,13 +137,13 @@ class RpcClient {
     };
   };
 
-  /** The answer may take all its steps again. */
+  /** Resets the answer's step budget. */
   grant(): void {
     this.stopped = undefined;
     this.ask({ kind: "grant", objectId: 0, name: "", steps: this.steps });
   }
 
-  /** A simulation, or a check, may have taken the end of the steps for a fault like any other. */
+  /** Runs one check on a fresh budget. Rethrows a budget error even if a simulation or the check has caught it. */
   inOneCheck<Result>(run: () => Result): Result {
     this.grant();
     let result: Result;
@@ -152,7 +152,7 @@ class RpcClient {
     } catch (error) {
       throw this.stopped ?? error;
     }
-    // What was found after the answer was stopped was found of one that does nothing.
+    // A result obtained after the answer was stopped is meaningless.
     if (this.stopped !== undefined) throw this.stopped;
     return result;
   }
@@ -178,14 +178,14 @@ class RpcClient {
     return reply.kind === "printed" && Array.isArray(reply.lines) ? reply.lines.slice(0, 101).map(String) : [];
   }
 
-  /** Code in arguments is set up inside, once for each text. */
+  /** Encodes arguments for the guest, and defines each `Code` among them in its realm. */
   arguments(args: readonly Argument[]): readonly unknown[] {
     return args.map((argument) => this.argument(argument));
   }
 
   private argument(argument: Argument): unknown {
     if (argument === undefined) return { $undefined: true };
-    // A generator keeps a state: each use of its text is one of its own.
+    // A random generator has state, so each use gets its own instance.
     if (isCode(argument)) {
       const $defined = this.place.define(argument.$code);
       this.sources.set($defined, argument.$code);
@@ -198,7 +198,7 @@ class RpcClient {
     );
   }
 
-  /** Runs a handler inside, and lets what it did happen here. */
+  /** Runs a handler in the guest, then applies its state changes and effects here. */
   handle(objectId: number, name: string, args: readonly unknown[]): unknown {
     const at = args.findIndex((argument) => isOut(argument));
     const out = at === -1 ? undefined : (args[at] as OutLike);
@@ -241,7 +241,7 @@ function isDraft(value: unknown): value is Draft {
   return typeof value === "object" && value !== null && !isOut(value) && !Object.isFrozen(value);
 }
 
-/** What only the host knows: the clock, chance, and whether a guard has been knocked out. */
+/** Answers a guest's query: the clock, a random choice, or whether a guard has been knocked out. */
 function answered(out: OutLike, asks: unknown): unknown {
   if (!Array.isArray(asks)) throw broken();
   const [method, first, second] = asks as readonly unknown[];
@@ -260,7 +260,7 @@ function replay(out: OutLike | undefined, effect: unknown): void {
   out[method]!(...args);
 }
 
-/** What has not changed stays the same object, so that saving costs what is new. */
+/** Copies the new state into the draft. Unchanged fields keep their identity, so a save costs only the changes. */
 function replaceFields(draft: Draft, state: unknown): void {
   if (typeof state !== "object" || state === null || Array.isArray(state) !== Array.isArray(draft)) throw broken();
   if (Array.isArray(draft)) {
@@ -274,14 +274,14 @@ function replaceFields(draft: Draft, state: unknown): void {
   }
 }
 
-/** As `sameData`, for the usual case that a text tells: fields in another order make one of the same length. */
+/** `sameData` with a fast path by JSON: reordered fields give a text of the same length. */
 function isSame(before: unknown, now: unknown): boolean {
   if (before === now) return true;
   const [one, other] = [JSON.stringify(before), JSON.stringify(now)];
   return one === other || (one?.length === other?.length && sameData(before, now));
 }
 
-/** Deeper than this no answer's data is; `__proto__` as a field would be another object's ancestor. */
+/** The nesting limit of a reply. A `__proto__` field is refused too, since it could set a prototype. */
 const deepest = 210;
 
 function parsed(text: string): GuestReply {
@@ -295,7 +295,7 @@ function parsed(text: string): GuestReply {
   return reply as GuestReply;
 }
 
-/** Most replies are so short that they cannot be too deep. Written as `\u005f`, an underscore is one as well. */
+/** Fast path: a short reply cannot be too deep. Escapes are excluded, since `\u005f` could hide `__proto__`. */
 const isPlainlyTame = (text: string): boolean =>
   text.length < 2 * deepest && !text.includes("__proto__") && !text.includes("\\u");
 
@@ -319,7 +319,7 @@ function faultOf(fault: unknown): AnswerFault {
   return (faults.includes(String(fault)) ? fault : "threw") as AnswerFault;
 }
 
-/** Which call it was that did not end, as far as can be told: the steps of a check are counted together. */
+/** The message for an exhausted budget. It names the current call, although all calls of a check share the budget. */
 function endless({ kind, name }: GuestRequest, steps: number): string {
   const what = kind === "load" ? "the answer" : name || "the answer";
   const many = `${Math.round(steps / 1e6)} million steps (turns of loops, and calls)`;

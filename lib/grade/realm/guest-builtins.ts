@@ -7,7 +7,7 @@
 type Pair = readonly [name: string, value: unknown];
 
 /**
- * @param given what else all nodes get
+ * @param given other objects that all nodes share
  * @returns a function for each boot of a node; once it has seen a change, it always throws
  */
 export function watchBuiltins(
@@ -55,7 +55,7 @@ export function watchBuiltins(
   return () => {
     forgetMatch();
     boots += 1;
-    // To look takes as long as a whole run, so it is done at first, and then now and then.
+    // The scan takes as long as a whole run, so only the first boots and every 200th do it.
     if (boots <= 16 || boots % 200 === 0) changed ??= firstChanged();
     if (changed === undefined) return;
     const advice = "keep data in the state, or save it";

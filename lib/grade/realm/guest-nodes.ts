@@ -1,31 +1,31 @@
 /**
- * The nodes of a whole system, where the answer runs: their states stay here, and a step is one request. Like the rest of
- * the guest, these functions are set up from their source text, need nothing from around them, and are not trusted.
+ * The nodes of a whole system, where the answer runs: their states stay here, and a step is one request. Like the rest
+ * of the guest, these functions are set up from their source text, must be self-contained, and are not trusted.
  * system.ts is the other side.
  */
 import type { Program } from "../compiler/compile";
 import type { Probe } from "../compiler/origins";
 import { watchBuiltins } from "./guest-builtins";
 
-/** What the rest of the guest has for putting things into words. */
+/** The guest's helpers for formatting and console output. */
 interface Words {
   told(error: unknown): string;
   readonly manner: { isQuiet: boolean; lines: string[] | undefined };
 }
 
-/** What the rest of the guest has for plain data. */
+/** The guest's helpers for plain data. */
 interface DataTools {
   readonly Fault: new (fault: string, message: string) => { readonly fault: string; readonly message: string };
   readonly Asks: new (asks: readonly unknown[]) => object;
   plain(value: unknown, path: string): unknown;
 }
 
-/** What a node may use. All of it is counted, so it is the same on every machine. */
+/** A node's resource limits. All are counts, so they are the same on every machine. */
 export interface NodeLimits {
   readonly stepsInCall: number;
   readonly stepsInLife: number;
   readonly effectsInCall: number;
-  /** Characters of JSON. */
+  /** Size limits in characters of JSON: for a message, and for a state, save or view. */
   readonly message: number;
   readonly data: number;
 }
@@ -33,10 +33,10 @@ export interface NodeLimits {
 /** How the answer makes a system's protocol: `name(...args)`; `view` is the name of a function of a state. */
 export type Recipe = readonly [name: string, args: readonly unknown[], view: string | null, limits: NodeLimits];
 
-/** What the host has answered in a step: what the clock shows, if that is known, and the choices in order. */
+/** The host's inputs to a step: the clock reading, if known, and the random choices in order. */
 type Told = readonly [clock: number | null, ...choices: number[]];
 
-/** One step in a node's life. */
+/** One step in a node's life, which lasts from a boot to a crash. */
 export type Line =
   /** `saved` is JSON. */
   | readonly [told: Told, kind: "start", self: string, saved: string]
@@ -45,13 +45,17 @@ export type Line =
   | readonly [told: Told, kind: "onMessage", from: string, message: unknown]
   | readonly [told: Told, kind: "onTimer", timer: string, nothing: null];
 
-/** What a reply has besides effects and the view's change: nothing, the state, also all that a reader is shown, or also origins. */
+/**
+ * A reply's level of detail. 0: effects and the view's patch; 1 adds the state; 2, output and line hits; 3, origins.
+ */
 export type Detail = 0 | 1 | 2 | 3;
 
 /** A step of the life in `slot`. `recipe` comes with the first line of a life. */
 type NodeRequest = readonly [slot: number, detail: Detail, line: Line, recipe?: Recipe];
 
-/** How a value has changed: it is another, a list keeps its first items and gains others, or some fields have changed. */
+/**
+ * How a value has changed: it is replaced, a list keeps its first items and gains others, or some fields have changed.
+ */
 export type Patch =
   | readonly [kind: "value", value: unknown]
   | readonly [kind: "list", kept: number, added: readonly unknown[]]
@@ -62,14 +66,14 @@ export interface NodeReply {
   readonly view?: Patch;
   readonly hasReadClock?: boolean;
   readonly state?: unknown;
-  /** What the handler did wrong, in words that follow its name. */
+  /** The handler's error, worded to follow the handler's name. */
   readonly fault?: string;
   /** The host must first choose one of so many options, or with 0 read the clock. */
   readonly asks?: number;
   /** With `asks`: whether the state is as it was before the step. */
   readonly isIntact?: boolean;
   readonly printed?: readonly string[];
-  /** Of an answer with counters: a `SeenInStep`. */
+  /** For an instrumented answer: a `SeenInStep`. */
   readonly seen?: unknown;
 }
 
@@ -85,14 +89,14 @@ interface Life {
   view: unknown;
   steps: number;
   spent: number;
-  /** Makes JSON of what it saves. */
+  /** Serializes the node's saves as JSON. */
   written: ((saved: unknown) => string) | undefined;
   /** The step at which the state is inspected next, and how large it was the last time. */
   inspectAt: number;
   size: number;
 }
 
-/** Where the nodes are set up, in the realm of whoever calls this. */
+/** Creates the request handler for nodes in the caller's realm. */
 export function nodesHere(program: Program, words: Words, data: DataTools): (request: string) => string {
   const values = makeValues(data);
   const out = makeOut(data, values, makeWriter(values));
@@ -100,7 +104,7 @@ export function nodesHere(program: Program, words: Words, data: DataTools): (req
   return makeNodes(program, makeAccounts(program, words, data, out), out, lives);
 }
 
-/** The same, as source text. */
+/** The source text of the same handler, for a sandbox. */
 export const nodesSource: string = `((program, words, data) => {
   const values = (${makeValues.toString()})(data);
   const out = (${makeOut.toString()})(data, values, (${makeWriter.toString()})(values));
@@ -112,7 +116,7 @@ export const nodesSource: string = `((program, words, data) => {
 type Values = ReturnType<typeof makeValues>;
 type StepOut = ReturnType<typeof makeOut>;
 
-/** Plain data, quickly: paths are put together only for what is wrong. */
+/** Fast helpers for plain data: error paths are built only for invalid values. */
 function makeValues({ Fault, plain }: DataTools) {
   const { freeze, getPrototypeOf, isFrozen, keys, prototype } = Object;
   const { isArray } = Array;
@@ -121,7 +125,7 @@ function makeValues({ Fault, plain }: DataTools) {
   const Copies = Map;
   const isObject = (value: unknown): value is Fields => typeof value === "object" && value !== null;
   const notPlain = -Infinity;
-  /** How many characters are left. It stops below 0. */
+  /** Subtracts a value's approximate JSON length from `most`, and stops once the result is negative. */
   const fit = (value: unknown, most: number, depth: number): number => {
     if (typeof value === "string") return most - value.length - 2;
     if (!isObject(value)) return value === null || typeof value === "boolean" || isFinite(value) ? most - 1 : notPlain;
@@ -157,7 +161,7 @@ function makeValues({ Fault, plain }: DataTools) {
     else for (const field in value) frozen(value[field]);
     return freeze(value);
   };
-  /** What is frozen is shared, and what is in two places stays one object. */
+  /** A deep copy that shares frozen parts and preserves aliasing. */
   const copied = (value: unknown, copies: Map<unknown, unknown> = new Copies()): unknown => {
     if (!isObject(value) || isFrozen(value)) return value;
     if (copies.has(value)) return copies.get(value);
@@ -170,9 +174,9 @@ function makeValues({ Fault, plain }: DataTools) {
   return { isObject, isArray, keys, check, textOf, frozen, copied };
 }
 
-/** What was saved last, part by part. */
+/** The cached JSON of the last save, as a tree. */
 interface Written {
-  /** Where it cannot change: it is no object, or a frozen one. */
+  /** The value itself, if it is immutable: a primitive or a frozen object. */
   value: unknown;
   text: string;
   /** Undefined for a list. */
@@ -230,14 +234,14 @@ function makeWriter({ isObject, isArray, textOf }: Values) {
         return last.text;
       } catch {
         last = blank();
-        // This says what is wrong, and where.
+        // The slow path throws an error that names the invalid part.
         return textOf(saved, "saved", most);
       }
     };
   };
 }
 
-/** How a view has changed. */
+/** Compares views and computes patches. */
 function makeViews({ isObject, isArray, keys }: Values) {
   const sameItems = (before: readonly unknown[], now: readonly unknown[]): number => {
     let at = 0;
@@ -267,7 +271,7 @@ function makeViews({ isObject, isArray, keys }: Values) {
   return { isSame, patchOf };
 }
 
-/** The `out` of all steps: it writes effects down as they are at that moment, and notes what it has to ask the host. */
+/** The `out` of all steps: it serializes each effect at once, and records queries for the host. */
 function makeOut({ Fault, Asks }: DataTools, { textOf }: Values, writer: ReturnType<typeof makeWriter>) {
   const blank = (limits: NodeLimits | undefined, told: Told) => ({
     limits,
@@ -277,7 +281,7 @@ function makeOut({ Fault, Asks }: DataTools, { textOf }: Values, writer: ReturnT
     choices: 0,
     life: undefined as Life | undefined,
     hasReadClock: false,
-    /** A handler may catch what is thrown, so it is kept here too. */
+    /** The pending query. It is also thrown, but a handler may catch that. */
     asks: undefined as number | undefined,
   });
   const now = { step: blank(undefined, [null]) };
@@ -358,7 +362,9 @@ function makeLives(
       throw new Fault("", "returned a new state, which is not used: change the state that the handler is given");
     }
   };
-  /** To look through a state takes longer than a step, so it is done at first, now and then, and while it grows fast. */
+  /**
+   * Validates the state. That takes longer than a step, so it is done at first, now and then, and while it grows fast.
+   */
   const inspect = (life: Life): void => {
     if (life.steps < life.inspectAt) return;
     const size = check(life.state, "state", life.limits.data);
@@ -377,7 +383,7 @@ function makeLives(
   return { born, handle, inspect, viewChange, copied };
 }
 
-/** What a step costs, why it failed, and what a reader is shown of it. */
+/** Step accounting, failure messages and the observation of steps for feedback. */
 function makeAccounts(program: Program, { told, manner }: Words, { Fault }: DataTools, { out }: StepOut) {
   const reasonOf = (error: unknown, { stepsInCall }: NodeLimits): string => {
     if (program.left() < 0) {
@@ -395,7 +401,7 @@ function makeAccounts(program: Program, { told, manner }: Words, { Fault }: Data
     const advice = "look for work, messages or saved data that keep growing";
     throw new Fault("", `was stopped: the node has taken more than ${stepsInLife} steps since it started; ${advice}`);
   };
-  /** To read a variable is a step, too. */
+  /** Reading variables takes steps, which are refunded. */
   const look = (life: Life, probe?: Probe): unknown => {
     const left = program.left();
     program.grant(life.limits.stepsInCall);
@@ -441,7 +447,7 @@ function makeNodes(
 ): (request: string) => string {
   const { parse, stringify } = JSON;
   const lives: Life[] = [];
-  /** The inputs at which a handler has asked something. It is then run again, so its state is copied beforehand. */
+  /** The inputs at which a handler has queried the host. It is then run again, so its state is copied beforehand. */
   const asking = new Set<unknown>();
   const replyTo = ([slot, detail, line, recipe]: NodeRequest): string => {
     const limits = recipe?.[3] ?? lives[slot]!.limits;
@@ -475,7 +481,7 @@ function makeNodes(
     return `{${fields.slice(1)}}${step.effects}`;
   };
   return (request) => {
-    // The steps of nodes are not among those of the check.
+    // Node steps do not count against the check's budget.
     const left = program.left();
     manner.isQuiet = true;
     const reply = replyTo(parse(request) as NodeRequest);

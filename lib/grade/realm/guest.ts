@@ -1,13 +1,13 @@
 /**
- * What judges an answer where it runs: it takes a request as text, does with the answer what it says, and writes down
- * what came of it. In a realm of its own it is set up from its source text, so it needs nothing from around it; in a
- * notebook it gets the functions that a cell declares. It is not trusted: an answer may do with it what it likes, and
- * gains nothing, since a reply is only ever what the answer has to say.
+ * The guest: the grader's code inside the answer's realm. It takes a request as text, calls the answer, and returns the
+ * reply as text. In a sandbox it is evaluated from its source text, so it must be self-contained; in a notebook it gets
+ * the functions that a cell declares. It is not trusted: an answer gains nothing by tampering with it, since a reply
+ * only ever counts as the answer's own output.
  */
 import type { Program } from "../compiler/compile";
 import { nodesHere, nodesSource } from "./guest-nodes";
 
-/** What is asked of the guest. `objectId` is 0 for the answer's exports, otherwise what an earlier request created. */
+/** A request to the guest. `objectId` is 0 for the answer's exports, otherwise what an earlier request created. */
 export interface GuestRequest {
   readonly kind: "load" | "copy" | "value" | "has" | "call" | "calls" | "create" | "handle" | "grant" | "look";
   readonly objectId: number;
@@ -15,21 +15,21 @@ export interface GuestRequest {
   readonly args?: readonly unknown[];
   /** For `call`: whether the arguments must be left as they are. */
   readonly pure?: boolean;
-  /** For `handle`: where `out` stands among the arguments, or -1; and whether the first is a draft of a state. */
+  /** For `handle`: the index of `out` among the arguments, or -1; and whether the first is a draft of a state. */
   readonly out?: number;
   readonly draft?: boolean;
-  /** What the host has already said to what this run asked, in order. */
+  /** The host's answers to this handler's queries so far, in order. */
   readonly told?: readonly unknown[];
   /** For `grant`: how many steps the answer may take from now on. */
   readonly steps?: number;
-  /** Whether what the answer prints meanwhile is left out: it has printed that before. */
+  /** Whether to mute console output, as in a replay. */
   readonly quiet?: boolean;
 }
 
-/** What a handler asked of `out`, in order. */
+/** One call of a method of `out` by a handler. */
 export type GuestEffect = readonly [method: string, ...args: unknown[]];
 
-/** What the guest answers. */
+/** The guest's reply. */
 export type GuestReply =
   | { readonly kind: "names"; readonly names: readonly string[] }
   | { readonly kind: "value"; readonly value: unknown; readonly nothing?: boolean }
@@ -42,13 +42,13 @@ export type GuestReply =
       readonly state: unknown;
       readonly effects: readonly GuestEffect[];
     }
-  /** The host must say something before the handler can be run to its end: run it again with this told. */
+  /** The handler needs a value from the host. Repeat the request with that value added to `told`. */
   | { readonly kind: "asks"; readonly asks: readonly [method: string, ...args: unknown[]] }
   | { readonly kind: "fault"; readonly fault: string; readonly message: string }
   | { readonly kind: "printed"; readonly lines: readonly string[] }
   | { readonly kind: "granted" };
 
-/** A guest in the realm of whoever calls this: for functions that are there already. */
+/** Creates a guest in the caller's realm, for an answer that is already loaded there. */
 export function guestHere(program: Program, codes: readonly unknown[]): Guest {
   const words = makeWords();
   const data = makeData(words, codes);
@@ -59,13 +59,13 @@ export function guestHere(program: Program, codes: readonly unknown[]): Guest {
 }
 
 export interface Guest {
-  /** What the answer prints with. */
+  /** The answer's `console`. */
   readonly console: { readonly [way: string]: (...given: unknown[]) => void };
   /** Answers a request with a reply, both as text. */
   readonly answer: (request: string) => string;
 }
 
-/** The source text of the guest: functions that need nothing but what they are given, put together inside. */
+/** The guest's source text, assembled from self-contained functions. */
 export const guestSource: string = `((program, codes) => {
   "use strict";
   const words = (${makeWords.toString()})();
@@ -85,15 +85,15 @@ type Recorder = ReturnType<typeof makeRecorder>;
 type Objects = ReturnType<typeof makeObjects>;
 type Perform = { readonly [kind in GuestRequest["kind"]]: (request: GuestRequest) => GuestReply };
 
-/** Putting values into words, and what the answer prints. */
+/** Formats values, and captures the answer's console output. */
 function makeWords() {
   const { stringify } = JSON;
   const printed: string[] = [];
   let unseen = 0;
-  /** While there are `lines`, they take what is printed. */
+  /** While `lines` is set, output goes there. */
   const manner = { isQuiet: false, lines: undefined as string[] | undefined };
   const shorten = (text: string): string => (text.length > 300 ? `${text.slice(0, 299)}…` : text);
-  /** Arguments as text: two that differ have different ones. */
+  /** Serializes arguments, to detect mutation. */
   const texts = (values: readonly unknown[]): readonly unknown[] => values.map((value) => stringify(value));
   const describe = (value: unknown): string => {
     if (value === undefined) return "nothing";
@@ -125,7 +125,7 @@ function makeWords() {
   return { describe, told, lines: allLines, shorten, texts, manner, console: Object.freeze(say) };
 }
 
-/** Plain data: what may go out, and what comes in. What is thrown is told apart by its class. */
+/** Validates outgoing plain data and decodes incoming arguments. Also defines the thrown classes `Fault` and `Asks`. */
 function makeData({ describe, shorten }: Words, codes: readonly unknown[]) {
   const [{ keys, getPrototypeOf }, { isArray }, { isFinite }] = [Object, Array, Number];
   let characters = 0;
@@ -149,7 +149,7 @@ function makeData({ describe, shorten }: Words, codes: readonly unknown[]) {
       return;
     }
     const above = getPrototypeOf(value) as object | null;
-    // What every object descends from, of whichever realm, descends from nothing.
+    // A plain object's prototype, in any realm, has no prototype itself.
     if (above !== null && getPrototypeOf(above) !== null)
       wrong(path, "an object of a class, a Map or the like", noClass);
     for (const field of keys(value)) check((value as Fields)[field], `${path}.${field}`, depth + 1);
@@ -157,7 +157,7 @@ function makeData({ describe, shorten }: Words, codes: readonly unknown[]) {
   const check = (value: unknown, path: string, depth: number): void => {
     if (value === null || typeof value === "boolean") return;
     if (typeof value === "string") {
-      // Looked at before it is written down, which takes memory.
+      // Check the size before serializing, which takes memory.
       characters += value.length;
       if (characters <= 8_000_000) return;
       throw new Fault("not plain data", `${path} makes this more than 8,000,000 characters long`);
@@ -175,7 +175,7 @@ function makeData({ describe, shorten }: Words, codes: readonly unknown[]) {
     if (value !== undefined) check(value, path, 0);
     return value;
   };
-  /** Sets up code in arguments. */
+  /** Resolves the placeholders for code and undefined in arguments. */
   const received = (value: unknown): unknown => {
     if (typeof value !== "object" || value === null) return value;
     const fields = value as Fields;
@@ -187,7 +187,7 @@ function makeData({ describe, shorten }: Words, codes: readonly unknown[]) {
   return { Fault, Asks, plain, received };
 }
 
-/** The `out` of a handler: it notes effects, and asks what only the host can say. */
+/** The `out` of a handler: it records effects, and queries the host for the clock, choices and guards. */
 function makeRecorder({ Fault, Asks, plain }: DataTools, program: Program) {
   const { parse, stringify } = JSON;
   return (said: readonly unknown[], effects: GuestEffect[]): object => {
@@ -200,7 +200,7 @@ function makeRecorder({ Fault, Asks, plain }: DataTools, program: Program) {
     const note = (...effect: [string, ...unknown[]]): void => {
       for (let index = 1; index < effect.length; index++) plain(effect[index], `what is given to ${effect[0]}`);
       if (effects.length >= 100_000) throw new Fault("out of time", "the handler asks for more than 100,000 things");
-      // What is sent is what it is now, whatever becomes of it later in the handler.
+      // Copy the effect now: the handler may mutate it later.
       const text = stringify(effect);
       program.spend(100 + text.length);
       effects[effects.length] = parse(text) as GuestEffect;
@@ -221,14 +221,14 @@ function makeRecorder({ Fault, Asks, plain }: DataTools, program: Program) {
   };
 }
 
-/** The answer and what it has created, by number. */
+/** The table of the answer's exports and created objects, by id. */
 function makeObjects({ Fault, Asks }: DataTools, { told, texts }: Words) {
   const plainPrototype = Object.prototype as unknown as Fields;
   const objects: unknown[] = [undefined];
   const find = (objectId: number, name: string): unknown => {
     if (name === "") return objects[objectId];
     const found = (objects[objectId] as Fields)[name];
-    // What every object has is not what an answer exports.
+    // Members inherited from `Object.prototype` are not exports.
     return found === plainPrototype[name] ? undefined : found;
   };
   const missing = (name: string, what: string) =>
@@ -243,7 +243,7 @@ function makeObjects({ Fault, Asks }: DataTools, { told, texts }: Words) {
       throw new Fault("threw", `${name || "the answer"} threw ${told(error)}`);
     }
   };
-  /** @throws Fault that says which argument is no longer what it was */
+  /** @throws Fault with the index of the first mutated argument */
   const expectUnchanged = (before: readonly unknown[], args: readonly unknown[]): void => {
     const after = texts(args);
     const changed = before.findIndex((text, index) => text !== after[index]);
@@ -252,7 +252,7 @@ function makeObjects({ Fault, Asks }: DataTools, { told, texts }: Words) {
   return { objects, find, missing, run, expectUnchanged };
 }
 
-/** Runs a handler of the answer's, with what it asks of `out` and what became of its state. */
+/** Runs one of the answer's handlers, and returns its effects and new state. */
 function makeHandle(
   { texts }: Words,
   { plain, received }: DataTools,
@@ -266,8 +266,8 @@ function makeHandle(
     const first = request.draft === true ? 1 : 0;
     for (let index = first; index < args.length; index++) args[index] = received(args[index]);
     const { out = -1 } = request;
-    // Messages belong to whoever sent them. They are compared, not frozen: in a cell, a write to what is frozen fails
-    // without a word.
+    // A handler must not mutate messages. They are compared, not frozen: in a cell, a write to a frozen object fails
+    // silently.
     const messages = args.map((argument, index) => (index < first || index === out ? null : argument));
     const before = texts(messages);
     if (out >= 0) args[out] = recorder(request.told ?? [], effects);
@@ -278,7 +278,7 @@ function makeHandle(
   };
 }
 
-/** What each kind of request does. */
+/** The handler for each kind of request. */
 function makePerform(
   program: Program,
   { describe, told, texts }: Words,
@@ -325,7 +325,7 @@ function makePerform(
         const [name, ...given] = received(call) as [string, ...unknown[]];
         return run({ kind: "call", objectId, name }, given) ?? null;
       });
-      // Only now: what was returned first may have been changed since.
+      // Read the results only now, to expose one that a later call has mutated.
       return { kind: "value", value: plain(values, "what the answer returned") };
     },
     create(request) {
@@ -340,7 +340,7 @@ function makePerform(
   };
 }
 
-/** Takes requests and answers them. It never throws, but for want of stack. */
+/** Takes requests and answers them. It never throws, except on stack overflow. */
 function makeGuest(
   words: Words,
   data: DataTools,
@@ -355,7 +355,7 @@ function makeGuest(
     try {
       const request = parse(text) as GuestRequest;
       manner.isQuiet = request.quiet === true;
-      // Data that cross take time as well.
+      // Charge steps for the size of the request.
       program.spend(100 + text.length);
       return stringify(perform[request.kind](request));
     } catch (error) {
@@ -368,7 +368,7 @@ function makeGuest(
     if (text[0] === "[") return nodes(text);
     if (text === "printed") return stringify({ kind: "printed", lines: lines() });
     const reply = replyTo(text);
-    // Whatever it made of being stopped does not count.
+    // Report an exhausted budget even if the answer caught the error.
     return program.left() < 0 ? stringify({ kind: "fault", fault: "out of time", message: "" }) : reply;
   };
 }

@@ -1,4 +1,4 @@
-/** Checks that are given up when they take too long, or more memory than there is. */
+/** Applies time limits to checks, and reports those that run out of time or memory. */
 import { OutOfMemory } from "../../verify/counted";
 import type { Exercise, Outcome, SmallCase } from "../exercise";
 import { TakesTooLong } from "./realm";
@@ -6,7 +6,7 @@ import { TakesTooLong } from "./realm";
 /**
  * The same exercise, with a time limit on each of its checks.
  * @param limited runs one check under its limit
- * @param onUnfinished is told which check was given up, and why: "took longer than 10 s". What comes of it is no result
+ * @param onUnfinished receives the name of an aborted check, and why: "took longer than 10 s". Discard its result
  */
 export function withLimits(
   exercise: Exercise,

@@ -1,9 +1,9 @@
-/** Where a guest runs, as the checks reach it: only strings go in and out. */
+/** The channel between the checks and a guest: only strings go in and out. */
 
-/** Where an answer is, with the guest beside it. */
+/** The realm that holds an answer and its guest. */
 export interface Place {
-  /** Hands a request to the guest and gives back what it says. @throws AnswerError */
+  /** Sends a request to the guest and returns its reply. @throws AnswerError */
   send(request: string): string;
-  /** Sets up an expression of ours there. @returns the number by which the guest knows it */
+  /** Evaluates a check's expression in the realm. @returns its id in the guest */
   define(source: string): number;
 }

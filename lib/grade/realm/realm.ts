@@ -1,15 +1,15 @@
 /**
  * A realm that an answer is sandboxed in: a `vm` context into which and out of which only strings go.
  *
- * What keeps it shut, each for a way out that is known:
+ * Its defences, each against a known sandbox escape:
  * - the global object has no prototype of ours, and no object or function of ours ever enters;
  * - errors carry no stack: writing a stack calls into Node's own code, which an answer could hook
- *   (`prepareStackTrace`) or make run out of stack, to catch an error of ours with all that hangs on it;
+ *   (`prepareStackTrace`) or make run out of stack, to catch an error of ours with all that it references;
  * - there are no promises: the bundler turns `async` and `import()` into calls of a `Promise` that says why there is
  *   none, so that nothing runs later and nothing is loaded;
  * - text cannot become code, and what comes back is believed to be a string and nothing else.
  *
- * A `vm` context is no wall by itself: who grades strangers' answers also puts the process into a sandbox.
+ * A `vm` context is not a security boundary: to grade untrusted answers, also put the process into a sandbox.
  */
 import { createContext, Script } from "node:vm";
 import type { Context } from "node:vm";
@@ -32,7 +32,7 @@ export interface RealmOptions {
   readonly replyMax?: number;
 }
 
-/** Runs inside, before anything of the answer's does. */
+/** Locks down the realm's globals, before any of the answer's code runs. */
 const lockSource = `"use strict"; (() => {
   const refuse = (what, reason) => function () { throw new TypeError(what + " is not available in an answer: " + reason); };
   const fix = (target, name, value) =>
@@ -69,13 +69,13 @@ const lockSource = `"use strict"; (() => {
   }
 })();`;
 
-/** Where a body of code runs that is under a time limit. It has nothing in it but that body, for as long as it runs. */
+/** The `vm` context that enforces time limits. It holds only the body that is running. */
 let bench: { readonly place: Context; readonly runBody: Script } | undefined;
 let limited = false;
 
 /**
- * The machine's clock has ended a check. This says nothing of the answer, whose steps are counted: the machine may have
- * been busy. What is left without steps is work inside of JavaScript itself, such as a pattern that never matches.
+ * Thrown when a check exceeds its wall-clock limit. This says nothing of the answer, whose steps are counted: the
+ * machine may have been busy. Only work inside built-ins is uncounted, such as a regular expression that backtracks.
  */
 export class TakesTooLong extends Error {
   override readonly name = "TakesTooLong";
@@ -92,7 +92,7 @@ export function withTimeLimit<Result>(millisecondsMax: number, body: () => Resul
   bench ??= { place: createContext(Object.create(null) as object), runBody: new Script("body()") };
   const { place, runBody } = bench;
   let result: { readonly value: Result } | undefined;
-  // A body that throws is told apart from one that is stopped by what is left in these two.
+  // `result` and `thrown` distinguish a body that throws from one that times out.
   let thrown: { readonly error: unknown } | undefined;
   place["body"] = (): void => {
     try {
@@ -128,7 +128,7 @@ export function realmAnswer(script: string, options: RealmOptions = {}): JudgedA
 
 /**
  * Opens a realm. The answer does not run yet: the guest's first request that needs it runs it.
- * @throws AnswerError with the fault `does not load` when the script is none
+ * @throws AnswerError with the fault `does not load` when the script has a syntax error
  */
 function openRealm(script: string, { millisecondsMax = 20_000, replyMax = 8e6 }: RealmOptions): Place {
   const context = createContext(Object.create(null) as object, {
@@ -140,7 +140,7 @@ function openRealm(script: string, { millisecondsMax = 20_000, replyMax = 8e6 }:
   const codes = evaluate("[]", context);
   const program = evaluate(`(${script}\n)`, context);
   const make = evaluate(`(${guestSource})`, context) as (...given: unknown[]) => unknown;
-  // Both are made inside: nothing of ours is handed over.
+  // Both arguments were created in the realm, so no host object leaks in.
   const request = make(program, codes) as (text: string) => unknown;
   let defined = 0;
   return {
@@ -165,7 +165,10 @@ function evaluate(source: string, context: Context): unknown {
   return script.runInContext(context, { displayErrors: false });
 }
 
-/** Nothing is asked of what comes back, or is thrown, but whether it is a string: all else would run its code here. */
+/**
+ * Calls the guest. Its result is only tested with `typeof`, and its errors are ignored: any other access could run its
+ * code here.
+ */
 function reply(request: (text: string) => unknown, text: string, replyMax: number): string {
   let said: unknown;
   try {

@@ -1,7 +1,8 @@
 /**
  * A whole system that an answer has written, as ordinary protocols. The nodes' states stay where the answer runs
- * (guest-nodes.ts). Out here a state is the node's past, as text: one line for each step since it started. The other side
- * holds the latest state of each node; any other state is made again from its past, so the protocols are pure.
+ * (guest-nodes.ts). On the host, a state is the node's input history, as text: one line for each step since it started.
+ * The guest holds the latest state of each node; any other state is rebuilt by replaying its history, so the protocols
+ * are pure.
  */
 import { frozenCopy } from "../../model/data";
 import type { Data } from "../../model/data";
@@ -15,11 +16,14 @@ import { withCleanUp } from "../../step/interrupt";
 
 /** The nodes that an answer's function describes. */
 export interface System<View extends Data = Data> {
-  /** For many runs. Its states, and what it saves, say nothing to a reader; a save cannot be torn. */
+  /** The fast protocol, for many runs. Its states and saves are opaque, and a save cannot be torn. */
   readonly protocol: AnyProtocol;
-  /** Does the same, with the answer's own states and saved data: for `explore`, and for a run that is shown. */
+  /** The same protocol, with the answer's own states and saved data: for `explore`, and for a run that is shown. */
   readonly withStates: AnyProtocol;
-  /** Of a state of either protocol. It is frozen, and the parts that a step has not changed are the same objects. */
+  /**
+   * The view of a state of either protocol. It is frozen, and the parts that a step has not changed are the same
+   * objects.
+   */
   viewOf(state: Data): View;
   /** How many characters of JSON a node of either protocol has saved. */
   sizeOf(saved: Data): number;
@@ -27,7 +31,7 @@ export interface System<View extends Data = Data> {
   readsClock(): boolean;
 }
 
-/** What else is known of a system. */
+/** Options of `systemFrom`. */
 export interface SystemOptions {
   /** The exported function that says what a judge may see of a state. Default: none, and every view is null. */
   readonly view?: string;
@@ -38,7 +42,10 @@ export interface SystemOptions {
   readonly peers?: readonly NodeId[];
 }
 
-/** A step of the course's own store takes about a hundred steps, and a life under twenty thousand. */
+/**
+ * For scale: in the course's store, a handler call takes about a hundred steps, and a node's life under twenty
+ * thousand.
+ */
 export const nodeLimits: NodeLimits = {
   stepsInCall: 1_000_000,
   stepsInLife: 50_000_000,
@@ -77,14 +84,14 @@ export function systemFrom<View extends Data = Data>(
   };
 }
 
-/** A node since it started. */
+/** A node's input history since its boot, and its current view. */
 interface Life {
   readonly node: NodeId;
   readonly past: string;
   readonly view: Data;
 }
 
-/** What a step leaves. */
+/** The result of a step. */
 interface Stepped extends Life {
   readonly state: Data;
 }
@@ -93,7 +100,10 @@ type AnyOut = Out<Data, string, Data>;
 type Fields = { [field: string]: Data };
 
 const pastField = "distlab$past";
-/** A draft that is cloned keeps a symbol, and no text shows it. `explore` drops it, and goes on from the state alone. */
+/**
+ * A symbol survives the cloning of a draft, and is never printed. `explore` drops it, and continues from the state
+ * alone.
+ */
 const lifeField = Symbol("life");
 type OpenState = Fields & { [lifeField]?: Life };
 
@@ -145,10 +155,10 @@ function open(name: string, nodes: Nodes): AnyProtocol {
   };
 }
 
-/** A step of an answer's node, as it is told to whoever explains a run. */
+/** A step of an answer's node, recorded for feedback. */
 export interface NodeStep {
   readonly printed: readonly string[];
-  /** Takes the same step in a copy of the answer that has counters. @returns what these have seen, in any form */
+  /** Repeats the step in the instrumented copy. @returns its observations, unvalidated */
   seenIn(counted: Answer, withOrigins?: boolean): unknown;
 }
 
@@ -162,7 +172,7 @@ export function nodeStepsIn(run: () => void): readonly NodeStep[] {
   return steps;
 }
 
-/** The other side of one answer: what each of its slots holds. Only one run is on at a time, so systems share them. */
+/** The history that each of a guest's slots holds. Only one run is active at a time, so systems share them. */
 type Slots = Map<NodeId, { readonly number: number; recipe: string; past: string | undefined }>;
 const slotsByAnswer = new WeakMap<object, Slots>();
 
@@ -195,7 +205,7 @@ class Nodes {
     return { node: "", past, view: patched(null, view) };
   }
 
-  /** Runs a handler, and lets what it did happen here. @throws Misstep */
+  /** Runs a handler in the guest, and applies its effects here. @throws Misstep */
   step(life: Life, input: string, out: AnyOut, detail: Detail): Stepped {
     let clock = this.readsClock ? unnoticedClock(out) : null;
     let choices = "";
@@ -237,7 +247,7 @@ class Nodes {
     };
   }
 
-  /** Sends one line to the node, after its past if the other side holds something else. Then the slot counts as spoilt. */
+  /** Sends one step to the node, first replaying its history if the guest holds another state. Invalidates the slot. */
   private send({ node, past }: Life, line: string, detail: Detail): string {
     let slot = this.slots.get(node);
     if (slot === undefined) this.slots.set(node, (slot = { number: this.slots.size, recipe: "", past: undefined }));
@@ -260,7 +270,7 @@ function choiceOf(options: number, out: AnyOut): number {
   return out.choose(Array.from({ length: options }, (_, index) => index));
 }
 
-/** What the clock shows, for a handler that may read it: a trace notes the clock only of steps that do. */
+/** Reads the clock without marking it as read: a trace records the clock only for steps that use it. */
 function unnoticedClock(out: AnyOut): number | null {
   if (!(out instanceof Recorder)) return null;
   const { readClock } = out;
@@ -289,7 +299,7 @@ function dataIn(text: string): Data {
   }
 }
 
-/** `out` looks at all that it is given. */
+/** Applies a reply's effects. `out` validates its arguments. */
 function perform(
   { state = null }: NodeReply,
   said: string,
@@ -297,7 +307,7 @@ function perform(
   detail: Detail,
   peers: readonly NodeId[],
 ): void {
-  // Refuses what is nested too deeply, and a field that would be an object's ancestor.
+  // Refuses excessive nesting and `__proto__` fields.
   if (detail > 0) frozenCopy(state, "state");
   for (let from = said.indexOf("\n") + 1, count = 1; from > 0; count++) {
     if (count > nodeLimits.effectsInCall) throw broken();
@@ -310,7 +320,9 @@ function perform(
 
 const sending = /^\["send","([\w-]+)",\{"kind":"(\w+)"/;
 
-/** What only the answer will read stays the text that it is. @returns whether the effect is of this kind */
+/**
+ * Passes on saves and peer messages unparsed, since only the answer reads them. @returns whether it handled the effect
+ */
 function performUnread(line: string, out: AnyOut, peers: readonly NodeId[]): boolean {
   if (line.startsWith("=") && line !== "=null") {
     out.save(Object.freeze([line.slice(1), pastField]));

@@ -1,15 +1,15 @@
 /**
- * What a page asks of the library beside the cells, over Jupyter's comm messages: a comm is opened with a question and
- * closed with the answer. The library leaves a function for each kind of question in the global scope.
+ * Requests from the page that run no cell. They use Jupyter's comm messages: a comm opens with the request and closes
+ * with the reply. The library registers a global handler for each kind of request.
  */
 
-/** The kinds of questions, which are the comm's targets, with the name of the function that answers. */
+/** The global symbol of the handler for each comm target. */
 const answerers: { readonly [target: string]: symbol } = {
   "distlab.what-if": Symbol.for("distlab.whatIf"),
   "distlab.begin-exercise": Symbol.for("distlab.beginExercise"),
 };
 
-/** The answer, or undefined where nobody answers questions of this kind. */
+/** Calls the target's handler. Returns undefined if it has none. */
 export function answerTo(target: unknown, question: unknown): unknown {
   const name = typeof target === "string" ? answerers[target] : undefined;
   const answer = name && (globalThis as { readonly [name: symbol]: unknown })[name];
@@ -19,7 +19,7 @@ export function answerTo(target: unknown, question: unknown): unknown {
 /** The page asks the kernel itself to forget names whose declarations the reader has deleted. */
 export const forgetTarget = "distlab.forget";
 
-/** The names, if the question is this one. */
+/** The names in a `distlab.forget` request; null for any other target. */
 export function namesToForget(target: unknown, question: unknown): readonly string[] | null {
   if (target !== forgetTarget) return null;
   const { names } = question as { readonly names?: unknown };
@@ -28,7 +28,7 @@ export function namesToForget(target: unknown, question: unknown): readonly stri
     : [];
 }
 
-/** The page asks the kernel itself what the compiler objects to in a cell that is being written. */
+/** The comm target for the compiler's diagnostics on a cell that is being edited. */
 export const objectionsTarget = "distlab.objections";
 
 export interface Draft {

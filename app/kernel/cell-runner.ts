@@ -1,6 +1,6 @@
 /**
- * What cells have made so far, and how a compiled cell runs after them and shows its last value. Knows nothing of the
- * compiler, so that it also runs where there is none.
+ * Runs compiled cells, holds their variables and formats their last values. It does not depend on the compiler, so it
+ * also works without one.
  */
 import { inspect } from "node:util";
 import { allowCounters } from "../../lib/lines/marks";
@@ -14,7 +14,7 @@ import { byteLength, cut, megabytes } from "./printed";
 import { StackTraces, cellFunction, cellName } from "./stack";
 import type { SideOutput } from "./tslab";
 
-/** What a cell's last value is shown as. */
+/** A cell's last value as a MIME bundle. */
 export interface ShownValue {
   readonly data: { readonly [mimeType: string]: unknown };
   readonly metadata: { readonly [field: string]: unknown };
@@ -25,7 +25,7 @@ export type Outcome =
   | { readonly kind: "done"; readonly value: ShownValue | undefined }
   | { readonly kind: "failed"; readonly error: ErrorReport; readonly interrupted: boolean };
 
-/** A cell that waits for a promise. Whoever waits with it says how that ended, once; what comes later counts no more. */
+/** A cell that awaits a promise. The caller ends it with one call of `succeed` or `fail`. */
 export interface WaitingCell {
   readonly kind: "waiting";
   readonly promise: Promise<unknown>;
@@ -33,16 +33,16 @@ export interface WaitingCell {
   fail(error: unknown): Outcome;
 }
 
-/** How a cell went on: it has ended, or it waits. */
+/** A cell's state after its synchronous part: ended or waiting. */
 export type Progress = Outcome | WaitingCell;
 
 type Exports = { [name: string]: unknown };
 type CellFunction = (exports: Exports, require: unknown, written: CompiledCell["written"]) => unknown;
 
-/** What `require` gives cells. */
+/** The module loader behind a cell's `require`. */
 export interface Modules {
   readonly require: unknown;
-  /** Takes newly compiled files; those that change are loaded anew when a cell next imports them. */
+  /** Registers newly compiled files, which are reloaded at their next import. */
   update(outputs: readonly SideOutput[]): void;
 }
 
@@ -52,12 +52,12 @@ export interface RunnerOptions {
   readonly kernelFolder: string;
   /** Runs a cell's synchronous code, and may cut it off. */
   readonly guard: { user<X>(work: () => X): X };
-  /** Makes a value of a cell's JavaScript. @param name what the code is called in stack traces */
+  /** Evaluates a cell's JavaScript. @param name the file name in stack traces */
   readonly evaluate: (code: string, name: string) => unknown;
   /** How many lines of that code come before the cell's first line, as errors count them. */
   readonly linesBefore: number;
   readonly modules: Modules;
-  /** A browser has none. */
+  /** Creates a shell for `!` commands. Undefined in a browser. */
   readonly newShell?: () => { run(commands: readonly string[]): Promise<void>; stop(): void };
   /** The longest text that a value is shown as, in bytes. */
   readonly textBytesMax: number;
@@ -79,7 +79,7 @@ export class CellRunner {
     this.reporter = new ErrorReporter(this.#stacks, options.root);
   }
 
-  /** The outcome of a cell that something was thrown in. */
+  /** The outcome of a cell that threw. */
   failed(error: unknown): Outcome {
     return { kind: "failed", error: this.reporter.thrown(error), interrupted: error instanceof Interrupted };
   }
@@ -141,7 +141,7 @@ export class CellRunner {
     }
   }
 
-  /** The cell's declarations hold from now on; its last value is shown. */
+  /** Commits the cell's declarations and formats its last value. */
   #finish(compiled: CompiledCell, before: Exports): Outcome {
     const { resultName, declarations } = compiled;
     try {
@@ -157,7 +157,7 @@ export class CellRunner {
     }
   }
 
-  /** A cell that failed has declared nothing: the names it was about to declare are again what they were. */
+  /** Restores the previous values of the names that a failed cell declares. */
   #fail(error: unknown, before: Exports): Outcome {
     Object.assign(this.#exports, before);
     return this.failed(error);
@@ -187,7 +187,7 @@ function asFunction(output: string, isAsync: boolean): string {
   return `"use strict"; (${isAsync ? "async " : ""}function ${cellFunction}(exports, require, __code) {\n${output}\n})`;
 }
 
-/** What a value that can draw itself gives: MIME types and their data, with or without metadata; else undefined. */
+/** The result of a value's `toMimeBundle()`, which may include metadata. Undefined if it has no such method. */
 function mimeBundle(value: unknown): ShownValue | undefined {
   if ((typeof value !== "object" && typeof value !== "function") || value === null) return undefined;
   const { toMimeBundle } = value as { readonly toMimeBundle?: unknown };
@@ -196,7 +196,7 @@ function mimeBundle(value: unknown): ShownValue | undefined {
   if (typeof bundle !== "object" || bundle === null || bundle instanceof Promise) {
     throw new TypeError(`toMimeBundle() gave ${inspect(bundle)}, not an object of MIME types and their data`);
   }
-  // A channel that cannot be written to is no place to find out that a value is no JSON.
+  // Throws here, rather than while sending, if the bundle cannot be serialised.
   JSON.stringify(bundle);
   const { data, metadata } = bundle as { readonly data?: unknown; readonly metadata?: unknown };
   if (typeof data !== "object" || data === null) return { data: bundle as ShownValue["data"], metadata: {} };

@@ -1,4 +1,4 @@
-/** One execution of one cell: where its outputs go, whenever they come, and whether it may still put any out. */
+/** One execution of a cell: routes and limits its outputs, including those that come after it has ended. */
 import type { Header } from "./messages";
 import { Printed, byteLength, megabytes, outputVariable } from "./printed";
 import type { DisplayContent } from "./tslab";
@@ -11,15 +11,15 @@ export interface CellOptions {
   readonly executionCount: number;
   /** A silent cell publishes nothing. */
   readonly silent: boolean;
-  /** How much of what it prints is kept. */
+  /** The limit on printed output. */
   readonly printedBytesMax: number;
-  /** What the reader has made of the cell's controls. */
+  /** The current values of the cell's controls. */
   readonly held: ControlRequest["held"];
   readonly publish: (parent: Header, type: string, content: { readonly [field: string]: unknown }) => void;
   readonly print: (parent: Header, name: "stdout" | "stderr", text: string) => void;
 }
 
-/** How much a cell may display (charts, diagrams, updates of them), in times of what it may print. */
+/** The limit on display data (charts, diagrams, their updates), as a multiple of the limit on printed output. */
 const displayFactor = 50;
 
 export class Cell {
@@ -45,7 +45,7 @@ export class Cell {
     });
   }
 
-  /** True after an interrupt: what the cell left running is no longer heard, and its timers no longer fire. */
+  /** True after an interrupt: the cell's further output is dropped, and its timers no longer fire. */
   get stopped(): boolean {
     return this.#stopped;
   }
@@ -73,7 +73,7 @@ export class Cell {
     this.#publish(type, content);
   }
 
-  /** Takes away what it has put out so far. */
+  /** Clears the cell's output. */
   clear(): void {
     if (!this.#stopped) this.publish("clear_output", { wait: false });
   }
@@ -92,7 +92,7 @@ export class Cell {
     }
   }
 
-  /** The request is about to be answered. */
+  /** Flushes printed text. Called just before the reply is sent. */
   end(): void {
     this.printed.end();
     this.#ended = true;

@@ -1,7 +1,4 @@
-/**
- * A client's end of a kernel's five sockets: messages out, messages in, and the heartbeat. Knows the wire, not what
- * messages mean.
- */
+/** The client side of a kernel's five ZeroMQ sockets. Sends and receives messages without interpreting them. */
 import { randomUUID } from "node:crypto";
 import { EventEmitter } from "node:events";
 import { Dealer, Request, Subscriber } from "zeromq";
@@ -83,7 +80,7 @@ export class KernelChannels extends EventEmitter<ChannelEvents> {
     this.#queues.set(socket, settled);
   }
 
-  /** Asks the kernel's heartbeat for a beat. @returns true when it came within `timeoutMs` */
+  /** Pings the heartbeat socket. @returns true if it replied within `timeoutMs` */
   async heartbeat(timeoutMs: number): Promise<boolean> {
     const limits = { linger: 0, receiveTimeout: timeoutMs, sendTimeout: timeoutMs };
     const socket = new Request({ ...limits, ...clientEncryption(this.#connection) });

@@ -35,12 +35,12 @@ export interface ExecuteOptions {
   readonly timeoutMs?: number;
   /** When this cell fails, requests that the kernel has already received are answered `aborted`. Default false. */
   readonly stopOnError?: boolean;
-  /** What the request says beside the code, for example which cell it runs. */
+  /** The request's metadata, such as the cell's id. */
   readonly metadata?: Message["metadata"];
 }
 
 export interface ExecuteResult {
-  /** `aborted`: an earlier cell failed and had asked for that, so this one did not run. */
+  /** `aborted`: the cell did not run, because an earlier cell with `stopOnError` failed. */
   readonly status: "ok" | "error" | "aborted";
   /** As nbformat 4.5 stores them; a failed cell's last output is of the kind `error`. */
   readonly outputs: readonly NotebookOutput[];
@@ -68,7 +68,7 @@ const bootAttempts = 5;
 /** How long stock tslab skips cells after an error. */
 const stockSkipsMs = 200;
 
-/** A cell that ends when no timer is pending that would keep a program alive; its own are of the other kind. */
+/** A cell that waits, for at most a second, until no timer is pending. Its own timers are unref'd and do not count. */
 const untilQuiet = `await new Promise<void>((done) => {
   const end = Date.now() + 1000;
   const isPending = () => process.getActiveResourcesInfo().includes("Timeout");
@@ -88,9 +88,9 @@ export class KernelClient extends EventEmitter<ClientEvents> {
   #kernel: RunningKernel | undefined;
   #ending: Ending | undefined;
   #leaving = false;
-  /** Who waits for messages, by the identifier of the request. */
+  /** Pending requests, by message id. */
   readonly #waiting = new Map<string, Waiting>();
-  /** Who hears of what comes after a request was done, by its identifier. */
+  /** Listeners for output that arrives after the reply, by the request's message id. */
   readonly #late = new Map<string, (output: NotebookOutput) => void>();
 
   private constructor(options: StartOptions) {
@@ -99,7 +99,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     this.#options = { ...defaults, ...options };
   }
 
-  /** The kernel's process; 0 when it could not be started. */
+  /** The kernel's process id; 0 if it could not be started. */
   get pid(): number {
     return this.#kernel?.pid ?? 0;
   }
@@ -108,7 +108,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     return this.#kernel?.alive === true;
   }
 
-  /** The sockets below, for what this class does not offer. They are replaced by a restart. */
+  /** The underlying sockets, for requests that this class lacks. A restart replaces them. */
   get channels(): RunningKernel {
     if (this.#kernel === undefined) throw new Error("the kernel has not been started");
     return this.#kernel;
@@ -198,7 +198,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     }
   }
 
-  /** Stock tslab skips what comes within 200 ms after an error; whoever runs a cell here wants it to run. */
+  /** Retries a skipped request: stock tslab skips all requests for 200 ms after an error. */
   async #executeRequest(content: Message["content"], more: Asking): Promise<Message> {
     for (;;) {
       const reply = await this.#ask("shell", "execute_request", content, more);
@@ -207,7 +207,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     }
   }
 
-  /** Waits until no timer of a cell is pending, but a second at most: what still happens can then be told. */
+  /** Waits at most a second for the cells' pending timers, so that their output can be reported. */
   async settle(): Promise<void> {
     const content = { code: untilQuiet, silent: true, store_history: false, allow_stdin: false, stop_on_error: false };
     await this.#ask("shell", "execute_request", content).catch(() => undefined);
@@ -229,14 +229,14 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     return { passed: () => passed, cancel };
   }
 
-  /** What could stand at the cursor. `cursor` counts Unicode characters. */
+  /** Completions at the cursor. `cursor` counts Unicode characters. */
   async complete(code: string, cursor: number): Promise<Completion> {
     const { content } = await this.#ask("shell", "complete_request", { code, cursor_pos: cursor });
     const { matches, cursor_start: start, cursor_end: end } = content;
     return { matches: matches as string[], start: start as number, end: end as number };
   }
 
-  /** What is known of the name at the cursor; undefined when nothing is. `cursor` counts Unicode characters. */
+  /** The type and documentation of the name at the cursor, if any. `cursor` counts Unicode characters. */
   async inspect(code: string, cursor: number): Promise<MimeBundle | undefined> {
     const request = { code, cursor_pos: cursor, detail_level: 0 };
     const { content } = await this.#ask("shell", "inspect_request", request);
@@ -249,7 +249,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     else await this.#ask("control", "interrupt_request", {});
   }
 
-  /** Ends the kernel and starts a new one; what it knew is gone. Cells that ran end with KernelDied. */
+  /** Ends the kernel and starts a new one; all variables are lost. Running cells end with KernelDied. */
   async restart(): Promise<void> {
     await this.shutdown();
     await this.#bootOnFreePorts();
@@ -264,7 +264,7 @@ export class KernelClient extends EventEmitter<ClientEvents> {
 
 type OutputTaker = (message: Message) => void;
 
-/** What a request has beside its content, and who takes what it publishes. */
+/** A request's metadata and output listeners. */
 interface Asking {
   readonly taker?: OutputTaker;
   readonly onLate?: ExecuteOptions["onLate"];

@@ -1,4 +1,4 @@
-/** Lines for the shell in a cell, such as `! npm install ms`. */
+/** Shell commands in a cell, such as `! npm install ms`. */
 
 /** The commands of a cell in which every line begins with `!`; undefined for every other cell. */
 export function commandsIn(code: string): readonly string[] | undefined {
@@ -7,7 +7,7 @@ export function commandsIn(code: string): readonly string[] | undefined {
   return commands.length > 0 && commands.every((command) => command !== undefined) ? commands : undefined;
 }
 
-/** A command that did not end well. */
+/** Thrown when a shell command fails or cannot run. */
 export class CommandFailed extends Error {
   override readonly name = "CommandFailed";
 }

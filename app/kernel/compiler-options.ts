@@ -65,7 +65,7 @@ interface Timer {
   readonly callback: () => void;
 }
 
-/** Replaces the two functions and the system, and keeps what `transpileModule` learns until it is asked for. */
+/** Overrides the two compiler functions and `sys`, and records the source maps and exports of each transpilation. */
 export class CompilerOverrides implements Overrides {
   readonly #emitted = new Map<string, Emitted>();
   readonly #files = new PolledFiles();
@@ -74,7 +74,7 @@ export class CompilerOverrides implements Overrides {
 
   constructor(private readonly parts: CompilerParts) {}
 
-  /** What is known of an emitted text. */
+  /** The source maps and exported names of emitted JavaScript. */
   emitted(output: string): Emitted | undefined {
     return this.#emitted.get(output);
   }
@@ -84,7 +84,7 @@ export class CompilerOverrides implements Overrides {
     this.#emitted.clear();
   }
 
-  /** The error that the last rebuild of the program ended with, once. */
+  /** Returns and clears the error of the last failed rebuild. */
   takeFailure(): Error | undefined {
     const failure = this.#failure;
     this.#failure = undefined;
@@ -134,8 +134,8 @@ export class CompilerOverrides implements Overrides {
 
   /**
    * tslab allows one pending timer, and keeps it for ever when its callback throws: "Unexpected pending rebuildTimer"
-   * is then the answer to every cell. Both causes are removed: the compiler's second kind of timer (a package's
-   * description has changed) waits in a list of its own, and a failed rebuild is remembered instead of thrown.
+   * is then the answer to every cell. Both causes are removed: the compiler's second kind of timer (a package.json has
+   * changed) waits in a list of its own, and a failed rebuild is remembered instead of thrown.
    */
   #tame(system: ts.System): void {
     const { setTimeout: setOwn, clearTimeout: clearOwn } = system;
@@ -161,7 +161,7 @@ export class CompilerOverrides implements Overrides {
     return system;
   }
 
-  /** Tells the compiler which files have changed; to be called before it is asked anything. */
+  /** Notifies the compiler of changed files. Call it before each compiler request. */
   refresh(): void {
     this.#files.poll();
     const waiting = [...this.#others];
@@ -178,13 +178,13 @@ export class CompilerOverrides implements Overrides {
   }
 }
 
-/** The functions of the system that are given a path. */
+/** The methods of `ts.System` that take a path. */
 const reading = ["fileExists", "directoryExists", "readFile", "readDirectory", "getDirectories"] as const;
 
 /**
- * Shows the compiler the library as if it were installed beside the notebook, whose folder may have no packages. Where
- * the library really is, its name could not be told from its path: pnpm, for one, keeps packages in folders of its own.
- * tslab does the same for its own types.
+ * Shows the compiler the library as if it were installed beside the notebook, whose folder may have no packages. The
+ * package's name cannot be derived from its real path: pnpm, for one, keeps packages in folders of its own. tslab does
+ * the same for its own types.
  * @param system what the compiler reads files through; it is changed
  */
 function showLibrary(system: ts.System, libraryFolder: string): void {

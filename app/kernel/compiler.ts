@@ -1,6 +1,6 @@
 /**
- * Cells to JavaScript: tslab's converter, made strict, with positions that lead back to the cell, and rebuilt when it
- * breaks. Completion and inspection go the same way.
+ * Compiles cells to JavaScript with tslab's converter, adding strict checks and source maps. The converter, which also
+ * serves completion and inspection, is recreated after a crash.
  */
 import type { Draft, Objection } from "./asked";
 import { commandsIn } from "./commands";
@@ -37,9 +37,9 @@ export class Compiler {
   readonly tslab: Tslab;
   readonly #overrides: CompilerOverrides;
   #converter: Converter;
-  /** Cells that were compiled to be repeated, the latest last. */
+  /** LRU cache of compiled cells that controls rerun. */
   readonly #repeated = new Map<string, CompiledCell>();
-  /** The modules that cells have made, for a new converter. */
+  /** Module cells, saved so that they can be added to a new converter. */
   readonly #modules = new Map<string, Module>();
   readonly #missing: MissingFiles;
 
@@ -52,7 +52,7 @@ export class Compiler {
   }
 
   /**
-   * What a cell's code is: something to run, a file for other cells, lines for the shell, or nothing.
+   * Classifies and compiles a cell: code to run, a module, shell commands, or nothing.
    * @param declarations what the cells before it have declared
    * @param repeats true when the same code ran before: it need not be compiled again
    * @throws CompilerCrash
@@ -68,25 +68,25 @@ export class Compiler {
     if (meta.mode === "browser") return { kind: "nothing" };
     const compiled = repeats ? this.#compiledOnce(code, declarations) : this.compile(code, declarations);
     if (compiled.kind === "code") return compiled;
-    // `!ready` is TypeScript; what is not may be meant for the shell.
+    // `!ready` is valid TypeScript, so only code that does not compile is treated as shell commands.
     const commands = commandsIn(code);
     return commands === undefined ? compiled : { kind: "commands", commands };
   }
 
-  /** The declarations without these names. The compiler takes out what a cell declares anew, as a value and as a type. */
+  /** Removes names from the declarations by redeclaring each as a value and a type: the compiler drops the old ones. */
   without(names: readonly string[], declarations: string): string {
     const anew = names.flatMap((name) => [`const ${name} = 0;`, `type ${name} = 0;`]);
     const compiled = this.compile(anew.join("\n"), declarations);
     if (compiled.kind !== "code") return declarations;
-    // These come first, a line each.
+    // The dummy declarations come first, one per line.
     return compiled.declarations.split("\n").slice(anew.length).join("\n");
   }
 
-  /** What the compiler would refuse in a cell. Nothing is emitted, because tslab emits each imported file only once. */
+  /** The diagnostics for a draft of a cell. Nothing is emitted, because tslab emits each imported file only once. */
   objections({ code, imports }: Draft, declarations: string): readonly Objection[] {
     const { module, mode } = this.tslab.getCodeMetadata(code);
     if (module !== undefined || mode === "browser" || commandsIn(code) !== undefined) return [];
-    // The first line is always refused.
+    // The deliberate error in the first line prevents the emit.
     const compiled = this.compile(`${imports.replaceAll("\n", " ")}; (0).nothing;\n${code}`, declarations);
     return (compiled.kind === "diagnostics" ? compiled.diagnostics : [])
       .filter(({ fileName, start }) => fileName === undefined && start.line > 0)
@@ -98,7 +98,7 @@ export class Compiler {
       }));
   }
 
-  /** While a control moves, the same few cells run again and again, after the same declarations. */
+  /** Compiles with a cache: a moving control reruns the same few cells after the same declarations. */
   #compiledOnce(code: string, declarations: string): CompiledCell | RejectedCell {
     const key = `${code}\0${declarations}`;
     const known = this.#repeated.get(key) ?? this.compile(code, declarations);
@@ -120,7 +120,7 @@ export class Compiler {
     this.#converter = this.#create();
   }
 
-  /** When the converter breaks over a question, a new one is asked. @throws CompilerCrash when that breaks as well */
+  /** Calls the converter, and retries once with a new one if it crashes. @throws CompilerCrash if both crash */
   #ask<Answer>(question: (converter: Converter) => Answer): Answer {
     for (let attempt = 1; ; attempt += 1) {
       try {
@@ -164,7 +164,7 @@ export class Compiler {
     };
   }
 
-  /** Makes the code known as the module `./name`. @throws CompilerCrash */
+  /** Registers the code as the module `./name`. @throws CompilerCrash */
   #addModule(name: string, module: Module): readonly Diagnostic[] {
     const diagnostics = this.#ask((converter) => converter.addModule(name, module.code, module.meta));
     this.#modules.set(name, module);

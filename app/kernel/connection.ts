@@ -26,7 +26,7 @@ export interface Connection {
   /** The HMAC key; empty means that messages are not signed. */
   readonly key: string;
   readonly kernel_name?: string;
-  /** Where the connection is encrypted, with CurveZMQ: the kernel's keys. */
+  /** The kernel's CurveZMQ keys, if the connection is encrypted. */
   readonly curve_publickey?: string;
   readonly curve_secretkey?: string;
 }
@@ -97,13 +97,13 @@ export function readConnectionFile(path: string): Connection {
   return value as unknown as Connection;
 }
 
-/** How a kernel's sockets are encrypted, as an administrator may demand of Jupyter. Nothing where they are not. */
+/** CurveZMQ options for a kernel's sockets, which a Jupyter administrator may require. Empty without keys. */
 export function kernelEncryption({ curve_publickey: publicKey, curve_secretkey: secretKey }: Connection): object {
   if (publicKey === undefined || secretKey === undefined) return {};
   return { curveServer: true, curvePublicKey: publicKey, curveSecretKey: secretKey };
 }
 
-/** The same for a client, which has both keys from the connection file. */
+/** CurveZMQ options for a client's sockets. Both keys come from the connection file. */
 export function clientEncryption({ curve_publickey: publicKey, curve_secretkey: secretKey }: Connection): object {
   if (publicKey === undefined || secretKey === undefined) return {};
   return { curveServerKey: publicKey, curvePublicKey: publicKey, curveSecretKey: secretKey };

@@ -1,6 +1,6 @@
 /**
- * Which cell code runs for. What a cell leaves behind (a timer, a promise) stays the cell's: it prints below it, and it
- * stops when the cell is interrupted.
+ * Async context: tracks which cell the running code belongs to. A cell's timers and promises print below that cell, and
+ * stop when it is interrupted.
  *
  * Node's AsyncLocalStorage does this too, but before Node 24 it keeps a stack that must be empty between two turns of
  * the event loop; code that an interrupt ends from outside leaves an entry behind, and Node aborts. Here, V8's promise
@@ -31,7 +31,7 @@ export function runAs<X>(cell: Cell, work: () => X): X {
   }
 }
 
-/** Forgets whose code ran; for when that code was ended from outside, or has thrown past everything. */
+/** Clears the current cell, also after its code was terminated or threw an uncaught exception. */
 export function leaveCell(): void {
   current = undefined;
 }
@@ -73,8 +73,8 @@ function carryThroughPromises(): void {
 }
 
 /**
- * A function that takes a callback, made to call it for the cell that passed it, and not at all once that cell was
- * interrupted. Promises cannot be cancelled, but nearly everything that goes on for ever goes through a timer.
+ * Wraps a scheduling function so that the callback runs in the calling cell's context, and not at all after that cell
+ * is interrupted. Promises cannot be cancelled, but nearly everything that goes on for ever goes through a timer.
  */
 function carried(real: AnyFunction, clear?: AnyFunction): AnyFunction {
   return function (callback, ...rest) {
@@ -83,7 +83,7 @@ function carried(real: AnyFunction, clear?: AnyFunction): AnyFunction {
     const call: AnyFunction = function (...args) {
       if (cell.stopped) return clear?.(this);
       current = cell;
-      // Not undone when it throws: whoever reports the error wants to know whose it is.
+      // Not reset on a throw: the handler of uncaught exceptions needs the cell.
       Reflect.apply(callback, this, args);
       current = undefined;
     };
@@ -92,9 +92,8 @@ function carried(real: AnyFunction, clear?: AnyFunction): AnyFunction {
 }
 
 /**
- * `setImmediate` that calls back right after Node's own work on the immediate. Node goes through all that are due in one
- * loop, and one that is ended from outside in the midst of it would stay at the head of Node's list, used up, and make
- * every later turn throw.
+ * Wraps `setImmediate` to defer the callback to the next tick. Node processes due immediates in one loop; one that is
+ * terminated inside that loop would stay at the head of Node's list and make every later turn throw.
  */
 function afterItsTurn(real: AnyFunction, nextTick: AnyFunction): AnyFunction {
   return (callback, ...rest) => {
@@ -135,7 +134,7 @@ function carryThroughTimers(): void {
   globalThis.queueMicrotask = carried(queueMicrotask as AnyFunction) as typeof queueMicrotask;
 }
 
-/** Begins to carry cells along; once, before the first cell runs. */
+/** Installs the context tracking. Call it once, before the first cell runs. */
 export function carryCells(): void {
   carryThroughPromises();
   carryThroughTimers();

@@ -1,6 +1,6 @@
 /**
- * What the reader has made of a cell's controls (`slider` and `choice` in lib/draw/control.ts). The page sends it with
- * each run; the functions ask for it while the cell runs.
+ * The current values of a cell's controls (`slider` and `choice` in lib/draw/control.ts). The page sends them with each
+ * run; the library reads them while the cell runs.
  */
 import { currentCell } from "./context";
 import type { HeldControl, ControlRequest } from "./held-values";
@@ -17,7 +17,7 @@ export function readControls(metadata: { readonly [field: string]: unknown }): C
   };
 }
 
-/** Leaves the function that the library asks; once, before the first cell runs. */
+/** Registers the global hook from which the library reads control values. Call it once, before the first cell runs. */
 export function answerControls(): void {
   const answer = (asked: Omit<HeldControl, "value">): unknown => currentCell()?.heldValues.take(asked);
   Reflect.set(globalThis, Symbol.for("distlab.heldValue"), answer);

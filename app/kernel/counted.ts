@@ -1,10 +1,10 @@
-/** A cell that may hold rules of a protocol gets counters, which are idle until a reader asks for the lines of a run. */
+/** Instruments cells that may define protocol handlers with line counters, idle until a reader asks which lines ran. */
 import { withCounters } from "../../lib/lines/counters";
 import { CellMap } from "./positions";
 import type { CompiledCell } from "./prepared";
 import type { TypeScript } from "./tslab";
 
-/** Every other cell stays as it was compiled. */
+/** Only cells that match are instrumented. */
 const mentionsRules = /\bon(?:Message|Timer)\b|\b_?out\s*[.,:)]|\wWith\(\s*\{|\(state\b/;
 
 /** @param text the cell as it was written */

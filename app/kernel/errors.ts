@@ -1,6 +1,4 @@
-/**
- * What a cell failed with, as Jupyter's `error` message says it: a name, a text, and a trace-back that shows the line.
- */
+/** Formats a cell's failure as a Jupyter `error` message: name, text, and a traceback that shows the line. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { inspect, types } from "node:util";
@@ -32,7 +30,7 @@ function colour(paint: (text: string) => string, text: string): string[] {
   return text.split("\n").map((line) => (line === "" ? "" : paint(line)));
 }
 
-/** Reports what cells throw and what the compiler says about them. */
+/** Formats cells' exceptions and compiler diagnostics. */
 export class ErrorReporter {
   readonly #stacks: StackTraces;
   readonly #root: string;
@@ -94,7 +92,7 @@ export class ErrorReporter {
     return excerpt(code, { ...cell.position, length: 1 });
   }
 
-  /** A report on what the compiler objects to. */
+  /** Formats the compiler's diagnostics. */
   diagnostics(cell: string, diagnostics: readonly Diagnostic[]): ErrorReport {
     const groups = grouped(diagnostics);
     const lines = groups.slice(0, diagnosticsMax).flatMap((group) => this.#diagnostic(cell, group));
@@ -122,7 +120,7 @@ function paintFrame(frame: Frame): string {
   return frame.cell === undefined ? dim(`    at ${frame.text}`) : `    at ${frame.text}`;
 }
 
-/** What an error carries beside its message, such as `code`; the stack is shown already. */
+/** An error's extra properties, such as `code`. */
 function details(error: Error): string[] {
   const own = Object.keys(error).filter((key) => !["name", "message", "stack", "cause", "errors"].includes(key));
   if (own.length === 0) return [];
@@ -186,7 +184,7 @@ function nameOf(error: Error): string {
   return name === "Error" && own !== "" ? own : String(name);
 }
 
-/** What `work` gives; `otherwise` where a hostile getter or proxy throws. */
+/** The result of `work`, or `otherwise` if it throws, as a getter or proxy may. */
 function safely<X>(work: () => X, otherwise: X): X {
   try {
     return work();

@@ -1,7 +1,6 @@
 /**
- * `export` in a cell. Every name that a cell declares is known to the cells below, so the word says nothing there; but
- * tslab exports each name itself and then finds it exported twice. A file that is pasted into a cell must run, so the
- * word is taken out, and everything else keeps its place: errors still point at what was typed.
+ * Removes `export` from a cell, so that a pasted file runs. tslab exports every declared name itself, and would report
+ * a duplicate export. All other code keeps its position, so errors still point at what was typed.
  */
 import type ts from "@tslab/typescript-for-tslab";
 import type { TypeScript } from "./tslab";
@@ -18,7 +17,7 @@ export function withoutExports(typescript: TypeScript, code: string): string {
   const file = typescript.createSourceFile("cell.ts", code, typescript.ScriptTarget.Latest);
   const edits = file.statements.flatMap((statement) => editsOf(typescript, statement, file));
   let result = code;
-  // From the end, so that the places before it still hold.
+  // Edits are applied backwards, so that earlier offsets stay valid.
   for (const { start, end, text } of edits.toReversed()) result = result.slice(0, start) + text + result.slice(end);
   return result;
 }
@@ -33,7 +32,7 @@ function editsOf(typescript: TypeScript, statement: ts.Statement, file: ts.Sourc
   if (typescript.isExportAssignment(statement)) return asExpression(start, statement.expression, file);
   if (typescript.isExportDeclaration(statement)) {
     if (statement.moduleSpecifier === undefined) return [blank(start, statement.end)];
-    // `export { a } from "b"` makes `a` known, as an import does. `export *` names nothing: the compiler says so.
+    // `export { a } from "b"` becomes an import. `export *` is left for the compiler to report.
     return statement.exportClause === undefined ? [] : [{ start, end: start + "export".length, text: "import" }];
   }
   const modifiers = typescript.canHaveModifiers(statement) ? (typescript.getModifiers(statement) ?? []) : [];
@@ -51,7 +50,7 @@ function asExpression(
   file: ts.SourceFile,
 ): Edit[] {
   const before = file.text.slice(start, value.pos).replaceAll(/[^\r\n]/g, " ");
-  // The semicolon keeps the line before from calling what the brackets hold.
+  // The semicolon stops the parentheses from being parsed as a call of the previous line.
   return [
     { start, end: value.pos, text: `;(${before.slice(2)}` },
     { start: value.end, end: value.end, text: ")" },

@@ -3,8 +3,9 @@
  *
  * A synchronous loop blocks the main thread, so that only another thread or a signal can end it. V8 can end running
  * JavaScript from outside; where it does, no `catch` and no `finally` runs. The boundary that `user` sets up (Node's
- * `breakOnSigint`) turns that into an ordinary exception at a known place. Code that runs outside of any boundary (after
- * an `await`, in a timer) is ended by the wire thread through the inspector, and the kernel is told afterwards.
+ * `breakOnSigint`) turns that into an ordinary exception at a known place. Code that runs outside of any boundary
+ * (after an `await`, in a timer) is ended by the wire thread through the inspector, and the kernel is notified
+ * afterwards.
  */
 import { Script } from "node:vm";
 import { Interrupted } from "./interrupted";
@@ -18,7 +19,7 @@ export class Guard {
   readonly #shared: Int32Array;
   readonly #afterCutOff: () => void;
 
-  /** @param afterCutOff clears up what code that was cut off at the boundary has left */
+  /** @param afterCutOff cleans up after code that was terminated at the boundary */
   constructor(shared: SharedArrayBuffer, afterCutOff: () => void) {
     this.#shared = new Int32Array(shared);
     this.#afterCutOff = afterCutOff;
@@ -29,22 +30,22 @@ export class Guard {
     while (Atomics.compareExchange(this.#shared, slot.phase, from, to) === phase.ending);
   }
 
-  /** Whether the wire thread has asked for an interrupt that nobody has answered yet. */
+  /** Whether an interrupt request is pending. */
   get isRequested(): boolean {
     return Atomics.load(this.#shared, slot.requested) === 1;
   }
 
-  /** True once for every interrupt that the wire thread asked for and nobody has answered. */
+  /** Clears the pending interrupt request, and returns whether there was one. */
   takeRequest(): boolean {
     return Atomics.compareExchange(this.#shared, slot.requested, 1, 0) === 1;
   }
 
-  /** The kernel has been set up, and begins to wait. */
+  /** Enters the idle phase after start-up. */
   ready(): void {
     Atomics.store(this.#shared, slot.phase, phase.idle);
   }
 
-  /** Takes a message for good, unless it is a repetition or one before it is missing and will come again. */
+  /** Accepts only the next sequence number: not a duplicate, nor a message after a gap, which will be resent. */
   take(number: number): boolean {
     return Atomics.compareExchange(this.#shared, slot.taken, number - 1, number) === number - 1;
   }
@@ -62,7 +63,7 @@ export class Guard {
 
   /**
    * Runs a cell's synchronous code; to be called from `kernel`.
-   * @throws Interrupted when it was cut off, or when an interrupt is waiting, whatever the code has made of that;
+   * @throws Interrupted when it was cut off, or when an interrupt is pending, even if the code caught it;
    *   otherwise what the code throws
    */
   user<X>(work: () => X): X {

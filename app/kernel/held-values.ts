@@ -4,7 +4,7 @@
 export interface HeldControl {
   readonly control: unknown;
   readonly label?: unknown;
-  /** What stood in the code. */
+  /** The initial value in the cell's code. */
   readonly initial: unknown;
   readonly value: unknown;
 }
@@ -12,7 +12,7 @@ export interface HeldControl {
 /** What an execute request's metadata says about controls. */
 export interface ControlRequest {
   readonly held: readonly HeldControl[];
-  /** The number of the run that is repeated because a control has moved; undefined for a run of its own. */
+  /** The execution count of the run that a moved control repeats; undefined for a normal run. */
   readonly repeats: number | undefined;
 }
 
@@ -24,7 +24,7 @@ export class HeldValues {
     this.#left = [...held];
   }
 
-  /** The value of the control that the cell makes now. None when its code was changed: then the code counts. */
+  /** Consumes the value of a matching control. Undefined if its code has changed: the initial value then applies. */
   take(asked: Omit<HeldControl, "value">): unknown {
     const at = this.#left.findIndex(
       ({ control, label, initial }) =>

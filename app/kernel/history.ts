@@ -1,9 +1,9 @@
-/** What has been run in this kernel, for editors that offer it again. Kept in memory, and only the newest. */
+/** The kernel's recent inputs, for Jupyter's `history_request`. Stored in memory only. */
 
 export interface Entry {
   readonly line: number;
   readonly input: string;
-  /** What the cell's last value was shown as. */
+  /** The text of the cell's last value. */
   readonly output: string | null;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The kernel's main thread: takes requests in their order, runs cells one after the other, answers what an editor asks
- * in between, and says all of it in Jupyter's terms.
+ * The kernel's main thread: handles Jupyter requests in order, runs cells one at a time, and answers editor requests in
+ * between.
  */
 import { randomUUID } from "node:crypto";
 import { writeSync } from "node:fs";
@@ -40,7 +40,7 @@ interface Request {
   readonly message: RoutedMessage;
 }
 
-/** The cell that runs, and the one way in which its end is told, whoever tells it first. */
+/** The running cell. Only the first call of `settle` takes effect. */
 interface Running {
   readonly request: Request;
   readonly cell: Cell;
@@ -77,18 +77,18 @@ export class Host {
   );
   readonly #queue: Request[] = [];
   #running: Running | undefined;
-  /** The newest cell; what belongs to no other is told there. */
+  /** The newest cell, which receives output that belongs to no cell. */
   #newest: Cell | undefined;
   /** The last run of each cell of a notebook, by the cell's id. */
   readonly #lastRuns = new Map<unknown, Cell>();
   #executionCount = 0;
-  /** What is to be done when the wire thread has handed over all that had come. */
+  /** Callbacks that wait until the wire thread has forwarded all received requests. */
   readonly #afterSweep: (() => void)[] = [];
-  /** What is to be done in the next turn of the event loop. */
+  /** Tasks for the next turn of the event loop. */
   readonly #tasks: (() => void)[] = [];
   /**
-   * Tells the end of a request whose answer a user's code calculates. An interrupt may end that code from outside, so
-   * that not even a `finally` runs: on Windows it always does.
+   * Completes a request whose reply is computed by user code. Needed because an interrupt may terminate that code
+   * without running `finally`, as it always does on Windows.
    */
   #tellEnd: (() => void) | undefined;
 
@@ -119,7 +119,7 @@ export class Host {
     });
   }
 
-  /** Begins to take what the wire thread hands over. */
+  /** Starts handling messages from the wire thread. */
   start(): void {
     this.#port.on("message", ({ number, message }: Numbered) => {
       this.#guard.kernel(() => this.#guard.take(number) && this.#take(message));
@@ -205,7 +205,7 @@ export class Host {
     }
   }
 
-  /** Answers at once what needs no cell to run, even while one waits. */
+  /** Answers a request that runs no cell, even while a cell is waiting. */
   #answer(request: Request): void {
     const { header, content } = request.message;
     this.#status(header, "busy");
@@ -221,7 +221,7 @@ export class Host {
     this.#stillBusy();
   }
 
-  /** A comm is a question of the page's. Unknown ones have no other half here and must not wait for it. */
+  /** Answers a comm request from the page. A comm with an unknown target is closed too, so the client does not wait. */
   #comm(parent: Header, { comm_id: id, target_name: target, data }: Content): void {
     const end = (answer: unknown): void => {
       if (typeof id === "string") this.#publish(parent, "comm_close", { comm_id: id, data: answer ?? {} });
@@ -233,7 +233,7 @@ export class Host {
     try {
       end(typeof id === "string" ? this.#asked(target, data) : {});
     } catch {
-      // A comm has no reply: that it is closed without an answer says it.
+      // Comms have no error reply, so failure is an empty `comm_close`.
       end({});
     }
   }
@@ -247,7 +247,7 @@ export class Host {
     return undefined;
   }
 
-  /** An `idle` was about one request; a cell that waits still keeps the kernel busy. */
+  /** Publishes `busy` again after another request's `idle`, if a cell is still running. */
   #stillBusy(): void {
     if (this.#running !== undefined) this.#status(this.#running.request.message.header, "busy");
   }
@@ -329,7 +329,7 @@ export class Host {
         this.#guard.kernel(() => {
           // Only the first counts: an interrupted cell's promise may still settle one day.
           if (settled) return;
-          // Draws the cell's value, which an interrupt may end: then that comes first.
+          // Formatting the value can be interrupted, so `settled` is set only afterwards.
           const drawn = outcome();
           settled = true;
           this.#settled(running, drawn);
@@ -354,13 +354,12 @@ export class Host {
   }
 
   /**
-   * When a cell fails whose client wants to stop on errors, the requests that have come by now are aborted, and said to
-   * be. Which ones those are is settled before the failure is told: nothing that a client sends after it knows of the
-   * failure is ever aborted.
+   * With `stop_on_error`, a failure aborts the requests received so far. They are collected before the failure is
+   * reported, so a request that a client sends after seeing the failure is never aborted.
    */
   #settled(running: Running, outcome: Outcome): void {
     const stops = outcome.kind === "failed" && running.request.message.content["stop_on_error"] !== false;
-    // One turn later, so that a rejection which the cell left behind is told while the cell still listens.
+    // One turn later, so that an unhandled rejection is reported before the cell ends.
     if (!stops) return this.#later(() => this.#finish(running, outcome));
     this.#afterSweep.push(() => {
       const aborted = this.#queue.splice(0);
@@ -386,7 +385,7 @@ export class Host {
     if (outcome.kind === "failed") {
       if (outcome.interrupted) {
         cell.stop();
-        // It was meant for this cell, not for the next.
+        // Clears the interrupt request, so that it does not hit the next cell.
         this.#guard.takeRequest();
       }
       cell.publish("error", { ...outcome.error });
@@ -407,7 +406,7 @@ export class Host {
     this.#history.add({ line: cell.executionCount, input: String(code ?? ""), output });
   }
 
-  /** What a client wants to know beside the cell's value, each answer under the name that the client gave it. */
+  /** Evaluates a request's `user_expressions`. */
   #evaluate(expressions: unknown): Content {
     if (typeof expressions !== "object" || expressions === null) return {};
     const answers = Object.entries(expressions).map(([name, expression]) => {
@@ -444,14 +443,14 @@ export class Host {
     this.#status(request.message.header, "idle");
   }
 
-  /** Called by the library's loops. What the cell puts out after it has caught the exception would not be true. */
+  /** Polled by the library's loops. Also mutes the cell: its output after catching the exception would be wrong. */
   #noticeInterrupt(): void {
     if (!this.#guard.isRequested) return;
     this.#running?.cell.stop();
     throw new Interrupted();
   }
 
-  /** Code was ended from outside, so that no `finally` has run. */
+  /** Cleans up after terminated code, whose `finally` blocks have not run. */
   #afterCutOff(): void {
     cleanUpTo(0);
     this.#modules.forgetUnfinished();
@@ -464,10 +463,10 @@ export class Host {
     running.settle(running.interrupted);
   }
 
-  /** An exception ends the cell that it belongs to if that still runs; anything else is told where it belongs. */
+  /** An uncaught exception fails its cell if that is still running. Other errors are printed below their cell. */
   #uncaught(error: unknown, kind: "exception" | "rejection", cell: Cell | undefined): void {
     const { traceback } = this.#runner.reporter.thrown(error);
-    // Before the first cell it can only be a fault of ours, and nobody reads but whoever started us.
+    // Before the first cell, this is a bug in the kernel, and stderr is the only output.
     if (cell === undefined) return void writeSync(2, `distlab kernel: ${traceback.join("\n")}\n`);
     if (cell.stopped) return;
     const running = this.#running;

@@ -15,11 +15,11 @@ import { phase, slot } from "./threads";
 import type { ToMain } from "./threads";
 
 /**
- * The main thread counts as stuck when the process has computed this long without an answer. The clock cannot tell: on
- * a busy machine a thread may not have had its turn, and would be cut off wherever it wakes, even in Node's own timers.
+ * The main thread counts as stuck after this much CPU time without a response. Wall-clock time would not do: on a busy
+ * machine the thread may not have been scheduled, and would be terminated anywhere, even in Node's own timers.
  */
 const patienceMs = 150;
-/** The same on the clock, for a thread that is blocked and computes nothing. */
+/** The wall-clock limit, for a blocked thread that uses no CPU. */
 const blockedMs = 3000;
 const lookEveryMs = 25;
 
@@ -65,7 +65,7 @@ export class Interrupter {
     const isInCell = this.#claim(phase.user);
     if (!isInCell && !this.#claim(phase.idle)) return;
     Atomics.store(this.#shared, slot.requested, 0);
-    // Windows knows no SIGINT that a process could send itself without ending.
+    // On Windows, a process cannot send itself SIGINT without exiting.
     if (isInCell && process.platform !== "win32") process.kill(process.pid, "SIGINT");
     else this.#terminate();
   }

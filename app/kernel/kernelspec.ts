@@ -1,10 +1,10 @@
 /**
- * Makes the course's kernel known to Jupyter, and takes that back. Needs no Python: a kernelspec is a folder with a
- * `kernel.json` in Jupyter's data folder.
+ * Installs and removes the course's Jupyter kernelspec. Needs no Python: a kernelspec is a folder with a `kernel.json`
+ * in Jupyter's data folder.
  *
- * The notebooks name the kernel `tslab`, so that they also open where only stock tslab is installed. Ours goes under the
- * same name into the user's own data folder, which comes before the system's; one that is there already is set aside,
- * and comes back when ours is removed.
+ * The notebooks name the kernel `tslab`, so that they also open where only stock tslab is installed. Ours goes under
+ * the same name into the user's own data folder, which comes before the system's; one that is there already is set
+ * aside, and comes back when ours is removed.
  *
  * Source: https://jupyter-client.readthedocs.io/en/stable/kernels.html#kernel-specs and, for the folders,
  * https://docs.jupyter.org/en/stable/use/jupyter-directories.html#data-files.
@@ -33,7 +33,7 @@ export interface KernelspecResult {
   readonly messages: readonly string[];
 }
 
-/** What the machine says about where data belong; a parameter, so that other systems' rules can be tested. */
+/** The system settings that determine the data folder; a parameter, so that other platforms can be tested. */
 export interface Surroundings {
   readonly platform: NodeJS.Platform;
   readonly env: { readonly [name: string]: string | undefined };
@@ -69,7 +69,7 @@ export function jupyterDataFolder({ platform, env, home }: Surroundings = here()
 interface Places {
   readonly name: string;
   readonly folder: string;
-  /** Where a kernelspec of the same name waits; outside `kernels`, where Jupyter would list it. */
+  /** The backup of a replaced kernelspec; outside `kernels`, where Jupyter would list it. */
   readonly aside: string;
 }
 
@@ -98,7 +98,7 @@ function isOurs(spec: KernelJson | undefined): boolean {
   return spec?.metadata?.distlab !== undefined;
 }
 
-/** By way of the learner's packages where the course is one of them: pnpm keeps each version in a folder of its own. */
+/** A path that survives updates: through the learner's node_modules, since pnpm's real paths include the version. */
 function lastingPath(path: string): string {
   const { course, learner } = findPlaces();
   const installed = installedCourse(learner);
@@ -106,7 +106,7 @@ function lastingPath(path: string): string {
   return isThis ? join(installed, relative(course, path)) : path;
 }
 
-/** What `kernel.json` says of the course's kernel. */
+/** The content of `kernel.json`. */
 export function kernelJson(): object {
   return {
     argv: [process.execPath, ...kernelNodeOptions, lastingPath(launcherPath()), "--config-path", "{connection_file}"],
@@ -134,7 +134,7 @@ export function installKernelspec(options: KernelspecOptions = {}): KernelspecRe
     const path = join(folder, "kernel.json");
     const same = existsSync(path) && readFileSync(path, "utf8") === json;
     if (same) return { folder, changed: false, messages: [`The kernel "${name}" is installed already in ${folder}.`] };
-    // Written beside and moved into place, so that Jupyter never reads half a file.
+    // An atomic write, so that Jupyter never reads half a file.
     writeFileSync(`${path}.new`, json);
     renameSync(`${path}.new`, path);
   } catch (error) {

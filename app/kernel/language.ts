@@ -1,6 +1,6 @@
 /**
- * What an editor asks while one types: completion, inspection, whether the code is complete. The protocol counts
- * positions in Unicode characters, JavaScript in UTF-16 units.
+ * Editor requests: completion, inspection, whether the code is complete. The protocol counts positions in Unicode
+ * characters, JavaScript in UTF-16 units.
  */
 import type ts from "@tslab/typescript-for-tslab";
 import { commandsIn } from "./commands";
@@ -72,16 +72,16 @@ function calledBefore(typescript: TypeScript, code: string, cursor: number): num
   return found;
 }
 
-/** The compiler's numbers for what another line can still end, a template literal and a comment, … */
+/** Diagnostic codes that a further line can fix: an unterminated template literal or comment. */
 const mayGoOn = new Set([1160, 1010]);
-/** … and for what has to end on its own line: a string and a regular expression. */
+/** Diagnostic codes that no further line can fix: an unterminated string or regular expression. */
 const hasEnded = new Set([1002, 1161]);
 
 /** Whether the code can run, needs another line, or is wrong whatever follows. */
 export function isCompleteReply(compiler: Compiler, content: Content): Content {
   const code = String(content["code"] ?? "");
   const { typescript, isCompleteCode } = compiler.tslab;
-  // The beginning makes it a module, in which `await` may stand anywhere.
+  // This prefix makes the code a module, which allows top-level `await`.
   const start = "export {};";
   const file = typescript.createSourceFile("cell.ts", start + code, typescript.ScriptTarget.Latest);
   const { parseDiagnostics: faults = [] } = file as {
@@ -91,12 +91,12 @@ export function isCompleteReply(compiler: Compiler, content: Content): Content {
   const end = start.length + code.trimEnd().length;
   const goesOn = faults.some((fault) => mayGoOn.has(fault.code) || fault.start >= end);
   if (!goesOn || faults.some((fault) => hasEnded.has(fault.code))) return { status: "invalid" };
-  // Two empty lines at the end are a person's way to say that nothing more comes.
+  // Two trailing empty lines end the input.
   const { completed, indent = "" } = isCompleteCode(code);
   return completed && /\n\s*\n\s*$/.test(code) ? { status: "complete" } : { status: "incomplete", indent };
 }
 
-/** What the kernel says of itself; the same on every channel. */
+/** The content of `kernel_info_reply`. */
 export function kernelInfo(versions: { readonly kernel: string; readonly typescript: string }): Content {
   return {
     status: "ok",
@@ -105,8 +105,8 @@ export function kernelInfo(versions: { readonly kernel: string; readonly typescr
     implementation_version: versions.kernel,
     language_info: {
       name: "typescript",
-      // What tslab says, whichever its compiler is. Jupyter writes it into every notebook that it saves, and a chapter
-      // that was only opened and saved must stay as it is. The banner has the compiler's version.
+      // The fixed version that tslab reports. Jupyter writes it into every notebook that it saves, and a chapter that
+      // was only opened and saved must stay as it is. The banner has the compiler's version.
       version: "3.7.2",
       mimetype: "text/typescript",
       file_extension: ".ts",

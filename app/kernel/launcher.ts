@@ -50,8 +50,8 @@ function readArguments(): LauncherOptions {
 }
 
 /**
- * Where cells run. Unchanged tslab finds the library only where it is installed; ours runs beside the notebook, and is
- * told where the learner's answers are.
+ * The cells' working directory. Stock tslab finds the library only where it is installed. Our kernel runs beside the
+ * notebook, and gets the learner's folder from the environment.
  */
 function chooseRoot(stock: boolean): string {
   const places = findPlaces();
@@ -84,7 +84,7 @@ function startCompilerThread(options: CompilerThreadOptions): void {
 }
 
 async function runKernel({ connectionFile, root, parentPipe, warmUp }: LauncherOptions): Promise<void> {
-  // Before the second thread answers that there is a kernel.
+  // Validates the output limit before the wire thread starts to answer.
   const { outputBytesMax } = await import("./printed");
   const printedBytesMax = outputBytesMax(process.env);
   const { port1, port2 } = new MessageChannel();

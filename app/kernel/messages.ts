@@ -15,7 +15,7 @@ const delimiter = Buffer.from("<IDS|MSG>");
 /** The four channels that carry messages; the heartbeat carries bare bytes. */
 export type Channel = "shell" | "control" | "iopub" | "stdin";
 
-/** What JSON can hold. */
+/** A JSON value. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [field: string]: Json };
 
 export interface Header {
@@ -47,7 +47,7 @@ export interface NewMessage {
   /** The message's type, such as `execute_request`. */
   readonly type: string;
   readonly content: { readonly [field: string]: unknown };
-  /** The session of the one who sends. */
+  /** The sender's session id. */
   readonly session: string;
   /** The request that this message answers or belongs to. */
   readonly parent?: Header | Record<string, never>;
@@ -88,7 +88,7 @@ function hasValidSignature(parts: readonly Uint8Array[], key: string, signature:
 /**
  * The frames of a signed message.
  * @param key the connection's HMAC key; empty means that nothing is signed
- * @param identities who it is for; only a router (the kernel's side) needs them
+ * @param identities the recipient's routing identities; only a router (the kernel's side) needs them
  */
 export function encodeMessage(message: Message, key: string, identities: readonly Uint8Array[] = []): Uint8Array[] {
   const { header, parent_header: parent, metadata, content, buffers } = message;

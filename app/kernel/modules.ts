@@ -1,4 +1,4 @@
-/** What `require` gives a cell: the library, tslab, packages as the root sees them, and TypeScript files below the root. */
+/** The `require` of cells: the library, tslab, packages resolved from the root, and TypeScript files below the root. */
 import { readFileSync } from "node:fs";
 import Module, { createRequire } from "node:module";
 import { dirname, join } from "node:path";
@@ -43,7 +43,7 @@ export class CellModules {
     }
   }
 
-  /** Takes newly compiled files; those that change are loaded anew when a cell next imports them. */
+  /** Registers newly compiled files, which are reloaded at their next import. */
   update(outputs: readonly SideOutput[]): void {
     for (const { path, data } of outputs) {
       this.#loaded.delete(path);
@@ -52,8 +52,8 @@ export class CellModules {
   }
 
   /**
-   * An interrupt runs no `finally`, so a file that was being loaded would stay known with half of its exports. It is
-   * loaded anew the next time, and so are the files that have imported it meanwhile.
+   * An interrupt runs no `finally`, so a file that was being loaded would stay cached with half of its exports. It is
+   * reloaded the next time, and so are the files that have imported it meanwhile.
    */
   forgetUnfinished(): void {
     for (const [path] of sinceUnfinished([...this.#loaded])) this.#loaded.delete(path);
@@ -95,7 +95,7 @@ export class CellModules {
     module.filename = path;
     module.paths = nodeModulesAbove(path);
     module.require = this.#wrap(createRequire(path), dirname(path));
-    // Known before it is complete, so that files may import each other.
+    // Cached before it has loaded, to allow circular imports.
     this.#loaded.set(path, module);
     try {
       // Node's own compile step of a CommonJS module has no public name.
@@ -112,7 +112,7 @@ export class CellModules {
   }
 }
 
-/** Of files in the order in which their loading began: the first that is unfinished, and all after it. */
+/** The first file that has not finished loading, and all that started after it. */
 function sinceUnfinished<File extends Loaded>(files: readonly [string, File][]): readonly [string, File][] {
   const first = files.findIndex(([, { loaded }]) => !loaded);
   return first < 0 ? [] : files.slice(first);

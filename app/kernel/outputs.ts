@@ -1,5 +1,5 @@
 /**
- * What a cell put out, as a notebook stores it: Jupyter's messages gathered into nbformat 4.5 output objects.
+ * A cell's outputs, as a notebook stores it: Jupyter's messages gathered into nbformat 4.5 output objects.
  *
  * Source: https://nbformat.readthedocs.io/en/latest/format_description.html#code-cell-outputs.
  */
@@ -37,7 +37,7 @@ export interface ErrorOutput {
 
 export type NotebookOutput = StreamOutput | DisplayDataOutput | ExecuteResultOutput | ErrorOutput;
 
-/** The output that a message stands for; undefined for messages that are none (status, execute_input …). */
+/** Converts a message to an output; undefined for other message types (status, execute_input …). */
 export function outputOf(message: Message): NotebookOutput | undefined {
   const content = message.content;
   switch (message.header.msg_type) {

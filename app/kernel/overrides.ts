@@ -1,4 +1,4 @@
-/** The compiler as tslab shall see it: some of its functions replaced. */
+/** Overrides functions of the TypeScript module that tslab loads. */
 import type ts from "@tslab/typescript-for-tslab";
 
 export type TypeScript = typeof ts;

@@ -1,8 +1,8 @@
-/** Ends this process, and what its cells started, when whoever started it is gone, however that happened. */
+/** Kills this process and its descendants when the parent process dies. */
 import { Socket } from "node:net";
 import { endTree } from "./tree";
 
-/** How often to look whether the parent still lives where no pipe tells. */
+/** The interval for polling the parent when there is no pipe. */
 const lookMs = 1000;
 
 /** Ends the process at once, with its process group if it leads one; on Windows, with all that it has started. */
@@ -11,15 +11,15 @@ export function endProcess(): void {
     if (process.platform === "win32") endTree(process.pid);
     else process.kill(-process.pid, "SIGKILL");
   } catch {
-    // We lead no group: whoever started us wants us in its own.
+    // This process is not a process group leader.
   }
   process.kill(process.pid, "SIGKILL");
 }
 
 /**
  * Watches for the parent's death, from a thread that no cell can keep busy.
- * @param pipe a file descriptor whose other end only the parent holds. Without one, Jupyter's own way is used: where it
- *   says who it is (JPY_PARENT_PID), its disappearance is noticed within a second.
+ * @param pipe a file descriptor whose other end only the parent holds. Without one, the process in
+ *   Jupyter's JPY_PARENT_PID, if set, is polled every second.
  */
 export function watchParent(pipe: number | undefined): void {
   if (pipe !== undefined) {

@@ -1,19 +1,18 @@
 /**
- * Notices changed files when it is asked, instead of being told by the operating system. The compiler wants to know
- * before it compiles a cell, and at no other time: told at any other moment, tslab breaks; and a system that is out of
- * watches, or is slow to tell, would leave a cell with what a file said before.
+ * Polls for changed files just before a cell is compiled, instead of using the system's file watchers. A notification
+ * at any other time breaks tslab, and exhausted or slow watchers would leave a cell with stale files.
  */
 import { existsSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type ts from "@tslab/typescript-for-tslab";
 
-/** The compiler's own numbers for what happened to a file. */
+/** The values of `ts.FileWatcherEventKind`. */
 const happened = { created: 0, changed: 1, deleted: 2 } as const;
 
 interface Watched {
   readonly path: string;
   readonly callback: ts.FileWatcherCallback;
-  /** When it was last changed and how long it is; undefined when it is not there. */
+  /** The modification time and size; undefined if the file is missing. */
   version: string | undefined;
 }
 
@@ -26,8 +25,8 @@ export class PolledFiles {
   readonly #watched = new Set<Watched>();
 
   /**
-   * What the compiler calls in place of the real `watchFile`. Declaration files are not watched: what a kernel has
-   * loaded stays as it is until it is restarted, and so do its types.
+   * Replaces the compiler's `watchFile`. Declaration files are not watched: what a kernel has loaded stays as it is
+   * until it is restarted, and so do its types.
    */
   watch(path: string, callback: ts.FileWatcherCallback): ts.FileWatcher {
     if (path.endsWith(".d.ts")) return { close: () => undefined };
@@ -36,9 +35,9 @@ export class PolledFiles {
     return { close: () => void this.#watched.delete(watched) };
   }
 
-  /** Tells of every file that has changed since it was last looked at. */
+  /** Calls the callback of every file that has changed since the last poll. */
   poll(): void {
-    // A copy, because what is told may watch other files.
+    // A copy, because a callback may add watchers.
     for (const watched of Array.from(this.#watched)) {
       const { version } = watched;
       const now = versionOf(watched.path);
@@ -52,14 +51,14 @@ export class PolledFiles {
 
 const endings = [".ts", ".tsx", ".d.ts", ".js", ".jsx", "/index.ts", "/index.tsx", "/index.d.ts", "/index.js"];
 
-/** The file that a relative import would find, if there is one. */
+/** Whether an import path resolves to a file. */
 function isThere(path: string): boolean {
   if (path.endsWith(".json")) return existsSync(path);
   const base = path.replace(/\.jsx?$/, "");
   return endings.some((ending) => existsSync(base + ending));
 }
 
-/** Where an import would be found, from a file in `folder`; a package in any `node_modules` above it. */
+/** Candidate paths for an import from `folder`; for a package, in every `node_modules` above it. */
 function placesOf(name: string, folder: string, root: string): string[] {
   const folders = folder === root ? [root, besideChapters(root)] : [folder];
   if (name.startsWith(".")) return folders.map((place) => resolve(place, name));
@@ -71,7 +70,7 @@ function placesOf(name: string, folder: string, root: string): string[] {
   }
 }
 
-/** Imports that found nothing, as absolute paths. The compiler remembers such a failure for good. */
+/** The absolute paths of unresolved imports. The compiler caches such failures permanently. */
 export class MissingFiles {
   readonly #root: string;
   readonly #paths = new Set<string>();
@@ -80,7 +79,7 @@ export class MissingFiles {
     this.#root = root;
   }
 
-  /** Takes what the compiler said about a cell. */
+  /** Records the unresolved imports in a cell's diagnostics. */
   note(diagnostics: readonly { readonly messageText: string; readonly fileName?: string }[]): void {
     for (const { messageText, fileName = "" } of diagnostics) {
       const [, name] = /^Cannot find module '([^']*)'/.exec(messageText) ?? [];
@@ -90,7 +89,7 @@ export class MissingFiles {
     }
   }
 
-  /** True when one of them is there now, as a file or as one of the modules that cells have made; forgets all then. */
+  /** Whether a missing import now exists, as a file or a module cell. If so, clears the list. */
   hasAppeared(modules: Iterable<string>): boolean {
     const made = new Set(Array.from(modules, (name) => join(this.#root, name)));
     const appeared = [...this.#paths].some((path) => made.has(path) || isThere(path));
@@ -99,7 +98,7 @@ export class MissingFiles {
   }
 }
 
-/** Where chapters lie in the folder that their cells run in: they import the files beside them, too. */
+/** The chapters' folder below the root. Relative imports in cells are also resolved from there. */
 export function besideChapters(root: string): string {
   return join(root, "notebooks");
 }

@@ -1,13 +1,13 @@
 /**
- * Where in a cell something happened. What runs is two steps away from what was written (TypeScript to an ES module,
- * that to CommonJS); each step has a source map.
+ * Maps positions in running code to a cell's source. What runs is two steps away from what was written (TypeScript to
+ * an ES module, that to CommonJS); each step has a source map.
  */
 import { SourceMap } from "node:module";
 import type { SourceMapPayload } from "node:module";
 import { withoutCounters } from "../../lib/lines/marks";
 import type { Emitted } from "./prepared";
 
-/** A position in a cell; both count from 1, as people do. */
+/** A 1-based position in a cell. */
 export interface Position {
   readonly line: number;
   readonly column: number;
@@ -26,12 +26,12 @@ function read(json: string): SourceMap {
   return new SourceMap(JSON.parse(json) as SourceMapPayload);
 }
 
-/** The text that base64 stands for. */
+/** Decodes base64 as UTF-8. */
 function utf8(base64: string): string {
   return new TextDecoder().decode(Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)));
 }
 
-/** Leads from a cell's JavaScript back to what was written. */
+/** The source map from a cell's JavaScript to its TypeScript. */
 export class CellMap {
   readonly #emitted: Emitted | undefined;
   readonly #linesBefore: number;
@@ -39,7 +39,7 @@ export class CellMap {
   #maps: { readonly toModule: SourceMap; readonly toSource: SourceMap } | undefined;
 
   /**
-   * @param linesBefore how many lines the code that runs has more than what was emitted
+   * @param linesBefore the number of wrapper lines before the emitted code
    * @param counted the code that runs, if it has counters
    */
   constructor(emitted: Emitted | undefined, linesBefore = 0, counted?: string) {
@@ -48,7 +48,7 @@ export class CellMap {
     this.#linesBefore = linesBefore;
   }
 
-  /** The written position of a position in the JavaScript; undefined for code that nobody wrote. */
+  /** The source position of a position in the JavaScript; undefined for generated code. */
   source(position: Position): Position | undefined {
     const { toModule, toSource } = this.#emitted ?? {};
     if (toModule === undefined || toSource === undefined) return undefined;

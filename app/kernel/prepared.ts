@@ -2,7 +2,7 @@
 import type { Diagnostic, SideOutput } from "tslab/dist/converter";
 import type { CodeFile } from "../../lib/lines/model";
 
-/** What is known of a cell's emitted JavaScript beside its text. The maps are JSON: few are ever needed. */
+/** The source maps and exports of emitted JavaScript. The maps stay unparsed JSON, since few are ever needed. */
 export interface Emitted {
   /** From the CommonJS that runs to the ES module that the compiler emitted. */
   readonly toModule: string;
@@ -17,11 +17,11 @@ export interface CompiledCell {
   readonly kind: "code";
   /** CommonJS; undefined when nothing is left to run, as with a cell of types only. */
   readonly output: string | undefined;
-  /** Where the output has counters: what they stand for. */
+  /** The source and its counter sites, if the output is instrumented. */
   readonly written?: CodeFile;
-  /** Leads from the output back to what was written. */
+  /** The output's source maps and exports. */
   readonly emitted: Emitted | undefined;
-  /** What the notebook's names are after this cell, as a declaration file. */
+  /** The notebook's declarations after this cell, as a .d.ts file. */
   readonly declarations: string;
   /** True when the code has to run in an async function. */
   readonly isAsync: boolean;
@@ -38,7 +38,7 @@ export interface RejectedCell {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** What a cell's code has turned out to be: something to run, a mistake, lines for the shell, or nothing. */
+/** The result of compiling a cell: code to run, diagnostics, shell commands, or nothing. */
 export type PreparedCell =
   | CompiledCell
   | RejectedCell

@@ -1,36 +1,36 @@
 /**
- * What a cell prints, and the bound on it. A cell that prints in an endless loop must neither fill the reader's memory
- * nor hide that something was left out.
+ * Buffers and limits a cell's stdout and stderr. A cell that prints in an endless loop must neither fill the reader's
+ * memory nor hide that something was left out.
  */
 import { clearTimeout, setTimeout } from "./timers";
 
 export type StreamName = "stdout" | "stderr";
 
 export interface PrintedOptions {
-  /** How much of one cell is kept, in bytes of UTF-8, both streams together. */
+  /** The limit per cell, in bytes of UTF-8, both streams together. */
   readonly bytesMax: number;
   /** Hands text to the wire thread, which gathers it into messages. */
   readonly send: (name: StreamName, text: string) => void;
 }
 
 /**
- * So many writes of a cell are handed over at once, so that "computing …" shows before a long loop begins. A flood that
- * comes after them is gathered: up to so much text, in UTF-16 units, and for so long.
+ * A cell's first writes are unbuffered, so that "computing …" shows before a long loop begins. Later ones are buffered
+ * for up to `waitingMax` UTF-16 units or `waitMs`.
  */
 const promptWrites = 1000;
 const waitingMax = 8192;
 const waitMs = 20;
 
-/** The variable that raises the bound, in MB. */
+/** The environment variable that sets the output limit, in MB. */
 export const outputVariable = "DISTLAB_OUTPUT_MB";
 
-/** Bytes as people read them. */
+/** Formats a size, such as "1.5 MB". */
 export function megabytes(bytes: number): string {
   const digits = bytes < 10_000_000 && bytes % 1_000_000 !== 0 ? 1 : 0;
   return `${(bytes / 1_000_000).toFixed(digits)} MB`;
 }
 
-/** How much of a cell's output is kept, in bytes: 1 MB, or what the environment says. */
+/** A cell's output limit in bytes: 1 MB unless the environment sets another. */
 export function outputBytesMax(environment: { readonly [name: string]: string | undefined }): number {
   const said = environment[outputVariable];
   if (said === undefined || said.trim() === "") return 1_000_000;
@@ -66,7 +66,7 @@ export class Printed {
   #writes = 0;
   #kept = 0;
   #leftOut = 0;
-  /** The stream on which the notice stands, once there is one. */
+  /** The stream that has the truncation notice, once the limit is reached. */
   #notice: StreamName | undefined;
   #ended = false;
 
@@ -117,7 +117,7 @@ export class Printed {
     else this.#timer ??= setTimeout(() => this.flush(), waitMs);
   }
 
-  /** Hands over what waits. */
+  /** Sends the buffered text. */
   flush(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
@@ -128,7 +128,7 @@ export class Printed {
     this.#options.send(this.#name, text);
   }
 
-  /** The cell has ended: says how much was left out, and sends everything. What comes later is still taken. */
+  /** Completes the truncation notice and flushes at the end of the cell. Later writes are still accepted. */
   end(): void {
     this.#ended = true;
     if (this.#notice !== undefined) this.#add(this.#notice, `: ${megabytes(this.#leftOut)}. ${this.#remedy()}]\n`);

@@ -27,7 +27,7 @@ export interface KernelProcessOptions {
 export interface Ending {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
-  /** The last of what the process wrote to its own standard error, at most 8 kB. */
+  /** The end of the process's stderr, at most 8 kB. */
   readonly lastWords: string;
 }
 
@@ -38,7 +38,7 @@ const pipePatienceMs = 500;
  * on which Node tracks asynchronous contexts; with its consistency check, Node would end the process for that.
  */
 export const kernelNodeOptions: readonly string[] = ["--no-force-async-hooks-checks"];
-/** The launcher's end of the pipe that tells it that its parent is gone. */
+/** The file descriptor of the pipe by which the launcher detects its parent's death. */
 export const parentPipe = 3;
 
 export class KernelProcess {
@@ -108,13 +108,13 @@ export class KernelProcess {
     else this.#endGroup();
   }
 
-  /** What the kernel left running. On Windows a kernel that ends takes that along itself. */
+  /** Kills the kernel's process group. On Windows, an exiting kernel kills its descendants itself. */
   #endGroup(): void {
     if (this.#child.pid === undefined || process.platform === "win32") return;
     try {
       process.kill(-this.#child.pid, "SIGKILL");
     } catch (error) {
-      // ESRCH: nobody is left in the group, which is what was wanted.
+      // ESRCH: the process group is already empty.
       if ((error as NodeJS.ErrnoException).code !== "ESRCH") throw error;
     }
   }

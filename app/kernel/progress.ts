@@ -17,7 +17,7 @@ async function recordedCheck(
   return attempts.checkIfEdited(id, { isQuick });
 }
 
-/** Leaves the function that lib/grade/check.ts looks for. */
+/** Registers the global hook that lib/grade/check.ts looks for. */
 export function recordChecks(): void {
   Reflect.set(globalThis, Symbol.for("distlab.recordedCheck"), recordedCheck);
 }

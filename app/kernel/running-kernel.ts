@@ -16,7 +16,7 @@ const startMsMax = 60_000;
 /** How often a starting kernel is asked whether it is there. */
 const askEveryMs = 50;
 const turnsWhileSilent = 20;
-/** How long a kernel may take to end by itself when it is asked to. */
+/** The grace period for a shutdown or interrupt request. */
 const farewellMs = 1000;
 
 /** The kernel's process is gone. */
@@ -31,7 +31,7 @@ export class KernelDied extends Error {
 
 const running = new Set<RunningKernel>();
 
-/** Ends every kernel of this process at once: the last thing that it does, however it ends. */
+/** Kills all kernels of this process. Called on exit. */
 export function killAllKernels(): void {
   for (const kernel of running) kernel.kill();
 }
@@ -39,7 +39,7 @@ export function killAllKernels(): void {
 export class RunningKernel extends KernelChannels {
   /** Settles when the process has ended and its files are gone. */
   readonly ended: Promise<Ending>;
-  /** Settles when nothing that the kernel says from now on can be missed; rejects when it never comes so far. */
+  /** Resolves once no message from the kernel can be missed; rejects if the kernel dies or times out first. */
   readonly ready: Promise<void>;
   private stopping = false;
 
@@ -52,7 +52,7 @@ export class RunningKernel extends KernelChannels {
     running.add(this);
     this.ended = this.process.ended.then((ending) => this.clear(ending));
     this.ready = this.waitUntilReady(withinMs);
-    // Whoever takes this kernel asks again; an unused one that fails is not an unhandled rejection.
+    // The caller awaits `ready` itself. An unused kernel that fails must not cause an unhandled rejection.
     this.ready.catch(() => {});
   }
 
@@ -76,7 +76,7 @@ export class RunningKernel extends KernelChannels {
     return this.process.running && !this.stopping;
   }
 
-  /** Hands on what the kernel says to others; the answers to this class's own questions stay here. */
+  /** Subscribes to the kernel's messages, except responses to this object's own requests. */
   listen(listener: (channel: Channel, message: Message) => void): void {
     this.on("message", (channel, message) => {
       if (message.parent_header.session !== this.session) listener(channel, message);
@@ -92,12 +92,12 @@ export class RunningKernel extends KernelChannels {
     if (!answered) this.signal();
   }
 
-  /** Interrupts a kernel that takes no message for it. */
+  /** Sends SIGINT, for a kernel that does not handle `interrupt_request`. */
   signal(): void {
     this.process.interrupt();
   }
 
-  /** Asks it to end; one that does not is ended, together with everything that its cells started. */
+  /** Requests a shutdown, and kills the kernel and its descendants after the timeout. */
   async stop(withinMs = farewellMs): Promise<void> {
     this.request("control", { type: "shutdown_request", content: { restart: false } });
     this.stopping = true;

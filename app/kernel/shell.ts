@@ -1,5 +1,5 @@
 /**
- * Lines for the shell in a cell, such as `! npm install ms`: as in other notebooks, they run where the cells do, and what
+ * Shell commands in a cell, such as `! npm install ms`: as in other notebooks, they run where the cells do, and what
  * they print appears below the cell.
  */
 import { spawn, spawnSync } from "node:child_process";
@@ -7,7 +7,7 @@ import type { ChildProcess } from "node:child_process";
 import { CommandFailed } from "./commands";
 import { endTree } from "./tree";
 
-/** Children first. A group of their own would tell them, too, but then they would outlive a kernel that is killed. */
+/** Descendant process ids, deepest first. In a process group of their own, they would outlive a killed kernel. */
 function descendantsOf(pid: number): readonly number[] {
   const { stdout } = spawnSync("ps", ["-A", "-o", "pid=,ppid="], { encoding: "utf8" });
   const processes = (stdout ?? "").split("\n").map((line) => line.trim().split(/\s+/).map(Number));
@@ -42,7 +42,7 @@ export class Shell {
     }
   }
 
-  /** @returns how it failed */
+  /** @returns the reason for failure, or undefined on success */
   #one(command: string): Promise<string | undefined> {
     const child = spawn(command, { cwd: this.#folder, shell: true, stdio: ["ignore", "pipe", "pipe"] });
     this.#running = child;

@@ -9,12 +9,12 @@ import type { CellMap, Position } from "./positions";
 /** The name of the function that a cell's code is wrapped in. */
 export const cellFunction = "__cell";
 
-/** What a cell is called where files have names. */
+/** A cell's file name in stack traces. */
 export function cellName(executionCount: number): string {
   return `cell [${executionCount}]`;
 }
 
-/** One frame, as far as it can be told. */
+/** One stack frame. */
 export interface Frame {
   /** As it stands in a stack trace, without the leading `at`. */
   readonly text: string;
@@ -39,7 +39,7 @@ export class StackTraces {
     this.#root = root;
   }
 
-  /** From now on every error's stack is made here. Cells' frames are worth finding, so more are kept than Node's ten. */
+  /** Installs the stack trace formatter, and raises Node's limit of ten frames so that cells' frames are included. */
   install(): void {
     Error.stackTraceLimit = 50;
     Error.prepareStackTrace = (error, calls) => this.#prepare(error, calls);
@@ -63,7 +63,7 @@ export class StackTraces {
     return [headerOf(error), ...frames.map((frame) => `    at ${frame.text}`)].join("\n");
   }
 
-  /** Below the outermost cell are only Node and the kernel; without a cell, at least the kernel goes. */
+  /** Drops the kernel's frames, and all frames below the outermost cell. */
   #tidy(calls: readonly NodeJS.CallSite[]): Frame[] {
     const outermost = calls.findLastIndex((call) => this.#maps.has(fileOf(call)));
     const kept = outermost < 0 ? calls : calls.slice(0, outermost + 1);
@@ -79,7 +79,7 @@ export class StackTraces {
     if (position === undefined) return { text: String(call).replace(`:${line}:${column}`, "") };
     const place = `${file}:${position.line}:${position.column}`;
     const name = call.getFunctionName();
-    // "async total (cell [3]:1:2)": the place stands last, in brackets.
+    // "async total (cell [3]:1:2)": the location comes last, in brackets.
     const [called] = String(call).split(" (", 1);
     const text = name === null || name === cellFunction ? place : `${called} (${place})`;
     return { text, cell: { name: file, position } };
@@ -90,7 +90,7 @@ export class StackTraces {
   }
 }
 
-/** In a browser a cell's code is called by its source's name. */
+/** A frame's file name. In a browser, a cell has only a `sourceURL`. */
 function fileOf(call: NodeJS.CallSite): string {
   return call.getFileName() ?? decodeURI(call.getScriptNameOrSourceURL() ?? "");
 }
@@ -111,7 +111,7 @@ export function dropOldest<Key>(map: Map<Key, unknown>, max: number): void {
   }
 }
 
-/** `name: message`, however hostile the error is. */
+/** `name: message`, or "Error" if reading them throws. */
 function headerOf(error: Error): string {
   try {
     return Error.prototype.toString.call(error);

@@ -1,9 +1,10 @@
 /**
- * Unchanged tslab, started as its own command starts it, but for the socket that it publishes on and where it finds types.
+ * Unchanged tslab, started as its own command starts it, but for the socket that it publishes on and where it finds
+ * types.
  *
  * A ZeroMQ socket takes one message at a time. tslab does not wait for that: once in some hundred messages, when a cell
  * prints several times in one turn, one is refused; tslab prints an error about it, which is refused as well, and the
- * kernel never answers again. That is not what a chapter should fail of, so here messages wait for each other.
+ * kernel never answers again. Messages are therefore queued here.
  */
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";

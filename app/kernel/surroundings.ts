@@ -1,6 +1,6 @@
 /**
- * The process as cells find it: what they print goes to the notebook, what would end the kernel is an error, and an
- * error that nobody catches is told to the reader instead of ending everything.
+ * Patches `process` for cells: stdout and stderr go to the notebook, `process.exit` throws, and uncaught errors are
+ * reported instead of ending the kernel.
  */
 import { writeSync } from "node:fs";
 import { Writable } from "node:stream";
@@ -13,17 +13,17 @@ export class ProcessExit extends Error {
 }
 
 export interface SurroundingsOptions {
-  /** The newest cell, to which belongs what belongs to no other; undefined before the first. */
+  /** The newest cell, which receives output that belongs to no cell; undefined before the first. */
   readonly newest: () => Cell | undefined;
   /** SIGINT has come while no cell's synchronous code ran. */
   readonly onInterrupt: () => void;
-  /** An error that nobody caught, and the cell whose it is. */
+  /** Called with an uncaught error and the cell that it belongs to. */
   readonly onUncaught: (error: unknown, kind: "exception" | "rejection", cell: Cell | undefined) => void;
 }
 
 /**
- * A stream that prints below the cell. Node's own must not even be looked at: making it changes the mode of a file that
- * we share with whoever started us, and Jupyter's own output is then cut off.
+ * A stream that prints below the cell. Node's own stream must never be accessed: creating it changes the mode of a file
+ * descriptor shared with the parent process, which truncates Jupyter's own output.
  */
 function cellStream(name: "stdout" | "stderr", cell: () => Cell | undefined): Writable {
   type Callback = (error?: Error | null) => void;
@@ -64,8 +64,8 @@ function forbidExit(): void {
 }
 
 /**
- * An interrupt that strikes inside of Node's own list of timers leaves it torn, and from then on every turn of the loop
- * throws, for ever. Nothing mends that: better an end that is reported, after which the kernel is started anew.
+ * An interrupt inside Node's timer list corrupts it, and every later turn of the event loop throws. That cannot be
+ * repaired, so the kernel reports it and exits.
  */
 function endIfTimersAreBroken(error: unknown): void {
   const isTorn = error instanceof TypeError && /reading '_idle(?:Next|Prev)'/.test(error.message);

@@ -1,16 +1,16 @@
 /**
- * What the kernel's threads say to each other. The wire thread owns the sockets, so that it hears an interrupt, a
- * shutdown or a heartbeat while a cell keeps the main thread busy; the main thread runs the cells. A third thread compiles.
+ * Messages between the kernel's threads. The wire thread owns the sockets, so that it receives an interrupt, a shutdown
+ * or a heartbeat while a cell keeps the main thread busy; the main thread runs the cells. A third thread compiles.
  */
 import type { MessagePort } from "node:worker_threads";
 import type { Channel, Header, RoutedMessage } from "./messages";
 
-/** What the launcher hands to the wire thread when it starts it. */
+/** The wire thread's `workerData`. */
 export interface WireOptions {
   readonly kind: "wire";
   readonly connectionFile: string;
   readonly port: MessagePort;
-  /** See `phases`. */
+  /** Shared memory: see `slot` and `phase`. */
   readonly shared: SharedArrayBuffer;
   /** A file descriptor that reads as ended when our parent dies; undefined when the parent gave none. */
   readonly parentPipe: number | undefined;
@@ -29,7 +29,7 @@ export interface CompilerThreadOptions {
   readonly warmUp: boolean;
 }
 
-/** What the launcher hands to the thread that only watches for the parent's death. */
+/** The `workerData` of the thread that only watches for the parent's death. */
 export interface WatchOptions {
   readonly kind: "watch";
   readonly parentPipe: number;
@@ -37,13 +37,13 @@ export interface WatchOptions {
 
 export type ToMain =
   | { readonly kind: "request"; readonly channel: Channel; readonly message: RoutedMessage }
-  /** Interrupt what runs, unless somebody has withdrawn this (`requested` is then no longer set). */
+  /** Interrupts the running cell, if `requested` is still set. */
   | { readonly kind: "interrupt" }
   /** What ran was cut off from outside: its promises will never settle, and callbacks of ours may have been lost. */
   | { readonly kind: "terminated" }
-  /** Every request that had come when the sweep was asked for has been handed over. */
+  /** All requests received before the `sweep` message have been forwarded. */
   | { readonly kind: "swept" }
-  /** The wire thread has answered a request by itself and said `idle` after it, which may not be so. */
+  /** The wire thread has answered a request itself and published `idle`, although a cell may be running. */
   | { readonly kind: "answered" }
   | { readonly kind: "shutdown" };
 
@@ -61,7 +61,7 @@ export type ToWire =
       readonly kind: "send";
       readonly channel: Channel;
       readonly identities: readonly Uint8Array[];
-      /** Header, parent header, metadata and content, as JSON: whoever made them has found out that they can be. */
+      /** Header, parent header, metadata and content as JSON, so that serialisation errors occur in the sender. */
       readonly parts: readonly string[];
       readonly buffers: readonly Uint8Array[];
     }

@@ -1,4 +1,4 @@
-/** Ends a process on Windows, which knows no process groups: its own program finds what a process has started. */
+/** Kills a process tree with `taskkill` on Windows, which has no process groups. */
 import { spawnSync } from "node:child_process";
 
 /** Ends the process, and everything that it has started. */

@@ -31,10 +31,10 @@ export interface Tslab {
   printQuickInfo(info: ts.QuickInfo): string;
 }
 
-/** What a compiler is made of. A kernel in a browser's tab has its own: app/browser-kernel/tslab.ts. */
+/** The compiler's dependencies. A kernel in a browser's tab has its own: app/browser-kernel/tslab.ts. */
 export interface CompilerParts {
   loadTslab(overrides: Overrides): Tslab;
-  /** What a cell means by `distlab`. */
+  /** The folder that the import `distlab` resolves to. */
   readonly libraryFolder: string;
   /** The folder with the types of Node that cells are checked with. */
   readonly nodeTypesFolder: string;

@@ -1,4 +1,4 @@
-/** Which versions the kernel is made of, read without loading any of it. */
+/** Reads the versions of the kernel and TypeScript without loading either. */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";

@@ -22,7 +22,7 @@ type Socket = Publisher | Router;
 
 type Print = Extract<ToWire, { readonly kind: "print" }>;
 
-/** Printed text is sent when there is so much of it, in UTF-16 units, or so long after it came. */
+/** Printed text is buffered up to this length, in UTF-16 units, or for `gatherMs`. */
 const gatherMax = 65_536;
 const gatherMs = 10;
 /** How long the main thread may take to end by itself after a shutdown was asked for. */
@@ -43,7 +43,7 @@ class Wire {
   #number = 0;
   readonly #sockets: { readonly [name in Channel]: Socket };
   readonly #heartbeat: Reply;
-  /** What cells have printed and nobody has been sent yet. */
+  /** Buffered text that cells have printed. */
   #printed: Print | undefined;
   #printedTimer: NodeJS.Timeout | undefined;
   /** The last send of each socket; the next waits for it. */
@@ -69,7 +69,7 @@ class Wire {
     this.#number += 1;
     const numbered = { number: this.#number, message };
     this.#told.push(numbered);
-    // What was cut off may have been the delivery of a message: all that are not known to be taken go out again.
+    // Termination may have interrupted a delivery, so all unacknowledged messages are resent.
     const again = message.kind === "terminated" ? this.#told : [numbered];
     for (const one of again) this.#port.postMessage(one, []);
   }
@@ -144,7 +144,7 @@ class Wire {
     const frames = encodeParts(parts, this.#connection.key, identities, buffers);
     const socket = this.#sockets[channel];
     const before = this.#sends.get(socket) ?? Promise.resolve();
-    // A router whose client has gone refuses; that client waits for nothing any more.
+    // A send fails if the client has disconnected, which can be ignored.
     const sent = before.then(() => socket.send(frames as Buffer[])).catch(() => undefined);
     this.#sends.set(socket, sent);
   }
@@ -163,7 +163,7 @@ class Wire {
     }
   }
 
-  /** Many small pieces of what a cell prints become one message, if they come soon after each other. */
+  /** Merges consecutive writes of a cell into one message. */
   #gather(print: Print): void {
     const waiting = this.#printed;
     const same = waiting?.parent.msg_id === print.parent.msg_id && waiting.name === print.name;

@@ -1,18 +1,18 @@
-/** What diagrams have in common: their root, their sizes of letters, and how labels and messages lie on what is below them. */
+/** The parts that diagrams share: the SVG root, font sizes, and the styling of labels and message arrows. */
 import type { Shape } from "./element";
 import { element, written } from "./element";
 import { textWidth } from "./measure";
 import type { Colour } from "./theme";
 import { filled, plainFont, styleSheet } from "./theme";
 
-/** Sizes are attributes, as colours are: see `theme.ts`. */
+/** Font styles. They are attributes, as colours are: see `theme.ts`. */
 export const letters = {
   label: { "font-size": 11.5 },
   tick: { "font-size": 11 },
   strong: { "font-weight": 650 },
 } as const;
 
-/** The whole picture: its words for those who cannot see it, both themes, and its own ground. */
+/** The root `<svg>` element, with an accessible title and description, both themes, and a background. */
 export function canvas(
   size: { readonly width: number; readonly height: number },
   words: { readonly title: string; readonly description: string },
@@ -41,7 +41,7 @@ export function canvas(
   );
 }
 
-/** Labels that may cross lines: a strip of the ground's colour lies behind each, and the style sheet adds a halo. */
+/** Labels that may cross lines: a strip of the background colour lies behind each, and the style sheet adds a halo. */
 export function onLines(labels: readonly Shape[]): Shape {
   const strips = labels.flatMap(({ attributes: { x, y, "font-weight": weight }, children: [text] }) => {
     const width = Math.ceil(textWidth(String(text), letters.label["font-size"] * 0.94, weight !== undefined));

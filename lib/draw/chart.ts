@@ -1,4 +1,4 @@
-/** `chart`: rows as a chart. Vega-Lite where it can be rendered, a picture elsewhere, characters in a terminal. */
+/** `chart`: rows as a chart. Vega-Lite where it can be rendered, a picture elsewhere, text in a terminal. */
 import { figureOf } from "./chart/build";
 import type { ChartKind } from "./chart/figure";
 import type { AxisOptions, ChartOptions, ChartRow, PublishedRow } from "./chart/options";
@@ -10,7 +10,7 @@ import { picture } from "./drawing";
 
 export type { AxisOptions, ChartOptions, ChartRow, PublishedRow };
 
-/** Charts of which the y axis counts. */
+/** Options of `chart.histogram` and `chart.cdf`, whose y axis counts rows. */
 export type CountOptions = Omit<ChartOptions, "y" | "limits" | "of">;
 
 function draw(kind: ChartKind, rows: readonly object[], options: ChartOptions): Picture {
@@ -29,15 +29,18 @@ function draw(kind: ChartKind, rows: readonly object[], options: ChartOptions): 
  * chart.bar([{ acks: 0, sent: 1 }, { acks: 1, sent: 2 }], { x: "acks", y: "sent" }).toString().includes("acks"); // → true
  */
 export const chart: {
-  /** Values along x joined by a line, a line a series. Rows with the same x become one value, with limits around it if wanted. */
+  /** A line chart with one line per series. Rows with the same x are aggregated; `limits` adds error bands. */
   line(rows: readonly object[], options: ChartOptions): Picture;
-  /** A mark for each row. */
+  /** A scatter plot with one mark per row. */
   points(rows: readonly object[], options: ChartOptions): Picture;
   /** A bar for each value of x, side by side for each series. */
   bar(rows: readonly object[], options: ChartOptions): Picture;
-  /** How many rows have a value of x within each of some bins. */
+  /** A histogram: the number of rows in each bin of x. */
   histogram(rows: readonly object[], options: CountOptions): Picture;
-  /** Which share of the rows has at most a value of x. Published values have the fields of x and `share`. */
+  /**
+   * A cumulative distribution: the share of the rows that have at most a value of x. Published values have the fields
+   * of x and `share`.
+   */
   cdf(rows: readonly object[], options: CountOptions): Picture;
 } = {
   line: (rows, options) => draw("line", rows, options),

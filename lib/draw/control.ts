@@ -1,6 +1,6 @@
 /**
- * `slider` and `choice`: a value that the reader may change. In the course's page and in JupyterLab it is a control, and
- * the cell runs again while it moves; everywhere else the function returns the value that stands in the code.
+ * `slider` and `choice`: a value that the reader may change. In the course's page and in JupyterLab it is a control,
+ * and the cell runs again while it moves; everywhere else the function returns the value written in the code.
  */
 import {
   checkBoolean,
@@ -17,12 +17,12 @@ import { show } from "./show";
 import { withUnit } from "./units";
 import { number } from "./words";
 
-/** What a control can stand for. */
+/** The value of a slider or a choice. */
 export type ControlValue = boolean | number | string;
 
-/** What both kinds of control have. */
+/** The options that `slider` and `choice` share. */
 export interface ChoiceOptions {
-  /** What the value is, in a few words, for example `Lost messages`. */
+  /** The control's label, for example `Lost messages`. */
   readonly label?: string;
   /** True for slow cells: they run again when the reader lets go, not while the control moves. Default false. */
   readonly onRelease?: boolean;
@@ -32,9 +32,9 @@ export interface ChoiceOptions {
 export interface SliderOptions extends ChoiceOptions {
   readonly min: number;
   readonly max: number;
-  /** From one value to the next. Default 1 between whole numbers that are more than 1 apart, else a hundredth of the way. */
+  /** The step size. Default 1 between whole numbers that are more than 1 apart, else a hundredth of the range. */
   readonly step?: number;
-  /** Stands behind the value, for example `ms`. */
+  /** The unit shown after the value, for example `ms`. */
   readonly unit?: string;
 }
 
@@ -43,7 +43,7 @@ const knownToChoice = optionNames<ChoiceOptions>(choiceOptions);
 const knownToSlider = optionNames<SliderOptions>({ ...choiceOptions, min: true, max: true, step: true, unit: true });
 
 /**
- * A number that the reader may change. Returns `value`, or what the reader has made of it in the course's page.
+ * A number that the reader may change. Returns `value`, or the value that the reader has set in the course's page.
  * @throws OptionError where `value` is not between `min` and `max`, or an option is wrong
  * @example
  * slider(0.3, { min: 0, max: 1, label: "Lost messages" }); // → 0.3
@@ -60,7 +60,7 @@ export function slider(value: number, options: SliderOptions): number {
   checkPositive("step", step);
   if (unit !== undefined) checkText("unit", unit);
   const held = heldOf({ control: "slider", initial: value, label: options.label });
-  // Other bounds may have come since: the nearest value is what the reader wants.
+  // The bounds may have changed since the reader set the value, so clamp it.
   const now = typeof held === "number" && Number.isFinite(held) ? Math.min(max, Math.max(min, held)) : value;
   const range = `from ${number(min)} to ${written(max, unit)}`;
   place(
@@ -97,9 +97,9 @@ export function choice<const Option extends ControlValue>(
 /** A control as the page gets it. */
 interface Control extends ChoiceOptions {
   readonly control: "slider" | "choice";
-  /** What stands in the code. */
+  /** The value written in the code. */
   readonly initial: ControlValue;
-  /** What the cell ran with. */
+  /** The value that the cell ran with. */
   readonly value: ControlValue;
   readonly unit?: string;
   readonly [option: string]: unknown;
@@ -139,8 +139,8 @@ function defaultStep(value: number, min: number, max: number): number {
 }
 
 /**
- * The course's kernel knows what the reader has made of the controls of the cell that runs. It leaves a function here
- * that is asked by each control in turn; other kernels have none.
+ * The key of a global function that returns the reader's current value of each control in the running cell. Only the
+ * course's kernel defines it.
  */
 const heldValue = Symbol.for("distlab.heldValue");
 

@@ -1,6 +1,6 @@
 /**
- * What a drawing is: a value that can be shown in any of several forms, richest first, and always as text, because
- * some readers have only a terminal.
+ * `Drawing`: a value that can be shown in any of several forms, richest first, and always as text, because some readers
+ * have only a terminal.
  */
 
 /** Values by MIME type, as Jupyter's `display_data` wants them. */
@@ -8,7 +8,7 @@ export type MimeBundle = { readonly [mimeType: string]: unknown };
 
 /** A table, a chart, a diagram: immutable, and the same bytes each time it is asked. */
 export interface Drawing {
-  /** Every form of it that a notebook may show. */
+  /** All its representations, by MIME type, for a notebook to choose from. */
   toMimeBundle(): MimeBundle;
   /** The text form. */
   toString(): string;
@@ -20,7 +20,7 @@ export interface Picture extends Drawing {
   toSvg(): string;
 }
 
-/** How a `Picture` is made; each part is made when it is first asked for, and once. */
+/** The renderers of a `Picture`. Each is called lazily, and at most once. */
 interface PictureParts {
   readonly svg: () => string;
   readonly text: () => string;

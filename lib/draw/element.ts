@@ -29,15 +29,15 @@ export function written(value: number): string {
 
 const escapes: { readonly [character: string]: string } = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
 
-/** Control characters but tabs and line ends, and halves of pairs. */
+/** Characters not allowed in XML: controls except tabs and line ends, lone surrogates and noncharacters. */
 const forbidden = /[^\P{Control}\t\n\r]|[\p{Surrogate}\p{Noncharacter_Code_Point}]/gu;
 
-/** Text that may stand in markup. Characters that XML does not allow at all become a replacement mark. */
+/** Escapes text for markup. Characters that XML does not allow at all become a replacement mark. */
 export function escaped(text: string): string {
   return text.replace(forbidden, "\ufffd").replace(/[&<>"]/g, (character) => escapes[character]!);
 }
 
-/** An element and all that is in it, as markup. */
+/** Serializes an element and its children. */
 export function markup(node: Shape | string): string {
   if (typeof node === "string") return escaped(node);
   let text = `<${node.tag}`;

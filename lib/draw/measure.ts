@@ -1,6 +1,6 @@
 /**
- * How wide a text will be, without a browser to ask. Widths are those of DejaVu Sans, which is wider than the fonts
- * that readers usually have: a label that does not overlap by this measure does not overlap in theirs.
+ * Estimates text widths without a browser. Widths are those of DejaVu Sans, which is wider than the fonts that readers
+ * usually have: a label that does not overlap by this measure does not overlap in theirs.
  */
 
 const widths: { readonly [characters: string]: number } = {

@@ -23,10 +23,10 @@ import type { PlayerOptions } from "./player/options";
 
 export type { PlayerOptions } from "./player/options";
 
-/** A player carries its run in several forms: fewer events than a diagram's fill a notebook. */
+/** The default `maxEvents`. It is lower than a diagram's, because a notebook stores a player's run in several forms. */
 const eventsMost = 200;
 
-/** The diagram is narrower than by itself: the states stand beside it. */
+/** Narrower than a standalone diagram, to leave room for the state panel. */
 const diagramWidth = 600;
 
 /**
@@ -76,7 +76,7 @@ function forms(run: Traced, options: PlayerOptions, svg: string, machines?: Stil
   return { [playerMimeType]: model, "text/html": html };
 }
 
-/** What a player draws of a run. */
+/** The diagram plan of a run, with the player's defaults. */
 export function playerPlan(run: Traced, options: PlayerOptions): Plan {
   const nodes = options.nodes?.length ?? run.trace?.nodes.length ?? 0;
   const width = options.width ?? Math.min(2000, Math.max(diagramWidth, nodes * 46));
@@ -84,13 +84,16 @@ export function playerPlan(run: Traced, options: PlayerOptions): Plan {
   return planOf(run, { ...others, width, maxEvents });
 }
 
-/** Two runs that begin alike, over the same time and to the same scale. `highlight` is an event of the first. */
+/**
+ * Models of two runs with a common prefix, over the same time and to the same scale. `highlight` is an event of the
+ * first.
+ */
 export function playerModels(one: Traced, other: Traced, options: PlayerOptions): readonly [PlayerModel, PlayerModel] {
   // The moments of both runs need room.
   const { highlight = 0, ...common } = { heightMax: 4800, ...options };
   const { at } = one.trace.events[highlight]!;
   const [plan, second] = [playerPlan(one, common), playerPlan(other, common)];
-  // Each may end with its run, or where there is no room for more.
+  // Each plan ends with its run, or earlier at `maxEvents`.
   const isCutShort = second.to < Math.min(common.window?.toMs ?? Infinity, second.story.to) && second.to > at;
   const goesOn = plan.to < plan.story.to;
   const to = isCutShort
@@ -122,7 +125,7 @@ export function playerModels(one: Traced, other: Traced, options: PlayerOptions)
   ];
 }
 
-/** The model alone, for a page that has its own place for it. */
+/** The player's model without HTML, for a page that renders the player itself. */
 export function playerModel(run: Traced, options: PlayerOptions = {}): PlayerModel {
   const { begin } = options;
   const plan = playerPlan(run, options);
@@ -133,13 +136,13 @@ export function playerModel(run: Traced, options: PlayerOptions = {}): PlayerMod
   };
   if (options.highlight !== undefined || begin === "start" || begin === "end") return model;
   if (begin === undefined) return { ...model, whole: true };
-  // The reader is to guess: what goes wrong later is not told before it happens.
+  // The reader is to predict the outcome, so hide the notes about later failures.
   const notes = model.layout.notes.filter(({ bad }) => !bad);
   const { description } = layoutOf(playerPlan(run, { ...options, ...until(begin, options) }));
   return { ...model, layout: { ...model.layout, notes, description } };
 }
 
-/** The part of a player's window that has taken place at the time that it begins with. */
+/** Ends the window at `begin`, if that is a time. */
 function until(begin: PlayerOptions["begin"], { window }: PlayerOptions): Pick<PlayerOptions, "window"> {
   return typeof begin === "number" ? { window: { ...window, toMs: Math.min(begin, window?.toMs ?? begin) } } : {};
 }

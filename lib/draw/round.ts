@@ -1,6 +1,6 @@
-/** Rounding to what can be seen and to what reads well. */
+/** Rounding helpers for coordinates and axis values. */
 
-/** Finer than a tenth of a pixel is not seen, and would be carried along by every drawing. */
+/** Rounds to a tenth of a pixel: more digits are invisible, and would enlarge every drawing. */
 export function tenth(value: number): number {
   return Math.round(value * 10) / 10;
 }
@@ -11,12 +11,12 @@ export function roundUp(value: number): number {
   return tidy(([1, 2, 5].find((multiple) => multiple * unit >= value * (1 - 1e-9)) ?? 10) * unit);
 }
 
-/** Removes the dust that adding fractions leaves. */
+/** Removes floating-point rounding error. */
 export function tidy(value: number): number {
   return Number(value.toPrecision(12));
 }
 
-/** Least and greatest; of nothing, 0 and 1. */
+/** The minimum and the maximum; 0 and 1 for an empty list. */
 export function extent(values: readonly number[]): readonly [number, number] {
   let [least, most] = [Infinity, -Infinity];
   for (const value of values) {

@@ -96,11 +96,11 @@ export function planOf(run: Traced, options: SpaceTimeOptions): Plan {
 interface Window {
   readonly from: number;
   readonly to: number;
-  /** What is left out, where anything is. */
+  /** A note on the omitted part, if any. */
   readonly note?: string;
 }
 
-/** The part of a window that holds only so many things. What happens at one moment is never parted. */
+/** Shrinks a window to about `most` messages, marks and operations. Simultaneous ones are never separated. */
 function cutTo(story: Story, window: Window, most: number, part: "beginning" | "end"): Window {
   const moments = [
     ...story.messages.map(({ sentAt }) => sentAt),
@@ -117,7 +117,7 @@ function cutTo(story: Story, window: Window, most: number, part: "beginning" | "
     const first = moments[moments.length - most]!;
     const before = moments.findLastIndex((at) => at < first);
     if (before < 0) return window;
-    // Between two steps there is nothing: then it begins with the first that is drawn.
+    // Steps are whole numbers, so start at the first drawn step instead of a midpoint.
     const from = story.time === "ms" ? between(moments[before]!, first) : first;
     return {
       ...window,
@@ -129,7 +129,7 @@ function cutTo(story: Story, window: Window, most: number, part: "beginning" | "
   const after = moments.findIndex((at) => at > last);
   if (after < 0) return window;
   const to = between(last, moments[after]!);
-  // Only here: the end of a run is what graders and commands show, whose readers cannot give options.
+  // No such advice for `end`: graders and commands use it, and their readers cannot set options.
   const advice = "Choose a window or raise maxEvents to see more";
   return { ...window, to, note: `Ends at ${when(to)}: shows the first ${number(after)} of ${all}. ${advice}` };
 }

@@ -1,4 +1,4 @@
-/** Tables: rows of named values, with units in the heads and numbers aligned at the right. */
+/** Tables: rows of named values, with units in the headers and numbers aligned at the right. */
 import { ownField } from "../model/data";
 import { optionNames, refuseUnknown } from "../options/errors";
 import type { Drawing, MimeBundle } from "./drawing";
@@ -12,7 +12,7 @@ import { TableVerdict } from "./verdict";
 import { data, list, number } from "./words";
 import type { Data } from "../model/data";
 
-/** What may stand in a row. `undefined` is an empty cell. */
+/** A cell's value. `undefined` is an empty cell. */
 export type TableCell = Data | undefined;
 /** A row: its cells by the names of their columns. */
 export type TableRow = { readonly [column: string]: TableCell };
@@ -21,13 +21,13 @@ export type TableRow = { readonly [column: string]: TableCell };
 export interface TableColumn {
   /** The field of the rows that it shows. */
   readonly name: string;
-  /** Its head. Default: the field's name in words (`latencyMs` → `latency (ms)`). */
+  /** Its header. Default: the field's name in words (`latencyMs` → `latency (ms)`). */
   readonly title?: string;
   /** Its unit, in brackets after the title. */
   readonly unit?: string;
   /** How many significant digits numbers have. Default 4. */
   readonly digits?: number;
-  /** How a value is written, where the default will not do. */
+  /** A custom formatter for the column's values. */
   readonly format?: (value: TableCell, row: TableRow) => string;
 }
 
@@ -141,7 +141,7 @@ function cellText(row: TableRow, column: TableColumn): string {
   if (value === undefined || value === null) return "";
   if (value instanceof TableVerdict) return value.toString();
   if (typeof value === "number") return number(value, column.digits ?? 4);
-  // A sentence is to be read to its end.
+  // Strings get a higher limit, so that sentences are not truncated.
   return data(value, typeof value === "string" ? 240 : 80);
 }
 
@@ -165,7 +165,9 @@ function markdown({ heads, numeric, cells, caption }: Ready): string {
   return (caption === undefined ? lines : [`*${caption.replaceAll("*", "\\*")}*`, "", ...lines]).join("\n");
 }
 
-/** The page has both colours for its light and its dark theme. Those after the commas can be read on white and on black. */
+/**
+ * The page has both colours for its light and its dark theme. The fallback values can be read on white and on black.
+ */
 const colours: { readonly [sign: string]: string } = {
   "✓": ";color:var(--good,#1f8a55)",
   "✗": ";color:var(--bad,#dc3b32)",

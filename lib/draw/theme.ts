@@ -1,13 +1,13 @@
 /**
- * Colours and type, the same in every drawing.
+ * Colours and fonts, the same in every drawing.
  *
- * A drawing may stand in a page of ours, which names its colours in CSS variables; in a page of others, light or dark;
+ * A drawing may appear in a page of ours, which names its colours in CSS variables; in a page of others, light or dark;
  * or be a picture on its own, which sees no page at all. So every drawing carries both themes, takes the page's
- * variables where there are any, and brings its own ground. What reads no styles gets the light theme.
+ * variables where there are any, and brings its own background. A viewer that ignores CSS gets the light theme.
  *
  * The nodes' colours can be told apart by readers with any of the common colour-vision deficiencies (test/draw measures
- * it), and have a contrast of at least 4.5 to the ground in both themes, for they are colours of text too. Red is not
- * among them: it means crash, loss and violation.
+ * it), and have a contrast of at least 4.5 to the background in both themes, for they are colours of text too. Red is
+ * not among them: it means crash, loss and violation.
  */
 
 /** The names of the colours that drawings use, with the page's variable for each, and light and dark values. */
@@ -42,17 +42,17 @@ export function nodeColour(index: number): Colour {
   return place < nodeColours ? (`n${place + 1}` as Colour) : place === nodeColours ? "ink" : "soft";
 }
 
-/** A colour's value in the light or the dark theme, for what cannot read variables. */
+/** A colour's value in the light or the dark theme, for renderers without CSS variables. */
 export function colourValue(colour: Colour, theme: "light" | "dark"): string {
   return colours[colour][theme === "light" ? 1 : 2];
 }
 
-/** All colours, for what looks for them in a picture made by others. */
+/** All colour names, for example to find their values in an SVG from vega. */
 export const drawnColours: readonly Colour[] = Object.keys(colours) as Colour[];
 
 /**
- * The colours of series in a chart's specification, which may be rendered on any ground: of middling lightness, at
- * least 3 to 1 against white and against near-black.
+ * The colours of series in a chart's specification, which may be rendered on any background: of medium lightness, with
+ * a contrast of at least 3 to 1 against white and against near-black.
  */
 const middling = ["#2296d6", "#db752b", "#2f936f", "#c263a5", "#8f7400", "#7c77dd", "#0995a6", "#ad7752"] as const;
 
@@ -60,10 +60,10 @@ export function seriesColour(index: number): string {
   return middling[index % middling.length]!;
 }
 
-/** For published values and limits on bars, on any ground. */
+/** The colour of published values and error bars, readable on any background. */
 export const neutralColour = "#7d848f";
 
-/** For a viewer that has taken the style sheet away. */
+/** The fallback font for viewers that strip the style sheet. */
 export const plainFont = "Inter,system-ui,sans-serif";
 
 const font = `var(--font-ui,Inter,"Segoe UI",system-ui,"Helvetica Neue",Arial,sans-serif)`;
@@ -76,7 +76,7 @@ export function filled(colour: Colour): { readonly fill: string } {
   return { fill: colours[colour][1] };
 }
 
-/** The same for a shape's line. */
+/** Like `filled`, for a shape's stroke. */
 export function stroked(colour: Colour): { readonly stroke: string } {
   return { stroke: colours[colour][1] };
 }

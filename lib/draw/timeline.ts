@@ -10,7 +10,7 @@ import { effectTimes, operationText, rowsOf } from "./timeline/rows";
 import { timelineText } from "./timeline/text";
 import { count, list } from "./words";
 
-/** How a timeline looks. What `checkLinearizable` answers can be given as it is. */
+/** Options of `timeline`. The result of `checkLinearizable` can be given as it is. */
 export interface TimelineOptions {
   /** Indices of operations that do not fit together; they are red, the others fade. */
   readonly wrong?: readonly number[];
@@ -18,17 +18,19 @@ export interface TimelineOptions {
   readonly origins?: readonly number[];
   /** The sentence under the timeline. */
   readonly why?: string;
-  /** An order that explains every result, as indices; drawn as a line through the moments of effect. */
+  /** An order that explains every result, as indices; drawn as a line through the linearization points. */
   readonly linearization?: readonly number[];
-  /** What stands on an operation's bar. Default: operation and result. */
+  /** The label on an operation's bar. Default: operation and result. */
   readonly label?: (operation: Operation) => string;
-  /** What the times count. Default `ms`. */
+  /** The unit of time. Default `ms`. */
   readonly unit?: "ms" | "steps";
-  /** In pixels, 320 to 2000. Default 780. */
+  /** The width in pixels, 320 to 2000. Default 780. */
   readonly width?: number;
-  /** With more operations than this only those about the wrong ones (or the first) are shown, and it says so. Default 60. */
+  /**
+   * With more operations than this only those around the wrong ones (or the first) are shown, with a note. Default 60.
+   */
   readonly maxOperations?: number;
-  /** A sentence for those who cannot see it. Default: made from the history. */
+  /** The title for screen readers. Default: made from the history. */
   readonly title?: string;
 }
 

@@ -1,4 +1,4 @@
-/** How a value is written with its unit: `20%`, `€20`, `-€20`, `20 ms`. */
+/** Formats a value with its unit: `20%`, `€20`, `-€20`, `20 ms`. */
 
 export function withUnit(value: string, unit = ""): string {
   if (unit === "%") return `${value}%`;
@@ -6,12 +6,12 @@ export function withUnit(value: string, unit = ""): string {
   return unit === "" ? value : `${value} ${unit}`;
 }
 
-/** Texts that learners have saved may still say `20 %`: the same in today's form. */
+/** Normalizes `20 %` to `20%`: learners' saved answers may have the older spelling. */
 export function inTodaysForm(text: string): string {
   return text.replaceAll(/(?<=\d) %/g, "%");
 }
 
-/** Whether an answer names this choice, in today's form or in the earlier one. */
+/** Whether an answer names this choice, ignoring a space before `%`. */
 export function isSameChoice(answer: string, choice: string): boolean {
   return inTodaysForm(answer) === inTodaysForm(choice);
 }

@@ -3,9 +3,9 @@ import { OptionError, optionNames, refuseUnknown } from "../options/errors";
 import type { Traced } from "../trace/replay";
 import type { SpaceTimeOptions } from "./space/options";
 
-/** What a verdict says, and what a click on it plays. */
+/** A verdict's text, and the run that a click on it plays. */
 export interface VerdictOptions {
-  /** Stands after the ✓ or ✗. */
+  /** The text after the ✓ or ✗. */
   readonly text?: string;
   /** A run of `simulate`, or a counterexample of `explore`. */
   readonly run?: Traced | undefined;
@@ -15,7 +15,7 @@ export interface VerdictOptions {
 
 const known = optionNames<VerdictOptions>({ text: true, run: true, drawn: true });
 
-/** Made by `verdict`. */
+/** A table cell made by `verdict`. */
 export class TableVerdict {
   constructor(
     readonly holds: boolean,

@@ -1,9 +1,9 @@
-/** Numbers and plain data in a reader's words, alike on every machine. */
+/** Formats numbers and plain data for readers, identically on every machine. */
 import type { Data } from "../model/data";
 import type { NodeView } from "../protocol";
 import { kindOf } from "../step/types";
 
-/** A number with as many digits as help: `1,234`, `0.0315`, `2.5e-7`. */
+/** Formats a number, with fractions rounded to about `digits` significant digits: `12,345`, `0.0315`, `2.5e-7`. */
 export function number(value: number, digits = 4): string {
   if (!Number.isFinite(value)) return Number.isNaN(value) ? "–" : value > 0 ? "∞" : "−∞";
   if (value === 0) return "0";
@@ -19,7 +19,7 @@ export function number(value: number, digits = 4): string {
   return grouped(size >= 1e4 ? String(Math.round(value)) : String(rounded));
 }
 
-/** Thousands are parted from 10,000 on; minus signs are real ones. */
+/** Adds thousands separators from 10,000 on, and uses the Unicode minus sign. */
 function grouped(digits: string): string {
   const [whole = "", fraction] = digits.replace("-", "").split(".");
   const parted = whole.length > 4 ? whole.replace(/\B(?=(?:\d{3})+$)/g, ",") : whole;
@@ -42,7 +42,7 @@ export function list(items: readonly string[]): string {
   return `${items.slice(0, -1).join(", ")} and ${items[items.length - 1]!}`;
 }
 
-/** Plain data in as few characters as can be read: `{term: 2, from: A}`. Cut with an ellipsis after `lengthMax`. */
+/** Formats plain data compactly: `{term: 2, from: A}`. Cut with an ellipsis after `lengthMax`. */
 export function data(value: Data | undefined, lengthMax = 60): string {
   const text = value === undefined ? "" : dataText(value, 0);
   return shortened(text, lengthMax);
@@ -57,7 +57,7 @@ function dataText(value: Data, depth: number): string {
   return `{${fields.map(([name, item]) => `${name}: ${dataText(item, depth + 1)}`).join(", ")}}`;
 }
 
-/** What a message or an operation says, its kind first: `Pay amount 30`. */
+/** Formats a message or an operation, its kind first: `Pay amount 30`. */
 export function phrase(value: Data, lengthMax = 60): string {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return data(value, lengthMax);
   const record = value as { readonly [field: string]: Data };
@@ -68,7 +68,7 @@ export function phrase(value: Data, lengthMax = 60): string {
   return shortened(text, lengthMax);
 }
 
-/** An operation with its values, less their names where these are plain: `write 3`, `put x 3`. */
+/** Formats an operation, without field names if it has at most three primitive values: `write 3`, `put x 3`. */
 export function operation(value: Data, lengthMax = 40): string {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return data(value, lengthMax);
   const { kind, ...others } = value as { readonly [field: string]: Data };
@@ -83,7 +83,9 @@ export function operation(value: Data, lengthMax = 40): string {
   return shortened([kind, ...values.map((item) => dataText(item, 0))].join(" "), lengthMax);
 }
 
-/** A message's kind, with what it says where that is one word: `Pay 30`, `Decision commit`, `Vote yes`, `Vote, not yes`. */
+/**
+ * A message's kind, with its value where that is one word: `Pay 30`, `Decision commit`, `Vote yes`, `Vote, not yes`.
+ */
 export function brief(message: Data): string {
   const kind = kindOf(message);
   if (typeof message !== "object" || message === null || Array.isArray(message)) return kind;
@@ -97,10 +99,10 @@ export function brief(message: Data): string {
   return typeof value === "number" && kind.length <= 8 ? `${kind} ${number(value)}` : kind;
 }
 
-/** What a node has decided, after "they": `decide attack`, `commit up to entry 2`. */
+/** A node's decision as a verb phrase in the plural: `decide attack`, `commit up to entry 2`. */
 export const decisionText = ({ decided, decision }: NodeView): string => decision ?? `decide ${data(decided, 40)}`;
 
-/** The same after "it": `decides attack`. */
+/** Puts a verb phrase into the third person singular: `decides attack`. */
 export const withS = (words: string): string => words.replace(/^\S+/, "$&s");
 
 const isRecord = (value: Data): value is { readonly [field: string]: Data } =>
@@ -110,12 +112,12 @@ const isRecord = (value: Data): value is { readonly [field: string]: Data } =>
 export const spaced = (name: string): string =>
   name.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 
-/** `vote not granted`, `is not leader`, `not read only`. */
+/** Negates a flag's name: `vote not granted`, `is not leader`, `not read only`. */
 function denied(words: string): string {
   return words.startsWith("is ") ? `is not ${words.slice(3)}` : words.replace(/\w+ed$|^(?!.*ed$)/, "not $&");
 }
 
-/** A message's kind, with the little that a reader tells it by: `Store (lamp)`, `Vote (term 2, not granted)`. */
+/** A message's kind, with its most distinctive fields: `Store (lamp)`, `Vote (term 2, not granted)`. */
 export function gist(message: Data): string {
   if (!isRecord(message)) return data(message, 30);
   const { kind: _, ...fields } = message;
@@ -129,7 +131,7 @@ export function gist(message: Data): string {
   return said.length === 0 ? kindOf(message) : `${kindOf(message)} (${said.slice(0, 3).join(", ")})`;
 }
 
-/** What a node keeps, as words: `current term 1, voted for A and its log`. A long value is only named. */
+/** Formats a node's saved data: `current term 1, voted for A and its log`. A long value is only named. */
 export function contents(value: Data): string {
   if (!isRecord(value) || Object.keys(value).length === 0) return data(value, 70);
   const fields = Object.entries(value).map(([name, item]) => {

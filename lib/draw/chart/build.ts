@@ -1,4 +1,4 @@
-/** From rows and options to a figure: groups, middles, bins, distributions. */
+/** Builds a chart's model from rows and options: grouping, aggregation, bins and distributions. */
 import { ownField } from "../../model/data";
 import { captionOf, descriptionOf } from "./caption";
 import { axisOf, categoryAxis } from "./domain";
@@ -15,7 +15,7 @@ interface Group {
   readonly rows: readonly ChartRow[];
 }
 
-/** Checks everything, then decides everything but pixels. */
+/** Validates the rows and options, and builds the chart's model. */
 export function figureOf(kind: ChartKind, rows: readonly ChartRow[], options: ChartOptions): Figure {
   checkRows(rows);
   checkSizes(options);
@@ -93,7 +93,7 @@ function xOf(row: ChartRow, field: string, category: boolean): number | string |
   return category ? String(value) : numberIn(row, field, "x");
 }
 
-/** Numbers in their order, then names in the order in which they come. */
+/** The categories of an axis: numbers in ascending order, then names in order of appearance. */
 function categoriesOf(groups: readonly Group[], field: string): readonly string[] {
   const values = [...new Set(groups.flatMap((group) => group.rows.map((row) => ownField(row, field))))].filter(
     (value) => value !== undefined && value !== null,
@@ -111,7 +111,7 @@ function rawPoints(rows: readonly ChartRow[], x: AxisChoice, y: AxisChoice, cate
   });
 }
 
-/** One point for each x: the middle of its rows. */
+/** One point for each x: the mean or median of its rows. */
 function joined(
   rows: readonly ChartRow[],
   x: AxisChoice,
@@ -191,7 +191,7 @@ function countedParts(kind: ChartKind, groups: readonly Group[], x: AxisChoice, 
   };
 }
 
-/** On a logarithmic axis, bins of equal width there: tenths of powers of ten and the like. */
+/** A histogram's bins. On a logarithmic axis, they have equal widths on that scale. */
 function histogramPoints(
   values: readonly number[],
   bins: number,
@@ -209,10 +209,10 @@ function histogramPoints(
   return powers.map(({ from, to, count }) => ({ x: power(from), x2: power(to), y: count }));
 }
 
-/** More steps than this cannot be told apart. */
+/** The most steps of a CDF; more would not be visible. */
 const stepsMost = 150;
 
-/** The share of values up to each x; of very many values only so many are kept, the extremes always. */
+/** The points of a CDF. A large sample is reduced to `stepsMost` quantiles, including the extremes. */
 function distributionPoints(values: readonly number[]): readonly Point[] {
   const sorted = values.toSorted((one, other) => one - other);
   if (sorted.length <= stepsMost) {

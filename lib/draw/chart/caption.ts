@@ -1,4 +1,4 @@
-/** What stands under a chart: what it is, what the limits mean, the seeds and the number of runs. */
+/** A chart's caption and alt text: its subject, the meaning of its limits, the seeds and the number of runs. */
 import { count, list, number } from "../words";
 import type { ChartKind, Figure, Series } from "./figure";
 import type { ChartOptions, ChartRow } from "./options";
@@ -37,7 +37,7 @@ function joinedWords(
   return `${middle} and ${limitWords[limits === true ? "interval" : limits]}`;
 }
 
-/** Said from the rows' own `seed`. A row without one, for example a calculated value, is not a run. */
+/** Describes the runs from the rows' `seed`. A row without one, for example a calculated value, is not a run. */
 function runsOf(rows: readonly ChartRow[]): string | undefined {
   const runs = rows.map((row) => row["seed"]).filter((seed) => typeof seed === "number" || typeof seed === "string");
   const seeds = [...new Set(runs)];
@@ -59,7 +59,7 @@ const kindWords: { readonly [kind in ChartKind]: string } = {
   cdf: "Cumulative distribution",
 };
 
-/** A sentence for those who cannot see the chart: what is drawn, and from where to where it goes. */
+/** The chart's alt text: its kind, and the first and last point of each series. */
 export function descriptionOf({
   kind,
   x,

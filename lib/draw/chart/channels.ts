@@ -1,4 +1,4 @@
-/** What the layers of a chart share: values, axes, colours and tooltips, as Vega-Lite's channels. */
+/** The Vega-Lite encoding channels that a chart's layers share: values, axes, colours and tooltips. */
 import { textWidth } from "../measure";
 import { seriesColour } from "../theme";
 import { number } from "../words";
@@ -56,7 +56,7 @@ export function channel(axis: Axis, field: string, side: "x" | "y"): Spec {
   };
 }
 
-/** The title of the y axis stands above it, where it can be read without turning one's head, flush with the numbers. */
+/** Puts the y axis title horizontally above the axis, aligned with the tick labels. */
 function onTop(axis: Axis): Spec {
   const widest = Math.max(
     ...axis.domain.map((end) => textWidth(axis.percent ? `${number(end * 100)}%` : number(end), 12)),
@@ -105,7 +105,7 @@ export function tooltip({ x, y, series, limits }: Figure): readonly Spec[] {
   ];
 }
 
-/** Whether the number on a bar would stand in the title of the axis. */
+/** Whether the number on a bar would overlap the title of the axis. */
 function reachesTop({ series, y, height }: Figure): boolean {
   return series.some(({ points }) => points.some((point) => positionOf(y, point.high ?? point.y, height) > height - 6));
 }

@@ -1,4 +1,7 @@
-/** How far axes reach. Chosen here, not by the chart's library: labels are placed by it, and it never depends on rounding there. */
+/**
+ * The domains of axes. They are computed here, not by Vega, because labels are placed by them and must not depend on
+ * its rounding.
+ */
 import type { Axis } from "./figure";
 import type { AxisChoice } from "./options";
 import { extent, roundUp, tidy } from "../round";
@@ -14,7 +17,7 @@ export function axisOf(choice: AxisChoice, values: readonly number[], { zero }: 
   return { title, scale, domain, categories: [], percent };
 }
 
-/** Round ends; from 0 where that wastes less than a quarter of the axis, or where it must. */
+/** A domain with round ends. It includes 0 if `zero` is set, or if that wastes at most about a quarter of the axis. */
 function linearDomain(values: readonly number[], zero: boolean): readonly [number, number] {
   let [least, most] = extent(values);
   if (zero || (least > 0 && least < most * 0.28)) least = Math.min(0, least);
@@ -24,7 +27,7 @@ function linearDomain(values: readonly number[], zero: boolean): readonly [numbe
   return [tidy(Math.floor(least / step + 1e-9) * step), tidy(Math.ceil(most / step - 1e-9) * step)];
 }
 
-/** From and to a 1, 2 or 5 of some power of ten. */
+/** A domain whose ends are 1, 2 or 5 times a power of ten. */
 function logDomain(values: readonly number[]): readonly [number, number] {
   const [least, most] = values.length > 0 ? extent(values) : [1, 10];
   const high = roundUp(most);
@@ -47,7 +50,7 @@ export function positionOf(axis: Axis, value: number | string, length: number): 
   return ((at - low) / (high - low)) * length;
 }
 
-/** The value at a place: the inverse of `positionOf`, for axes of numbers. */
+/** The value at a pixel position: the inverse of `positionOf`, for axes of numbers. */
 export function valueAt(axis: Axis, position: number, length: number): number {
   const [low, high] = axis.domain;
   const share = position / length;

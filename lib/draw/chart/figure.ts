@@ -1,11 +1,11 @@
-/** A chart with everything decided but its pixels: axes, series, limits, published values and words. */
+/** A chart's model before rendering: axes, series, limits, published values and texts. */
 
 export interface Axis {
   readonly title: string;
   readonly scale: "linear" | "log" | "category";
-  /** Of a linear or logarithmic axis. */
+  /** The range of a linear or logarithmic axis. */
   readonly domain: readonly [number, number];
-  /** Of an axis of categories, in order. */
+  /** The categories of a categorical axis, in order. */
   readonly categories: readonly string[];
   /** Numbers are shares, and written in per cent. */
   readonly percent: boolean;
@@ -22,7 +22,7 @@ export interface Point {
 }
 
 export interface Series {
-  /** Empty where there is only one. */
+  /** Empty if the chart has only one series. */
   readonly name: string;
   /** Index of its colour. */
   readonly colour: number;
@@ -51,9 +51,9 @@ export interface Figure {
   readonly limits: boolean;
   readonly title: string | undefined;
   readonly caption: string;
-  /** A sentence for those who cannot see it. */
+  /** The alt text. */
   readonly description: string;
-  /** Of the plot itself, in pixels, without what stands around it. */
+  /** The plot area's size in pixels, without axes and titles. */
   readonly width: number;
   readonly height: number;
 }

@@ -1,11 +1,11 @@
-/** Names at the ends of lines, moved apart where they would lie on each other. */
+/** Series labels at the ends of lines, moved apart where they would overlap. */
 import { positionOf, valueAt } from "./domain";
 import type { Figure } from "./figure";
 
 export interface EndLabel {
   readonly text: string;
   readonly colour: number;
-  /** In the axes' values. */
+  /** The label's position in data coordinates. */
   readonly x: number | string;
   readonly y: number;
 }
@@ -37,9 +37,9 @@ export function endLabels({ series, y, height }: Figure): readonly EndLabel[] {
   });
 }
 
-/** Moves sorted places apart, as little as need be, and keeps them between 0 and `most` while there is room. */
+/** Moves sorted positions apart, as little as need be, and keeps them between 0 and `most` while there is room. */
 export function spread(sorted: readonly number[], distance: number, most: number): readonly number[] {
-  // Neighbours that are too near become one block, which stands in the middle of where its members wanted to be.
+  // Neighbours that are too close merge into one block, centred on their mean position.
   const blocks: { sum: number; members: number }[] = [];
   const centre = (block: { sum: number; members: number }): number => {
     const half = ((block.members - 1) * distance) / 2;

@@ -1,4 +1,4 @@
-/** What charts can be told, and the checks of it. */
+/** The options of charts, and their validation. */
 import { ownField } from "../../model/data";
 import { optionNames, refuseUnknown, checkWithin } from "../../options/errors";
 import { list } from "../words";
@@ -10,11 +10,11 @@ export interface AxisOptions {
   readonly field: string;
   /** Default: the field's name in words. */
   readonly title?: string;
-  /** In brackets after the title. */
+  /** The unit, shown in brackets after the title. */
   readonly unit?: string;
   /** Default `linear`; a logarithmic axis shows only values above 0. */
   readonly scale?: "linear" | "log";
-  /** Default: what the values need. Values outside are not drawn. */
+  /** The axis range. Default: fitted to the values. Values outside are not drawn. */
   readonly domain?: readonly [least: number, most: number];
   /** Whether values are shares of 1, to be written in per cent. Default false. */
   readonly percent?: boolean;
@@ -29,33 +29,33 @@ const axisOptions = optionNames<AxisOptions>({
   percent: true,
 });
 
-/** Published values: rows with the same fields as the chart's own, and what they are. */
+/** A published value: a row with the same fields as the chart's own, and a `label`. */
 export type PublishedRow = { readonly [field: string]: unknown };
 
-/** What a chart draws of its rows, and how. */
+/** A chart's options: which fields of the rows it draws, and how. */
 export interface ChartOptions {
   /** The field along x, or the field with how its axis looks. */
   readonly x: string | AxisOptions;
   /** The field along y. Default `value`. Histograms and distributions have none: they count. */
   readonly y?: string | AxisOptions;
-  /** The field that tells series apart, each with its own colour and name. */
+  /** The field that groups rows into series, each with its own colour and name. */
   readonly series?: string;
   /** Values to show beside the measured ones: rows with the fields of x, y and series, and `label` (default `published`). */
   readonly published?: readonly PublishedRow[];
   /**
-   * What is drawn around each value. `true`: a 95% interval of the mean or median of the rows with the same x;
+   * The error bars or band around each value. `true`: a 95% interval of the mean or median of the rows with the same x;
    * `quartiles` or `range` of them; or the two fields that hold the limits. Default: nothing.
    */
   readonly limits?: boolean | "interval" | "quartiles" | "range" | readonly [low: string, high: string];
-  /** How rows with the same x (and series) become one value. Default `mean`. Points are never joined. */
+  /** How rows with the same x (and series) become one value. Default `mean`. `chart.points` does not aggregate. */
   readonly of?: "mean" | "median";
-  /** Under the chart, before the seeds and the number of runs, which are added. */
+  /** The text under the chart. The seeds and the number of runs are appended. */
   readonly caption?: string;
-  /** Above the chart. Default: none, for the text around it says it. */
+  /** The heading above the chart. Default: none. */
   readonly title?: string;
-  /** Of the plot in pixels, 160 to 1600. Default 560. */
+  /** The plot's width in pixels, 160 to 1600. Default 560. */
   readonly width?: number;
-  /** Of the plot in pixels, 80 to 1200. Default 280. */
+  /** The plot's height in pixels, 80 to 1200. Default 280. */
   readonly height?: number;
   /** About how many bins a histogram has, 1 to 500. Default 30. */
   readonly bins?: number;
@@ -75,7 +75,7 @@ const chartOptions = optionNames<ChartOptions>({
   bins: true,
 });
 
-/** One row of what a chart is drawn from. */
+/** One row of a chart's data. */
 export type ChartRow = { readonly [field: string]: unknown };
 
 /** An axis whose options are checked. */
@@ -87,7 +87,7 @@ export interface AxisChoice {
   readonly percent: boolean;
 }
 
-/** Reads what is said of an axis, and names the field if the rows do not have it. */
+/** Validates an axis's options, including that the rows have its field, and fills in the defaults. */
 export function axisChoice(name: string, given: string | AxisOptions, rows: readonly ChartRow[]): AxisChoice {
   const options = typeof given === "string" ? { field: given } : given;
   refuseUnknown(name, options, axisOptions);

@@ -4,7 +4,7 @@ import type { Spec } from "./channels";
 import { barChannels, channel, rounded, tooltip } from "./channels";
 import type { Figure } from "./figure";
 
-/** Each name is written once. */
+/** The layers for published values. Among the diamonds, each label is shown once. */
 export function publishedLayers(figure: Figure, flipped: boolean): readonly Spec[] {
   const { published, series } = figure;
   if (published.length === 0) return [];

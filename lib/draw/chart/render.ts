@@ -1,7 +1,6 @@
 /**
  * Charts as SVG, by vega, in this process. It is heavy, so it is loaded when the first chart is asked for as a picture.
- * What vega leaves to chance is taken out: it counts its ids through the process's life, and writes more digits than
- * machines agree on.
+ * Its output is made deterministic: vega numbers its ids per process, and writes more digits than machines agree on.
  */
 import { requireOptional } from "../../bundler/optional";
 import { written } from "../element";
@@ -32,7 +31,7 @@ interface View {
   origin(): [number, number];
   padding(): { left: number; right: number; top: number; bottom: number };
   scenegraph(): { readonly root: unknown };
-  /** Of the plot with its axes; vega gives no other way to it but an asynchronous one. */
+  /** The size of the plot with its axes. These are private, but vega's public API for them is asynchronous. */
   readonly _viewWidth: number;
   readonly _viewHeight: number;
 }
@@ -54,7 +53,8 @@ function libraries(): { readonly vega: Vega; readonly vegaLite: VegaLite } {
     const advice = "the picture of a chart needs it: npm install vega@5 vega-lite@5";
     const load = (name: string): unknown => requireOptional(__filename, name, advice);
     loaded = { vega: load("vega") as Vega, vegaLite: load("vega-lite") as VegaLite };
-    // Vega measures with a canvas where one is installed and guesses elsewhere: one measure makes one picture.
+    // Vega measures with a canvas where one is installed and guesses elsewhere: our own metric gives the same picture
+    // everywhere.
     loaded.vega.textMetrics.width = ({ fontSize = 11, fontWeight }, text) =>
       textWidth(text, fontSize, fontWeight === "bold" || Number(fontWeight) >= 600);
   }
@@ -81,7 +81,7 @@ export function svgOf(spec: Spec, description: string): string {
 const light = (colour: Colour): string => colourValue(colour, "light");
 const fonts = `Inter, "Segoe UI", system-ui, "Helvetica Neue", Arial, sans-serif`;
 
-/** With the light theme's colours for everything, so that the style sheet can find them and put the page's in their place. */
+/** Applies the light theme's colours, so that the style sheet can find them and put the page's in their place. */
 function themed(spec: Spec): Spec {
   const own = spec["config"] as Spec;
   const merge = (name: string, more: Spec): Spec => ({ ...(own[name] as Spec | undefined), ...more });
@@ -114,10 +114,10 @@ function isCaption(title: Json): boolean {
   return typeof title === "object" && title !== null && "orient" in title;
 }
 
-/** Letters on lines are read against the ground. */
+/** A halo in the background colour keeps text readable on top of lines. */
 const halo = `.dl .mark-text.role-mark text{stroke:var(--dl-bg);stroke-width:3;stroke-linejoin:round;paint-order:stroke}`;
 
-/** Puts the style sheet and the description in, and evens out digits and ids. */
+/** Adds the style sheet and the alt text, drops unneeded attributes, and rounds coordinates. */
 function finished(svg: string, description: string): string {
   const used = new Set<Colour>(["soft", "line", ...drawnColours.filter((colour) => svg.includes(light(colour)))]);
   const ground = `<rect fill="${light("bg")}" width="100%" height="100%" rx="6"/>`;

@@ -1,6 +1,6 @@
 /**
- * A figure as a Vega-Lite 5 specification. It sets no ground and no colour of text, so that whoever renders it can
- * give it their own theme; the colours of series are ones that can be seen on light and dark grounds alike.
+ * A figure as a Vega-Lite 5 specification. It sets no background or text colour, so that the renderer can apply its own
+ * theme; the colours of series are ones that can be seen on light and dark backgrounds alike.
  */
 import { neutralColour } from "../theme";
 import { textWidth, wrapped } from "../measure";
@@ -11,7 +11,6 @@ import type { Figure } from "./figure";
 import { distributionLabels, endLabels } from "./labels";
 import { publishedLayers } from "./published";
 
-/** The whole specification. */
 export function specOf(figure: Figure): Spec {
   const flipped = isFlipped(figure);
   return {
@@ -51,7 +50,7 @@ const config: Spec = {
   },
 };
 
-/** The caption stands under the chart, unless a title above it takes it along. */
+/** The caption goes under the chart, or becomes the subtitle if there is a title. */
 function titleOf({ title, caption, width }: Figure): Spec {
   const lines = wrapped(caption, width + 40, 12);
   if (title !== undefined) return { title: { text: title, ...(caption === "" ? {} : { subtitle: lines }) } };
@@ -59,7 +58,7 @@ function titleOf({ title, caption, width }: Figure): Spec {
   return { title: { text: lines, orient: "bottom", fontSize: 12, fontWeight: "normal", offset: 10 } };
 }
 
-/** Bars lie down where their names would not fit under them. */
+/** Bars are horizontal if their labels would not fit under them. */
 function isFlipped({ kind, x, width }: Figure): boolean {
   if (kind !== "bar") return false;
   const room = width / Math.max(1, x.categories.length) - 10;
@@ -111,7 +110,7 @@ function lineLayer(figure: Figure, mark: Spec): Spec {
   };
 }
 
-/** A band for values in order, and bars for single ones. */
+/** Draws the limits as a band, with an error bar at each point. */
 function bandLayer(figure: Figure): readonly Spec[] {
   if (!figure.limits) return [];
   const encoding = {

@@ -1,17 +1,17 @@
-/** The few statistics that charts need: middles, spreads and intervals of samples. */
+/** The few statistics that charts need: means, medians, quantiles and confidence intervals of samples. */
 
 import { extent, roundUp, tidy } from "../round";
 
-/** A middle value with the limits around it. */
+/** A mean or median with the limits around it. */
 export interface Summary {
   readonly y: number;
   readonly low: number;
   readonly high: number;
-  /** How many values it is made of. */
+  /** The sample size. */
   readonly runs: number;
 }
 
-/** How values of the same x become one, and what the limits around it say. */
+/** How values with the same x are aggregated. */
 export type Middle = "mean" | "median";
 export type Limits = "interval" | "quartiles" | "range";
 
@@ -50,7 +50,7 @@ function meanInterval(sorted: readonly number[], mean: number): readonly [number
   return [mean - error, mean + error];
 }
 
-/** 95% interval of a share; honest near 0 and 1 too. Wilson, 1927. */
+/** The 95% Wilson score interval of a proportion (Wilson, 1927), which is valid near 0 and 1 too. */
 export function wilson(share: number, runs: number): readonly [number, number] {
   const scale = 1 + (z * z) / runs;
   const centre = (share + (z * z) / (2 * runs)) / scale;
@@ -58,7 +58,7 @@ export function wilson(share: number, runs: number): readonly [number, number] {
   return [Math.max(0, centre - reach), Math.min(1, centre + reach)];
 }
 
-/** 95% interval of a median, from the order of the values alone: ranks about half the sample, by the binomial's normal limit. */
+/** The 95% confidence interval of a median, from order statistics, with the normal approximation of the binomial. */
 function medianInterval(sorted: readonly number[]): readonly [number, number] {
   const reach = (z * Math.sqrt(sorted.length)) / 2;
   const low = Math.max(0, Math.floor(sorted.length / 2 - reach));

@@ -19,7 +19,7 @@ function written(value: number, axis: Axis): string {
 }
 
 const size = { columns: 56, rows: 14, bar: 32 } as const;
-/** Signs for series; the last is for published values. */
+/** The plot symbols of the series. */
 const signs = "●○▲△■□×+";
 const publishedSign = "◇";
 
@@ -89,7 +89,7 @@ function legend({ series, y, published }: Figure): string {
   return [y.title, ...names, ...others].join("   ");
 }
 
-/** What published values are called, each once. */
+/** The distinct labels of the published values. */
 function labelsOf(published: readonly PublishedPoint[]): readonly string[] {
   return [...new Set(published.filter((point) => point.y !== undefined).map(({ label }) => label))];
 }
@@ -105,7 +105,7 @@ function xMarks({ domain, categories, scale, title }: Axis): string {
 
 const rowsMost = 14;
 
-/** The values at up to fourteen places along x, a column a series. */
+/** A table of the values at up to fourteen x positions, with one column per series. */
 function numbers(figure: Figure): readonly string[] {
   if (figure.kind === "points") return [];
   if (figure.kind === "cdf") return shares(figure);
@@ -135,7 +135,7 @@ function numbers(figure: Figure): readonly string[] {
   return aligned([heads, ...rows]);
 }
 
-/** Of a distribution, the values below which certain shares lie. */
+/** A table of a distribution's percentiles. */
 function shares({ series, x, published }: Figure): readonly string[] {
   const heads = ["share of runs", ...series.map(({ name }) => (name === "" ? x.title : name))];
   const rows = [0.01, 0.1, 0.25, 0.5, 0.75, 0.9, 0.99, 1].map((share) => [

@@ -1,4 +1,4 @@
-/** Where the boxes of a graph stand: their cells in a grid, and how large its columns, rows and gaps are. */
+/** The layout of a graph's boxes: their cells in a grid, and how large its columns, rows and gaps are. */
 import type { Box } from "../space/labels";
 import type { Size } from "./geometry";
 import { boxAround, point } from "./geometry";

@@ -100,7 +100,7 @@ const sizes = [
   { boxWidth: 64, labelWidth: 64, gaps: [16, 84] },
 ] as const;
 
-/** Each spacing with what it costs to prefer it, in the unit of `Sheet.crowding`. */
+/** Each spacing with its penalty, in the unit of `Sheet.crowding`. */
 const spacings = [false, true].flatMap((isTransposed) =>
   sizes.map((size, rank) => ({ ...size, isTransposed, cost: rank * 0.15 + (isTransposed ? 2.2 : 0) })),
 );
@@ -112,7 +112,7 @@ export const graph: Kind<Graph> = {
     const excess = (boxes: readonly Box[]): number => Math.max(0, union(boxes).width - width) / 10;
     const trials = spacings.map((spacing) => {
       const placed = placeBoxes(frames, spacing);
-      // Only a phone's screen is a good reason to turn the author's grid.
+      // Only a phone's screen is a good reason to transpose the author's grid.
       const base = spacing.cost + (spacing.isTransposed && width > 480 ? 6 : 0);
       return { spacing, placed, base, least: base + excess(placed.flatMap((boxes) => [...boxes.values()])) };
     });

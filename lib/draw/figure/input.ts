@@ -1,4 +1,4 @@
-/** Checks what a figure is made from. Each check returns a copy, so a later change to the input leaves the figure as it is. */
+/** Checks a figure's options. Each check returns a copy, so a later change to the input leaves the figure as it is. */
 import { OptionError, refuseUnknown } from "../../options/errors";
 import { number } from "../words";
 
@@ -69,7 +69,7 @@ export const record =
     return Object.fromEntries(checked);
   };
 
-/** A record with a name, for which the name alone may stand. */
+/** A record with a name, or a string as shorthand for `{ name }`. */
 export const named =
   (optional: Fields): Check =>
   (value, path) =>

@@ -107,7 +107,7 @@ const timesOf = (spec: IntervalsOptions): readonly number[] => [
   ...[spec.from, spec.to].filter((one) => one !== undefined),
 ];
 
-/** What the frames of a strip share. */
+/** The time axis and sizes that the frames of a strip share. */
 interface Axis {
   readonly from: number;
   readonly to: number;
@@ -122,7 +122,7 @@ interface Axis {
 class IntervalsPainter {
   private readonly sheet: Sheet;
   private readonly labels: ((width: number) => void)[] = [];
-  /** The height of each row's time line, and its bars. */
+  /** The y coordinate of each row's time line, and its bars. */
   private readonly rows = new Map<string, { readonly y: number; readonly boxes: readonly Box[] }>();
 
   constructor(

@@ -35,9 +35,9 @@ export type LogsOptions<Item = Entry | Words> = FigureOptions & { readonly rows:
     first: number;
     /** Headings instead of the positions' numbers, or false for none. */
     columns: readonly Words[] | false;
-    /** What the columns are. Default "position", if they are numbered. */
+    /** The label of the row of column headings. Default "position", if they are numbered. */
     heading: Words;
-    /** What the bar means. Default "committed". */
+    /** The legend of the `committed` bar. Default "committed". */
     committedLabel: Words;
     /** Messages between rows, each at a position. */
     arrows: readonly LogArrow[];
@@ -202,7 +202,10 @@ class BlockPainter {
     return this.columns.find(({ index }) => index === Math.max(0, position - first));
   }
 
-  /** What stands below a row's boxes, with distances from their lower edge. Pointers whose labels would collide are longer. */
+  /**
+   * Lays out the pointers and the note below a row's boxes, with distances from their lower edge. Pointers whose labels
+   * would collide are longer.
+   */
   private footOf(row: Row<Entry>, spec: Logs) {
     const start = row.committed === undefined ? 2 : 10;
     const marks: { readonly x: number; readonly y: number; readonly text: TextBlock; readonly colour: Colour }[] = [];

@@ -74,8 +74,8 @@ export const arrowLabel = ({ text, tone }: ArrowStyle, colour: Colour, width: nu
   block(text, tone === "focus" ? "strong" : "label", colourOf(tone, colour), width);
 
 /**
- * The places for an arrow's label, best first. Its outer side comes first, where no other arrow can seem to own the label:
- * that is the side to which it bends, or else the one away from the figure's centre.
+ * Candidate positions for an arrow's label, best first. Its outer side comes first, where no other arrow can seem to
+ * own the label: that is the side to which it bends, or else the one away from the figure's centre.
  */
 function placesAlong(curve: Curve, text: TextBlock, gap: number, centre: Point): readonly Box[] {
   const leftAt = (t: number): Point => normal(direction(pointOn(curve, t - 0.01), pointOn(curve, t + 0.01)));

@@ -89,7 +89,7 @@ function ownedKeys(spec: Ring): readonly (Key & { readonly owner: Placed | undef
 const origin = point(0, 0);
 const onCircle = (turn: number, radius: number): Point => moved(origin, compass(turn), radius);
 
-/** In four pieces, because one arc of SVG cannot be a whole circle. */
+/** The path of an arc. A long one has four pieces, because one arc of SVG cannot be a whole circle. */
 function arcPath(from: number, to: number, radius: number): string {
   const shares = to - from > 0.25 ? [0, 0.25, 0.5, 0.75, 1] : [0, 1];
   return `M${shares.map((share) => xy(onCircle(from + (to - from) * share, radius))).join(`A${radius} ${radius} 0 0 1 `)}`;

@@ -21,7 +21,7 @@ export type SetsOptions<Node = string | Member> = FigureOptions & {
   readonly nodes: readonly Node[];
   readonly sets: readonly ({ readonly name: string; readonly members: readonly string[] } & Optional<{ tone: Tone }>)[];
 } & Optional<{
-    /** What to say about the nodes that are in several sets. With false, they are not emphasised. */
+    /** The note about the nodes that are in several sets. With false, they are not emphasised. */
     overlap: Words | false;
     /** A text with arrows into some nodes. */
     above: Client;

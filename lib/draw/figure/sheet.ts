@@ -172,7 +172,7 @@ export class Sheet {
 
 /** One kind of figure. */
 export interface Kind<Spec> {
-  /** What a screen reader calls it. */
+  /** Its name for screen readers. */
   readonly name: string;
   /** Draws the frames of a strip, or a single figure, so that the same thing has the same place in each. */
   draw(frames: readonly Spec[], width: number): readonly Sheet[];

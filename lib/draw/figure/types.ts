@@ -1,4 +1,4 @@
-/** What all kinds of figure have in common, and the form in which the course's page gets a figure. */
+/** The types that all kinds of figure share, and the form in which the course's page gets a figure. */
 import type { Picture } from "../drawing";
 
 /** `focus` marks the one thing to look at. A number is a hue of the nodes' palette: 0 is the colour of node A. */
@@ -16,7 +16,7 @@ export type FigureOptions = Optional<{
   caption: string;
   /** A heading, above it. */
   title: Words;
-  /** A remark in small letters, as the last part of the picture. */
+  /** A remark in small type, as the last part of the picture. */
   note: Words;
 }>;
 

@@ -1,4 +1,4 @@
-/** The machines at one moment of a run: what is seen of them, and the same in words. Pure, and without places. */
+/** The data of the machines view at one moment of a run, and its text description. Pure, and without coordinates. */
 import type { PlayerModel } from "../player/model";
 import type { ShownField, ShownNode } from "../player/playback";
 import { statesAt } from "../player/playback";
@@ -6,16 +6,16 @@ import type { Arrow } from "../space/layout";
 import { count, spaced } from "../words";
 import type { Flight, Pair, Scene } from "./scene";
 
-/** A model of this version. */
+/** A player model that has the machines view's data, which older saved models lack. */
 export type MachinesModel = PlayerModel & { readonly machines: Scene };
 
 /** A list in a node's state. */
 export interface Stack {
   readonly name: string;
   readonly length: number;
-  /** The first is at the bottom; empty where the list is long. */
+  /** The items' labels, bottom first; empty where the list is long. */
   readonly items: readonly string[];
-  /** Whether this very step changed it. */
+  /** Whether the current step changed the list. */
   readonly isNew: boolean;
 }
 
@@ -23,26 +23,26 @@ export interface Machine {
   readonly name: string;
   /** Index of its colour. */
   readonly colour: number;
-  /** Empty where it has none, or is named after it. */
+  /** Empty if the node has no role, or the role equals its name. */
   readonly role: string;
   readonly condition: ShownNode["condition"];
-  /** Whether this very step was about it. */
+  /** Whether the current step involves this node. */
   readonly isCurrent: boolean;
-  /** Those that are no lists. */
+  /** The fields that are not lists. */
   readonly fields: readonly ShownField[];
   readonly stacks: readonly Stack[];
 }
 
-/** A message. */
+/** A message, drawn as a dot on a link. */
 export interface Point {
   readonly arrow: Arrow;
   readonly label: string;
-  /** How much of its way it has come, from 0 to 1. */
+  /** Its progress along the link, from 0 to 1. */
   readonly share: number;
   readonly state: "on its way" | "arrives" | "lost";
 }
 
-/** A line between two machines, with the ids of the cuts that keep messages from going there and back. */
+/** A line between two machines, with the ids of the cuts that block each direction. */
 export interface Link {
   readonly ends: Pair;
   readonly there: readonly number[];
@@ -79,7 +79,7 @@ export function machinesAt(model: MachinesModel, index: number): readonly Machin
   });
 }
 
-/** How long half of the messages take at most, in the run's unit. */
+/** The median message latency, in the run's unit. */
 export function usualLatency({ machines, time }: MachinesModel): number {
   const times = machines.flights
     .flatMap(([, sentAt, endsAt = sentAt, fate]) => (fate === undefined && endsAt > sentAt ? [endsAt - sentAt] : []))
@@ -87,10 +87,10 @@ export function usualLatency({ machines, time }: MachinesModel): number {
   return time === "steps" ? 1 : (times[Math.floor(times.length / 2)] ?? 10);
 }
 
-/** Where a message is lost: before a cut, at a machine that is down, or on the way. */
+/** The fraction of its link at which a message ends: before a cut, at a machine that is down, or on the way. */
 const lostAt = { cut: 0.38, down: 0.94, loss: 0.55, drop: 0.55, delivered: 1 } as const;
 
-/** Where a player stands: at a step, or at a time between it and the next. */
+/** The playback position: at a step, or at a time between it and the next. */
 export interface Position {
   readonly index: number;
   readonly at: number;
@@ -107,7 +107,7 @@ export function pointsAt(model: MachinesModel, { index, at, isMoving }: Position
     if (arrow.sent > index || arrow.from === arrow.to) return [];
     const goal = lostAt[fate ?? "delivered"];
     if (arrow.end === "open" || arrow.ended > index) {
-      // One that the run never sees arrive comes nearer and nearer.
+      // A message that is still in flight when the run ends approaches its receiver without arriving.
       const takes = endsAt === undefined ? Math.max(usual, 1.2 * (last - sentAt)) : endsAt - sentAt;
       const share = takes > 0 ? Math.min(1, Math.max(0, (at - sentAt) / takes)) : 0;
       return { arrow, label, share: share * goal, state: "on its way" };

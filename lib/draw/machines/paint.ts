@@ -21,7 +21,7 @@ function cross({ x, y }: Spot, size: number): Shape {
   return element("path", { ...stroked("bad"), d, "stroke-width": 2.5, "stroke-linecap": "round" });
 }
 
-/** The measure is that of a wider font than most readers have. */
+/** Truncates a text to a width, allowing for the fact that `fitted` assumes a wider font than most readers have. */
 const within = (text: string, width: number, size = 11.5): string => fitted(text, width, size * 0.9);
 
 /** The lines between the machines. A cut is a red wall across one; where messages still pass one way, half a wall. */
@@ -44,7 +44,7 @@ export function paintLinks(links: readonly Link[], { boxes }: Places): readonly 
   });
 }
 
-/** Above this, the layers of a stack would not be seen apart: only its number grows. */
+/** The most layers drawn in a stack; beyond that, only its count grows. */
 const layersMost = 30;
 
 /** A list as a pile in a tray, with its name and length below. */
@@ -102,7 +102,7 @@ function paintField({ name, value, isNew }: ShownField, { x, width }: Box, y: nu
 function paintContents({ role, fields, stacks, colour }: Machine, box: Box): readonly Shape[] {
   const { x, y, width, height } = box;
   const top = y - height / 2 + room.name;
-  // A decision is what a run is about.
+  // Show `decided` first: it is the most important field.
   const chosen = fields.toSorted((one, other) => Number(other.name === "decided") - Number(one.name === "decided"));
   const each = (width - 24) / Math.max(1, box.stacks);
   return [
@@ -168,7 +168,7 @@ export function paintMachine(machine: Machine, box: Box): Shape {
 /** Messages keep to the right of their link, so that two that meet are both seen. */
 const lane = 7;
 
-/** Where a message is. */
+/** The coordinates of a message's dot. */
 export function spotOf({ arrow, share }: Point, { boxes }: Places): Spot {
   return between(boxes[arrow.from]!, boxes[arrow.to]!, share, lane);
 }
@@ -179,7 +179,10 @@ const overlap = (one: Rectangle, other: Rectangle): boolean =>
   Math.abs(one.x - other.x) < (one.width + other.width) / 2 &&
   Math.abs(one.y - other.y) < (one.height + other.height) / 2;
 
-/** Beside its point, and as near to it as the boxes allow. A label for which there is no room is left out. */
+/**
+ * Positions a message's label beside its dot, and as near to it as the boxes allow. A label for which there is no room
+ * is left out.
+ */
 function labelPlace(point: Point, text: string, places: Places, taken: readonly Rectangle[]): Rectangle | undefined {
   const [from, to] = [places.boxes[point.arrow.from]!, places.boxes[point.arrow.to]!];
   const size = { width: textWidth(text, 10.5, true) + 6, height: 15 };
@@ -199,7 +202,7 @@ function labelPlace(point: Point, text: string, places: Places, taken: readonly 
   return undefined;
 }
 
-/** Each message as a point in its sender's colour, with the way that it has come; a lost one as a red cross. */
+/** Each message as a point in its sender's colour, with a trail; a lost one as a red cross. */
 export function paintPoints(points: readonly Point[], machines: readonly Machine[], places: Places): readonly Shape[] {
   const taken: Rectangle[] = [];
   const byImportance = points.toSorted(

@@ -1,7 +1,4 @@
-/**
- * Where the machines stand. Where work passes from one kind of machine to the next, they stand in rows; equals stand in a
- * ring. With less room, less is written on each. Pure.
- */
+/** The layout of the machines view: tiers in rows, peers in a ring. With less room, each box shows less. Pure. */
 import type { MachinesModel } from "./moment";
 import type { Scene } from "./scene";
 
@@ -10,7 +7,7 @@ export interface Spot {
   readonly y: number;
 }
 
-/** A machine's box, by its middle. */
+/** A machine's box; `x` and `y` are its centre. */
 export interface Box extends Spot {
   readonly width: number;
   readonly height: number;
@@ -33,7 +30,7 @@ export const room = { name: 28, role: 14, field: 16, caption: 20, below: 7 } as 
 
 type Detail = Pick<Box, "width" | "fields" | "stacks" | "stackHeight">;
 
-/** How much is written on a machine, from all to only its name. */
+/** Levels of detail for a box, from everything to only its name. */
 const details: readonly Detail[] = [
   { width: 148, fields: 3, stacks: 2, stackHeight: 60 },
   { width: 116, fields: 2, stacks: 1, stackHeight: 30 },
@@ -81,7 +78,7 @@ export function rowsOf({ names, sources, links }: Scene): readonly (readonly num
 
 const sum = (sizes: readonly number[]): number => sizes.reduce((all, size) => all + size, 0);
 
-/** Each row as a column, from left to right. */
+/** Lays the tiers out as columns, from left to right; undefined if they do not fit. */
 function across(
   boxes: readonly Box[],
   rows: readonly (readonly number[])[],
@@ -105,7 +102,7 @@ function across(
   return { width, height, boxes: placed };
 }
 
-/** One row below the other. */
+/** Lays the tiers out from top to bottom; undefined if they do not fit. */
 function downwards(boxes: readonly Box[], rows: readonly (readonly number[])[], width: number): Places | undefined {
   const gap = rows.length > 2 ? 64 : 84;
   const placed = [...boxes];
@@ -122,7 +119,7 @@ function downwards(boxes: readonly Box[], rows: readonly (readonly number[])[], 
   return height > heightMost ? undefined : { width, height, boxes: placed };
 }
 
-/** The first machine at the top, and the others clockwise; as flat as leaves room for the messages. */
+/** Lays the machines out in an ellipse, clockwise from the top, as flat as leaves room for the messages. */
 function ring(boxes: readonly Box[], width: number, most: number): Places | undefined {
   const gap = Math.max(10, Math.min(width / 8, 260 / boxes.length));
   const angles = boxes.map((_, lane) => (2 * Math.PI * lane) / boxes.length);
@@ -147,13 +144,15 @@ function ring(boxes: readonly Box[], width: number, most: number): Places | unde
 }
 
 export interface Arrangement {
-  /** The scene that decides who stands where, so that a changed run looks like its original. */
+  /** The scene that determines the machines' order, so that a changed run looks like its original. */
   readonly order?: Scene;
   /** Whether height is scarce: then the rows stay side by side, with short links. */
   readonly isLow?: boolean;
 }
 
-/** @param width the room that there is; where that is too little for names alone, the picture is wider, and has to shrink */
+/**
+ * @param width the available width; where that is too little for names alone, the picture is wider, and has to shrink
+ */
 export function placesOf(model: MachinesModel, width: number, arrangement: Arrangement = {}): Places {
   const { order = model.machines, isLow = false } = arrangement;
   const rows = rowsOf(order);
@@ -175,7 +174,7 @@ export function placesOf(model: MachinesModel, width: number, arrangement: Arran
 
 /**
  * A point on the way from one box to another, from 0 at the edge of the first to 1 at the edge of the second.
- * @param aside so far to the right of the line, as the traveller sees it
+ * @param aside the offset to the right of the direction of travel
  */
 export function between(from: Box, to: Box, share: number, aside = 0): Spot {
   const [dx, dy] = [to.x - from.x, to.y - from.y];

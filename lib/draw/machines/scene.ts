@@ -1,4 +1,4 @@
-/** What the picture of the machines needs of a run, beyond the states and arrows that a player's model has. Plain JSON. */
+/** The data that the machines view needs, beyond the states and arrows that a player's model has. Plain JSON. */
 import { ownField } from "../../model/data";
 import type { Data, NodeId } from "../../protocol";
 import type { Scalings, Traced } from "../../trace/replay";
@@ -15,10 +15,12 @@ export type Pair = readonly [from: number, to: number];
 /** An arrow's message. Without an end, it is still on its way where the run ends. */
 export type Flight = readonly [label: string, sentAt: number, endsAt?: number, fate?: Copy["fate"]];
 
-/** From a step on (-1: before the first), a field is a list of this length, or with -1 no list. Only a short one has items. */
+/**
+ * A list field's new length at a step (-1: before the first). Length -1 means no list. Only short lists have `items`.
+ */
 export type StackChange = readonly [step: number, lane: number, field: string, length: number, items?: string[]];
 
-/** Links that are cut from one step on, and whole again from another. */
+/** Links that are cut at step `from` and restored at step `until`. */
 export interface Outage {
   /** The id of its cut in the trace. */
   readonly cut: number;
@@ -28,7 +30,7 @@ export interface Outage {
 }
 
 export interface Scene {
-  /** In full: the diagram shortens them. */
+  /** The nodes' full names; the diagram's are truncated. */
   readonly names: readonly NodeId[];
   /** The nodes that run the same program as the first sender. */
   readonly sources: readonly number[];
@@ -42,7 +44,7 @@ export interface Scene {
   readonly scalings?: Scalings;
 }
 
-/** In a higher stack, the items are too thin to write on. */
+/** The most items that a stack labels; more would be too thin. */
 export const namedItemsMost = 4;
 
 /** @param stepOf the step in which an event takes place */
@@ -86,7 +88,7 @@ export function sceneOf(run: Traced, plan: Plan, stepOf: (event: number) => numb
   };
 }
 
-/** A time only says where a point is drawn. */
+/** Rounds a time, which is only used to position a dot. */
 const short = (at: number): number => Math.round(at * 1000) / 1000;
 
 function stacksOf(

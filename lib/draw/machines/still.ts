@@ -1,4 +1,4 @@
-/** The machines where nothing can be played: one moment of the run, as a picture and in words. */
+/** The static fallback of the machines view: one moment of the run, as a picture and as text. */
 import { canvas, letters } from "../canvas";
 import { element, markup } from "../element";
 import type { PlayerModel } from "../player/model";
@@ -16,7 +16,7 @@ export interface Still {
 
 const width = 720;
 
-/** Halfway between two steps: the first time at which the most is on its way and in stacks. */
+/** The first midpoint between two steps with the most messages in flight plus items in stacks. */
 function busiest(model: MachinesModel): Position {
   const { steps } = model;
   let best = { index: 0, at: steps[0]!.at, isMoving: false };
@@ -33,7 +33,7 @@ function busiest(model: MachinesModel): Position {
   return best;
 }
 
-/** @param isAtFirst whether it shows the step that the player opens with; if not, the moment at which most is to be seen */
+/** @param isAtFirst whether it shows the step that the player opens with; if not, the busiest moment */
 export function stillOf(player: PlayerModel, isAtFirst: boolean): Still {
   const model = player as MachinesModel;
   const { first, steps, time } = model;

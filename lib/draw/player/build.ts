@@ -1,4 +1,4 @@
-/** From a run to a player's model: its moments, with what each of them changed and what nodes did in it. */
+/** Builds a player's model from a run: its steps, each with state changes and log lines. */
 import type { Data, NodeId, NodeView } from "../../protocol";
 import type { Traced } from "../../trace/replay";
 import type { TraceEvent } from "../../trace/trace";
@@ -70,7 +70,7 @@ export function stepsOf(run: Traced, names: readonly NodeId[] = run.trace.nodes)
   return { names, steps: maker.drafts };
 }
 
-/** Of each kind: a slider has no room for more. */
+/** The most landmarks of each kind: the slider has no room for more. */
 const landmarksMost = 100;
 
 function landmarksOf(run: Traced, nodes: readonly NodeId[]): readonly Landmark[] {
@@ -117,7 +117,7 @@ function withSteps(layout: Layout, stepOf: (event: number) => number): Layout {
   };
 }
 
-/** Takes the events one by one. Those before the window only change the states that the first step finds. */
+/** Groups a trace's events into steps. Events before the window only update the initial states. */
 class Maker {
   readonly drafts: Draft[] = [];
   readonly before: NodeState[];
@@ -129,7 +129,7 @@ class Maker {
     values: Map<string, string>;
   }[];
   private readonly changes: ReadonlyMap<number, Change>;
-  /** The last event before the window after which a node showed something. */
+  /** Each node's last event before the window that has a view. */
   private readonly passed = new Map<NodeId, readonly [event: TraceEvent, index: number]>();
   private begun = false;
 
@@ -157,7 +157,7 @@ class Maker {
     if (line) draft.log.push(line);
   }
 
-  /** Of what a node shows before the window, only the last counts: to write out all of it would take long. */
+  /** Skips an event before the window. Only each node's last view is formatted, since formatting all would be slow. */
   private pass(event: TraceEvent, index: number, node: NodeId | undefined): void {
     if (node === undefined) return;
     if (this.changes.get(index)?.view) {
@@ -175,7 +175,7 @@ class Maker {
     if (last) this.changesOf(...last);
   }
 
-  /** What the nodes show where the window begins. */
+  /** Records the nodes' states at the start of the window. */
   private begin(): void {
     this.begun = true;
     for (const node of this.plan.nodes) this.catchUp(node);
@@ -184,7 +184,7 @@ class Maker {
     }
   }
 
-  /** Whether an event is part of the step before it: what a node does because of something, and all first boots. */
+  /** Whether an event is part of the step before it: a handler's effects, and all first boots. */
   private continues(event: TraceEvent, node: NodeId | undefined): boolean {
     const draft = this.drafts.at(-1);
     if (!draft || draft.at !== event.at) return false;
@@ -209,7 +209,7 @@ class Maker {
     return { lane, text, ...(bad ? { bad } : {}) };
   }
 
-  /** What of a node's state an event changes, and remembers it. */
+  /** Applies an event to its node's displayed state, and returns the difference. */
   private changesOf(event: TraceEvent, index: number): NodeState | undefined {
     if (!("node" in event) || event.node === undefined) return undefined;
     const lane = this.laneOf.get(event.node)!;
@@ -219,7 +219,7 @@ class Maker {
     const view = this.changes.get(index)?.view;
     if (view) return this.changed(lane, { condition: "up", role: view.role ?? "" }, fieldsOf(view));
     if (Object.hasOwn(this.run.protocols, event.node)) return undefined;
-    // A scripted client has no state to show, but it is waiting for something.
+    // A scripted client has no state, so show its current call and last result.
     if (event.kind === "invoke")
       return this.changed(lane, {}, { ...this.kept(lane), calls: called(event.operation, valueLengthMax) });
     if (event.kind === "complete") return this.changed(lane, {}, { "last result": data(event.result, valueLengthMax) });
@@ -265,7 +265,7 @@ function isFirstBoot(event: TraceEvent): boolean {
 function fieldsOf(view: NodeView): { readonly [name: string]: string } {
   const fields: Record<string, string> = {};
   for (const [name, value] of Object.entries(view.fields ?? {})) fields[name] = data(value as Data, valueLengthMax);
-  // A decision with words of its own stands among the fields under a better name.
+  // A view with its own `decision` text already has the value among its fields, under a better name.
   if (view.decided !== undefined && view.decision === undefined) fields["decided"] = data(view.decided, valueLengthMax);
   return fields;
 }
@@ -278,7 +278,7 @@ function differencesOf(
   return [...gone, ...Object.entries(after).filter(([name, value]) => before.get(name) !== value)];
 }
 
-/** A step may change a node twice (a crash within a step): the later says more. */
+/** A step may change a node twice (a crash within a step): the later change wins. */
 function mergeInto(list: NodeState[], state: NodeState): void {
   const at = list.findIndex((other) => other.lane === state.lane);
   if (at < 0) {

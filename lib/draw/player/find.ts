@@ -1,14 +1,14 @@
 /** Finds moments of a run by what a reader types: a node (`B`), a value (`term=3`), a time (`120–200 ms`), or any words. */
 import type { PlayerModel, Step } from "./model";
 
-/** What is searched: a model, or all steps of a run of which a model has only a part. */
+/** The steps to search: a model, or all steps of a run of which a model has only a part. */
 export interface Searched {
   readonly names: readonly string[];
   readonly steps: readonly Omit<Step, "y">[];
 }
 
 export interface Finds {
-  /** Of the first steps that match, the indices of their events in the trace. */
+  /** The trace indices of the first matching steps' events. */
   readonly events: readonly number[];
   /** How many steps match. */
   readonly count: number;
@@ -26,7 +26,7 @@ type Test = (step: Searched["steps"][number]) => boolean;
 const range = /(?<![\w=.])(?:steps? *)?(\d+(?:\.\d+)?) *(?:ms)? *(?:[-–—]|to|\.\.) *(\d+(?:\.\d+)?)(?: *ms)?/;
 const moment = /(?<![\w=.])(?:step *(\d+)|(\d+(?:\.\d+)?) *ms\b)/;
 
-/** The steps of which all that was typed is true. */
+/** Finds the steps that match every term of the query. */
 export function find({ names, steps }: Searched, query: string): Finds {
   const tests: Test[] = [];
   const words = query

@@ -14,7 +14,7 @@ const viewFolder = __dirname.replace(/([\\/])dist([\\/]draw[\\/]player)$/, "$2")
 
 let bundled: string | undefined;
 
-/** For a host that has no bundler, and brings the view along. */
+/** Sets a prebuilt view script, for a host that has no bundler. */
 export function setViewScript(script: string): void {
   bundled = script;
 }
@@ -33,7 +33,10 @@ export function viewScript(): string {
   return bundled;
 }
 
-/** A model as it stands in a script, where `<` could end it or begin a comment. Only the page shows its figures. */
+/**
+ * A model as JSON, escaped for a script element, where `<` could end it or begin a comment. Only the page shows its
+ * figures.
+ */
 function scripted(model: PlayerModel): string {
   return JSON.stringify({ ...model, figures: undefined })
     .replaceAll("<", "\\u003c")
@@ -41,14 +44,14 @@ function scripted(model: PlayerModel): string {
     .replaceAll("\u2029", "\\u2029");
 }
 
-/** A player's HTML, with the name that it bears. */
+/** A player's HTML and its name. */
 export interface NamedHtml {
-  /** Made of the model's content, so that the same drawing is the same bytes. */
+  /** A hash of the model's content, so that the same drawing is the same bytes. */
   readonly name: string;
   readonly html: string;
 }
 
-/** The name alone. */
+/** The name that `playerHtml` gives this model. */
 export function playerName(model: PlayerModel): string {
   return fingerprint(scripted(model));
 }

@@ -1,9 +1,9 @@
-/** Events in a reader's words, as a step's headline and as lines of a node's log. */
+/** Formats trace events as a step's headline and as lines of a node's log. */
 import { kindOf } from "../../step";
 import type { TraceEvent } from "../../trace/trace";
 import { operation as called, contents, data, list, phrase } from "../words";
 
-/** What a node does because of something, and not by itself. */
+/** Whether an event is an effect of a handler. */
 export function isEffect({ kind }: TraceEvent): boolean {
   return kind === "send" || kind === "save" || kind === "invoke" || kind === "complete";
 }
@@ -15,7 +15,7 @@ const losses = {
   down: "is lost: its receiver is down",
 } as const;
 
-/** In a few words what a step is about. */
+/** The short title of the step that begins with this event. */
 export function headlineOf(event: TraceEvent): string {
   switch (event.kind) {
     case "deliver":
@@ -52,7 +52,7 @@ export function headlineOf(event: TraceEvent): string {
     case "fail":
       return event.what;
     case "violation":
-      // It begins with the property's name, which says the opposite of what has happened.
+      // The text begins with the property's name, which says the opposite of what has happened.
       return event.what.replace(/^(.+?): (.*)$/s, (_, name: string, why: string) =>
         why === "it does not hold" ? `the property “${name}” fails` : why,
       );
@@ -110,7 +110,7 @@ function linksText(links: readonly (readonly [string, string])[]): string {
   return `${shown.join(" ")}${links.length > 6 ? ` and ${links.length - 6} more` : ""}`;
 }
 
-/** A message to many is one line: the first says it, the others nothing. */
+/** A broadcast is one line: its first send lists all receivers, and the others return undefined. */
 function sendText(
   event: Extract<TraceEvent, { kind: "send" }>,
   events: readonly TraceEvent[],

@@ -1,4 +1,4 @@
-/** What an author says that a run means: a figure for each of its steps, and its outcome in the words of the story. */
+/** An author's annotations of a run: a figure for each step, and a sentence about its outcome. */
 import { OptionError } from "../../options/errors";
 import { endOfStep, momentsOf } from "../../trace/moments";
 import type { RunMoment } from "../../trace/moments";
@@ -8,11 +8,11 @@ import type { PlayerModel } from "./model";
 
 /** The options of a player or a diagram that say what its run means. They take effect in the course's page. */
 export interface RunMeaning<Run = Traced> {
-  /** Draws a moment of the run. The figure stands in the player and follows its steps. */
+  /** Draws a moment of the run. The figure appears in the player and follows its steps. */
   figure?(moment: RunMoment<Run>): Figure;
   /**
-   * What the run's story is about, as a clause about its last moment: "20 customers get their bicycle". When a reader
-   * changes the run, the change is reported in these words.
+   * The run's outcome, as a clause about its last moment: "20 customers get their bicycle". When a reader changes the
+   * run, the change is reported in these words.
    */
   outcome?(end: RunMoment<Run>): string;
 }

@@ -1,6 +1,6 @@
 /**
- * What a player is given: a run as moments that one steps through, with what each changed, and the diagram's places.
- * Plain JSON, and all that the view needs; `version` grows when an older view could not show it.
+ * The player's model: a run's steps with their state changes, and the diagram's layout. Plain JSON, and all that the
+ * view needs; `version` grows when an older view could not show it.
  */
 import type { Scene } from "../machines/scene";
 import type { Layout } from "../space/layout";
@@ -10,18 +10,18 @@ export const playerMimeType = "application/vnd.distlab.player+json";
 
 /** The MIME type of `{ name }` beside a still diagram: by that name a kernel knows its run, and can make a player of it. */
 export const runMimeType = "application/vnd.distlab.run+json";
-/** Of a table whose verdicts have runs. */
+/** The MIME type of a table whose verdicts have runs. */
 export const tableMimeType = "application/vnd.distlab.table+json";
 
 export const playerVersion = 1;
 
-/** What a node shows: all of it at the beginning, and then what changed. */
+/** A node's displayed state: complete at the beginning, and as a difference in each step. */
 export interface NodeState {
   /** Index of the lane. */
   readonly lane: number;
   /** Missing where it did not change; empty where there is none any more. */
   readonly role?: string;
-  /** Names and values in words, those that changed; null where a field is gone. */
+  /** The changed fields with their formatted values; null for a removed field. */
   readonly fields: readonly (readonly [name: string, value: string | null])[];
   /** The order of all fields, where it changed. */
   readonly order?: readonly string[];
@@ -29,22 +29,22 @@ export interface NodeState {
   readonly condition?: "up" | "down" | "paused";
 }
 
-/** A line of what a node did, or of what happened to it. */
+/** A line of the player's event log. */
 export interface LogLine {
-  /** -1: about no node in particular. */
+  /** The node's lane, or -1 for no particular node. */
   readonly lane: number;
   readonly text: string;
   readonly bad?: boolean;
 }
 
-/** A moment: one event, with what the node did because of it. */
+/** One step of the player: an event and its handler's effects. */
 export interface Step {
   readonly at: number;
   /** Index of its event in the trace; the events up to the next step's are part of it. */
   readonly event: number;
-  /** Where the diagram's time line stands. */
+  /** The step's y coordinate in the diagram. */
   readonly y: number;
-  /** In a few words: `RequestVote · C → A`. */
+  /** The step's title: `RequestVote · C → A`. */
   readonly text: string;
   readonly bad?: boolean;
   readonly changes: readonly NodeState[];
@@ -60,13 +60,13 @@ export interface Landmark {
   readonly text: string;
 }
 
-/** What is said of a future that a reader has made. */
+/** The verdict on a run that a reader has changed. */
 export interface FutureVerdict {
   readonly text: string;
   readonly good: boolean;
 }
 
-/** Everything that a view needs. In `layout`, what says `event`, `sent` or `ended` is a step's index. */
+/** Everything that a view needs. In `layout`, the fields `event`, `sent` and `ended` are step indices. */
 export interface PlayerModel {
   readonly version: number;
   readonly title: string;
@@ -75,18 +75,18 @@ export interface PlayerModel {
   readonly first: number;
   /** Whether all of the run is in view until the reader plays or steps. */
   readonly whole?: boolean;
-  /** Where the run goes on beyond what is drawn: whoever has the run can draw that too. */
+  /** Whether the run extends before or after the drawn window. The kernel that has the run can draw those parts too. */
   readonly beyond?: { readonly earlier: boolean; readonly later: boolean };
-  /** Of the whole run, in order. */
+  /** The landmarks of the whole run, in order. */
   readonly landmarks?: readonly Landmark[];
   /** The picture that it opens with, where that is not the diagram. */
   readonly picture?: "machines";
   readonly layout: Layout;
-  /** What the picture of the machines needs besides; missing in what an earlier version has saved. */
+  /** The data of the machines view; missing in models saved by earlier versions. */
   readonly machines?: Scene;
   /** The author's figures, and the index of each step's figure among them. */
   readonly figures?: { readonly svgs: readonly string[]; readonly ofStep: readonly number[] };
-  /** At the beginning, before the first step. */
+  /** The nodes' states before the first step. */
   readonly states: readonly NodeState[];
   readonly steps: readonly Step[];
 }

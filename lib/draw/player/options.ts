@@ -7,17 +7,19 @@ import type { SpaceTimeOptions } from "../space/options";
 /** The options of a diagram, of which `maxEvents` is 200 unless it is given. */
 export interface PlayerOptions<Run = Traced> extends SpaceTimeOptions, RunMeaning<Run> {
   /**
-   * Where it stands at first: at the `start` or at a time, with what is to come hidden, or at the `end`. Default: at the
-   * start, with all of the run in view until the reader plays or steps. Where nothing can be played, the picture ends at
-   * that time, too.
+   * The initial position: at the `start` or at a time, with later events hidden, or at the `end`. Default: at the
+   * start, with all of the run in view until the reader plays or steps. Where nothing can be played, the picture ends
+   * at that time, too.
    */
   readonly begin?: "start" | "end" | number;
   /**
-   * What it shows at first: the space-time `diagram` (default), or the `machines` with the messages between them. In the
+   * The initial view: the space-time `diagram` (default), or the `machines` with the messages between them. In the
    * course's page, the reader can switch between the two.
    */
   readonly picture?: "diagram" | "machines";
-  /** Judges each future that a reader makes of the run in the course's page. `changes` are the reader's, as plain data. */
+  /**
+   * Judges the run each time that a reader changes it in the course's page. `changes` are the reader's, as plain data.
+   */
   verdict?(
     changed: Traced,
     changes: readonly { readonly at: number; readonly kind: string }[],

@@ -1,7 +1,10 @@
-/** Where a player is and what is shown there: pure, so that it can be tried without a browser. */
+/**
+ * The playback logic: a player's position, and the states and log shown there. Pure, so it can be tested without a
+ * browser.
+ */
 import type { LogLine, NodeState, PlayerModel } from "./model";
 
-/** A field as it is shown. `before` is there where this very step changed it. */
+/** A field as it is shown. `before` is set if the current step changed it. */
 export interface ShownField {
   readonly name: string;
   readonly value: string;
@@ -15,7 +18,7 @@ export interface ShownNode {
   readonly role: string;
   readonly condition: "up" | "down" | "paused";
   readonly fields: readonly ShownField[];
-  /** Whether this very step was about it. */
+  /** Whether the current step involves this node. */
   readonly isCurrent: boolean;
   readonly roleChanged: boolean;
 }
@@ -65,7 +68,7 @@ function shownField(
   const value = values.get(name);
   if (value === undefined) return [];
   const old = before.get(name);
-  // Of a node that has just begun everything is new, and nothing is worth a mark.
+  // Do not highlight the fields of a node that has just started: all of them are new.
   const isNew = old !== value && before.size > 0;
   return [{ name, value, isNew, ...(isNew && old !== undefined ? { before: old } : {}) }];
 }
@@ -82,7 +85,7 @@ export interface ShownLine extends LogLine {
   readonly step: number;
 }
 
-/** The last lines up to a step, of all nodes or of one; those that are about the whole run always. */
+/** The last lines up to a step, of all nodes or of one; lines about the whole run are always included. */
 export function logUpTo(
   model: PlayerModel,
   index: number,
@@ -102,7 +105,9 @@ export function logUpTo(
 /** How far the diagram's time line moves in a second at normal speed, in pixels of the diagram. */
 export const pixelsPerSecond = 55;
 
-/** What a moving player does after some time: where its line is, which step it has reached, whether it is at the end. */
+/**
+ * Advances playback by `seconds`: returns the time line's position, the step reached, and whether the run has ended.
+ */
 export function advance(
   model: PlayerModel,
   from: { readonly y: number; readonly index: number },

@@ -1,6 +1,6 @@
 /**
- * The runs behind the players that were shown last. A player's model is only what is drawn of a run; whoever wants to
- * take the run further finds it here, by the name that the player's HTML bears.
+ * A cache of the runs of recently shown players, by player name. A model has only the drawn part of a run; code that
+ * continues or changes the run gets it from here.
  */
 import type { Traced } from "../../trace/replay";
 import type { PlayerOptions } from "./options";
@@ -13,7 +13,7 @@ export interface ShownRun {
 
 /** Enough for every player and every verdict of a chapter. */
 const runsMost = 200;
-/** Of all runs together: one can have a million events, and a slider shows many. */
+/** The limit on events in the whole cache: one run can have a million events, and a slider shows many. */
 const eventsMost = 500_000;
 
 const shown = new Map<string, ShownRun>();

@@ -1,23 +1,23 @@
-/** What each node shows after each event of a run: its handlers are replayed, since a trace has no states. */
+/** Each node's view after each event of a run: its handlers are replayed, since a trace has no states. */
 import { ownField } from "../../model/data";
 import type { Data, NodeId, NodeView } from "../../protocol";
 import type { Traced } from "../../trace/replay";
 import { snapshots, viewOf } from "../../trace/replay";
 import type { TraceEvent } from "../../trace/trace";
 
-/** What a node shows after an event; undefined while it is down. */
+/** A node's view after an event; undefined while it is down. */
 export interface Change {
   readonly event: number;
   readonly node: NodeId;
   readonly view: NodeView | undefined;
 }
 
-/** Every change of what a node shows, in order. */
+/** Every change of a node's view, in order. */
 export function changes(run: Traced): readonly Change[] {
   return replayed(run).changes;
 }
 
-/** The same, by the event's index. */
+/** The view changes, by event index. */
 export function changesByEvent(run: Traced): ReadonlyMap<number, Change> {
   const found = replayed(run);
   found.byEvent ??= new Map(found.changes.map((change) => [change.event, change]));
@@ -54,7 +54,7 @@ interface Replayed {
 /** A run is drawn more than once (a picture, a text, a player), and replaying it is most of the work. */
 const known = new WeakMap<Traced, Replayed>();
 
-/** States are large: they are kept after every so many events only. */
+/** The number of events between checkpoints. States are too large to store after each event. */
 const eventsApart = 500;
 
 function replayed(run: Traced): Replayed {

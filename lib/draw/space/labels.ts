@@ -1,9 +1,9 @@
 /**
- * Puts labels where they lie on nothing that matters. Each has places where it may stand, best first. Labels never
- * overlap each other, nor anything that is named an obstacle; lines they may cross, but would rather not. A label that
- * fits nowhere is left out: its arrow or mark keeps a tooltip, and a dot shows that there is something to read.
+ * Label placement. Each label has candidate positions, best first. Labels never overlap each other, nor an obstacle;
+ * crossing a line has a penalty. A label that fits nowhere is left out: its arrow or mark keeps a tooltip, and a dot
+ * shows that there is something to read.
  *
- * Greedy, in order of importance, without chance: the same picture each time.
+ * Greedy, in order of importance, and deterministic: the same picture each time.
  */
 
 export interface Box {
@@ -18,32 +18,32 @@ export interface Segment {
   readonly y1: number;
   readonly x2: number;
   readonly y2: number;
-  /** What it costs a label to lie on this line. Default 1. */
+  /** The penalty for a label that crosses this line. Default 1. */
   readonly weight?: number;
 }
 
 export interface Place extends Box {
-  /** What it costs to stand here, besides the lines that are crossed. Default 0. */
+  /** This position's own penalty, besides that of crossed lines. Default 0. */
   readonly cost?: number;
 }
 
 export interface LabelRequest {
-  /** Where it may stand, best first. */
+  /** The candidate positions, best first. */
   readonly places: readonly Place[];
-  /** It is left out rather than placed at this cost or more. Default: no limit. */
+  /** The label is left out rather than placed at this cost or more. Default: no limit. */
   readonly costLimit?: number;
-  /** The greater, the earlier it is placed. */
+  /** More important labels are placed first. */
   readonly importance: number;
 }
 
 export interface Obstacles {
   readonly boxes: readonly Box[];
   readonly segments: readonly Segment[];
-  /** Nothing may stand outside of it. */
+  /** Labels must stay inside this box. */
   readonly frame: Box;
 }
 
-/** For each request the index of its place, or -1 where there is none. */
+/** For each request the index of its chosen position, or -1 where there is none. */
 export function placeLabels(requests: readonly LabelRequest[], obstacles: Obstacles): readonly number[] {
   const chosen = requests.map(() => -1);
   const taken: Box[] = [...obstacles.boxes];

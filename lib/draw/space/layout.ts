@@ -1,4 +1,7 @@
-/** A space-time diagram with every place decided: what is drawn, and where. It is data, so that a player can carry it. */
+/**
+ * The layout of a space-time diagram: all shapes with their coordinates. It is plain data, so a player's model can hold
+ * it.
+ */
 
 /** Height of the strip with the nodes' names, which a player keeps in view; no label reaches into it. */
 export const headHeight = 36;
@@ -32,9 +35,9 @@ export interface Arrow {
   readonly x2: number;
   readonly y2: number;
   readonly end: ArrowEnd;
-  /** One of two copies. */
+  /** Whether this is the duplicate of a message. */
   readonly copy?: boolean;
-  /** A sentence about it. */
+  /** The tooltip. */
   readonly title: string;
 }
 
@@ -52,7 +55,7 @@ export interface PlacedMark {
     | "value"
     | "more";
   readonly event: number;
-  /** -1 where it is about no node. */
+  /** The node's lane, or -1 for no particular node. */
   readonly lane: number;
   readonly x: number;
   readonly y: number;
@@ -62,7 +65,7 @@ export interface PlacedMark {
 export interface Label {
   readonly event: number;
   readonly text: string;
-  /** Where its letters begin: left end of the base line. */
+  /** The left end of the text's baseline. */
   readonly x: number;
   readonly y: number;
   readonly tone: "ink" | "soft" | "bad" | "lane";
@@ -77,7 +80,7 @@ export interface PlacedWall {
   readonly x: number;
   readonly y1: number;
   readonly y2: number;
-  /** Which way messages do not get through it. */
+  /** The blocked directions. */
   readonly ways: "both" | "right" | "left";
   /** Only some of the links that pass here are cut. */
   readonly partial?: boolean;
@@ -98,7 +101,7 @@ export interface PlacedBar {
 export interface Note {
   readonly text: string;
   readonly bad?: boolean;
-  /** Whether it goes on where the line before it ends. */
+  /** Whether this line continues the previous one after wrapping. */
   readonly continues?: boolean;
 }
 
@@ -108,7 +111,7 @@ export interface Layout {
   readonly top: number;
   readonly bottom: number;
   readonly left: number;
-  /** A sentence or two, for those who cannot see it. */
+  /** The accessible title; `description` is the alt text. */
   readonly title: string;
   readonly description: string;
   readonly unit: string;

@@ -1,4 +1,4 @@
-/** Messages: a line with a head, ✕, a jagged end, or nothing yet. */
+/** Paints message arrows: with a head if delivered, ✕ if lost, a zigzag if corrupted, dashed if still in flight. */
 import type { Shape } from "../element";
 import { element, written } from "../element";
 import type { Colour } from "../theme";
@@ -34,7 +34,7 @@ function tenth(value: number): string {
   return written(Math.round(value * 10) / 10);
 }
 
-/** A point before or beside another, seen along a direction. */
+/** A point offset by `forward` along `angle`, and by `aside` across it. */
 function beside(x: number, y: number, angle: number, forward: number, aside: number): string {
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
   return at(x + forward * cos - aside * sin, y + forward * sin + aside * cos);
@@ -55,7 +55,7 @@ function cross(x: number, y: number): Shape {
   });
 }
 
-/** What arrives is not what was sent: the line's last part goes up and down. */
+/** The path of a corrupted message, which ends in a zigzag. */
 function jagged({ x1, y1, x2, y2 }: Arrow, angle: number): string {
   const teeth = [-18, -15, -11, -7, -3].map((forward, index) =>
     beside(x2, y2, angle, forward, index === 0 ? 0 : index % 2 === 1 ? 5 : -5),
@@ -63,7 +63,7 @@ function jagged({ x1, y1, x2, y2 }: Arrow, angle: number): string {
   return `M${at(x1, y1)}L${teeth.join("L")}L${at(x2, y2)}`;
 }
 
-/** A message to oneself. */
+/** A message that a node sends to itself. */
 function paintLoop({ x1, y1, y2, end }: Arrow, colour: Colour, words: Shape): Shape {
   const x = x1 + 4;
   const d = `M${at(x, y1)}C${at(x + 32, y1)} ${at(x + 32, y2)} ${at(x, y2)}`;

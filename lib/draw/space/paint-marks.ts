@@ -1,11 +1,11 @@
-/** Marks: what happened to a node at one moment, each with its own form, so that colour is never the only sign. */
+/** Paints the marks of node events. Each kind has its own shape, so that colour is never the only cue. */
 import type { Shape } from "../element";
 import { element, written } from "../element";
 import type { Colour } from "../theme";
 import { filled, stroked } from "../theme";
 import type { PlacedMark } from "./layout";
 
-/** @param left and right where a mark about the whole system reaches to */
+/** Paints one mark. A violation of the whole system also gets a line from `left` to `right`. */
 export function paintMark(mark: PlacedMark, colour: Colour, left: number, right: number): Shape {
   const forms =
     mark.kind === "violation" && mark.lane < 0

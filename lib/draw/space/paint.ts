@@ -8,7 +8,7 @@ import type { Arrow, Label, Layout, Line, PlacedBar, PlacedWall } from "./layout
 import { paintArrow } from "./paint-arrows";
 import { paintMark } from "./paint-marks";
 
-/** A drawing's parts, in the order in which they lie on each other; each list goes with the layout's list of that name. */
+/** A drawing's parts, from back to front; each list goes with the layout's list of that name. */
 export interface Painted {
   readonly ground: readonly Shape[];
   readonly heads: readonly Shape[];
@@ -100,7 +100,7 @@ function paintHeads({ left, top, unit, lanes }: Layout): readonly Shape[] {
   ];
 }
 
-/** Quiet time that was cut short: a torn strip across all lines, and how long it was. */
+/** An axis break for skipped idle time: a wavy strip across all lanes, with its duration. */
 function paintCut({ left, width }: Layout, { y1, y2, text }: Layout["cuts"][number]): readonly Shape[] {
   const middle = (y1 + y2) / 2;
   const more = Math.floor((width - 12 - left) / 18) - 1;

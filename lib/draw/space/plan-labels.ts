@@ -1,4 +1,4 @@
-/** Which labels a space-time diagram wants, where each may stand, and which of them fit. */
+/** Collects a space-time diagram's labels and their candidate positions, and places those that fit. */
 import { fitted, textWidth } from "../measure";
 import { tenth } from "../round";
 import { data, operation as called } from "../words";
@@ -18,19 +18,19 @@ export interface Places {
   readonly bottom: number;
 }
 
-/** A place with the words that fit there. */
+/** A candidate position, with the text that fits there. */
 interface Written extends Place {
   readonly text: string;
 }
 
-/** A label that wants a place, with the dot that stands for it where there is none. */
+/** A label to place, and the dot that replaces it if it fits nowhere. */
 interface Wanted {
   readonly request: LabelRequest & { readonly places: readonly Written[] };
   readonly label: Omit<Label, "x" | "y" | "text">;
   readonly instead?: PlacedMark;
 }
 
-/** Sizes of letters, here and in the style sheet of `paint.ts`. */
+/** Font sizes; they must match those in `paint.ts` and `canvas.ts`. */
 export const fontSize = { lane: 14, label: 11.5, tick: 11 } as const;
 const lineHeight = 14;
 /** From a label's top to its base line. */
@@ -88,7 +88,9 @@ function boxAt(text: string, bold: boolean, x: number, y: number, anchor: "start
 /** How many times its usual width a label may take to be written in full. */
 const stretchMost = 1.75;
 
-/** What is cut off is often the value that matters, so a text is cut to `width` only where all of it fits nowhere. */
+/**
+ * The truncated part is often the value that matters, so a text is cut to `width` only where all of it fits nowhere.
+ */
 function wholeOrCut(
   text: string,
   width: number,
@@ -100,7 +102,7 @@ function wholeOrCut(
   return [...placesOf(text), ...placesOf(cut).map((place) => ({ ...place, cost: 100 }))];
 }
 
-/** To the right of a point, to its left, and both a little higher and lower. */
+/** Candidate positions to the right of a point, to its left, and both a little higher and lower. */
 function beside(text: string, bold: boolean, x: number, y: number, distance: number): readonly Written[] {
   const heights = [-7, -15, 2, -23, 10];
   return heights.flatMap((dy) => [
@@ -144,7 +146,7 @@ function markLabels(shown: Shown, { marks }: Places): readonly Wanted[] {
 /** A property's name says what should be true, so by itself it would state the opposite of what happened. */
 export const writtenText = ({ kind, text }: Mark): string => (kind === "violation" ? `Violated: ${text}` : text);
 
-/** A sentence about what went wrong stands under the drawing, and beside its mark too if it is short. */
+/** A mark's label. A failure's text is always under the drawing, so it is repeated here only if it is short. */
 function markLabel(mark: PlacedMark, told: Mark): Wanted | undefined {
   const text = writtenText(told);
   const wrong = mark.kind === "violation" || mark.kind === "fail";
@@ -186,10 +188,10 @@ function barLabels(shown: Shown, { bars }: Places): readonly Wanted[] {
   });
 }
 
-/** Where along an arrow its label may stand. */
+/** Candidate label positions, as fractions of an arrow's length. */
 const along = [0.5, 0.36, 0.64, 0.25, 0.75];
 
-/** Among so few arrows, one without a label is a riddle: a repeated message is named too, where it crosses hardly a line. */
+/** With at most this many arrows, an unlabelled one would confuse: repeats get labels too, if these cross few lines. */
 const fewArrows = 40;
 const repeatCostLimit = 3;
 
@@ -236,7 +238,10 @@ function messageLabels(shown: Shown, { arrows }: Places): readonly Wanted[] {
   return wanted;
 }
 
-/** A node that says the same over and over is quoted once, and again after a screen's height; so are those who answer it. */
+/**
+ * Detects repeated labels. A sender's repeated message is labelled once per screen height, and a burst of equal replies
+ * once.
+ */
 class Quoted {
   private readonly bySender = new Map<string, { readonly text: string; readonly y: number }>();
   private readonly byReceiver = new Map<string, number>();

@@ -1,4 +1,4 @@
-/** Decides every place of a space-time diagram: a story in, a layout out. */
+/** Computes the layout of a space-time diagram from its plan. */
 import type { NodeId } from "../../protocol";
 import { fitted, wrapped } from "../measure";
 import { tenth } from "../round";
@@ -53,13 +53,13 @@ export function layoutOf(plan: Plan): Layout {
   };
 }
 
-/** Short enough for the margin. */
+/** Formats a duration, short enough for the margin. */
 function lengthText(ms: number): string {
   const rounded = Number(ms.toPrecision(2));
   return rounded < 10_000 ? `${number(rounded)} ms` : `${number(rounded / 1000)} s`;
 }
 
-/** What went wrong is said in full, whatever room there is beside its mark. */
+/** The notes under the diagram: failure messages in full, the legend, and the plan's own notes. */
 function notesOf({ story, from, to, width, notes, walls, laneOf }: Shown): readonly Note[] {
   const wrong = story.marks.filter(
     ({ kind, at }) => (kind === "violation" || kind === "fail") && at >= from && at <= to,
@@ -81,7 +81,7 @@ function notesOf({ story, from, to, width, notes, walls, laneOf }: Shown): reado
   ];
 }
 
-/** Where each time is in the layout of the same plan. */
+/** Returns the mapping from time to y coordinate in this plan's layout. */
 export function scaledHeights(plan: Plan): (at: number) => number {
   const { scale, from, to } = prepare(plan);
   return (at) => heightOf(scale, at, from, to);
@@ -90,7 +90,7 @@ export function scaledHeights(plan: Plan): (at: number) => number {
 function prepare(plan: Plan): Shown {
   const { story, nodes, width, from, to } = plan;
   const gap = (width - margin.left - margin.right) / nodes.length;
-  // Of very many nodes only every so many are named.
+  // With very many nodes, only every nth is labelled.
   const every = Math.ceil(24 / gap);
   const lanes = nodes.map((name, index) => ({
     name: index % every === 0 ? fitted(name, gap * every - 6, 14, true) : "",
@@ -191,14 +191,14 @@ function arrowsOf(shown: Shown): readonly Arrow[] {
   return drawnCopies(shown).map(({ message, copy, isCopy }) => arrowOf(shown, message, copy, isCopy));
 }
 
-/** One way that a message takes; `copy` is undefined while it is still on its way at the end of the trace. */
+/** One arrow of a message; `copy` is undefined while it is still on its way at the end of the trace. */
 interface DrawnCopy {
   readonly message: Message;
   readonly copy: Copy | undefined;
   readonly isCopy: boolean;
 }
 
-/** What the layout of the same plan has an arrow for, in the order of its arrows. */
+/** The message copies that get an arrow, in the order of the layout's arrows. */
 export function drawnCopies({ story, nodes, from, to }: Plan): readonly DrawnCopy[] {
   const shown = new Set(nodes);
   const drawn: DrawnCopy[] = [];
@@ -206,7 +206,7 @@ export function drawnCopies({ story, nodes, from, to }: Plan): readonly DrawnCop
     if (!shown.has(message.from) || !shown.has(message.to) || message.sentAt > to) continue;
     const copies: readonly (Copy | undefined)[] = message.copies.length > 0 ? message.copies : [undefined];
     for (const [index, copy] of copies.entries()) {
-      // What a node tells itself at once is no traffic; its log says it.
+      // An instant message from a node to itself gets no arrow; the log shows it.
       if (message.from === message.to && copy?.at === message.sentAt) continue;
       if ((copy === undefined ? message.sentAt : copy.at) >= from) drawn.push({ message, copy, isCopy: index > 0 });
     }
@@ -231,7 +231,7 @@ function arrowOf(shown: Shown, message: Message, copy: Copy | undefined, isCopy:
   let end: Arrow["end"] = message.corrupted ? "jagged" : "head";
   if (copy === undefined) [end, y2] = ["open", y1 + 9];
   else if (copy.fate !== "delivered") end = "lost";
-  // What is lost at once still has to be seen to leave.
+  // Give a message that is lost at once a visible slope.
   if (end === "lost" && y2 - y1 < 8 && lane !== target) y2 = y1 + 8;
   if (message.sentAt < from) x1 += ((x2 - x1) * (from - message.sentAt)) / Math.max(arrivesAt - message.sentAt, 1e-9);
   if (arrivesAt > to) [x2, end] = [x1 + ((x2 - x1) * (to - message.sentAt)) / (arrivesAt - message.sentAt), "open"];

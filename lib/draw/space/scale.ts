@@ -1,12 +1,12 @@
 /**
- * From time to height. Messages take milliseconds and timers wait for hundreds of them, so an even scale shows either
- * no slant or mostly nothing. Stretches in which nothing is drawn and nothing is under way are therefore cut short, and
- * say how long they really are; between the cuts the scale is even.
+ * The time scale, which maps time to y coordinates. Messages take milliseconds and timers wait for hundreds of them, so
+ * a linear scale shows either no slant or mostly nothing. Stretches in which nothing is drawn and nothing is under way
+ * are therefore cut short, and say how long they really are; between the cuts the scale is linear.
  */
 import { tenth } from "../round";
 import { number } from "../words";
 
-/** A stretch of time with its place: even within, and shorter than its time if `quiet`. */
+/** A time interval and its y range: linear within, and compressed if `quiet`. */
 export interface Piece {
   readonly from: number;
   readonly to: number;
@@ -31,9 +31,9 @@ export interface ScaleOptions {
   readonly to: number;
   readonly top: number;
   readonly time: "ms" | "steps";
-  /** When something is drawn. */
+  /** The times at which something is drawn. */
   readonly moments: readonly number[];
-  /** When something is under way, from and to. */
+  /** The intervals in which a message is in flight. */
   readonly busy: readonly (readonly [from: number, to: number])[];
   /** How many messages need room. Default: as many as `busy` has. */
   readonly messages?: number;
@@ -60,7 +60,7 @@ export function scaleOf(options: ScaleOptions): Scale {
   return placed(stretches, options.top, factor);
 }
 
-/** Such that a message of middling delay falls by `pixels.delay`. */
+/** Pixels per unit of time, such that a message of median latency descends by `pixels.delay`. */
 function naturalScale({ busy, from, to, heightMin }: ScaleOptions): number {
   const delays = busy
     .map(([sent, arrived]) => arrived - sent)
@@ -76,7 +76,7 @@ function quietStretches({ from, to, moments, busy }: ScaleOptions, longerThan: n
     .toSorted((a, b) => a[0] - b[0]);
   const quiet: { from: number; to: number }[] = [];
   let until = from;
-  // What stands beside a gap gets a little room of it.
+  // Leave some padding at both ends of a gap.
   const margin = longerThan / 7;
   for (const [start, end] of covered) {
     if (start - until > longerThan) quiet.push({ from: until + margin, to: start - margin });
@@ -117,7 +117,7 @@ function heightAt(pieces: readonly Piece[], at: number): number {
 
 const apart = 44;
 
-/** Round times, in even distances wherever the scale is even. */
+/** Axis ticks at round times, evenly spaced within each linear piece. */
 export function ticksOf(scale: Scale, time: "ms" | "steps"): readonly Tick[] {
   const even = scale.pieces.filter((piece) => !piece.quiet && piece.to > piece.from);
   // A very short piece has no height after rounding, so it cannot give the scale.

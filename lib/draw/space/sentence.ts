@@ -1,4 +1,4 @@
-/** A run in a few sentences, for those who cannot see its diagram. */
+/** The title and alt text of a space-time diagram. */
 import { count, list } from "../words";
 import type { Mark, Story } from "./story";
 import type { Plan } from "./shown";

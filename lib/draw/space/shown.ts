@@ -1,10 +1,10 @@
-/** What a space-time diagram is to show, before and after its scale and its lanes are known. */
+/** The plan of a space-time diagram, before and after its scale and lanes are computed. */
 import type { NodeId } from "../../protocol";
 import type { Lane, PlacedWall } from "./layout";
 import type { Scale } from "./scale";
 import type { Message, Story } from "./story";
 
-/** Checked options, with nothing missing. */
+/** Validated options with all defaults filled in. */
 export interface Plan {
   readonly story: Story;
   /** Another run that is drawn to the same scale. */
@@ -21,7 +21,7 @@ export interface Plan {
   readonly notes: readonly string[];
 }
 
-/** What of the story is within the window and about the nodes that are shown. */
+/** A plan with its computed scale, lanes and partition walls. */
 export interface Shown extends Plan {
   readonly scale: Scale;
   readonly lanes: readonly Lane[];

@@ -1,6 +1,6 @@
 /**
- * A trace told as things that can be drawn: messages with what became of them, what each node was (up, down, paused,
- * leader …) and when, marks, partitions and operations. It knows nothing of pixels.
+ * Converts a trace into a `Story` of drawable items: messages and their fates, each node's status over time (up, down,
+ * paused, leader …), marks, partitions and operations. It has no coordinates.
  */
 import type { Data, NodeId, NodeView } from "../../protocol";
 import { kindOf } from "../../step";
@@ -10,7 +10,7 @@ import { withS } from "../words";
 import type { Change } from "./changes";
 import { changesByEvent } from "./changes";
 
-/** What became of one copy of a message. `event` is the index of the trace's event that says so. */
+/** The fate of one copy of a message. `event` is the index of the trace's event that says so. */
 export interface Copy {
   readonly fate: "delivered" | "loss" | "drop" | "cut" | "down";
   readonly at: number;
@@ -60,7 +60,7 @@ export interface Mark {
   /** Missing for a violation of the whole system. */
   readonly node: NodeId | undefined;
   readonly text: string;
-  /** Of a decision that has words of its own: `commits up to entry 2`. */
+  /** A decision's custom text: `commits up to entry 2`. */
   readonly words?: string;
 }
 
@@ -71,7 +71,7 @@ export interface Wall {
   readonly links: readonly (readonly [from: NodeId, to: NodeId])[];
   readonly groups: readonly (readonly NodeId[])[] | undefined;
   readonly from: number;
-  /** When it was healed, or the end of what is told. */
+  /** When it was healed, or the end of the trace. */
   to: number;
   isHealed: boolean;
 }
@@ -81,7 +81,7 @@ export interface Bar {
   readonly operation: Data;
   readonly event: number;
   readonly from: number;
-  /** Missing where it never returned. */
+  /** The time of its return; missing if the operation never returned. */
   to?: number;
   result?: Data;
 }
@@ -109,7 +109,7 @@ export function weightOf(role: string | undefined): Weight {
 
 const told = new WeakMap<Traced, Story>();
 
-/** Tells a run. */
+/** Builds a run's story, and caches it. */
 export function storyOf(run: Traced): Story {
   const before = told.get(run);
   if (before) return before;
@@ -120,7 +120,7 @@ export function storyOf(run: Traced): Story {
   return story;
 }
 
-/** What of a story is to be seen between two moments. */
+/** The part of a story that is visible between two times. */
 export function within(story: Story, from: number, to: number): Story {
   const overlaps = (one: { readonly from: number; readonly to: number }): boolean => one.to >= from && one.from <= to;
   return {
@@ -157,7 +157,7 @@ class Teller {
     for (const node of this.trace.nodes) this.enter(node, "thin", undefined, this.from);
   }
 
-  /** A node's line goes on in another way. */
+  /** Starts a new stretch of a node's lifeline, if its style or role changes. */
   private enter(node: NodeId, weight: Weight, role: string | undefined, at: number): void {
     const before = this.current.get(node);
     if (before && before.weight === weight && before.role === role) return;
@@ -271,7 +271,7 @@ class Teller {
     this.started.add(node);
   }
 
-  /** What the node shows after a handler, where it is another role or a decision. */
+  /** Records a new role or decision from the node's view after a handler. */
   private changed(index: number, at: number): void {
     const change = this.changesByEvent.get(index);
     if (!change?.view) return;

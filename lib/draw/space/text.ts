@@ -1,6 +1,6 @@
 /**
- * A run for a terminal: a line an event, with a column for each node. An arrow is drawn where a message arrives (or is
- * lost); what is sent is told in words.
+ * A run for a terminal: one line per event, with a column for each node. An arrow is drawn where a message arrives (or
+ * is lost); sends are described in text.
  */
 import { padEnd, padStart } from "../measure";
 import { operation as called, data, list, number, phrase } from "../words";
@@ -127,7 +127,7 @@ function endOf({ fate }: Copy): "head" | "lost" | "atDown" {
   return fate === "delivered" ? "head" : fate === "down" ? "atDown" : "lost";
 }
 
-/** What a node sends at once is one line. */
+/** One line for all messages of one kind that a node sends at the same time. */
 function sendings({ nodes }: Plan, messages: readonly Message[]): readonly TextLine[] {
   const batches = new Map<string, Message[]>();
   for (const message of messages) {

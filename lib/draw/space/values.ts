@@ -1,4 +1,4 @@
-/** A story with values in it: what nodes hold, beside their lines, and messages without the fields that only distract. */
+/** The diagram options `values` and `hide`: adds node values beside the lifelines, and removes distracting fields. */
 import { ownField, sameData } from "../../model/data";
 import type { Data, NodeId } from "../../protocol";
 import type { Traced } from "../../trace/replay";

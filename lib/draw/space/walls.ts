@@ -1,4 +1,4 @@
-/** Where walls stand for links that are cut. */
+/** Positions the walls that represent cut links and partitions. */
 import type { NodeId } from "../../protocol";
 import { count, timeText } from "../words";
 import type { PlacedWall } from "./layout";
@@ -67,7 +67,7 @@ function gapAt(
   return { lane, ways: right > 0 && left > 0 ? "both" : right > 0 ? "right" : "left", links: right + left, isWhole };
 }
 
-/** What the kinds of walls mean, for readers who have not seen one before. */
+/** The legend for the kinds of walls that are drawn. */
 export function wallNotes(walls: readonly PlacedWall[]): readonly string[] {
   const whole = walls.filter(({ partial }) => !partial);
   const oneWay = walls.some(({ ways }) => ways !== "both");

@@ -16,7 +16,7 @@ export interface TimelinePlan {
   readonly unit: string;
   readonly title: string;
   readonly description: string;
-  /** The sentence under it, red where something is wrong. */
+  /** The sentence under the timeline, red where something is wrong. */
   readonly why: string | undefined;
   readonly isWrong: boolean;
   readonly notes: readonly string[];
@@ -70,7 +70,7 @@ function frameOf(plan: TimelinePlan): Frame {
   const { rows, width } = plan;
   const left = Math.min(150, Math.max(48, ...rows.clients.map((name) => textWidth(name, sizes.name, true)))) + 26;
   const last = Math.max(...rows.bars.map((bar) => bar.row));
-  // What never returned goes on beyond the last thing that happened.
+  // Leave room for operations that never returned to extend past the last event.
   const open = rows.bars.some((bar) => bar.to === undefined) ? 56 : 0;
   const span = width - left - sizes.right - open;
   return {
@@ -145,7 +145,7 @@ function paintBar({ x, y, plan: { width } }: Frame, bar: TimelineBar): Shape {
   return element("g", { opacity }, words, ...openBar(left, top, width - sizes.right, colour, stroke));
 }
 
-/** What never returned fades out to the right: nobody knows when it takes effect, or whether. */
+/** An operation that never returned fades out to the right: whether and when it takes effect is unknown. */
 function openBar(left: number, top: number, right: number, colour: Colour, stroke: number): readonly Shape[] {
   const steps = 6;
   const each = (right - left) / steps;
@@ -173,7 +173,7 @@ function openBar(left: number, top: number, right: number, colour: Colour, strok
   return [...parts.flat(), begin];
 }
 
-/** Inside its bar where there is room, else above it, else only a dot: the tooltip has it. */
+/** Places each label inside its bar where there is room, else above it, else only a dot: the tooltip has it. */
 function labels({ plan: { rows, width }, x, y, left }: Frame): readonly Shape[] {
   const requests = rows.bars.map((bar) => {
     const text = fitted(bar.text, 240, sizes.font, bar.tone === "wrong");
@@ -224,7 +224,7 @@ function labels({ plan: { rows, width }, x, y, left }: Frame): readonly Shape[] 
   });
 }
 
-/** The order that explains every result, as a line through the moments of effect. */
+/** The order that explains every result, as a line through the linearization points. */
 function effectLine(frame: Frame): readonly Shape[] {
   const points = effectPlaces(frame);
   if (points.length < 2) return [];

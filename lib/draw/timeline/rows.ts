@@ -1,4 +1,4 @@
-/** A history as rows of bars: one row a client, more where its operations overlap because one never returned. */
+/** A history as rows of bars: one row per client, more where its operations overlap because one never returned. */
 import type { Operation } from "../../protocol";
 import { data, operation as called } from "../words";
 
@@ -8,7 +8,7 @@ export interface TimelineBar {
   readonly client: number;
   readonly row: number;
   readonly from: number;
-  /** Missing where it never returned. */
+  /** The time of its return; undefined if the operation never returned. */
   readonly to: number | undefined;
   readonly text: string;
   readonly title: string;
@@ -24,7 +24,7 @@ export interface TimelineRows {
   readonly to: number;
 }
 
-/** What is said of an operation: `write 3 → ok`. */
+/** The default label of an operation: `write 3 → ok`. */
 export function operationText({ operation, result, returned }: Operation): string {
   const call = called(operation, 32);
   return returned === undefined ? call : `${call} → ${data(result ?? null, 24)}`;

@@ -34,7 +34,7 @@ export function timelineText({ rows, title, why, isWrong, notes, unit }: Timelin
   return [title, "", ...lines, "", ...listed, ...sentence, ...notes].join("\n");
 }
 
-/** `├─1: write 3─┤` where there is room, its number where there is little. */
+/** Draws one row of bars: `├─1: write 3─┤`, or only an operation's number if its bar is short. */
 function barLine(
   bars: readonly TimelineBar[],
   from: number,

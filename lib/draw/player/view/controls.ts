@@ -1,8 +1,8 @@
-/** Above the diagram: play, step, scrub and speed, each with a name for those who cannot see its sign. */
+/** The player's toolbar: play, step, scrub and speed, each with an accessible label. */
 import { element } from "../../element";
 import { html, svgElement } from "./dom";
 
-/** What a reader can ask for. */
+/** The toolbar's callbacks. */
 export interface Actions {
   play(): void;
   step(by: number): void;
@@ -46,7 +46,7 @@ export class Controls {
   constructor(
     protected steps: number,
     actions: Actions,
-    /** Stands beside the speed. */
+    /** An extra element, shown beside the speed menu. */
     own?: HTMLElement,
   ) {
     this.toBegin = button("begin", "To the beginning", "Home", () => actions.goTo(0));
@@ -91,11 +91,11 @@ export class Controls {
     const focused = this.element.querySelector<HTMLButtonElement>("button:focus");
     this.back.disabled = this.toBegin.disabled = index <= 0;
     this.forward.disabled = this.toEnd.disabled = index >= this.steps - 1;
-    // A disabled button hears no keys.
+    // A disabled button gets no key events, so move the focus.
     if (focused?.disabled) this.scrub.focus({ preventScroll: true });
   }
 
-  /** What moves by itself is not read aloud: it would never stop. */
+  /** Updates the play button. The live region is off during playback, or a screen reader would never stop. */
   showPlaying(playing: boolean): void {
     const label = playing ? "Pause" : "Play";
     if (this.play.getAttribute("aria-label") === label) return;

@@ -1,4 +1,4 @@
-/** The diagram of a player: what has happened is drawn, what will happen is hidden behind a veil. */
+/** The player's diagram. An overlay, the veil, hides the events after the current step. */
 import { asMessages, letters, onLines } from "../../canvas";
 import { element, written } from "../../element";
 import type { Arrow, Layout } from "../../space/layout";
@@ -9,7 +9,7 @@ import { filled, nodeColour, stroked } from "../../theme";
 import type { PlayerModel } from "../model";
 import { html, svgElement } from "./dom";
 
-/** Where the player stands: at a step, or between two of them while it plays. */
+/** The playback position: at a step, or between two of them while it plays. */
 export interface Moment {
   /** -1 before the first step. */
   readonly index: number;
@@ -28,7 +28,7 @@ export class Diagram {
   protected readonly main: SVGElement;
   private readonly arrows: readonly { readonly arrow: Arrow; plain: SVGElement; current: SVGElement | undefined }[];
   private readonly veil = svgElement(element("rect", { ...filled("bg"), class: "dlp-line" }));
-  /** Over the veil: the nodes are still there. */
+  /** The nodes' lifelines, drawn on top of the veil. */
   private readonly lanes = svgElement(element("path", { ...stroked("line"), class: "dlp-lanes", "stroke-width": 2 }));
   private readonly line = svgElement(
     element("path", { ...stroked("accent"), class: "dlp-line", "stroke-width": 1.5, "stroke-dasharray": "2 3" }),
@@ -79,7 +79,7 @@ export class Diagram {
       this.dots,
       this.ring,
     );
-    // What the reader is to guess must not shine through.
+    // The veil is opaque if the reader is to predict what follows.
     this.veil.setAttribute("opacity", model.whole ? "0.7" : "1");
     this.veil.setAttribute("x", "0");
     this.veil.setAttribute("width", String(width));
@@ -122,7 +122,7 @@ export class Diagram {
     plain.classList.toggle("dlp-old", !whole && !isCurrent && arrow.ended >= 0 && arrow.ended < index);
   }
 
-  /** Around the node that this step is about. */
+  /** Circles the node of the current step. */
   private showRing(index: number): void {
     const step = this.model.steps[index];
     const lane = step?.log.find((line) => line.lane >= 0)?.lane;
@@ -133,7 +133,7 @@ export class Diagram {
     this.ring.setAttribute("cy", written(step.y));
   }
 
-  /** Where the messages are that are under way. */
+  /** Draws a dot for each message in flight. */
   private showDots({ y, index, whole }: Moment): void {
     const flying = whole
       ? []
@@ -167,7 +167,7 @@ export class Diagram {
     else if (at < low) box.scrollTop = Math.max(0, at - box.clientHeight * 0.3);
   }
 
-  /** The height in the diagram at which the reader has pointed. */
+  /** A mouse event's y coordinate in the diagram. */
   heightAt(event: MouseEvent): number {
     const box = this.main.getBoundingClientRect();
     return headHeight + ((event.clientY - box.top) / box.width) * this.layout.width;

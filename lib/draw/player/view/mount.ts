@@ -20,7 +20,7 @@ export interface MountedPlayer {
   destroy(): void;
 }
 
-/** Replaces what is in `place` by a player of `model`; by a sentence where it is no model that can be shown. */
+/** Replaces the contents of `place` with a player, or with an error message if `model` cannot be shown. */
 export function mountPlayer(place: HTMLElement, model: unknown): MountedPlayer {
   const read = readModel(model);
   if (typeof read === "string") {
@@ -30,7 +30,7 @@ export function mountPlayer(place: HTMLElement, model: unknown): MountedPlayer {
   return new Player(place, read).begin();
 }
 
-/** How long a step stands where nothing may move by itself. */
+/** How long each step is shown under `prefers-reduced-motion`. */
 const stepSeconds = 0.9;
 
 export class Player implements MountedPlayer {
@@ -42,10 +42,10 @@ export class Player implements MountedPlayer {
   protected controls!: Controls;
   protected index: number;
   protected y: number;
-  /** Whether nothing is hidden yet: until the reader plays or steps. */
+  /** True until the reader plays or steps; the whole run is visible meanwhile. */
   protected untouched: boolean;
   protected speed = 1;
-  /** The frame that is asked for, while it plays. */
+  /** The id of the pending animation frame, during playback. */
   protected frame: number | undefined;
   protected lastFrameMs: number | undefined;
 
@@ -147,7 +147,7 @@ export class Player implements MountedPlayer {
     return next.ended;
   }
 
-  /** From step to step, without anything moving between them. */
+  /** Playback with reduced motion: jumps from step to step. */
   protected tickStill(atMs: number): boolean {
     this.lastFrameMs ??= atMs;
     if (atMs - this.lastFrameMs < (stepSeconds * 1000) / this.speed) return false;
@@ -182,7 +182,7 @@ export class Player implements MountedPlayer {
       ArrowRight: () => this.goTo(this.index + 1),
       Home: () => this.goTo(0),
       End: () => this.goTo(this.model.steps.length - 1),
-      // A button's own key presses it.
+      // On a button, the space key presses that button.
       " ": onButton ? undefined : () => this.toggle(),
     };
     const action = byKey[event.key];
@@ -194,7 +194,7 @@ export class Player implements MountedPlayer {
   }
 }
 
-/** What stands under the still picture: what went wrong in full, what the walls mean, what is left out. */
+/** The notes under the diagram: what went wrong in full, what the walls mean, what is left out. */
 export function notesOf({ layout: { notes } }: PlayerModel): readonly HTMLElement[] {
   const shown: HTMLElement[] = [];
   for (const { text, bad, continues } of notes) {

@@ -1,4 +1,4 @@
-/** Beside the diagram: each node's role and fields, with what has just changed, and what nodes did last. */
+/** The player's side panel: each node's role and fields, with changes highlighted, and the event log. */
 import type { PlayerModel } from "../model";
 import type { ShownField, ShownNode } from "../playback";
 import { logUpTo, statesAt } from "../playback";
@@ -47,7 +47,7 @@ export class Panel {
   show(index: number): void {
     for (const node of statesAt(this.model, index)) this.showNode(node);
     this.showLog(index);
-    // Of many nodes, the one that has just acted is in view. Only the list scrolls.
+    // Scroll the current node into view, without scrolling the page.
     const now = this.nodes.querySelector<HTMLElement>("[data-now]");
     if (!now) return;
     const least = now.offsetTop + now.offsetHeight - this.nodes.clientHeight;

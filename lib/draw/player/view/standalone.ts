@@ -1,4 +1,4 @@
-/** What a notebook's HTML output runs: finds the place that it was made for, and puts the player there. */
+/** The script of a notebook's HTML output: finds its placeholder element and mounts the player there. */
 import { colourValue, drawnColours } from "../../theme";
 import { html } from "./dom";
 import { mountPlayer } from "./mount";
@@ -9,13 +9,16 @@ function jupyterTheme(theme: "light" | "dark"): string {
   return `[data-jp-theme-light=${theme === "light"}] [data-distlab-player]{${variables}}`;
 }
 
-/** Notebooks run an output's scripts each in their own way, so the place is found by its name and not by the script. */
+/**
+ * Notebooks run an output's scripts each in their own way, so the placeholder is found by name, not relative to the
+ * script.
+ */
 export function mountAll(name: string, model: unknown): void {
   for (const place of document.querySelectorAll<HTMLElement>(`[data-distlab-player="${name}"]`)) {
     if (place.dataset["mounted"] !== undefined) continue;
     place.dataset["mounted"] = "";
     place.append(html("style", {}, jupyterTheme("light") + jupyterTheme("dark")));
-    // Apart from the notebook's own styles, which give lists their bullets and numbers.
+    // A shadow root keeps out the notebook's own styles, which give lists their bullets and numbers.
     const inside = document.createElement("div");
     place.attachShadow({ mode: "open" }).append(inside);
     mountPlayer(inside, model);

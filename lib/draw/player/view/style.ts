@@ -1,4 +1,4 @@
-/** How a player looks. It takes the page's colours and type where there are any: see `theme.ts`. */
+/** The player's CSS. It takes the page's colours and fonts where there are any: see `theme.ts`. */
 import type { Colour } from "../../theme";
 import { drawnColours, styleSheet } from "../../theme";
 
@@ -54,7 +54,6 @@ const layout = `
 @media(forced-colors:active){.dlp-bar button,.dlp-bar select{border-color:ButtonText}}
 @media print{.dlp-bar{display:none}.dlp-body{max-height:none}}`;
 
-/** The whole style sheet. */
 export function playerStyle(): string {
   return styleSheet(new Set(drawnColours)) + layout.replaceAll("\n", "");
 }

@@ -110,7 +110,7 @@ function toSpan(text: string, style: Style): Span {
   };
 }
 
-/** What is left of a line after its carriage returns: each one starts writing over the line from its beginning. */
+/** Applies a line's carriage returns: each one overwrites the line from its start. */
 function overwrite(line: string): string {
   const parts = line.replace(/\r+$/, "").split("\r");
   return parts.length === 1 ? parts[0]! : parts.reduce((under, over) => over + under.slice(over.length), "");

@@ -3,7 +3,7 @@
  *
  * `exact` compares output by output: kind, text, every MIME type. `shown` compares what a reader sees, whichever
  * message carries it: all text together, then the drawings in order; stock tslab sends values and errors as streams.
- * What is normalised first is told in `normalise.ts`.
+ * Both sides are normalised first: see `normalise.ts`.
  */
 import { canonicalOutputs, text } from "./canonical";
 import { normaliseText } from "./normalise";
@@ -27,7 +27,7 @@ export interface Difference {
 export interface CompareOptions {
   readonly mode: ComparisonMode;
   readonly cleanPaths: PathCleaner;
-  /** Whether what an exercise's check shows counts too: it depends on the reader's answer. Default false. */
+  /** Whether to compare the output of an exercise's check too: it depends on the reader's answer. Default false. */
   readonly withChecks?: boolean;
 }
 
@@ -56,7 +56,7 @@ export function compareOutputs(
   return undefined;
 }
 
-/** What an exercise's check shows depends on the reader's answer: it is the chapter's only for who writes it. */
+/** Drops the output of exercise checks unless `withChecks` is set, since it depends on the reader's answer. */
 function comparable(outputs: Json | undefined, withChecks: boolean): readonly JsonObject[] {
   const isCheck = (data: Json | undefined): boolean => isObject(data) && "application/vnd.distlab.check+json" in data;
   return canonicalOutputs(outputs, null).filter((output) => withChecks || !isCheck(output["data"]));
@@ -84,7 +84,7 @@ function errorText(output: JsonObject, cleanPaths: PathCleaner): string {
 
 function bundleParts(data: Json | undefined, name: string, cleanPaths: PathCleaner): Part[] {
   const bundle = isObject(data) ? data : {};
-  // What people can read comes first, so that a difference is told in words where it can be.
+  // Plain text comes first, so that a difference is reported readably where possible.
   const types = Object.keys(bundle).toSorted((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));
   return types.map((type) => [`${name}, ${type}`, mimeText(type, bundle[type]!, cleanPaths)] as const);
 }
@@ -107,7 +107,7 @@ function sortKeys(_field: string, item: unknown): unknown {
   return Object.fromEntries(Object.entries(item).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Stock tslab tells of errors on stderr only, in other words than ours: of a failed cell only the failure counts. */
+/** Stock tslab reports errors only on stderr, and in other words, so an error's text is not compared. */
 function shownParts(all: readonly JsonObject[], cleanPaths: PathCleaner): Part[] {
   const failed = all.some((output) => output["output_type"] === "error");
   const words: string[] = [];
@@ -126,11 +126,11 @@ function isDrawing(output: JsonObject): boolean {
   return isObject(output["data"]) && Object.keys(output["data"]).some((type) => type !== "text/plain");
 }
 
-/** Lines shown of each side before they are cut. */
+/** The most lines that a diff shows of each side. */
 const linesShownMax = 6;
 const contextLines = 2;
 
-/** A difference for people: the first line that differs with the lines before it, the committed side marked `-`. */
+/** Formats a diff: the first line that differs with the lines before it, the committed side marked `-`. */
 export function describeDifference(difference: Difference, width = 110): string {
   const before = difference.committed === "" ? [] : difference.committed.split("\n");
   const after = difference.fresh === "" ? [] : difference.fresh.split("\n");

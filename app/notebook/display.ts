@@ -58,16 +58,16 @@ export function runNamesIn(
   return names.length === 0 && player !== undefined ? [player] : names;
 }
 
-/** The text that stands for a bundle where it cannot be seen. */
+/** A bundle's plain text fallback. */
 export function textOf(bundle: MimeBundle): string | null {
   const text = bundle["text/plain"];
   return typeof text === "string" ? text : null;
 }
 
-/** Longer results are read where they stand. */
+/** The longest result that is announced to screen readers. */
 const spokenMax = 200;
 
-/** A short result, for those who hear what a cell has put out; null where it is long, or nothing. */
+/** A cell's output as a screen reader announcement; null if it is empty or too long. */
 export function spoken(outputs: readonly Output[]): string | null {
   const texts = outputs.map((output) => {
     if (output.kind === "stream") return output.text;

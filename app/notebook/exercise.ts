@@ -19,8 +19,8 @@ export function exerciseOf(cell: Cell): string | null {
 const onlyChecks = /^(?:import \{ check \} from ["']distlab["'];?\s*)?await check\([^()]*\);?$/;
 
 /**
- * The line that stands for a cell whose only work is to check the answer below it. Null for a cell that does more or that
- * failed: what it shows stands nowhere else.
+ * The label of a folded cell that only checks the answer below it. Null for a cell that does more or has failed, since
+ * its output is shown nowhere else.
  */
 export function checkLine(cell: Cell): string | null {
   if (!onlyChecks.test(cell.source.trim()) || cell.outputs.some((output) => output.kind === "error")) return null;

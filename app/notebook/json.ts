@@ -1,4 +1,4 @@
-/** JSON as a notebook holds it. */
+/** JSON types for notebooks. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [field: string]: Json };
 export type JsonObject = { readonly [field: string]: Json };
 

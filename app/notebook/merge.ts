@@ -1,7 +1,7 @@
 /**
- * Two people, or two tabs, or one tab and an unsaved draft changed the same notebook: brings both together, cell by
- * cell, given the notebook that both started from. What only one side changed is taken; where both changed the text
- * of one cell, both texts are kept, the other one in a cell of its own that is marked, so that nothing is lost.
+ * A three-way merge of notebooks, cell by cell, for edits from two people, two tabs or an unsaved draft. A change on
+ * only one side is taken. If both sides changed a cell's text, the other text becomes an extra, marked cell, so that
+ * nothing is lost.
  */
 import type { Cell, Notebook, Output } from "./notebook";
 import { unused } from "./notebook";
@@ -9,8 +9,8 @@ import { isObject } from "./json";
 import type { JsonObject } from "./json";
 
 /**
- * What a merge needs of the common ancestor: the cells' ids, kinds and texts; and their outputs, if known, to tell who
- * has run a cell since (the same array means that nobody has).
+ * A cell of the common ancestor. Its `outputs`, if known, show whether a side has run the cell since: the identical
+ * array means that it has not.
  */
 export interface Ancestor {
   readonly id: string;
@@ -43,7 +43,7 @@ export function otherVersionOf(cell: Cell): string | null {
   return typeof of === "string" ? of : null;
 }
 
-/** The cell without the mark: its text was chosen. */
+/** Removes the conflict mark from a cell whose text was chosen. */
 export function withoutMark(cell: Cell): Cell {
   const distlab = cell.metadata["distlab"];
   if (!isObject(distlab)) return cell;
@@ -52,7 +52,7 @@ export function withoutMark(cell: Cell): Cell {
   return { ...cell, metadata: Object.keys(rest).length > 0 ? { ...metadata, distlab: rest } : metadata };
 }
 
-/** The cell with the text that its reader did not choose: it can be opened again. */
+/** Stores the rejected side of a conflict in the cell's metadata, so that it can be reopened. */
 export function withRejected(cell: Cell, rejected: string): Cell {
   const distlab = isObject(cell.metadata["distlab"]) ? cell.metadata["distlab"] : {};
   return { ...cell, metadata: { ...cell.metadata, distlab: { ...distlab, rejected } } };
@@ -80,7 +80,7 @@ function mergeCell(base: Ancestor | undefined, mine: Cell, theirs: Cell): { cell
   const iChanged = base === undefined || !sameText(base, mine);
   const theyChanged = base === undefined || !sameText(base, theirs);
   if (!iChanged || sameText(mine, theirs)) {
-    // Same text: the outputs of whoever ran it; mine if both did.
+    // With equal texts, take the outputs of the side that ran the cell; `mine` if both did.
     const iRan = base?.outputs !== undefined && mine.outputs !== base.outputs;
     return { cell: sameText(mine, theirs) && iRan ? mine : theirs, other: null };
   }
@@ -88,7 +88,7 @@ function mergeCell(base: Ancestor | undefined, mine: Cell, theirs: Cell): { cell
   return { cell: mine, other: theirs };
 }
 
-/** Where a cell of `order` goes in `into`: behind the nearest cell before it that is there. */
+/** The index in `into` for a cell of `order`: after its nearest predecessor that `into` contains. */
 function placeAfter(into: readonly string[], order: readonly string[], id: string): number {
   for (let at = order.indexOf(id) - 1; at >= 0; at -= 1) {
     const found = into.indexOf(order[at]!);

@@ -22,16 +22,16 @@ export interface Cell extends JsonObject {
 const isText = (value: unknown): value is string | readonly string[] =>
   typeof value === "string" || (Array.isArray(value) && value.every((line) => typeof line === "string"));
 
-/** Outputs of Jupyter's own widgets stay below 30. */
+/** The nesting limit for a notebook's JSON. Outputs of Jupyter's own widgets stay below 30. */
 const depthMax = 500;
 
-/** Whether lists and objects are in each other more than `left` times. */
+/** Whether arrays and objects are nested more than `left` levels deep. */
 function isDeeper(value: unknown, left: number): boolean {
   if (typeof value !== "object" || value === null) return false;
   return left === 0 || Object.values(value).some((item) => isDeeper(item, left - 1));
 }
 
-/** What keeps `value` from being a notebook, as the end of a sentence; null when nothing does. */
+/** Why `value` is not a valid notebook, as the end of a sentence; null if it is valid. */
 export function notebookFault(value: unknown): string | null {
   if (!isObject(value)) return "it is not an object";
   if (isDeeper(value, depthMax)) return `its lists and objects are nested more than ${depthMax} deep`;
@@ -77,7 +77,7 @@ const lineEnd = new RegExp(`(?<=\r\n|[${separators}]|\r(?!\n))`);
 const onlyLineFeeds = new RegExp(`^[^\r${separators.slice(1)}]*$`);
 
 function linesOf(text: string): readonly string[] {
-  // The general way takes seconds for a notebook of 50 MB.
+  // Splitting with the regular expression takes seconds for a notebook of 50 MB.
   if (!onlyLineFeeds.test(text)) return text.split(lineEnd);
   const lines = text.split("\n");
   const last = lines.pop()!;
@@ -128,9 +128,8 @@ function mapNotebook(notebook: Notebook, change: Change, applies: (mime: string)
 }
 
 /**
- * What was read from a file, without the small faults that other tools leave and that Jupyter's own nbformat reads all
- * the same: two cells of one id, an id with forbidden characters, missing outputs. The same each time. What is no
- * notebook comes back as it is.
+ * Repairs, deterministically, the defects that Jupyter's nbformat tolerates: duplicate ids, forbidden characters in
+ * ids, missing outputs. A value that is not a notebook is returned unchanged.
  */
 function repaired(value: unknown): unknown {
   if (!isObject(value) || !Array.isArray(value["cells"])) return value;
@@ -191,7 +190,7 @@ export function parseNotebook(text: string): Notebook {
 }
 
 /**
- * Takes a notebook from elsewhere, its texts as strings or as lists of lines.
+ * Validates a notebook whose texts are strings or lists of lines.
  * @throws Error that says what is wrong with it
  */
 export function checkNotebook(value: unknown): Notebook {

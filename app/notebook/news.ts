@@ -1,4 +1,4 @@
-/** News for the reader that a notebook carries in its metadata until the page has told them. */
+/** A notice for the reader, stored in a notebook's metadata until the page has shown it. */
 import type { Notebook } from "./notebook";
 import { isObject } from "./json";
 import type { JsonObject } from "./json";

@@ -1,7 +1,7 @@
 /**
- * What two honest runs of a notebook may show differently, taken away before they are compared, and no more:
+ * Removes what may differ between two correct runs of a notebook before they are compared:
  *
- * - where the course lies: its folder, the home folder and the folder for temporary files;
+ * - paths: the course's folder, the home folder and the folder for temporary files;
  * - the frames of a stack trace (lines "    at …"), since they name files of Node and of the machine;
  * - how long something really took, where the output says so in the words "took 1.2 s" (or ms, µs, min);
  * - colours, spaces at the ends of lines, and Windows line ends.
@@ -12,7 +12,7 @@ import { homedir, tmpdir } from "node:os";
 import { realpathSync } from "node:fs";
 import { stripVTControlCharacters } from "node:util";
 
-/** Replaces this machine's folders by names that mean the same everywhere. */
+/** Replaces machine-specific paths with placeholders. */
 export type PathCleaner = (text: string) => string;
 
 /** @param root the course's folder, absolute */
@@ -34,7 +34,7 @@ export function pathCleaner(root: string): PathCleaner {
     );
 }
 
-/** A folder as it may be printed: with symbolic links and without, as an address, with its backslashes doubled. */
+/** A folder as it may be printed: with symbolic links and without, as a file URL, with its backslashes doubled. */
 function spellings(path: string): string[] {
   let real = path;
   try {
@@ -55,7 +55,7 @@ function replaceFolder(text: string, path: string, name: string): string {
 const frame = /^[^\S\n]+at [^\n]*(?:\n|$)/gm;
 const took = /\btook (?:about )?[\d.,]+ ?(?:µs|us|ms|s|min)\b/g;
 
-/** A text as it is compared. */
+/** Normalises a text for comparison. */
 export function normaliseText(text: string, cleanPaths: PathCleaner): string {
   return cleanPaths(stripVTControlCharacters(text))
     .replace(/\r\n/g, "\n")

@@ -4,7 +4,7 @@ import type { Notebook } from "./notebook";
 export interface Heading {
   readonly level: 1 | 2 | 3;
   readonly text: string;
-  /** What the address says behind the chapter: "asking-for-votes". */
+  /** The heading's part of the URL: "asking-for-votes". */
   readonly slug: string;
   readonly cellId: string;
 }
@@ -17,11 +17,11 @@ export function slug(text: string): string {
     .replace(/^-|-$/g, "");
 }
 
-/** The name of a new notebook's file, after its title. Letters lose their accents; the addresses of headings must stay. */
+/** A new notebook's file name, from its title. Accents are removed here, since `slug` must keep heading URLs stable. */
 export const fileNameFor = (title: string): string =>
   slug(title.normalize("NFKD").replace(/[\u0300-\u036F]/g, "")).slice(0, 80) || "notebook";
 
-/** Markdown's marks taken out of a heading: emphasis, code, links and formulas leave their words. */
+/** Strips Markdown syntax from a heading: emphasis, code, links and formulas. */
 export function plainText(markdown: string): string {
   return markdown
     .replace(/!?\[([^\]]*)\]\([^)]*\)/g, "$1")

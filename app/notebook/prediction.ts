@@ -15,7 +15,7 @@ export interface Question {
   readonly confidence: number | null;
 }
 
-/** Null when the value is none: then the output's text is shown instead. */
+/** Parses a prediction's output. Null if it is invalid: the output's text is then shown instead. */
 export function readPrediction(value: unknown): Question | null {
   if (!isObject(value)) return null;
   const { id, question, choices, mine, confidence } = value;
@@ -37,8 +37,8 @@ export function questionOf(cell: Cell): Question | null {
 }
 
 /**
- * What the chapter knows about its question; it stands in the metadata, where a reader does not see it beforehand. A site
- * has it as JSON.
+ * A prediction's correct answer and explanation. They are in the cell's metadata, where the reader does not see them
+ * beforehand. A site has them as JSON.
  */
 export interface Settlement {
   /** The choice that the run confirms. */
@@ -59,7 +59,7 @@ export function settlementOf(cell: Cell): Settlement | null {
   return { right, why, formerly: Object.fromEntries(today) };
 }
 
-/** An answer in the words that its choice has today. */
+/** Maps a stored answer to the current wording of its choice. */
 export function todaysWords(answer: string, settlement: Settlement | null): string {
   if (settlement === null) return inTodaysForm(answer);
   const renamed = Object.entries(settlement.formerly).find(([old]) => isSameChoice(answer, old))?.[1] ?? answer;
@@ -67,14 +67,14 @@ export function todaysWords(answer: string, settlement: Settlement | null): stri
   return isSameChoice(renamed, settlement.right) ? settlement.right : inTodaysForm(renamed);
 }
 
-/** The line that stands for a cell whose code is not the point; null where the code is to be read. */
+/** The label shown instead of a folded cell's code; null if the cell is not folded. */
 export function foldedLine(cell: Cell): string | null {
   const own = cell.metadata["distlab"];
   const line = isObject(own) ? own["fold"] : undefined;
   return typeof line === "string" && line !== "" ? line : null;
 }
 
-/** Whether a cell only asks: then its code is not what one reads, and stays folded until one wants it. */
+/** Whether a cell's only output is a prediction. Its code is then folded by default. */
 export function onlyAsks(cell: Cell): boolean {
   return cell.kind === "code" && cell.outputs.length === 1 && questionOf(cell) !== null;
 }

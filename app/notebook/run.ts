@@ -15,13 +15,13 @@ import type { Json } from "./json";
 /** What the runner needs of a kernel: `KernelClient` is one. */
 export interface CellRunner {
   execute(code: string, options?: ExecuteLimits): Promise<CellResult>;
-  /** Waits a moment for what cells have left behind, such as a timer. */
+  /** Waits briefly for the cells' pending timers. */
   settle?(): Promise<void>;
 }
 
 export interface ExecuteLimits {
   readonly timeoutMs?: number;
-  /** Hears of what the cell puts out after it has ended. */
+  /** Called with output that arrives after the cell has ended. */
   readonly onLate?: (output: unknown) => void;
 }
 
@@ -58,14 +58,14 @@ export type CellOutcome = "ok" | "raised" | "failed" | "differs" | "not run";
 
 export interface CellReport {
   readonly id: string;
-  /** Its place among the code cells, from 1: the number in brackets. */
+  /** The position among the code cells, from 1: the number in brackets. */
   readonly number: number;
   readonly source: string;
   readonly outcome: CellOutcome;
   readonly milliseconds: number;
   /** nbformat outputs of this run. */
   readonly outputs: readonly Json[];
-  /** Where the outcome is `differs`. */
+  /** Set if the outcome is `differs`. */
   readonly difference?: Difference;
 }
 
@@ -91,7 +91,7 @@ export async function runNotebook(
   const canonical = canonicalNotebook(notebook);
   const code = canonical.cells.filter((cell) => cell.cell_type === "code");
   const reports: CellReport[] = [];
-  /** What cells printed after they had ended, by their places. */
+  /** Text that cells printed to stderr after they had ended, by cell index. */
   const late = new Map<number, string>();
   let stopped = false;
   for (const [index, cell] of code.entries()) {
@@ -123,12 +123,12 @@ function printedText(outputs: readonly unknown[]): string {
   return texts.join("");
 }
 
-/** A cell that has left an error which no code caught has failed, whenever that came to light. */
+/** Marks a cell as failed if it caused an uncaught error, even after it ended. */
 function withUncaught(report: CellReport, late: string, tags: readonly string[]): CellReport {
   const found = uncaughtIn(late);
   const { heading } = found ?? uncaughtIn(printedText(report.outputs)) ?? {};
   if (heading === undefined || report.outcome === "failed" || tags.includes("raises-exception")) return report;
-  // What the cell printed while it ran stands among its outputs already.
+  // Text printed during the run is already in the outputs.
   const traceback = [`${heading}:`, ...(found?.text.split("\n") ?? ["its text stands above"])];
   const error = { output_type: "error", ename: heading, evalue: "", traceback };
   return { ...report, outcome: "failed", outputs: [...report.outputs, error] };
@@ -170,7 +170,7 @@ async function executePatiently(kernel: CellRunner, source: string, limit: Execu
   return kernel.execute(source, limit);
 }
 
-/** A dead kernel and a cell that had to be interrupted are never what a tag announces. */
+/** Whether the kernel died or the cell timed out. The tag `raises-exception` excuses neither. */
 function isKernelsEnd(output: Json | undefined): boolean {
   const name = typeof output === "object" && output !== null && "ename" in output ? output["ename"] : undefined;
   return name === "KernelDied" || name === "TimeoutError";
@@ -200,9 +200,8 @@ function withOutputs(notebook: Notebook, reports: readonly CellReport[]): Notebo
 }
 
 /**
- * The executed notebook with those committed outputs kept that show the same as the fresh ones, so that writing a
- * notebook whose results have not changed changes nothing. What the checks of exercises show counts here: it is
- * written, so it must not grow old.
+ * Reuses committed outputs that are equivalent to the fresh ones, so that unchanged results cause no diff. The output
+ * of exercise checks is compared too, since it is written and must not go stale.
  */
 export function keepUnchanged(committed: Notebook, executed: Notebook, cleanPaths: PathCleaner): Notebook {
   const before = new Map(canonicalNotebook(committed).cells.map((cell) => [cell["id"], cell]));

@@ -1,6 +1,5 @@
 /**
- * What a reader with only a terminal sees of a cell's outputs: streams, the text of values and drawings, and errors
- * without colours.
+ * A cell's outputs as plain text for a terminal: streams, the text of values and drawings, and errors without colours.
  */
 import { stripVTControlCharacters } from "node:util";
 import { text } from "./canonical";

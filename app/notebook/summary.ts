@@ -7,7 +7,7 @@ export function answeredBy({ metadata: { distlab } }: { readonly metadata: JsonO
   return isObject(distlab) ? [distlab["answers"] ?? []].flat().map(String) : [];
 }
 
-/** The line that stands for a cell that answers exercises; null for any other cell. */
+/** The spoiler warning for a cell that answers exercises; null for any other cell. */
 export function spoilerWarning(cell: { readonly metadata: JsonObject }): string | null {
   const names = answeredBy(cell).map((id) => `“${id.replace(/^.*\//, "")}”`);
   if (names.length === 0) return null;

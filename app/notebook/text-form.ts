@@ -27,7 +27,7 @@ import { shownText } from "./shown";
 import type { Json, JsonObject } from "./json";
 import { isObject } from "./json";
 
-/** A fault of the text, with the line it is on (from 1). */
+/** A syntax error in the text form, with its 1-based line. */
 export class TextFormError extends Error {
   override readonly name = "TextFormError";
   constructor(

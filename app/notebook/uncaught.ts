@@ -1,6 +1,6 @@
-/** An error that no code caught has no cell to end, so it is told as text. Here is how, and how that text is known. */
+/** Formats and recognises the stderr text for an uncaught error or unhandled rejection that fails no running cell. */
 
-/** @param ended the number of the cell whose error it is, where that cell had ended */
+/** @param ended the execution count of the cell that caused the error, if it has already ended */
 export function uncaughtText(
   kind: "exception" | "rejection",
   ended: number | undefined,
@@ -11,7 +11,7 @@ export function uncaughtText(
   return `${what}${when}:\n${traceback.join("\n")}\n`;
 }
 
-/** The part of a cell's printed text that tells of such an error: its heading and what follows; undefined without one. */
+/** Finds the report of an uncaught error in a cell's printed text. */
 export function uncaughtIn(printed: string): { readonly heading: string; readonly text: string } | undefined {
   const found = /^((?:Uncaught error|Unhandled rejection)(?:, after cell \[\d+\] had ended)?):\n([^]*)/m.exec(printed);
   return found === null ? undefined : { heading: found[1]!, text: found[2]!.trimEnd() };

@@ -7,7 +7,7 @@ import { childrenOf } from "./tree";
 
 const typescript = parser.configure({ dialect: "ts" });
 
-/** Recently read cells by their code: one who types changes one cell at a time. */
+/** A cache of parsed cells by source, since typing changes only one cell at a time. */
 const known = new Map<string, readonly PlacedStatement[]>();
 const knownMax = 2000;
 
@@ -34,7 +34,7 @@ function read(code: string): readonly PlacedStatement[] {
   });
   const nodes = childrenOf(tree.topNode).filter(({ name }) => !name.endsWith("Comment"));
   const isFunction = nodes.map(({ name }) => name === "FunctionDeclaration");
-  // Functions may be called above the place where they stand.
+  // Function declarations are hoisted.
   const inOrder = [...nodes.filter((_, at) => isFunction[at]), ...nodes.filter((_, at) => !isFunction[at])];
   return inOrder.map((node) => {
     const { from, to } = node;
@@ -52,7 +52,7 @@ function bare(code: string, from: number, to: number, comments: readonly [number
     at = end;
   }
   result += code.slice(at, to);
-  // Inside a template spaces are text.
+  // Whitespace is significant in a template literal.
   return result.includes("`") ? result : result.replaceAll(/\s*\n\s*/g, "\n");
 }
 

@@ -1,4 +1,4 @@
-/** What is known of an expression's value without types: is it plain, and whose objects may it be. */
+/** Alias analysis of expressions without types: whether a value is primitive, and which objects it may refer to. */
 import type { SyntaxNode } from "@lezer/common";
 import { constantMakers, partResults, plainResults, readingMethods } from "./methods";
 import type { Holds, Name } from "./scope";
@@ -10,7 +10,7 @@ const wrappers = new Set(["ParenthesizedExpression", "AwaitExpression", "Postfix
 const collections = new Set(["ArrayExpression", "ObjectExpression", "Property", "NewExpression", "ArgList"]);
 const nothing: Holds = new Map();
 
-/** Joins what several expressions may hold. */
+/** The union of several expressions' aliases. */
 export function joined(all: Iterable<Holds>): Holds {
   const result = new Map<Name, Depth>();
   for (const one of all) {
@@ -40,7 +40,7 @@ export class Expressions {
     return callee.lastChild?.name === "PropertyName" ? this.textOf(callee.lastChild) : "";
   }
 
-  /** Is the value surely a number, a text or the like, which no use can change? */
+  /** Whether the value is certainly immutable, such as a number or a string. */
   isPlain(node: SyntaxNode | null | undefined): boolean {
     if (node === null || node === undefined) return false;
     if (plainNodes.has(node.name)) return true;
@@ -63,7 +63,7 @@ export class Expressions {
     }
   }
 
-  /** The names whose objects the value may be (1) or hold (2). */
+  /** The names whose objects the value may alias (depth 1) or contain (depth 2). */
   holdsOf(node: SyntaxNode | null | undefined): Holds {
     if (node === null || node === undefined || this.isPlain(node)) return nothing;
     if (node.name === "VariableName") return new Map([[this.find(node), 1]]);

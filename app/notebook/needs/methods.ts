@@ -1,8 +1,8 @@
-/** What is known of JavaScript's own methods, so that reading an object is not taken for changing it. */
+/** JavaScript's built-in methods by their side effects, so that a read is not mistaken for a mutation. */
 
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 
-/** They leave the object as it is, whatever it is. */
+/** Methods that never mutate their receiver. */
 export const readingMethods = words(`
   at charAt charCodeAt codePointAt concat endsWith entries every filter find findIndex findLast findLastIndex flat
   flatMap forEach getTime has includes indexOf isWellFormed join keys lastIndexOf localeCompare map match matchAll
@@ -11,17 +11,17 @@ export const readingMethods = words(`
   trim trimEnd trimStart valueOf values with
 `);
 
-/** They give text, a number or a truth value, which no later use can change. */
+/** Methods that return a primitive. */
 export const plainResults = words(`
   charAt charCodeAt codePointAt endsWith every findIndex findLastIndex getTime has includes indexOf join lastIndexOf
   localeCompare normalize padEnd padStart repeat replace replaceAll search some startsWith substring toFixed toISOString
   toLocaleString toLowerCase toPrecision toString toUpperCase trim trimEnd trimStart
 `);
 
-/** They give an object that the receiver holds, not a new one. */
+/** Methods that return an element of the receiver, not a new object. */
 export const partResults = words("at find findLast get pop shift");
 
-/** They keep what they are given, and do not change it. */
+/** Methods that store their arguments without mutating them. */
 export const keepingMethods = words("add fill push set splice unshift");
 
 /** Functions of `Object` and `Reflect` that change their first argument. */
@@ -29,7 +29,7 @@ export const changingFunctions = words(
   "assign defineProperties defineProperty deleteProperty freeze preventExtensions seal set setPrototypeOf",
 );
 
-/** Objects of the language whose functions read what they are given, but for the changing ones above. */
+/** Built-in objects whose functions do not mutate their arguments, except `changingFunctions`. */
 export const languageObjects = words(
   "Array ArrayBuffer Atomics BigInt Buffer Date Intl JSON Math Number Object Promise Reflect String console process",
 );

@@ -1,12 +1,13 @@
 /**
- * Which cells a cell needs, read from their code. Page order is the truth: a name belongs to the nearest cell above that
- * declares or changes it, and a result is good when running all cells from the top down to it would show the same.
+ * Static analysis of the dependencies between cells. Page order decides: a name belongs to the nearest cell above that
+ * declares or changes it, and a result is up to date when running all cells from the top down to it would show the
+ * same.
  *
  * - `dependents(cells, id)`: the cells that depend on this one, in page order. To be run again when its value changes.
  * - `planOf(cells, values, [id])`: what must run so that this cell shows what it should.
  * - `snapshots(cells)`: what a run of each cell would see now; to be compared with what its last run saw.
  *
- * Nothing is run here, and what does not change is read only once: a few thousandths of a second for a whole chapter.
+ * Nothing is run here, and parsed cells are cached: it takes a few milliseconds for a whole chapter.
  */
 import { run } from "./values";
 import type { CellCode, Input, Memory, Snapshot, Values } from "./values";
@@ -48,7 +49,7 @@ export function dependents(cells: readonly CellCode[], id: string, names?: reado
 
 /** What must run so that some cells show what a run from the top would show. */
 export interface Plan {
-  /** Code to run first: a cell of which only the imports are needed does not run for them. */
+  /** Import statements to run first, so that no cell has to run only for its imports. */
   readonly imports: string;
   /** Ids of cells, in page order. */
   readonly cells: readonly string[];
@@ -61,7 +62,7 @@ export interface Plan {
  * @param wanted the cells that shall run; those above whose values are missing, or not what they should be, come first
  */
 export function planOf(all: readonly CellCode[], values: Values, wanted: readonly string[]): Plan {
-  // What stands below them all is not read.
+  // Cells below the last wanted one are not analysed.
   const cells = all.slice(0, all.findLastIndex(({ id }) => wanted.includes(id)) + 1);
   const declared: Memory = new Map();
   const right = new Map(cells.map((cell) => [cell.id, run(declared, cell)]));
@@ -87,8 +88,8 @@ export function planOf(all: readonly CellCode[], values: Values, wanted: readonl
 }
 
 /**
- * Names that the chosen cells would find in the kernel, and not after a run from the top: no cell above declares them.
- * Functions that use such a name belong to them: a run from the top would not have come to their cell's end.
+ * Stale names that the chosen cells use: the kernel has them, but no cell above declares them. Includes functions that
+ * use such a name, since their cell would fail in a run from the top.
  */
 function undeclaredIn(
   cells: readonly CellCode[],
@@ -109,7 +110,7 @@ function undeclaredIn(
   );
 }
 
-/** What the first of the chosen cells that would not get what it should lacks. */
+/** The missing or outdated inputs of the first chosen cell that has any. */
 function firstMissing(
   cells: readonly CellCode[],
   start: Values,
@@ -132,18 +133,18 @@ function firstMissing(
   return [];
 }
 
-/** What a cell's last run saw, as plain data that can be stored. */
+/** The fingerprints of a cell's last run, as plain data that can be stored. */
 export interface Seen {
   readonly fingerprint: string;
   readonly code: string;
-  /** Missing in what earlier versions have stored. */
+  /** The fingerprint of the code alone. Missing in data stored by earlier versions. */
   readonly text?: string;
-  /** Fingerprints of the names that it got. */
+  /** The fingerprints of the names that the cell read. */
   readonly inputs: Readonly<Record<string, string>>;
 }
 
 export type Reason =
-  /** The cell's own code is another one. */
+  /** The cell's code has changed. */
   | { readonly kind: "edited" }
   /** Its code is the same, but a control of it has another value. */
   | { readonly kind: "moved" }
@@ -156,13 +157,13 @@ export type Reason =
   /** Its last run was stopped. */
   | { readonly kind: "stopped" };
 
-/** What is kept of a run, to tell later whether its result still holds: nothing has to be set, and nothing cleared. */
+/** The part of a snapshot that is stored to detect an outdated result later. No dirty flag is needed. */
 export function seenBy(snapshot: Snapshot): Seen {
   const inputs = Object.fromEntries([...snapshot.inputs].map(([name, { fingerprint }]) => [name, fingerprint]));
   return { fingerprint: snapshot.fingerprint, code: snapshot.code, text: snapshot.text, inputs };
 }
 
-/** What a run that was stopped has seen: nothing that a whole run would see. */
+/** Marks a run as stopped, so that its fingerprint matches no complete run. */
 export function stopped(seen: Seen): Seen {
   return { ...seen, fingerprint: "stopped" };
 }

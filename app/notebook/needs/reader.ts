@@ -28,9 +28,9 @@ export class StatementReader {
   #changesArguments = false;
   #waits = false;
   #scope: Scope | null = null;
-  /** Where uses are noted. */
+  /** The maps in which uses are currently recorded. */
   #sinks: readonly Map<string, Use>[] = [this.#now];
-  /** Inside of what somebody is given, who may call the functions in it at once. */
+  /** True inside a call expression, where the callee may invoke function arguments immediately. */
   #isHandedOn = false;
 
   constructor(text: string) {
@@ -63,7 +63,7 @@ export class StatementReader {
     return this.#scope?.find(name) ?? name;
   }
 
-  // What is noted
+  // Recording uses
 
   #note(name: Name, use: Use, seen: ReadonlySet<Name> = new Set()): void {
     if (typeof name === "string") {
@@ -73,7 +73,7 @@ export class StatementReader {
     }
   }
 
-  /** What happens to a local name happens to the objects that it stands for. */
+  /** Applies a use of a local variable to the objects that it aliases. */
   #noteLocal(local: Local, use: Use, seen: ReadonlySet<Name>): void {
     if (local.isArgument) {
       if (use.changed !== 0 || use.givenToMethodsOf.size > 0) this.#changesArguments = true;
@@ -88,13 +88,13 @@ export class StatementReader {
     }
   }
 
-  /** Something changes in the object that the expression gives. */
+  /** Records a mutation of the object that the expression evaluates to. */
   #change(object: SyntaxNode | null): void {
     const changed: Depth = object?.name === "MemberExpression" ? 2 : 1;
     this.#noteAll(this.#expressions.holdsOf(object), { changed });
   }
 
-  /** From now on `name` may hold these objects. */
+  /** Records that `name` may refer to these objects. */
   #keep(name: Name, holds: Holds): void {
     const known = typeof name === "string" ? new Map<Name, Depth>(this.#holds.get(name)) : name.holds;
     const found = typeof name === "string" ? this.#ofNotebook(holds) : holds;
@@ -104,7 +104,7 @@ export class StatementReader {
     if (typeof name === "string" && known.size > 0) this.#holds.set(name, known as Map<string, Depth>);
   }
 
-  /** The same without local names: instead of them stand the objects that they may be. */
+  /** Replaces local variables with the notebook's names that they may alias. */
   #ofNotebook(holds: Holds, seen: ReadonlySet<Name> = new Set()): Holds {
     return joined(
       [...holds].map(([name, depth]) => {
@@ -167,7 +167,7 @@ export class StatementReader {
     if (/^["']\./.test(from)) this.#note(from.slice(1, -1), reads);
   }
 
-  // The walk
+  // Tree traversal
 
   #visit(node: SyntaxNode): void {
     const isMethod = node.name === "Property" && node.getChild("ParamList") !== null;
@@ -235,7 +235,7 @@ export class StatementReader {
     this.#scope = outer;
   }
 
-  /** Code that runs when somebody calls it: perhaps at once, where somebody gets it or a block can call it. */
+  /** Visits deferred code, such as a function body. In a call or a block, its uses also count as immediate. */
   #inSinks(work: () => void): void {
     const outer = { sinks: this.#sinks, isHandedOn: this.#isHandedOn };
     const isOutermost = this.#sinks.length === 1 && this.#sinks[0] === this.#now;
@@ -245,7 +245,7 @@ export class StatementReader {
     this.#isHandedOn = outer.isHandedOn;
   }
 
-  /** @param given what its arguments hold, where that is known */
+  /** @param given the objects that the parameters may refer to, if known */
   #function(node: SyntaxNode, given: Holds | null): void {
     const isInFunction = (this.#scope?.ofFunction ?? null) !== null;
     const isArgument = given === null && !isInFunction && !this.#isHandedOn;
@@ -326,13 +326,13 @@ export class StatementReader {
     if (!isReading) this.#effects(callee, method, list, receiver);
   }
 
-  /** What a call may change: the object of the method, and what is given. */
+  /** Records what a call may mutate: its receiver and its arguments. */
   #effects(callee: SyntaxNode, method: string | null, list: SyntaxNode | null, receiver: Holds): void {
     const given = this.#expressions.holdsOf(list);
     if (method === null) {
       const name = callee.name === "VariableName" ? this.#find(callee) : null;
       if (typeof name === "string") this.#noteAll(given, { givenTo: new Set([name]) });
-      // A function that was given, as in `list.filter((one) => wanted(one))`, hardly ever changes what it gets.
+      // A callback parameter, as in `list.filter((one) => wanted(one))`, rarely mutates its arguments.
       else if (name?.isArgument === false) this.#noteAll(given, { changed: 2 });
       return;
     }

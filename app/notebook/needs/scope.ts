@@ -1,15 +1,15 @@
-/** Names inside a statement: which declaration a use belongs to, and whose objects a local name may stand for. */
+/** Lexical scopes inside a statement: resolves names, and tracks which objects local variables may alias. */
 import type { Depth } from "./statement";
 
 /** A name that is declared inside a statement, so that no other cell sees it. */
 export interface Local {
-  /** The names whose objects it may be (1) or hold (2). */
+  /** The names whose objects the variable may alias (depth 1) or contain (depth 2). */
   readonly holds: Map<Name, Depth>;
-  /** It is an argument of a function that other code calls. */
+  /** Whether it is a parameter of a function that other code calls. */
   readonly isArgument: boolean;
 }
 
-/** A name of the notebook or of the language as text, or a local one. */
+/** A string for a global or a name of the notebook; otherwise a local variable. */
 export type Name = string | Local;
 export type Holds = ReadonlyMap<Name, Depth>;
 
@@ -31,7 +31,7 @@ export class Scope {
     return this.#names.get(name) ?? this.parent?.find(name) ?? name;
   }
 
-  /** The scope of the function around; null outside of all. */
+  /** The scope of the enclosing function; null outside functions. */
   get ofFunction(): Scope | null {
     return this.isFunction ? this : (this.parent?.ofFunction ?? null);
   }

@@ -1,29 +1,29 @@
-/** What the analysis keeps of a statement: which names it declares, uses and changes, and when. */
+/** The result of analysing a statement: which names it declares, uses and changes, and when. */
 
 /** How deep a change may go: 1 the object itself (`x.push(1)`), 2 also what it holds (`x.a.push(1)`). */
 export type Depth = 1 | 2;
 
 /** What code does with a name that is declared outside of it. */
 export interface Use {
-  /** It gives the name another value. */
+  /** Whether the name is reassigned. */
   readonly assigned: boolean;
-  /** It may change something inside the value; 0 when it only reads. */
+  /** The depth to which the value may be mutated; 0 for a read. */
   readonly changed: 0 | Depth;
-  /** Functions that get the value. Whether they change it is known where they are declared. */
+  /** Functions to which the value is passed. Their declarations determine whether they mutate it. */
   readonly givenTo: ReadonlySet<string>;
-  /** Objects of which a method gets the value. */
+  /** Objects to whose methods the value is passed. */
   readonly givenToMethodsOf: ReadonlySet<string>;
 }
 
 export type Uses = ReadonlyMap<string, Use>;
 
-/** The names whose objects a value may be (1) or hold (2): `const w = v` and `const w = [v]`. */
+/** The names whose objects a value may alias (1) or contain (2): `const w = v` and `const w = [v]`. */
 export type Sources = ReadonlyMap<string, Depth>;
 
 export interface Declaration {
   /** For an import: the code that imports this name alone. The same code gives the same value. */
   readonly importOf: string | null;
-  /** A number, a text or the like: no use can change it. */
+  /** Whether the value is immutable, such as a number or a string. */
   readonly isPlain: boolean;
 }
 
@@ -31,21 +31,21 @@ export interface Statement {
   /** A fingerprint of its code, without comments and without the spaces around line ends. */
   readonly code: string;
   readonly declares: ReadonlyMap<string, Declaration>;
-  /** What it uses as it runs. */
+  /** The names that the statement uses immediately. */
   readonly now: Uses;
-  /** What its functions use, whenever they are called. */
+  /** The names that its functions use when they are called. */
   readonly later: Uses;
-  /** For names that it declares, assigns or adds to: whose objects they hold from then on. */
+  /** The objects that each declared, assigned or extended name refers to afterwards. */
   readonly holds: ReadonlyMap<string, Sources>;
-  /** Its functions change what they are given. */
+  /** Whether its functions mutate their arguments. */
   readonly changesArguments: boolean;
-  /** Functions to which its functions pass on what they are given. */
+  /** Functions to which its functions forward their arguments. */
   readonly passesTo: ReadonlySet<string>;
-  /** It waits for something (`await`) as it runs. */
+  /** Whether it has a top-level `await`. */
   readonly waits: boolean;
 }
 
-/** A statement, and where its code stands in the cell's. */
+/** A statement with its offsets in the cell's source. */
 export interface PlacedStatement extends Statement {
   readonly from: number;
   readonly to: number;
@@ -53,7 +53,7 @@ export interface PlacedStatement extends Statement {
 
 export const reads: Use = { assigned: false, changed: 0, givenTo: new Set(), givenToMethodsOf: new Set() };
 
-/** Both uses in one. */
+/** Merges two uses of a name. */
 export function both(one: Use | undefined, other: Use): Use {
   if (one === undefined || one === reads || one === other) return other;
   if (other === reads) return one;

@@ -7,7 +7,7 @@ export function childrenOf(node: SyntaxNode): SyntaxNode[] {
   return children;
 }
 
-/** Something that gets a value: a name or a pattern of names, with its type and the value that it gets. */
+/** A name or destructuring pattern, with its type annotation and initialiser. */
 export interface Binding {
   readonly target: SyntaxNode;
   readonly type: SyntaxNode | null;

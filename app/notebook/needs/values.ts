@@ -1,7 +1,6 @@
 /**
- * The names of a notebook while its cells run, without running them: for each name not its value but a fingerprint of
- * all code that made it. Whoever knows the fingerprints that a run saw, and those that a run from the top would see,
- * knows whether its result still holds.
+ * Abstract execution of cells: instead of a value, each name has a fingerprint of all the code that produced it. A
+ * result is up to date if its run saw the same fingerprints as a run from the top would.
  */
 import { statementsOf } from "./cell";
 import { fingerprintOf } from "./fingerprint";
@@ -29,9 +28,9 @@ export interface Input {
 }
 
 interface Value extends Input {
-  /** Which object it is: it stays the same when something inside changes. */
+  /** The object's identity, which a mutation does not change. */
   readonly object: string;
-  /** Other objects that it may be (1) or hold (2). */
+  /** Other objects that it may alias (depth 1) or contain (depth 2). */
   readonly holds: ReadonlyMap<string, Depth>;
   readonly isPlain: boolean;
   readonly later: Uses;
@@ -40,24 +39,24 @@ interface Value extends Input {
 }
 
 export type Values = ReadonlyMap<string, Value>;
-/** Values that runs of cells change. */
+/** Mutable `Values`, which `run` updates. */
 export type Memory = Map<string, Value>;
 
-/** What a run saw, or would see. */
+/** The code and inputs of a cell's run, as fingerprints. */
 export interface Snapshot {
-  /** Two runs with the same fingerprint show the same. */
+  /** Two runs with the same fingerprint have the same output. */
   readonly fingerprint: string;
   /** A fingerprint of the cell's own code and the values of its controls. */
   readonly code: string;
-  /** The same of its code alone. */
+  /** A fingerprint of the code alone. */
   readonly text: string;
-  /** The names that it got from cells before it, each with its fingerprint and the cell that made it so. */
+  /** The names that the cell reads from earlier cells. */
   readonly inputs: ReadonlyMap<string, Input>;
   /** Names that its functions use when they are called. They must exist before, or the cell does not compile. */
   readonly names: ReadonlyMap<string, Input>;
 }
 
-/** Who changes values, and the names that it has changed so far. */
+/** The statement that is changing values, and the names that its cell has written so far. */
 interface Writer {
   readonly fingerprint: string;
   readonly cell: string;
@@ -67,7 +66,7 @@ interface Writer {
 const control = /^import \{ (?:slider|choice)\b.* from ["']distlab["']/;
 const cellName = (id: string): string => `cell ${id}`;
 
-/** Runs a cell, so to speak: its names have new fingerprints in `values` afterwards. Returns what it saw. */
+/** Simulates a run of a cell: updates the fingerprints in `values`, and returns the run's snapshot. */
 export function run(values: Memory, cell: CellCode): Snapshot {
   const inputs = new Map<string, Input>();
   const written = new Set<string>();
@@ -129,7 +128,7 @@ const plain = {
 
 const needed = (now: Uses): Statement => ({ ...plain, code: "", declares: new Map(), now });
 
-/** The names that code uses, with those that the functions among them use in turn. Names of the language are left out. */
+/** The names that code uses, directly or through functions. Built-in names are omitted. */
 function reached(values: Values, uses: Uses): ReadonlyMap<string, Use> {
   const found = new Map<string, Use>();
   const visit = (some: Uses): void => {
@@ -145,16 +144,16 @@ function reached(values: Values, uses: Uses): ReadonlyMap<string, Use> {
   return found;
 }
 
-/** The functions of the language and of Node read what they are given, and the course's library copies it. */
+/** Built-in and Node functions only read their arguments, and the course's library copies them. */
 function isLibrary(value: Value | undefined): boolean {
   return value === undefined || (value.importOf !== null && /from ["'](?:distlab["']|node:)/.test(value.importOf));
 }
 
-/** Does this function change what it is given? */
+/** Whether a function may mutate its arguments. */
 function changesWhatItGets(values: Values, name: string, seen: ReadonlySet<string> = new Set()): boolean {
   const value = values.get(name);
   if (value === undefined || isLibrary(value) || seen.has(name)) return false;
-  // What another module does with it is not known.
+  // A function from another module is assumed to mutate them.
   if (value.changesArguments || value.importOf !== null) return true;
   return [...value.passesTo].some((next) => changesWhatItGets(values, next, new Set([...seen, name])));
 }
@@ -208,7 +207,7 @@ function objectsOf(value: Value | undefined, depth: Depth): [string, Depth][] {
   return [[value.object, depth], ...held];
 }
 
-/** Something inside the object changes: whoever is it, holds it or is held by it may have changed with it. */
+/** Records a mutation for every name that aliases the object, contains it or is contained in it. */
 function touch(values: Memory, name: string, use: Use, { fingerprint, cell, written }: Writer): void {
   const { object, holds } = values.get(name)!;
   const isShallow = use.changed === 1 && use.givenTo.size + use.givenToMethodsOf.size === 0;

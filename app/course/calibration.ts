@@ -1,19 +1,19 @@
-// How well somebody knows how sure to be: of the answers given with 80%, 80% should be right.
+// Calibration of predictions: of the answers given with 80%, 80% should be right.
 
-/** What a prediction's answer says about its reader. */
+/** A prediction's confidence and outcome. */
 export interface Judged {
-  /** 0 to 1; null where it was not said. */
+  /** 0 to 1; null if none was given. */
   readonly confidence: number | null;
   readonly isRight: boolean;
 }
 
 /** The answers that were given with about the same confidence. */
 export interface Level {
-  /** 0 to 1. */
+  /** The confidence, from 0 to 1. */
   readonly sure: number;
   readonly answers: number;
   readonly right: number;
-  /** Where the true share may lie: the 90% interval of Wilson's score, from 0 to 1. */
+  /** The 90% Wilson score interval for the share of right answers, from 0 to 1. */
   readonly from: number;
   readonly to: number;
 }
@@ -22,7 +22,7 @@ export interface Calibration {
   readonly levels: readonly Level[];
   readonly answers: number;
   readonly right: number;
-  /** How many would be right if each answer were as often right as its reader was sure. */
+  /** The expected number of right answers: the sum of the confidences. */
   readonly expected: number;
   readonly verdict: "too few" | "fits" | "too sure" | "not sure enough";
   /** The levels with enough answers for a point of a curve; empty until there are enough of them. */
@@ -32,7 +32,7 @@ export interface Calibration {
 /** The levels by which answers are counted. The first three are guesses among four, three and two choices. */
 export const confidences = [0.25, 0.33, 0.5, 0.6, 0.7, 0.8, 0.9, 0.99] as const;
 
-/** What the page offers for a question with so many choices, in per cent: from a guess to nearly certain. */
+/** The confidence levels offered for this number of choices, in per cent: from a guess to nearly certain. */
 export function percentsFor(choices: number): readonly number[] {
   const guess = Math.floor(100 / choices);
   const steps = confidences.map((sure) => Math.round(sure * 100));
@@ -42,7 +42,7 @@ export function percentsFor(choices: number): readonly number[] {
 const answersForVerdict = 10;
 const answersForPoint = 5;
 const pointsForCurve = 3;
-/** Of the normal distribution, for 90%. */
+/** The z-score of a 90% confidence interval. */
 const z = 1.645;
 
 const nearest = (confidence: number): number =>
@@ -76,7 +76,7 @@ export function calibrationOf(judged: readonly Judged[]): Calibration {
   };
 }
 
-/** @param chance how far the two may differ by chance alone */
+/** @param chance how far the actual and the expected count may differ by chance alone */
 function verdictOf(answers: number, difference: number, chance: number): Calibration["verdict"] {
   if (answers < answersForVerdict) return "too few";
   if (Math.abs(difference) <= chance) return "fits";

@@ -1,12 +1,14 @@
-// What the server speaks beside Jupyter's own contract: the shapes of the /course routes. The page, the command line
-// and the tests import these types; nothing here runs. Every route needs the same log-in as /api.
+// The server's HTTP API beyond Jupyter's: the types of the /course routes. The page, the command line and the tests
+// import these types; nothing here runs. Every route needs the same log-in as /api.
 //
 //   GET   /course                                  CourseMap
-//   GET   /course/search                           Findable[]: what one can search for, in the course's order
-//   POST  /course/chapters/:id/original            → OriginalChapter: the course's text; the reader's is put aside
+//   GET   /course/search                           Findable[]: the search index, in the course's order
+//   POST  /course/chapters/:id/original            → OriginalChapter: the course's text; the reader's is backed up
 //   GET   /course/chapters/:id/text                the course's text, as a notebook
-//   POST  /course/chapters/:id/one-file            { opens?, notebook? } → the chapter as one HTML file: `opens` is what
-//                                                  its address would say after "#", `notebook` a text instead of the course's
+//   POST  /course/chapters/:id/one-file            { opens?, notebook? } → the chapter as one HTML file: `opens` is
+// what
+//                                                  its address would say after "#", `notebook` a text instead of the
+// course's
 //   GET   /course/progress                         Progress
 //   PATCH /course/progress/:chapter                ProgressChange → ChapterProgress
 //   GET   /course/predictions                      Prediction[]
@@ -16,7 +18,7 @@
 //   PUT   /course/exercises/:chapter/:name         ExerciseEdit → ExerciseFile, or 409 ExerciseConflict
 //   POST  /course/exercises/:chapter/:name/reset   → ExerciseReset
 //   GET   /course/exercises/:chapter/:name/kept    KeptText[]: versions that were replaced, newest first
-//   POST  /course/exercises/:chapter/:name/kept    { content } → KeptText[]: keeps one more
+//   POST  /course/exercises/:chapter/:name/kept    { content } → KeptText[]: stores one more
 //   POST  /course/exercises/:chapter/:name/check   { thorough?: true } → ExerciseResult (of the library); 504 when it
 //                                                  does not end. An exercise with stages is otherwise checked quickly
 //   GET   /course/exercises/:chapter/:name/check   → { progress: CheckProgress | null } of the check that is under way
@@ -34,10 +36,9 @@
 // A chapter is saved as the learner's copy, and read from there when there is one: the path stays the same.
 //
 // Saving a notebook goes through PUT /api/contents/… with one more field in the body, `distlab_base`: the `hash` of the
-// model that the edit is based on (from GET ?content=1 or ?hash=1, or from the last PUT's answer). A header
-// `If-Match: "<hash>"` does the same. When the file has changed since, the answer is 409 ContentsConflict and nothing
-// is written. `distlab_base: null` means "this file must not exist yet". Without either the save goes through, as in
-// Jupyter.
+// model that the edit is based on (from GET ?content=1 or ?hash=1, or from the last PUT's answer). A header `If-Match:
+// "<hash>"` does the same. When the file has changed since, the answer is 409 ContentsConflict and nothing is written.
+// `distlab_base: null` means "this file must not exist yet". Without either the save goes through, as in Jupyter.
 //
 // A cell's request should carry `metadata.cellId`, as JupyterLab's does: `Execution` then says whose output it is.
 
@@ -49,7 +50,7 @@ export type { CheckProgress, ExerciseResult };
 
 /** How the page asks for a check. */
 export interface CheckRequest extends Watching {
-  /** Of an exercise with stages. Default: the quick check. */
+  /** Requests the thorough check of an exercise with stages. Default: the quick check. */
   readonly isThorough?: boolean;
 }
 
@@ -84,7 +85,7 @@ export interface ChapterProgress {
   readonly finished: boolean;
 }
 
-/** What a chapter's page knows of the course and its reader when it comes (app/page/prerender/main.tsx). */
+/** The hydration data of a prerendered chapter page (app/page/prerender/main.tsx). */
 export interface KnownChapter {
   /** The chapter's id. */
   readonly chapter: string;
@@ -96,7 +97,7 @@ export interface KnownChapter {
   readonly exercises: readonly { readonly file: ExerciseFile; readonly state: ExerciseState | null }[];
 }
 
-/** What is left out stays as it was; `ran` is added to what was there. */
+/** A partial update: omitted fields are unchanged, and `ran` is added to the stored list. */
 export interface ProgressChange {
   readonly cell?: string | null;
   readonly ran?: readonly string[];
@@ -119,7 +120,7 @@ export interface Chapter {
   readonly title: string;
   /** The one question that the chapter answers. */
   readonly question: string | null;
-  /** Of a short answer, for search engines. */
+  /** A short answer's description, for search engines. */
   readonly description?: string | undefined;
   readonly minutes: number | null;
   /** Ids of chapters. A short answer names those that it builds on. */
@@ -159,13 +160,13 @@ export interface ExerciseFile {
   readonly version: string;
   /** True when the content is the stub. */
   readonly pristine: boolean;
-  /** What is to be done, as Markdown, from the stub's opening comment. */
+  /** The task as Markdown, from the stub's opening comment. */
   readonly task: string | null;
   /** How many earlier versions there are in `…/kept`. */
   readonly keptCount: number;
 }
 
-/** Another version of an answer: a reset, or a choice between two versions, replaced it. */
+/** A backup of an answer that was replaced by a reset or in a conflict. */
 export interface KeptText {
   /** ISO 8601. */
   readonly at: string;
@@ -184,11 +185,11 @@ export interface ExerciseConflict extends ErrorBody {
 }
 
 export interface ExerciseReset extends ExerciseFile {
-  /** Where the learner's text was put aside, relative to the course; null when there was nothing to keep. */
+  /** The path of the backup of the learner's text, relative to the course; null if none was needed. */
   readonly kept: string | null;
 }
 
-/** How far one is with an exercise. */
+/** The learner's progress in an exercise. */
 export interface ExerciseState {
   readonly id: string;
   readonly kind: "write" | "break" | "predict" | "measure";
@@ -203,11 +204,11 @@ export interface ExerciseState {
   readonly solutionShown: boolean;
   /** False where the course was handed out or published without its solutions. */
   readonly hasSolution?: boolean;
-  /** Of a prediction: the answers that there are. */
+  /** The choices of a prediction exercise. */
   readonly choices?: readonly string[];
-  /** What the last check found, in the page or in the terminal; null when there was none. */
+  /** The result of the last check, in the page or in the terminal; null when there was none. */
   readonly last?: LastCheck | null;
-  /** Of an exercise with stages: the one that the last check has reached. The hints and the solution are this stage's. */
+  /** The stage that the last check reached, if the exercise has stages. The hints and solution are this stage's. */
   readonly stage?: { readonly number: number; readonly count: number; readonly title: string };
   /** The titles of all stages. */
   readonly stageTitles?: readonly string[];
@@ -234,13 +235,13 @@ export interface ShownSolution {
   readonly id: string;
   /** The reference's TypeScript. */
   readonly content: string;
-  /** What it does that other right answers need not do. */
+  /** How this solution may differ from other correct answers. */
   readonly difference: string;
-  /** Where it is the solution of a stage that others follow: its number, and the text to go on from. */
+  /** For any stage but the last: its number, and the source to continue from. */
   readonly stage?: { readonly number: number; readonly continued: string };
 }
 
-/** Where TypeScript objects to an answer. Offsets count UTF-16 units from 0, as in JavaScript's strings. */
+/** A TypeScript error in an answer. Offsets count UTF-16 units from 0, as in JavaScript's strings. */
 export interface TypeFault {
   readonly from: number;
   readonly to: number;
@@ -249,14 +250,14 @@ export interface TypeFault {
   readonly message: string;
 }
 
-/** What the server needs of a grader. Ids are those of exercises for which `has` says yes. */
+/** The server's interface to a grader. An id must be one for which `has` returns true. */
 export interface Grader {
   has(id: string): boolean;
   best(): Promise<{ readonly [id: string]: { readonly best: number } }>;
   state(id: string): Promise<ExerciseState>;
   check(id: string, request?: CheckRequest): Promise<ExerciseResult>;
   hint(id: string): Promise<ExerciseState>;
-  /** Null when the exercise has not been passed and it was not `asked` for in so many words. */
+  /** Null unless the exercise has been passed or the learner has explicitly `asked`. */
   solution(id: string, asked: boolean): Promise<ShownSolution | null>;
   typeErrors(id: string, content: string): Promise<readonly TypeFault[]>;
 }
@@ -285,42 +286,42 @@ export interface OriginalChapter {
   /** In nbformat 4, as /api/contents gives it. */
   readonly notebook: unknown;
   /**
-   * Where the reader's version was put aside: a path in the learner's folder, or on a site the notebook in words. Null
-   * when it is the course's.
+   * Where the reader's version was backed up: a path in the learner's folder, or on a site a description of the
+   * notebook. Null when it is the course's.
    */
   readonly kept: string | null;
 }
 
-/** Something to search for, and its place in a chapter. */
+/** An entry of the search index, with its location in a chapter. */
 export interface Findable {
   readonly kind: "chapter" | "section" | "exercise" | "term" | "function" | "protocol" | "text" | "question";
-  /** Of a text: the heading above it. */
+  /** The entry's title; for a paragraph, the heading above it. */
   readonly name: string;
   /** A chapter's question, an exercise's id, the sentence that introduces a term, what a function does, a paragraph. */
   readonly detail: string;
   readonly chapter: string;
   /** Null for the chapter's beginning. */
   readonly cell: string | null;
-  /** A section's address in its chapter. */
+  /** A section's slug. */
   readonly section?: string;
-  /** The words in bold that introduce a term; of a question with its answer, the answer. */
+  /** For a term, its words in bold; for a question with a folded answer, the answer. */
   readonly text?: string;
   /** The question that is answered there, if the page of all questions lists it. */
   readonly question?: string;
-  /** Under which that page lists a short answer. */
+  /** The subject under which the page of all questions lists a short answer. */
   readonly subject?: string;
 }
 
-/** An answer beside what was right. There is none for a question that was not answered. */
+/** An answered prediction, together with the correct answer. */
 export interface SettledPrediction {
   readonly id: string;
   /** The chapter and the cell that asks. */
   readonly chapter: string;
   readonly cell: string;
   readonly question: string;
-  /** In the words that the choice has today. */
+  /** The chosen answer, in its current wording. */
   readonly answer: string;
-  /** 0 to 1; null when it was not said. */
+  /** 0 to 1; null if none was given. */
   readonly confidence: number | null;
   readonly right: string;
   readonly why: string;
@@ -346,10 +347,10 @@ export interface Execution {
 }
 
 /**
- * What the page and the frame say to each other, by postMessage. The frame runs in an opaque origin (its
+ * Messages between the page and the output frame, by postMessage. The frame runs in an opaque origin (its
  * Content-Security-Policy says `sandbox allow-scripts`): scripts in an output run there and can reach neither the page
- * nor the server nor the network. `<iframe sandbox="allow-scripts" src="/course/frame">`; on its `load` event post
- * `{ kind: "show", html }` once; it answers with its height whenever that changes.
+ * nor the server nor the network. `<iframe sandbox="allow-scripts" src="/course/frame">`; on its `load` event post `{
+ * kind: "show", html }` once; it answers with its height whenever that changes.
  */
 export type FrameMessage =
   | { readonly kind: "show"; readonly html: string; readonly theme: "light" | "dark" }

@@ -121,6 +121,6 @@ export function cellAfter({ place, until }: Stop, notebook: Notebook): string | 
 export const whenToReturn = ({ until }: Stop): string =>
   until === null ? "Come back when all checks pass." : `Stop at the heading “${until}” and come back.`;
 
-/** A course of somebody's own may lack the route's chapters. */
+/** Whether the course has all chapters of the route. A customised course may not. */
 export const hasEvening = (chapters: readonly { readonly id: string }[]): boolean =>
   [...stops, ...next].every(({ chapter }) => chapters.some(({ id }) => id === chapter));

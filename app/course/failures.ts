@@ -15,7 +15,7 @@ export interface Failure {
   /** The run up to the moment before it goes wrong, as SVG. */
   readonly picture: string;
   readonly wrong: string;
-  /** One change that prevents it, and then what more there is to say. */
+  /** Paragraphs: a change that prevents the failure, then further remarks. */
   readonly rescue: readonly string[];
 }
 

@@ -1,5 +1,5 @@
-// What one can search the course for, each with its very place: chapters, sections, exercises, the terms that a text
-// introduces in bold, the library's functions where they are first called, every paragraph, and the questions of short answers.
+// Builds the course's search index: chapters, sections, exercises, the terms that a text introduces in bold, the
+// library's functions where they are first called, every paragraph, and the questions of short answers.
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { answeredBy } from "../notebook/summary";
@@ -9,7 +9,7 @@ import type { Notebook } from "../notebook/notebook";
 import { outline, plainText } from "../notebook/outline";
 import type { Findable } from "./contract";
 
-/** What a notebook holds, without its chapter's name. */
+/** A search entry without its chapter. */
 export type Place = Omit<Findable, "chapter">;
 
 /** A term in bold is a few words: not a number, a sentence, or a letter of a formula. */
@@ -76,7 +76,7 @@ function textsIn(notebook: Notebook): Place[] {
   });
 }
 
-/** Of a short answer: its title, and the other questions that it answers. */
+/** Search entries for a short answer: its title, and the other questions that it answers. */
 function askedIn({ metadata: { distlab: about } }: Notebook): Place[] {
   if (!isObject(about) || !Array.isArray(about["asked"])) return [];
   const [detail, subject] = [String(about["description"] ?? ""), String(about["subject"] ?? "")];
@@ -84,7 +84,7 @@ function askedIn({ metadata: { distlab: about } }: Notebook): Place[] {
   return questions.map((name) => ({ kind: "question", name, detail, cell: null, question: name, subject }));
 }
 
-/** Of a chapter: the question that a section answers, as people ask it. The header lists them by heading. */
+/** The question that a chapter's section answers. The notebook's metadata lists these by heading. */
 function askedOf({ metadata: { distlab: about } }: Notebook, heading: string): Pick<Place, "detail" | "question"> {
   const asked = isObject(about) ? about["asked"] : undefined;
   const question = isObject(asked) ? asked[heading] : undefined;
@@ -126,7 +126,7 @@ export function placesIn(notebook: Notebook): Place[] {
   ];
 }
 
-/** The first sentence of what the library says of each of its functions. */
+/** The first sentence of each library function's doc comment. */
 async function summaries(library: string): Promise<ReadonlyMap<string, string>> {
   const files = await readdir(library, { recursive: true }).catch(() => []);
   const texts = await Promise.all(
@@ -150,10 +150,10 @@ async function summaries(library: string): Promise<ReadonlyMap<string, string>> 
   return found;
 }
 
-/** By the library's folder: it does not change while the program runs. */
+/** A cache of summaries by library folder. The library does not change while the program runs. */
 const known: Record<string, Promise<ReadonlyMap<string, string>>> = {};
 
-/** What a search knows of a chapter. */
+/** The data of a chapter that is indexed. */
 interface SearchedChapter {
   readonly id: string;
   readonly title: string;
@@ -162,7 +162,7 @@ interface SearchedChapter {
   readonly places: readonly Place[];
 }
 
-/** Everything that can be found, in the course's order; a function only where it comes first, a term once in a chapter. */
+/** The search index in reading order. A function is listed only at its first use, and a term once per chapter. */
 export async function findables(chapters: readonly SearchedChapter[], library: string): Promise<Findable[]> {
   const says = await (known[library] ??= summaries(library));
   const seen = new Set<string>();

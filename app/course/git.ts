@@ -1,10 +1,9 @@
-// Asks git about a checkout, or has it do something there. No hooks of the checkout run, and nothing of another
-// repository that this program may have been started from counts.
+// Runs git commands in a checkout, with hooks disabled and without inherited variables such as GIT_DIR.
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { isSamePlace } from "./same-place";
 
-/** What git said when it refused. */
+/** Thrown when git fails; the message is its stderr. */
 export class GitError extends Error {
   override readonly name = "GitError";
 }
@@ -38,13 +37,13 @@ export class Checkout {
     return (await this.bytes(...args)).toString().trimEnd();
   }
 
-  /** Whether this folder is a checkout itself, and not only lies in one. */
+  /** Whether the folder is the top level of a checkout. */
   async isTop(): Promise<boolean> {
     const top = await this.ask("rev-parse", "--show-toplevel");
     return top !== null && isSamePlace(top, this.folder);
   }
 
-  /** The same, or null where git refuses. */
+  /** Like `text`, but returns null if git fails. */
   async ask(...args: readonly string[]): Promise<string | null> {
     return this.text(...args).catch(() => null);
   }

@@ -9,14 +9,13 @@ import type { Places } from "./places";
 import { isSamePlace } from "./same-place";
 
 /**
- * Makes the link where it is missing, or leads to nothing or to another course's library. npm takes it away at each
- * installation, so every command looks after it. A package of that name that the learner has installed stays, and a
- * folder that cannot be written is left as it is.
+ * Creates the link if it is missing, dangling or points to another course's library. npm removes it at each install, so
+ * every command checks it. An installed package of that name and a read-only folder are left alone.
  */
 export function linkLibrary({ course, learner }: Places): void {
   const packages = join(learner, "node_modules");
   const installed = installedCourse(learner);
-  // A folder in which nothing has been begun stays empty.
+  // Write nothing into a folder that the learner has not used yet.
   if (installed === undefined && !existsSync(join(learner, stateFolder))) return;
   try {
     const library = realpathSync(join(course, "lib"));
@@ -27,11 +26,11 @@ export function linkLibrary({ course, learner }: Places): void {
     // By way of the installed course where there is one: a package manager may keep each version in another folder.
     const near = join(realpathSync(packages), basename(installed ?? ""), "lib");
     const target = leadsTo(near, library) ? near : library;
-    // Windows lets everybody make junctions, which are absolute.
+    // Junctions need no privileges on Windows, and take absolute paths.
     if (process.platform === "win32") symlinkSync(target, link, "junction");
     else symlinkSync(relative(realpathSync(packages), target), link);
   } catch {
-    // Read-only, or somebody else's: chapters and exercises do without.
+    // The folder is not writable. Chapters and exercises work without the link.
   }
 }
 

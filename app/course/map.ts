@@ -1,5 +1,5 @@
-// What the course consists of, read from its own files: chapters from notebooks/ (title from the first heading; minutes,
-// prerequisites, question and exercises from `metadata.distlab`), exercises also from the folders beside them.
+// The course's table of contents, read from its own files: chapters from notebooks/ (title from the first heading;
+// minutes, prerequisites, question and exercises from `metadata.distlab`), exercises also from the folders beside them.
 import { open, readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { readNotebook } from "../notebook/notebook";
@@ -23,7 +23,7 @@ export interface ChapterInfo {
   readonly path: string;
   readonly title: string;
   readonly question: string | null;
-  /** Of a short answer, for search engines. */
+  /** A short answer's description, for search engines. */
   readonly description?: string | undefined;
   readonly minutes: number | null;
   /** Ids of chapters. A short answer names those that it builds on. */
@@ -31,9 +31,9 @@ export interface ChapterInfo {
   readonly exercises: readonly ExerciseInfo[];
   /** Ids of the code cells, in order. */
   readonly cells: readonly string[];
-  /** With their right answers: not for readers who have not answered. */
+  /** Predictions with their correct answers. Must not be shown to a reader who has not answered. */
   readonly questions: readonly ChapterQuestion[];
-  /** What one can search for in it. */
+  /** The chapter's search entries. */
   readonly places: readonly Place[];
   /** Whether it is a notebook of the reader's own and not a chapter of the course. */
   readonly own: boolean;
@@ -147,10 +147,10 @@ async function isCoursesShortAnswer(folder: string, id: string): Promise<boolean
   }
 }
 
-/** Reads the chapters and the learner's own notebooks, and again only those that have changed. */
+/** Reads the chapters and the learner's notebooks, and caches each until its file changes. */
 export class CourseReader {
   private readonly known = new Map<string, { readonly stamp: string; readonly chapter: ChapterInfo }>();
-  /** Where notebooks are. A copy counts only where the course has the chapter no more: the map tells what is new. */
+  /** Notebook folders by priority. The learner's copies come last, so that the map shows the current chapters. */
   private readonly folders: readonly string[];
   private readonly copies: string;
 

@@ -1,11 +1,11 @@
 /**
- * What the course's notebooks are called. Chapters are numbered: "05-two-generals". The gallery of famous failures
- * and the short answers ("q-torn-write") belong to the course, too, but are no chapters: they have no exercises, and
- * count for nobody's progress.
+ * Naming rules for notebooks. Chapters are numbered: "05-two-generals". The gallery of famous failures and the short
+ * answers ("q-torn-write") belong to the course, too, but are no chapters: they have no exercises, and do not count
+ * towards progress.
  */
 export const galleryId = "famous-failures";
 
-/** @param id of a notebook */
+/** Whether a notebook's id is that of a numbered chapter. */
 export const isNumbered = (id: string): boolean => /^\d\d-/.test(id);
 
 /** A notebook of the reader's own may have such an id, too. */
@@ -19,8 +19,8 @@ const hasPagePattern = new RegExp(`^(?:${idWithPage})$`);
 /** Whether a notebook has a page of its own: a reader's can have any name, and is shown by the first page. */
 export const hasPage = (id: string): boolean => hasPagePattern.test(id);
 
-/** A failure's page without ".html", and what stands behind "#" where there are no pages. */
+/** The name of a failure's page without ".html". Also its URL fragment where there are no separate pages. */
 export const failureName = (id: string): string => `failure-${id}`;
 
-/** The id in such a name; null where it is none. */
+/** The inverse of `failureName`; null for any other name. */
 export const failureIn = (name: string): string | null => /^#?failure-([a-z0-9-]+)$/.exec(name)?.[1] ?? null;

@@ -28,7 +28,7 @@ export function launcherPath(): string {
   return path;
 }
 
-/** The library's folder: what a cell means by `distlab`, wherever the notebook is. */
+/** The library's folder, to which a cell's import of `distlab` resolves wherever the notebook is. */
 export function libraryFolder(): string {
   return join(courseRoot(), "lib");
 }

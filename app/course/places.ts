@@ -1,6 +1,7 @@
-// Where things are. The course's own files (chapters, stubs, checks, solutions, the programs) may be read-only and are
-// replaced by every update. What the learner writes lies in the learner's folder: `exercises/` with the answers, and
-// `.distlab/` with edited and run chapters, progress and predictions. In a checkout both are the checkout.
+// Locates the course's folder and the learner's folder. The course's own files (chapters, stubs, checks, solutions, the
+// programs) may be read-only and are replaced by every update. What the learner writes lies in the learner's folder:
+// `exercises/` with the answers, and `.distlab/` with edited and run chapters, progress and predictions. In a checkout
+// both are the checkout.
 import { accessSync, constants, existsSync, readdirSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, dirname, join, resolve, sep } from "node:path";
@@ -17,7 +18,7 @@ export interface Places {
 export interface Whereabouts {
   /** Default: the course that this program belongs to. */
   readonly course?: string;
-  /** Where the person is. Default: the current folder. */
+  /** The working directory. Default: this process's. */
   readonly cwd?: string;
   /** `DISTLAB_HOME` names the learner's folder. Default: this process's. */
   readonly environment?: { readonly [name: string]: string | undefined };
@@ -28,13 +29,13 @@ export interface Whereabouts {
 /** The variable that names the learner's folder. */
 export const homeVariable = "DISTLAB_HOME";
 
-/** What a learner's folder is known by. */
+/** The folder for the learner's state. Its presence marks a learner's folder. */
 export const stateFolder = ".distlab";
 
 /** Where the learner's copies are, below the learner's folder. */
 export const copiesFolder = ".distlab/notebooks";
 
-/** What a project is known by. This file is committed, and keeps the rest of its folder out of git. */
+/** The marker file of a project. This file is committed, and keeps the rest of its folder out of git. */
 export const projectMark = `${stateFolder}/.gitignore`;
 
 /** Where the course is among a folder's packages: under its own name or, as the manual installs it, as `distlab`. */
@@ -79,12 +80,12 @@ export function cellsFolder(places: Places, folder: string): string {
   return isOfProject ? dirname(folder) : folder;
 }
 
-/** Whether the course is a package among others: then the next installation replaces everything in it. */
+/** Whether the course is inside node_modules, where the next install replaces all its files. */
 export function isInstalled(course: string): boolean {
   return course.split(sep).includes("node_modules");
 }
 
-/** The folder and all that it lies in, the nearest first. */
+/** The folder and its ancestors, nearest first. */
 function upwards(folder: string): string[] {
   const here = resolve(folder);
   return here === dirname(here) ? [here] : [here, ...upwards(dirname(here))];
@@ -95,7 +96,7 @@ function isLearners(folder: string): boolean {
   return existsSync(state) && (isOwn(state) || isWritable(state));
 }
 
-/** What belongs to this user holds this user's answers, even when the disk is read-only. */
+/** Whether this user owns the folder. It then holds the user's answers, even on a read-only disk. */
 function isOwn(folder: string): boolean {
   return statSync(folder).uid === process.getuid?.();
 }

@@ -1,8 +1,8 @@
-// The thread's side of prerender.ts: one page for each question.
+// The worker thread of prerender.ts: renders one page per request.
 import { parentPort } from "node:worker_threads";
 import type { PageAnswer, PageQuestion, PageWriter } from "./prerender";
 
-// It needs a browser's globals and makes them, so it is built for itself.
+// The renderer installs browser globals, so it is a separate bundle.
 const built = new URL("../prerender/main.js", import.meta.url).href;
 const writer = import(built) as Promise<PageWriter>;
 

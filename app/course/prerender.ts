@@ -1,5 +1,5 @@
-// Chapters as HTML that can be read at once, made by the page's own components (app/page/prerender/main.tsx) in a thread:
-// they need a browser's globals, and whoever asks has other things to do meanwhile.
+// Prerenders chapters to HTML with the page's own components (app/page/prerender/main.tsx). It uses a worker thread,
+// because they need browser globals and must not block the caller.
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { courseRoot } from "./paths";
@@ -25,19 +25,19 @@ interface Waiting {
   reject(error: Error): void;
 }
 
-/** Writes pages. Its thread begins with the first, or when told to be ready, and does not keep a program from ending. */
+/** Renders pages. The thread starts with the first page or `prepare`, and does not keep the process alive when idle. */
 export class Prerenderer {
   #thread: Worker | null = null;
   #count = 0;
   readonly #waiting = new Map<number, Waiting>();
 
-  /** Loads what it takes, so that the first page does not wait for that. */
+  /** Starts the thread early, so that the first page need not wait for it. */
   prepare(): void {
     this.#thread ??= this.#start();
   }
 
   #start(): Worker {
-    // With none of the options that this process was started with: some are not allowed here.
+    // No inherited Node options: some are not allowed in a worker.
     const thread = new Worker(join(courseRoot(), "app/dist/course/prerender-thread.js"), { execArgv: [] });
     thread.unref();
     thread.on("message", (answer: PageAnswer) => {
@@ -59,7 +59,7 @@ export class Prerenderer {
 
   /**
    * @param index the text of app/dist/page/index.html
-   * @param known what the page may know of the course and its reader
+   * @param known the hydration data about the course and its reader
    * @param notebook the chapter's notebook, as it stands in its file
    * @returns the text of the chapter's own page, to be served beside that index.html
    */
@@ -67,7 +67,7 @@ export class Prerenderer {
     return (await this.#ask(index, known, notebook))!;
   }
 
-  /** The same page if it was written before and nothing in it has changed: it takes no notebook, and a tenth of the time. */
+  /** The cached page, or null if it is missing or outdated. Needs no notebook, and takes a tenth of the time. */
   keptPage(index: string, known: KnownChapter): Promise<string | null> {
     return this.#ask(index, known, null);
   }
@@ -88,6 +88,6 @@ export class Prerenderer {
   }
 }
 
-/** The page's script then writes the chapter. */
+/** A chapter's page without prerendered content. The page's script renders the chapter. */
 export const withoutChapter = (index: string, id: string): string =>
   index.replace('<html lang="en">', `<html lang="en" data-chapter="${id}">`);

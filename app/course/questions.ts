@@ -1,4 +1,4 @@
-// The predictions that a chapter asks for, with what settles them.
+// A chapter's predictions, with their correct answers.
 import type { Cell, Notebook } from "../notebook/notebook";
 import { questionOf, settlementOf, todaysWords } from "../notebook/prediction";
 import type { Settlement } from "../notebook/prediction";
@@ -11,7 +11,7 @@ export interface ChapterQuestion {
   /** The id of the cell that asks. */
   readonly cell: string;
   readonly settlement: Settlement;
-  /** What the cell itself answers, as one does in Jupyter; null when it leaves that to the page. */
+  /** The answer written in the cell's code, as in Jupyter; null if there is none. */
   readonly mine: { readonly answer: string; readonly confidence: number | null } | null;
 }
 
@@ -32,7 +32,7 @@ interface Asked {
   readonly confidence?: number | null;
 }
 
-/** Somebody may have cleared the outputs: then the question is read from the call of `predict`. */
+/** Reads the question from the call of `predict`, in case the outputs were cleared. */
 function questionInCode({ source }: Cell): Asked | null {
   const id = /\bid:\s*"([^"]+)"/.exec(source)?.[1];
   const words = /\bquestion:((?:\s*\+?\s*"(?:[^"\\]|\\.)*")+)/.exec(source)?.[1];
@@ -50,7 +50,7 @@ export function withAnswersOf(
   return questions.map((question) => ({ ...question, mine: question.mine ?? mine.get(question.id) ?? null }));
 }
 
-/** Which of a chapter's questions have an answer. This tells nothing of what is right. */
+/** Which of a chapter's questions are answered. Does not reveal the correct answers. */
 export function answeredOf(
   questions: readonly ChapterQuestion[],
   made: readonly Prediction[],

@@ -42,7 +42,7 @@ const labs = new Map([
   ["27-shards-that-move", "two evenings"],
 ]);
 
-/** Which lab suits whom. The first page shows it after the chapter's question. */
+/** Advice on choosing a lab. The first page shows it after the chapter's question. */
 export const labAdvice: ReadonlyMap<string, string> = new Map([
   ["24-build-a-store", "Choose this lab to write consensus yourself."],
   ["25-four-challenges", "Choose this lab for small tasks with a score."],

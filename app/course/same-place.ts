@@ -1,7 +1,7 @@
-/** Whether two paths lead to one place, however they are written. */
+/** Whether two paths resolve to the same file or folder. */
 import { existsSync, realpathSync } from "node:fs";
 
-/** The system's own way also knows how a name is written: on Windows `c:\course` may be called `C:\Course`. */
+/** The native realpath also normalises case: on Windows `c:\course` may be `C:\Course`. */
 const placeOf = (path: string): string => (existsSync(path) ? realpathSync.native(path) : path);
 
 export const isSamePlace = (one: string, other: string): boolean => placeOf(one) === placeOf(other);

@@ -1,7 +1,7 @@
 // What makes a chapter done: its exercises have passed and its predictions are answered. This is the one place that
 // decides; the page and the command line both ask it.
 
-/** What there is to do in a chapter, and what of it was done. */
+/** A chapter's exercises and predictions, with the learner's results. */
 export interface Tasks {
   readonly exercises: readonly { readonly points: number | null; readonly best: number }[];
   readonly predictions: readonly { readonly answered: boolean }[];
@@ -38,7 +38,7 @@ export function standingOf({ exercises, predictions }: Tasks): Standing {
 /** "40% done". @param begun whether the chapter was opened */
 export function standingInWords({ share, done }: Standing, begun: boolean): string {
   if (done) return "done";
-  // A chapter that is nearly done is not yet "100% done", and the first answer is more than nothing.
+  // Partial progress is never rounded to 0% or 100%.
   if (share > 0) return `${Math.min(99, Math.max(1, Math.round(share * 100)))}% done`;
   return begun ? "begun" : "not begun";
 }

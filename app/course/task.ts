@@ -3,11 +3,11 @@
 export interface Opened {
   /** The comment's paragraphs, as Markdown. */
   readonly paragraphs: readonly string[];
-  /** What follows it. */
+  /** The source after the comment. */
   readonly code: string;
 }
 
-/** Takes a file apart; without an opening comment all of it is code. */
+/** Splits a file into its opening comment, if any, and its code. */
 export function openingComment(source: string): Opened {
   const match = /^\s*\/\*\*([\s\S]*?)\*\/[^\S\n]*\n?/.exec(source);
   if (match === null) return { paragraphs: [], code: source };
@@ -17,8 +17,8 @@ export function openingComment(source: string): Opened {
 }
 
 /**
- * The task that a stub tells, as Markdown; null where it tells none. The first paragraph is the title, which the chapter
- * has as a heading, and the last says which command checks the answer: both are left out.
+ * A stub's task as Markdown, or null. The first paragraph is the title, which the chapter has as a heading, and the
+ * last says which command checks the answer: both are left out.
  */
 export function taskOf(stub: string): string | null {
   const [, ...paragraphs] = openingComment(stub).paragraphs;

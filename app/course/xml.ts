@@ -1,6 +1,6 @@
-/** A person's text stays text in the pages and reports that the course writes. */
+/** Escapes user text for generated pages and reports. */
 
-/** Text for XML or HTML. Control characters and halves of a pair are in neither. */
+/** Escapes text for XML or HTML. Drops control characters and replaces lone surrogates, which neither allows. */
 export function xml(text: string): string {
   const names: Readonly<Record<string, string>> = {
     "&": "&amp;",

@@ -29,7 +29,7 @@ import { DiskStore } from "../work/disk/disk-store";
 import fastifyWebsocket from "@fastify/websocket";
 import fastify from "fastify";
 
-/** For everything but saving a file. */
+/** The body size limit for all requests except saving a file. */
 const bodyBytesMax = 1024 * 1024;
 /** The largest message from a page to a kernel. */
 const messageBytesMax = 32 * 1024 * 1024;
@@ -38,12 +38,12 @@ export interface AppOptions {
   readonly root: string;
   readonly learner: string;
   readonly pageFolder: string;
-  /** Known only when the port is, which is after the routes are made. */
+  /** A getter, because it depends on the port, which is known only after the routes are registered. */
   readonly security: () => Security;
   readonly kernels: Kernels;
   readonly grader: Grader | null;
   readonly checkMsMax: number;
-  /** Hears of faults of the server itself. */
+  /** Called with internal server errors. */
   readonly report: (error: unknown) => void;
 }
 
@@ -53,14 +53,14 @@ function factsOf(request: FastifyRequest): RequestFacts {
   return { method: request.method, headers: request.headers, queryToken: queryField(request, "token") ?? null };
 }
 
-/** The address without the token, for the redirect after which the cookie does its work. */
+/** The URL without its token, for the redirect that sets the cookie. */
 function withoutToken(url: string): string {
   const parsed = new URL(url, "http://course.invalid");
   parsed.searchParams.delete("token");
   return `${parsed.pathname}${parsed.search}`.replace(/^\/+/, "/");
 }
 
-/** The guard. What it answers itself never reaches a route, and no WebSocket is opened before it has passed. */
+/** Checks host, origin and login before any route runs or a WebSocket opens. */
 function guard(app: FastifyInstance, options: AppOptions, onUse: () => void): void {
   app.addHook("onRequest", async (request, reply) => {
     const security = options.security();
@@ -140,7 +140,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   const app = fastify({
     bodyLimit: bodyBytesMax,
     forceCloseConnections: true,
-    // An address that cannot be decoded never comes to a route, nor to the guard.
+    // A URL that cannot be decoded reaches neither a route nor the guard.
     frameworkErrors: (error, _request, reply) => answerBadAddress(error, reply as unknown as FastifyReply),
     routerOptions: { ignoreTrailingSlash: true, maxParamLength: 4096 },
   });
@@ -189,14 +189,14 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   return app;
 }
 
-// The learner's folder for what comes over the network: a path to an answer passes the same guard as every other one.
+// A `DiskStore` for network requests: paths of answers pass the same access checks as all others.
 class GuardedStore extends DiskStore {
   constructor(private readonly paths: CoursePaths) {
     super(paths);
   }
 
   protected override async place(path: string, access: "read" | "write"): Promise<string> {
-    // What lies in .distlab/ is named by the program alone.
+    // Paths in .distlab/ come only from the program, never from a request.
     return path.startsWith(".distlab/") ? super.place(path, access) : (await this.paths.resolve(path, access)).absolute;
   }
 }

@@ -1,9 +1,9 @@
-// Opens an address in the browser, where there is one to open it in.
+// Opens a URL in the default browser, if there is one.
 import { spawn } from "node:child_process";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** What opens an address on this system; null where nothing can be shown (a server without a display, CI). */
+/** The command that opens a URL on this system; null without a display, or in CI. */
 export function browserCommand(
   url: string,
   platform: string,
@@ -11,7 +11,7 @@ export function browserCommand(
 ): { readonly command: string; readonly args: readonly string[] } | null {
   if (environment["CI"] !== undefined) return null;
   if (platform === "darwin") return { command: "open", args: [url] };
-  // Under Windows' Linux (WSL) the Windows browser is the one that is seen.
+  // Under WSL, use the Windows browser.
   if (platform === "win32" || environment["WSL_DISTRO_NAME"] !== undefined) {
     // Not explorer.exe: it takes "=" for a separator, and opens a folder.
     return { command: "rundll32.exe", args: ["url.dll,FileProtocolHandler", url] };
@@ -20,7 +20,7 @@ export function browserCommand(
   return shown ? { command: "xdg-open", args: [url] } : null;
 }
 
-/** Opens the address and forgets about it: the address was printed, so a failure needs no word. */
+/** Opens the URL. Failures are ignored, since the URL has been printed. */
 export function openInBrowser(url: string): void {
   const found = browserCommand(url, process.platform, process.env);
   if (found === null) return;

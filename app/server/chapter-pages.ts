@@ -1,5 +1,5 @@
-// Each chapter has a page of its own, /15-raft-log.html, which can be read before any script has run. It is made anew
-// for each reader who opens it: with the text, outputs and answers as they are then.
+// Each chapter has a page of its own, /15-raft-log.html, which can be read before any script has run. It is prerendered
+// on request, with the reader's current text, outputs and answers.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
@@ -20,7 +20,7 @@ export interface ChapterPageServices {
   readonly grader: Grader | null;
   readonly map: () => Promise<CourseMap>;
   readonly predictions: () => Promise<KnownChapter["predictions"]>;
-  /** Hears of faults of the server itself. */
+  /** Called with internal server errors. */
   readonly report: (error: unknown) => void;
 }
 
@@ -34,12 +34,12 @@ export function chapterPages(app: FastifyInstance, pageFolder: string, services:
   const { report } = services;
   const writer = new Prerenderer();
   app.addHook("onClose", () => writer.close());
-  // Whoever asks for the list of chapters will open one.
+  // Warm up the renderer when the list of chapters is requested: a chapter usually follows.
   app.addHook("onResponse", async ({ url }) => {
     if (/^\/(?:index\.html)?(?:\?|$)/.test(url)) writer.prepare();
   });
 
-  /** Without the chapter when it cannot be written here: then the page's script does it, or says what is wrong. */
+  /** If prerendering fails, the page comes without the chapter; its script then renders it or shows the error. */
   const pageOf = async (id: string): Promise<string> => {
     const index = await readFile(join(pageFolder, "index.html"), "utf8");
     try {
@@ -55,7 +55,7 @@ export function chapterPages(app: FastifyInstance, pageFolder: string, services:
       const known = { chapter: id, version: hash, map, predictions, exercises };
       const kept = await writer.keptPage(index, known);
       if (kept !== null) return kept;
-      // It may have changed meanwhile.
+      // The file may have changed since its hash was read.
       const { content, hash: version = "" } = await read(true);
       if (content instanceof MadeJson) return withoutChapter(index, id);
       return await writer.chapterPage(index, { ...known, version }, content as object);

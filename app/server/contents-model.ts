@@ -1,4 +1,4 @@
-// What Jupyter's contents service answers about a file, a folder or a notebook.
+// The models of Jupyter's contents API for files, folders and notebooks.
 import type { Stats } from "node:fs";
 import { constants } from "node:fs";
 import { access, readdir, readFile, stat } from "node:fs/promises";
@@ -30,7 +30,7 @@ export interface ContentsModel {
 }
 
 export interface ModelQuery {
-  /** Null is "whatever it is". */
+  /** Null accepts any type. */
   readonly type: EntryType | null;
   /** Null is "text if it is UTF-8, otherwise base64". */
   readonly format: "text" | "base64" | null;
@@ -65,7 +65,7 @@ export function mimeTypeOf(path: string): string | null {
 
 export const isNotebook = (path: string): boolean => path.toLowerCase().endsWith(".ipynb");
 
-/** Of a folder it is asked whether something may be made in it. */
+/** Whether the path may be written; for a folder, whether files may be created in it. */
 function mayWrite(place: CoursePath, info: Stats): boolean {
   return allowed(info.isDirectory() ? `${place.api}/name` : place.api, "write");
 }
@@ -88,7 +88,7 @@ async function baseModel(place: CoursePath, info: Stats): Promise<Omit<ContentsM
   };
 }
 
-/** A UTF-8 text, or null for bytes that are not one. A mark at the beginning is part of the text and stays. */
+/** Decodes UTF-8, preserving a byte order mark. Null for invalid bytes. */
 export function decodeText(bytes: Uint8Array): string | null {
   try {
     return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
@@ -169,16 +169,16 @@ export async function readModel(place: CoursePath, query: ModelQuery): Promise<C
   return fileModel(place, info, query);
 }
 
-/** What a client wants to be saved. */
+/** The fields of a save request. */
 export interface Sent {
   readonly path: string;
   readonly type?: unknown;
   readonly format?: unknown;
-  /** Bytes where they have been made already. */
+  /** A `Uint8Array` if the content is already encoded. */
   readonly content?: unknown;
 }
 
-/** The bytes that a client's `content` stands for. Whatever it is sent as, a notebook must open again. */
+/** Encodes a client's `content` as bytes. A notebook is validated, whichever type it is sent as. */
 export function encodeContent({ path, type, format, content }: Sent): Buffer {
   if (content instanceof Uint8Array) return Buffer.from(content.buffer, content.byteOffset, content.byteLength);
   if (type === "notebook") return Buffer.from(formatNotebook(asked(() => checkNotebook(content))));

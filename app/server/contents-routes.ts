@@ -14,7 +14,7 @@ import { body, choice, parameter, queryField } from "./requests";
 /** A chapter with its outputs is below 2 MB; pasted pictures make it larger. */
 const saveBytesMax = 64 * 1024 * 1024;
 
-/** What happened to a file, for pages that show it too. */
+/** Notifies open pages that a file has changed. */
 export type ContentsEvent = (action: "save" | "rename" | "delete", path: string, sourcePath?: string) => void;
 
 interface Target {
@@ -47,7 +47,6 @@ function baseOf(request: FastifyRequest, fields: Fields): string | null | undefi
   return /^(?:W\/)?"([^"]+)"$/.exec(request.headers["if-match"] ?? "")?.[1];
 }
 
-/** What the routes work with. */
 interface Service {
   readonly contents: Contents;
   readonly tell: ContentsEvent;
@@ -55,7 +54,7 @@ interface Service {
 
 type Handler = (service: Service, request: FastifyRequest, reply: FastifyReply) => Promise<unknown>;
 
-/** What the client takes the path for; a type that is none of Jupyter's is a file, as with Jupyter. */
+/** The query parameter `type`. As in Jupyter, an unknown type means a file. */
 function typeOf(request: FastifyRequest): EntryType | null {
   const type = queryField(request, "type");
   if (type === undefined) return null;
@@ -147,7 +146,7 @@ export function contentsRoutes(app: FastifyInstance, contents: Contents, tell: C
   app.delete("/api/contents/*", (request, reply) => remove(service, request, reply));
 }
 
-/** A file as it is: pictures in a chapter's prose, and downloads. */
+/** Serves raw files: pictures in a chapter's prose, and downloads. */
 export function filesRoute(app: FastifyInstance, paths: CoursePaths): void {
   app.get("/files/*", async (request, reply) => {
     const place = await paths.resolve(parameter(request, "*"), "read");

@@ -1,6 +1,6 @@
 // Jupyter's contents service over the course's folder: reading, saving, making, renaming and deleting, and the one
-// checkpoint per file that Jupyter's clients expect. A save based on an old version is refused; what is deleted is put
-// aside in .distlab/kept/. A chapter is saved as the learner's copy: deleting that brings the course's own back.
+// checkpoint per file that Jupyter's clients expect. A save based on an old version is refused; deleted files are
+// backed up in .distlab/kept/. A chapter is saved as the learner's copy: deleting that brings the course's own back.
 import { appendFile, readdir, readFile, rename, rmdir, stat, unlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { ContentsModel, EntryType, ModelQuery } from "./contents-model";
@@ -44,7 +44,7 @@ async function isThere(path: string): Promise<"file" | "directory" | null> {
   return info === null ? null : info.isDirectory() ? "directory" : "file";
 }
 
-/** Names a refusal of the disk by the path that the client used. */
+/** Runs a task, and converts file system errors to HTTP errors that name the client's path. */
 async function explained<Result>(path: string, task: () => Promise<Result>): Promise<Result> {
   try {
     return await task();
@@ -87,8 +87,8 @@ export class Contents {
   }
 
   /**
-   * Takes the next part of a file that comes in parts, as Jupyter's clients send large ones: numbered from 1, the last
-   * one -1. The file itself changes when all have come.
+   * Saves one chunk of a chunked upload. Jupyter's clients number them from 1, and the last one -1. The file changes
+   * only after the last chunk.
    */
   async savePart(
     path: string,

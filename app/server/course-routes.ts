@@ -78,7 +78,7 @@ function newPrediction(request: FastifyRequest): NewPrediction {
   return { answer: answer as NewPrediction["answer"], confidence };
 }
 
-/** What is in the chapters: names to search for, and the text to go back to. */
+/** Routes for the search index, the summaries, and restoring a chapter's original text. */
 function chapterRoutes(app: FastifyInstance, { reader, library, places }: CourseServices): void {
   app.get("/course/search", async () => findables(await reader.chapters(), join(library, "dist")));
   app.get("/course/summaries", async () => {
@@ -130,11 +130,11 @@ export function courseRoutes(app: FastifyInstance, services: CourseServices): vo
   exerciseRoutes(app, services);
 }
 
-// One answer for many who ask at once.
+// Request coalescing.
 
 /**
- * Runs `task` once for all who ask while it runs: whoever comes then waits for the next run, which sees everything that
- * had happened before the question.
+ * Coalesces calls of `task`. All callers that arrive during a run share the next run, so no result is older than its
+ * call.
  */
 export function shared<Result>(task: () => Promise<Result>): () => Promise<Result> {
   let running: Promise<Result> | null = null;

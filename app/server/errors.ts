@@ -31,7 +31,7 @@ export const notFound = (message: string): HttpError => new HttpError(404, "not-
 export const conflict = (message: string, details: Readonly<Record<string, unknown>> = {}): HttpError =>
   new HttpError(409, "conflict", message, details);
 
-/** What the file system's refusals mean to someone who only wanted to read or save. */
+/** Converts a file system error to an HTTP error with a readable message; null for an unknown code. */
 export function fromFileSystem(error: unknown, path: string): HttpError | null {
   switch (errorCode(error)) {
     case "ENOENT":

@@ -1,5 +1,5 @@
-// Jupyter's event stream: tells every page that a file was saved, renamed or deleted, so that a second tab on the same
-// chapter need not find out when its own save is refused.
+// Jupyter's event stream: notifies every page that a file was saved, renamed or deleted, so that a second tab on the
+// same chapter need not find out when its own save is refused.
 import type { FastifyInstance } from "fastify";
 import type { WebSocket } from "@fastify/websocket";
 import type { ContentsEvent } from "./contents-routes";
@@ -7,7 +7,7 @@ import type { ContentsEvent } from "./contents-routes";
 const schema = "https://events.jupyter.org/jupyter_server/contents_service/v1";
 const unsentBytesMax = 1024 * 1024;
 
-/** Adds the stream's route. @returns how a change of a file is told */
+/** Adds the stream's route. @returns a function that broadcasts a file's change */
 export function eventRoutes(app: FastifyInstance): ContentsEvent {
   const listeners = new Set<WebSocket>();
   app.get("/api/events/subscribe", { websocket: true }, (socket) => {

@@ -1,11 +1,11 @@
-// Remembers what each run of a cell has put out, for a page that was away: reloaded in the middle of a long run, or
-// opened a second time. Jupyter forgets this; then a reload loses what was printed before it.
+// Records the output of each cell execution, for a page that is reloaded during a long run or opened a second time. In
+// Jupyter, a reload loses that output.
 import type { Execution } from "../course/contract";
 import type { ChannelMessage } from "./wire";
 import { toJson } from "./wire";
 import type { Message } from "../kernel/messages";
 
-/** Of one run, and of all runs together. Bytes of output text, roughly. */
+/** Limits on recorded output, per run and in total, in approximate bytes. */
 const runBytesMax = 8 * 1024 * 1024;
 const totalBytesMax = 32 * 1024 * 1024;
 const finishedRunsMax = 200;
@@ -40,7 +40,7 @@ export class ExecutionLog {
   private readonly runs = new Map<string, Run>();
   private bytes = 0;
 
-  /** A page has asked the kernel to run something. */
+  /** Starts recording an execute request. */
   begin(request: Message): void {
     if (request.content["silent"] === true) return;
     this.runs.set(request.header.msg_id, {
@@ -54,7 +54,7 @@ export class ExecutionLog {
     });
   }
 
-  /** The kernel has said something; it is kept when it belongs to a run. */
+  /** Records a kernel message if it belongs to a run. */
   add(message: ChannelMessage): void {
     const run = this.runs.get(message.message.parent_header.msg_id ?? "");
     if (run === undefined) return;

@@ -1,6 +1,5 @@
-// The routes of an exercise: requests are checked and passed on. The grader is handed in, so that this server also serves
-// a course without one; what it does is kept from stopping the server: checks of one exercise take turns, and one that
-// never ends is given up.
+// The routes of an exercise, which validate requests and forward them. The grader is optional. So that it cannot block
+// the server, checks of one exercise run one at a time and have a timeout.
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Answers } from "../work/answers";
 import type { CheckProgress, ExerciseResult, Grader } from "../course/contract";
@@ -14,14 +13,14 @@ export interface ExerciseServices {
   readonly checkMsMax: number;
 }
 
-/** Longer texts are no answers, and TypeScript would hold up everyone else's. */
+/** The size limit for type checking. A longer text would block other requests. */
 const contentLengthMax = 200_000;
 
 function exerciseId(request: FastifyRequest): string {
   return `${parameter(request, "chapter")}/${parameter(request, "name")}`;
 }
 
-/** Ends the wait for a check after a while; the work itself has limits of its own. */
+/** Rejects with 504 after the timeout. The check is not cancelled: it has its own limits. */
 async function within<Result>(work: Promise<Result>, milliseconds: number, id: string): Promise<Result> {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const late = new Promise<never>((_resolve, reject) => {
@@ -45,7 +44,7 @@ class Checks {
   constructor(private readonly checkMsMax: number) {}
 
   run(grader: Grader, id: string, isThorough: boolean): Promise<ExerciseResult> {
-    // Its page may be gone, and nobody should wait minutes for a turn.
+    // Stop a running thorough check: its page may be gone, and the new check would wait for minutes.
     if (this.running.get(id)?.isThorough === true) this.stop(id);
     // Two checks at once would judge the same file twice at half the speed.
     return exclusively(`check ${id}`, async () => {
@@ -73,10 +72,10 @@ class Checks {
   }
 }
 
-/** What is done with an exercise, for a request whose body is right. */
+/** A request handler that receives the exercise's id. */
 type Action = (id: string, request: FastifyRequest) => Promise<unknown>;
 
-/** Names a refusal of the disk by the exercise's file. */
+/** Wraps an action to convert file system errors to HTTP errors that name the exercise's file. */
 const told = (action: Action) => async (request: FastifyRequest) => {
   const id = exerciseId(request);
   try {

@@ -1,5 +1,5 @@
-// A page that is open keeps its address, and in the browser text that waits for this server. When the server comes back
-// on another port it listens on the earlier ones too, if they are free, so that such a page goes on and saves its text.
+// After a restart on another port, the server also listens on its previous ports if they are free, so that pages that
+// are still open can reconnect and save their edits.
 import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import type { Server } from "node:net";
@@ -19,7 +19,7 @@ function readPorts(path: string): readonly number[] {
 
 const isPort = (port: number): boolean => Number.isInteger(port) && port > 0 && port <= 65_535;
 
-/** A port that is in use belongs to another program now: that is no fault of ours. */
+/** Listens on an additional port. Resolves to null if that fails, as when another program uses it. */
 function listenToo(app: FastifyInstance, host: string, port: number): Promise<Server | null> {
   const server = createServer((socket) => void app.server.emit("connection", socket));
   return new Promise((resolve) => {
@@ -28,7 +28,7 @@ function listenToo(app: FastifyInstance, host: string, port: number): Promise<Se
   });
 }
 
-/** @returns what ends it */
+/** @returns a function that stops listening */
 export async function listenOnFormerPorts(
   app: FastifyInstance,
   { host, learner, unsaved, socket }: Settings,

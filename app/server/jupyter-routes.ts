@@ -1,4 +1,4 @@
-// The rest of Jupyter's contract: what clients ask for when they start, answered as a server without those features.
+// Stubs for the remaining Jupyter routes that clients request at start-up.
 import type { FastifyInstance } from "fastify";
 import type { Fields } from "../work/fields";
 import { HttpError, notFound } from "./errors";
@@ -7,7 +7,7 @@ import { body, parameter } from "./requests";
 
 const userName = "learner";
 
-/** The version of Jupyter's server whose contract this is. */
+/** The version of Jupyter Server whose API is implemented. */
 const contractVersion = "2.14.0";
 
 export interface StatusFacts {
@@ -82,7 +82,7 @@ function workspaceRoutes(app: FastifyInstance): void {
   });
 }
 
-/** Keeps a bounded number: nothing that a client sends may grow without limit. */
+/** Stores at most 100 entries, so that a client cannot use unbounded memory. */
 function remember(store: Map<string, Fields>, key: string, value: Fields): void {
   if (!store.has(key) && store.size >= 100) throw new HttpError(507, "too-many", "Too many are kept already.");
   store.set(key, value);

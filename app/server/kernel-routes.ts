@@ -9,9 +9,8 @@ import { requireKernelName } from "./sessions";
 import type { SessionRequest, Sessions } from "./sessions";
 import { BadFrame, decodeFrame, encodeFrame } from "./wire";
 
-/** A page that does not take its messages is let go before it eats the server's memory; it may connect again. */
+/** A page with more unsent data than this is disconnected, to bound the server's memory. It may reconnect. */
 const unsentBytesMax = 128 * 1024 * 1024;
-/** How often a connection is asked for a sign of life. */
 const pingEveryMs = 30_000;
 
 const logo =
@@ -46,7 +45,7 @@ export function kernelspecRoutes(app: FastifyInstance): void {
   });
 }
 
-/** A start that fails is the course's fault or the machine's, and the person should read why. */
+/** Converts a failed kernel start to an HTTP error that includes the reason. */
 async function explained(task: Promise<void>): Promise<void> {
   try {
     await task;
@@ -83,7 +82,7 @@ export function kernelRoutes(app: FastifyInstance, kernels: Kernels): void {
   });
 }
 
-/** Joins a page's socket to its kernel until either goes. */
+/** Connects a page's WebSocket to its kernel until either closes. */
 function join(kernels: Kernels, id: string, session: string, socket: WebSocket): void {
   let alive = true;
   const beat = setInterval(() => {

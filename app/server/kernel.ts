@@ -13,7 +13,7 @@ import type { ChannelMessage } from "./wire";
 
 export type KernelState = "starting" | "idle" | "busy" | "restarting" | "dead";
 
-/** What this needs of a kernel's process; `RunningKernel` is one. */
+/** The interface to a kernel's process, implemented by `RunningKernel`. */
 export interface KernelProcessLink {
   readonly pid: number;
   /** The session that all its messages carry to the page. */
@@ -35,7 +35,7 @@ export interface KernelModel {
   readonly connections: number;
 }
 
-/** How long messages are kept for a page that went away while another page is still there. */
+/** How long messages are buffered for a disconnected page while another page is connected. */
 const awayMsMax = 5 * 60_000;
 
 export class Kernel {
@@ -43,14 +43,14 @@ export class Kernel {
   private lastActivity = new Date();
   private current: KernelProcessLink | null = null;
   private closed = false;
-  /** What pages sent before the process could take it. */
+  /** Messages queued until the process is ready. */
   private waiting: { readonly channel: "shell" | "control" | "stdin"; readonly message: Message }[] = [];
   private readonly subscribers = new Map<string, Subscriber>();
   private readonly log = new ExecutionLog();
   /** Which session asked, by the request's msg_id: replies go to that page alone. */
   private readonly askers = new Map<string, string>();
   private session = "";
-  /** Restarts, interrupts and the end happen one after the other. */
+  /** Serialises start, restart and shutdown. */
   private readonly inTurn = pLimit(1);
 
   constructor(
@@ -79,7 +79,7 @@ export class Kernel {
     return this.state === "dead";
   }
 
-  /** The present process; null when there is none. */
+  /** The id of the current process, or null. */
   get pid(): number | null {
     return this.current?.pid ?? null;
   }
@@ -88,11 +88,11 @@ export class Kernel {
     return this.log.list();
   }
 
-  /** Connects a page. @returns how it speaks to the kernel and how it leaves */
+  /** Connects a page. @returns functions that forward its messages to the kernel and disconnect it */
   connect(session: string, outlet: Outlet): { receive(message: ChannelMessage): void; leave(): void } {
     const subscriber = this.subscriberFor(session);
     subscriber.attach(outlet);
-    // A page that comes while a cell runs would otherwise not know it before the cell has ended.
+    // Send the current status, so that a page that connects while a cell runs knows that the kernel is busy.
     const settled = this.state !== "starting" && this.state !== "restarting";
     if (settled) outlet.send(this.statusMessage(this.state));
     return {
@@ -115,7 +115,7 @@ export class Kernel {
     return subscriber;
   }
 
-  /** The pages that have lost their connection, the one that lost it last at the end. */
+  /** The disconnected pages, in order of disconnection. */
   private absent(): Subscriber[] {
     const away = [...this.subscribers.values()].filter((subscriber) => !subscriber.connected);
     return away.toSorted((a, b) => a.awaySince - b.awaySince);
@@ -123,7 +123,7 @@ export class Kernel {
 
   private forgetAbsent(): void {
     const away = this.absent();
-    // When nobody is left, the one who left last stays: the next page takes over what was kept for it.
+    // If no page is connected, the last one to leave stays: the next page inherits its backlog.
     const candidates = this.connections === 0 ? away.slice(0, -1) : away;
     for (const one of candidates) {
       if (Date.now() - one.awaySince > awayMsMax) this.subscribers.delete(one.session);
@@ -139,7 +139,7 @@ export class Kernel {
     else this.current?.send(channel, message);
   }
 
-  /** The kernel has said something. */
+  /** Logs a kernel message and routes it to the pages. */
   private publish(channel: Channel, message: Message): void {
     this.lastActivity = new Date();
     const type = message.header.msg_type;
@@ -168,7 +168,7 @@ export class Kernel {
     return { channel: "iopub", message: createMessage({ type: "status", session: this.session, content }) };
   }
 
-  /** Tells the pages that are there what has become of the kernel; others hear what is then true when they come. */
+  /** Sends a status to the connected pages. Others get the current status when they connect. */
   private announce(state: KernelState): void {
     for (const subscriber of this.subscribers.values()) {
       if (subscriber.connected) subscriber.deliver(this.statusMessage(state));
@@ -202,7 +202,7 @@ export class Kernel {
     if (process === this.current) this.die(describeEnding(ending, String(running?.content["code"] ?? "")));
   }
 
-  /** The process is gone without having been asked to go. Nothing is started again before someone asks for it. */
+  /** Handles an unexpected exit of the process. There is no automatic restart. */
   private die(reason: string): void {
     if (this.state === "dead" || this.closed) return;
     this.current = null;
@@ -211,7 +211,7 @@ export class Kernel {
     this.announce("dead");
   }
 
-  /** Answers what will not be answered any more: the first was running, the others had not begun. */
+  /** Replies to unfinished requests: the running one gets `error`, if given, and the others are aborted. */
   private endRuns(error: { readonly ename: string; readonly evalue: string } | null): void {
     this.waiting = [];
     for (const [index, request] of this.log.unfinished().entries()) {
@@ -233,7 +233,7 @@ export class Kernel {
     await this.current?.interrupt();
   }
 
-  /** A fresh process under the same id; also the way back from a dead one. @throws Error when it does not start */
+  /** Starts a new process under the same id, also for a dead kernel. @throws Error when it does not start */
   restart(): Promise<void> {
     return this.inTurn(() => this.renew());
   }
@@ -256,7 +256,7 @@ export class Kernel {
     await this.launch();
   }
 
-  /** Ends the process and lets all pages go. */
+  /** Stops the process and disconnects all pages. */
   shutdown(): Promise<void> {
     return this.inTurn(async () => {
       if (this.closed) return;

@@ -7,7 +7,7 @@ import type { KernelModel, KernelProcessLink } from "./kernel";
 import type { Outlet } from "./subscriber";
 import type { ChannelMessage } from "./wire";
 
-/** The kernelspec's name, and what a notebook that names another language's kernel is told. */
+/** The name of the only kernelspec that this server offers. */
 export const kernelName = "tslab";
 
 /** Kernels that no page is connected to and that run nothing: more than these are ended, the longest unused first. */
@@ -48,7 +48,7 @@ export class Kernels {
       const process = await spare;
       await process.ended;
     } catch {
-      // Whoever needs a kernel starts one then, and hears why that fails.
+      // Ignored: the next request starts its own kernel and reports the error.
     }
     if (this.spare === spare) this.spare = null;
   }

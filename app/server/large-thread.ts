@@ -1,4 +1,4 @@
-// The thread's side of large.ts: one question, one answer.
+// The worker thread of large.ts. It handles one request.
 import { readFileSync } from "node:fs";
 import { parentPort, workerData } from "node:worker_threads";
 import { parseNotebook } from "../notebook/nbformat";
@@ -17,13 +17,13 @@ function answerTo(question: Question): Answer {
     throw new HttpError(400, "bad-request", "The body is not JSON.");
   }
   if (typeof body !== "object" || body === null || !("content" in body)) return { kind: "done", fields: body };
-  // A part of a file is no file yet.
+  // A chunk of an upload cannot be validated on its own.
   if ("chunk" in body && typeof body.chunk === "number") return { kind: "done", fields: body };
   const { content, ...fields } = body as { readonly content: unknown; readonly [field: string]: unknown };
   return { kind: "done", fields, bytes: encodeContent({ ...fields, content, path: question.path }) };
 }
 
-/** A mark at the beginning of a file belongs to its text, but not to the notebook. */
+/** Reads a UTF-8 file and drops its byte order mark. */
 const readText = (path: string): string => new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(path));
 
 function answer(question: Question): Answer {

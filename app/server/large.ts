@@ -1,10 +1,10 @@
-// Large notebooks are read and written in a thread: that takes seconds, in which the server would answer nobody else.
+// Parses and serialises large notebooks in a worker thread, since that would block the server for seconds.
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { courseRoot } from "../course/paths";
 import { badRequest } from "./errors";
 
-/** From this size on, in bytes. Every chapter of the course is smaller. */
+/** The size from which the worker is used. Every chapter of the course is smaller. */
 export const largeBytes = 2 * 1024 * 1024;
 
 export type Question =
@@ -17,7 +17,7 @@ export type Answer =
   | { readonly kind: "done"; readonly fields: unknown; readonly bytes?: Uint8Array }
   | { readonly kind: "refused" | "failed"; readonly message: string };
 
-/** JSON that need not be made again. */
+/** JSON that is already serialised. */
 export class MadeJson {
   constructor(readonly bytes: Uint8Array) {}
 }

@@ -1,4 +1,4 @@
-// What the page needs for code that came with a link, and for a chapter that is passed on as a file.
+// Routes for running code from a shared link, and for exporting a chapter as one file.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { FastifyInstance, FastifyRequest } from "fastify";
@@ -40,12 +40,12 @@ export function linkRoutes(app: FastifyInstance, { reader, places }: LinkService
     await untilBuilt();
     const { makeOneFile } = await import("../site/make-one-file");
     const text = await makeOneFile(courseRoot(), { chapter, opens, notebook });
-    // As text: nothing in it is meant to run at this address.
+    // Sent as plain text, so that its scripts cannot run in this origin.
     return reply.type("text/plain; charset=utf-8").send(text);
   });
   app.get("/course/tab-kernel/:file", async (request, reply) => {
     const file = parameter(request, "file");
-    // Code from links has no answers to check; what the checks know stays here.
+    // Code from links checks no answers, so the exercises and solutions are not served.
     const isName = /^(?!exercises|solutions)[\w-]+\.(?:js|json|wasm|data)$/.test(file);
     await untilBuilt();
     const content = isName

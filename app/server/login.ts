@@ -1,4 +1,4 @@
-// What a browser without the token sees: a word about where to find it, and a field to put it in.
+// The login page for a browser without the token.
 
 /** @param wrong whether a token was given that is not the right one */
 export function loginPage(wrong: boolean): string {

@@ -1,4 +1,4 @@
-// Starts the course's server and, when the process ends in whatever way, leaves nothing of it behind.
+// Starts the course's server, and cleans up its kernels however the process exits.
 import { lstatSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
@@ -17,7 +17,7 @@ export { StartError } from "./options";
 export type { StartServerOptions } from "./options";
 
 export interface CourseServer {
-  /** Where the page is, with the token. */
+  /** The page's URL, with the token. */
   readonly url: string;
   readonly port: number;
   readonly token: string;
@@ -42,7 +42,7 @@ async function listen(app: FastifyInstance, { host, port, socket }: Settings): P
       const address = app.server.address();
       return typeof address === "object" && address !== null ? address.port : candidate;
     } catch (error) {
-      // Windows says EACCES of ports that it has set aside for other programs, such as Docker.
+      // Windows reports EACCES for ports reserved for other programs, such as Docker.
       const isTaken = ["EADDRINUSE", "EACCES"].includes(errorCode(error) ?? "");
       if (!isTaken || port !== null) throw explainListen(error, host, candidate);
     }
@@ -122,7 +122,7 @@ function kernelProcesses(root: string, encrypted: boolean): KernelProcesses {
 
 /**
  * Serves the course.
- * @throws StartError with a word for the person who started it: a port in use, a folder that cannot be written,
+ * @throws StartError with a message for the user: a port in use, a folder that cannot be written,
  *   an option that is not allowed
  */
 export async function startServer(options: StartServerOptions): Promise<CourseServer> {

@@ -1,4 +1,4 @@
-// What can be asked of the server, checked before anything runs.
+// The server's options, validated before it starts.
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, isAbsolute, join, resolve } from "node:path";
@@ -21,13 +21,13 @@ export interface StartServerOptions {
   readonly host?: string;
   /** A Unix socket to listen on instead, for a proxy that has its own login. Only its folder's permissions protect it. */
   readonly socket?: string;
-  /** What a request must know. At least 16 characters. Default: a new random one. */
+  /** The access token. At least 16 characters. Default: a new random one. */
   readonly token?: string;
   /** Opens the page in the browser once the server listens. Default false. */
   readonly openBrowser?: boolean;
   /** The id of the notebook that the printed address shows. Default: the list of chapters. */
   readonly notebook?: string;
-  /** Says nothing but errors. Default false. */
+  /** Prints only errors. Default false. */
   readonly quiet?: boolean;
   /** Further origins under which browsers reach the server, as behind a proxy: "https://name.example". */
   readonly origins?: readonly string[];
@@ -37,7 +37,7 @@ export interface StartServerOptions {
   readonly spareKernel?: boolean;
   /** Ends the kernels and the process on SIGINT, SIGTERM and SIGHUP. Default true. */
   readonly handleSignals?: boolean;
-  /** Judges answers and knows hints and solutions. Default: the page is told that there is no grader. */
+  /** Checks answers, and provides hints and solutions. Default: none. */
   readonly grader?: Grader;
   /** Milliseconds after which a check that does not end is given up, at least 1. Default: an hour; a grader has limits of its own. */
   readonly checkMsMax?: number;
@@ -61,7 +61,7 @@ export interface Settings {
   readonly checkMsMax: number;
 }
 
-/** Something that the person who starts the server can mend; its message says how. */
+/** A start-up error that the user can fix; the message says how. */
 export class StartError extends Error {
   override readonly name = "StartError";
 }
@@ -110,7 +110,7 @@ function checkOrigin(origin: string): string {
   );
 }
 
-/** Makes .distlab/ and tries to write in it: asking for permissions would not tell the truth. */
+/** Why .distlab/ cannot be written, or null. Tries a real write, since permission checks can be wrong. */
 function whyUnsaved(learner: string): string | null {
   const folder = join(learner, ".distlab");
   try {
@@ -138,7 +138,10 @@ function requireCourse(root: string): void {
     throw new StartError(`root is ${root}, and it has no folder notebooks/ in it.`);
 }
 
-/** The secret that signs cookies: kept where it can be, so that a page that is open survives a restart of the server. */
+/**
+ * The secret that signs cookies: stored on disk if possible, so that a page that is open survives a restart of the
+ * server.
+ */
 function keptSecret(learner: string, unsaved: string | null): string {
   const path = join(learner, ".distlab", "cookie-secret");
   const kept = existsSync(path) ? readFileSync(path, "utf8").trim() : "";

@@ -1,14 +1,14 @@
-// The page itself, as the build left it: files with a digest in their name never change and are cached for good, the
-// others are asked for again each time. The build puts compressed copies (.gz) beside them.
+// Serves the built page. Files with a content hash in their name are cached as immutable; the others are revalidated
+// each time. The build puts compressed copies (.gz) beside them.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import fastifyStatic from "@fastify/static";
 import type { FastifyInstance } from "fastify";
 
-/** What a browser never shows as a page of its own. */
+/** Assets that a browser never renders as a document. */
 const part = /\.(?:js|css|woff2)$/;
 
-/** Such a file needs no policies, and is never asked for again. */
+/** Headers that an immutable asset does not need. */
 const needless = [
   "Content-Security-Policy",
   "Permissions-Policy",

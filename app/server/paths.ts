@@ -1,6 +1,6 @@
-// Which files the server may touch, and which of two counts: what the learner has written lies in the learner's folder,
-// the rest in the course's (app/course/places.ts). Every path that comes over the network passes through here, twice:
-// once as it was written, once as the disk resolves it (links, short names, other case), and both must be allowed.
+// Access control and resolution of paths. The learner's files are in the learner's folder, the rest in the course's
+// (app/course/places.ts). Every path that comes over the network passes through here, twice: once as it was written,
+// once as the disk resolves it (links, short names, other case), and both must be allowed.
 import { lstat, realpath } from "node:fs/promises";
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
@@ -19,16 +19,16 @@ const folders: Readonly<Record<string, "read" | "write">> = {
 
 const neverServed = new Set(["node_modules", "dist", "__pycache__"]);
 const rootFile = /^[^/]+\.md$/i;
-// Windows gives these names to devices, whatever follows the first dot.
+// Reserved device names on Windows, with any extension.
 const device = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
-// Control characters, separators of other systems, streams of Windows; and there also what else it forbids. Elsewhere
-// "What is 1 % of 50?.ipynb" is a name like any other.
+// Forbidden in names: control characters, backslashes and NTFS streams; on Windows, all its reserved characters.
+// Elsewhere "What is 1 % of 50?.ipynb" is a name like any other.
 const unsafe = process.platform === "win32" ? /[\p{Cc}\\:*?"<>|]/u : /[\p{Cc}\\]|::/u;
 
 export type Access = "read" | "write";
 
 export interface CoursePath {
-  /** With `/`, without one at either end; the root is "". */
+  /** The API path: separated by `/`, with none at either end. The root is "". */
   readonly api: string;
   /** Where it is on the disk, all links resolved. */
   readonly absolute: string;
@@ -67,7 +67,7 @@ async function resolveExisting(absolute: string): Promise<{ real: string; missin
     } catch (error) {
       if (errorCode(error) !== "ENOENT") throw error;
     }
-    // A link that leads nowhere is not a free name: writing "through" it would create a file at its target.
+    // A dangling symlink is not a free name: writing "through" it would create a file at its target.
     const link = await lstat(current).catch(() => null);
     if (link !== null) throw notFound("That is a link that leads nowhere.");
     missing.unshift(basename(current));
@@ -75,10 +75,10 @@ async function resolveExisting(absolute: string): Promise<{ real: string; missin
   }
 }
 
-/** A chapter among the notebooks: "05-two-generals.ipynb"; null for every other path. */
+/** The file name of a notebook directly in notebooks/, such as "05-two-generals.ipynb"; otherwise null. */
 const chapterName = (path: string): string | null => /^notebooks\/([^/]+\.ipynb)$/i.exec(path)?.[1] ?? null;
 
-/** Names a refusal of the disk by the path that the client used. */
+/** Converts a task's file system errors to HTTP errors that name the client's path. */
 async function explained<Result>(path: string, task: Promise<Result>): Promise<Result> {
   try {
     return await task;
@@ -110,8 +110,8 @@ export class CoursePaths implements Places {
   }
 
   /**
-   * Turns what a request named into a place on the disk. Writing goes to the learner's folder, and to the learner's own
-   * copy of a chapter, which is made if there is none.
+   * Resolves a requested path to a path on disk. Writing goes to the learner's folder, and to the learner's own copy of
+   * a chapter, which is made if there is none.
    * @throws HttpError 404 for what the course does not have or does not show, 403 for what may only be read
    */
   async resolve(requested: string, access: Access): Promise<CoursePath> {

@@ -1,4 +1,4 @@
-// Reading what a request holds: parameters, query and body, all of which come from outside and may be anything.
+// Reads a request's parameters, query and body, all of which are untrusted.
 import type { FastifyRequest } from "fastify";
 import { isFields } from "../work/fields";
 import type { Fields } from "../work/fields";

@@ -1,8 +1,10 @@
-// Who may speak with the server. It listens on this machine only, but so does every web page that is open in the
-// browser beside it; hence three questions for each request. Is it meant for us (Host: a hostile name that was made to
-// point at 127.0.0.1 is refused)? Does it come from our own page (Origin, Sec-Fetch-Site: a page from elsewhere is
-// refused, and so is a sandboxed output, whose origin is "null")? Does it know the token (header, link or cookie)?
-// On a private Unix socket only the second question remains: the proxy that can open it has answered the other two.
+// Authentication and origin checks. Any web page in the user's browser can reach a local server, so each request passes
+// three checks:
+// - Host, against DNS rebinding;
+// - Origin and Sec-Fetch-Site, against other sites and sandboxed outputs, whose origin is "null";
+// - the token, in a header or the URL, or the login cookie.
+//
+// On a private Unix socket only the second check applies: the proxy that can open it does the other two.
 import { createHash, createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { isIP } from "node:net";
 import type { IncomingHttpHeaders } from "node:http";
@@ -26,11 +28,11 @@ export interface SecurityOptions {
 export interface RequestFacts {
   readonly method: string;
   readonly headers: IncomingHttpHeaders;
-  /** The `token` parameter of the address. */
+  /** The URL's `token` parameter. */
   readonly queryToken: string | null;
 }
 
-/** A token with 192 random bits, safe in an address. */
+/** A URL-safe token with 192 random bits. */
 export function newToken(): string {
   return randomBytes(24).toString("hex");
 }
@@ -39,7 +41,7 @@ function fixedLength(text: string): Buffer {
   return createHash("sha256").update(text).digest();
 }
 
-/** Compares without giving away, by the time it takes, how much was right. */
+/** Compares secrets in constant time. */
 export function sameSecret(given: string, expected: string): boolean {
   return timingSafeEqual(fixedLength(given), fixedLength(expected));
 }
@@ -54,7 +56,7 @@ function hostName(header: string): string | null {
   return /^(\[[0-9a-f:.]+\]|[^:/\\@?#\s]+)(:\d{1,5})?$/i.exec(header)?.[1]?.toLowerCase() ?? null;
 }
 
-/** An IP address cannot be made to point elsewhere, so on an open server any of them is genuine. */
+/** An IP address is not subject to DNS rebinding, so a server that is open to the network accepts any as Host. */
 function isAddress(name: string): boolean {
   return isIP(name.replace(/^\[(.*)\]$/, "$1")) !== 0;
 }
@@ -74,7 +76,7 @@ export class Security {
 
   constructor(private readonly options: SecurityOptions) {
     this.needsToken = typeof options.socket !== "string";
-    // Cookies know no ports: two courses on one machine must not overwrite each other's.
+    // Cookies are shared across ports: two courses on one machine must not overwrite each other's.
     this.cookieName = `distlab-${options.port}`;
     this.cookieValue = createHmac("sha256", options.secret).update("distlab cookie").digest("hex");
     this.anyAddress = !isLoopback(options.host);
@@ -83,7 +85,7 @@ export class Security {
     this.hosts = new Set([...loopbackNames, ...own, ...trusted].map((name) => name.toLowerCase()));
   }
 
-  /** Why a request is refused before anyone looks at its token; null when it is not. */
+  /** Why a request fails the host or origin check; null if it passes. */
   refusal(facts: RequestFacts): string | null {
     const host = facts.headers.host ?? "";
     const name = hostName(host);
@@ -121,7 +123,7 @@ export class Security {
     return this.cookies(facts.headers.cookie ?? "").some((value) => sameSecret(value, this.cookieValue));
   }
 
-  /** Of all ports: a page from before a restart on another port has the cookie of the earlier one, with our signature. */
+  /** The login cookies of all ports: after a restart on another port, an open page still has the earlier one. */
   private cookies(header: string): string[] {
     return header.split(";").flatMap((part) => {
       const [name = "", value] = part.trim().split("=", 2);
@@ -159,7 +161,7 @@ export function pagePolicy(host: string): string {
   ].join("; ");
 }
 
-/** For answers that are data: should a browser ever show one as a page, nothing in it can act. */
+/** The Content-Security-Policy for data responses: nothing runs if a browser renders one as a page. */
 export const dataPolicy = "default-src 'none'; frame-ancestors 'none'; sandbox";
 
 export const commonHeaders: Readonly<Record<string, string>> = {

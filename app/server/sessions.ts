@@ -51,7 +51,7 @@ export class Sessions {
 
   constructor(private readonly kernels: Kernels) {}
 
-  /** Sessions whose kernel was shut down are over. */
+  /** The live sessions. Removes those whose kernel was shut down. */
   private present(): Session[] {
     for (const session of this.sessions.values()) {
       if (!this.kernels.has(session.kernelId)) this.sessions.delete(session.id);

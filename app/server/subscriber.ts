@@ -1,9 +1,9 @@
-// One page's end of a kernel. While its connection is gone, what the kernel says is kept for it; when it comes back,
-// under the same session, it gets all of it in the order in which it was said.
+// One page's subscription to a kernel. Messages are buffered while the page is disconnected, and replayed in order when
+// the same session reconnects.
 import { sizeOf } from "./execution-log";
 import type { ChannelMessage } from "./wire";
 
-/** How much is kept for a page that is away. Beyond that its outputs are dropped, and it is told so. */
+/** The buffer limit for a disconnected page. Further outputs are replaced by a notice. */
 const backlogBytesMax = 32 * 1024 * 1024;
 
 export interface Outlet {
@@ -11,7 +11,7 @@ export interface Outlet {
   close(code: number, reason: string): void;
 }
 
-/** Types that are dropped last: without them a page would wait for ever. */
+/** Message types that are never dropped: without them a page would wait for ever. */
 const essential = new Set(["status", "execute_reply", "execute_input", "error"]);
 
 export class Subscriber {
@@ -42,7 +42,7 @@ export class Subscriber {
     for (const message of missed) outlet.send(message);
   }
 
-  /** Lets go of a connection; does nothing when another has replaced it. @returns whether it was the present one */
+  /** Detaches a connection, unless another has replaced it. @returns whether it was the current one */
   detach(outlet: Outlet): boolean {
     if (this.outlet !== outlet) return false;
     this.outlet = null;
@@ -61,7 +61,7 @@ export class Subscriber {
     this.backlog.push(message);
   }
 
-  /** Takes over what was kept for another page: that one was reloaded and is now this one. */
+  /** Copies the backlog of the subscriber that this page had before a reload. */
   inherit(other: Subscriber): void {
     this.backlog = [...other.backlog];
     this.backlogBytes = other.backlogBytes;

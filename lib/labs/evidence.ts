@@ -22,7 +22,7 @@ export interface Storyboard {
   readonly file?: string;
   /** How many steps the whole run has. */
   readonly steps: number;
-  /** May be empty. Each frame has one cell per column. */
+  /** The columns, if any. Each frame has one cell per column. */
   readonly columns: readonly StoryColumn[];
   readonly frames: readonly StoryFrame[];
   /** The end of a stall or a flood. */
@@ -54,9 +54,9 @@ export interface StoryFrame {
   readonly actions: readonly StoryAction[];
   /** The columns after this step. */
   readonly cells: readonly StoryCell[];
-  /** Whether the message and some actions are left out for lack of room. */
+  /** Whether the message and some actions are omitted to save space. */
   readonly isShort?: boolean;
-  /** Of a step that repeats: how often. The frame shows the last time. */
+  /** For a repeating step: how often. The frame shows the last time. */
   readonly times?: number;
 }
 
@@ -76,13 +76,13 @@ export interface StoryAction {
 
 /** One column in one frame. */
 export interface StoryCell {
-  /** Null is an empty place. */
+  /** The column's boxes; null is an empty slot. */
   readonly boxes: readonly (StoryBox | null)[];
   /** For example `leads epoch 2`, or `down`. */
   readonly caption?: string;
 }
 
-/** A log entry, or an entry in a service's books. */
+/** A log entry, or a record of a service. */
 export interface StoryBox {
   readonly text: string;
   /** A second line, for example `epoch 1`. */
@@ -92,7 +92,9 @@ export interface StoryBox {
   readonly isMarked?: boolean;
 }
 
-/** What a run that makes no progress does instead. The failure's sentence says what is missing. */
+/**
+ * The repeating steps and final states of a run that makes no progress. The failure's sentence says what is missing.
+ */
 export interface StoryEnding {
   /** The last step that changed something about the subject. Missing if no step did. */
   readonly lastProgress?: number;

@@ -1,4 +1,7 @@
-/** The labs: what defines one, the evidence for a failure, the store of chapter 24 and the challenges of chapter 25. */
+/**
+ * The labs: the types that define one, the evidence for a failure, the store of chapter 24 and the challenges of
+ * chapter 25.
+ */
 export * from "./challenges";
 export type * from "./evidence";
 export type { LabRun, LabVerdict, StoredFailure } from "./judge/report";

@@ -1,9 +1,9 @@
-/** What a lab is made of: stages, their kinds of runs, and for each seed a scene with its rules. */
+/** The types that define a lab: stages, their kinds of runs, and for each seed a scene with its rules. */
 import type { AnyProtocol, Data, Millis, NodeId, World } from "../protocol";
 import type { LiveRun, NetworkOptions, Random, Run } from "../sim";
 import type { LabStep, LabStory } from "./story/story";
 
-/** What the learner's function `server` is given. */
+/** The argument of the learner's `server` function. */
 export type LabConfig = { readonly servers: readonly NodeId[]; readonly [field: string]: Data };
 
 /** The learner's servers, for one configuration. */
@@ -14,7 +14,7 @@ export interface LabSystem {
   readonly withStates: AnyProtocol;
   /** Whatever the learner's `view` returns, which may have any shape. */
   viewOf(state: Data): unknown;
-  /** In characters of JSON. */
+  /** The size of saved data, in characters of JSON. */
   sizeOf(saved: Data): number;
 }
 
@@ -27,7 +27,7 @@ export interface LabProblem {
   readonly rule: string;
   /** What was observed: `Ann was charged twice`. */
   readonly sentence: string;
-  /** What is disputed, such as an order's id. The storyboard follows it. */
+  /** The value that the violation is about, such as an order's id. The storyboard follows it. */
   readonly about?: Data;
   /** From `wholeRun`: the run is shown up to this time. */
   readonly atMs?: Millis;
@@ -35,10 +35,10 @@ export interface LabProblem {
   readonly isUndecided?: boolean;
 }
 
-/** Returns undefined if all is well. Each run has its own `world` object. */
+/** A rule returns its violation, or undefined if it holds. Each run has its own `world` object. */
 export type LabRule = (world: World, system: LabSystem) => LabProblem | undefined;
 
-/** A figure of a run. Less is better, and the stage is passed at par or below. */
+/** A metric of a run. Lower is better, and the stage is passed at par or below. */
 export interface LabScore {
   readonly name: string;
   readonly value: number;
@@ -49,7 +49,7 @@ export interface LabScore {
 /** Nodes by name, with protocols of any types. */
 export type LabNodes = { readonly [node: NodeId]: { start(...given: never[]): unknown } };
 
-/** One run, except for the learner's code. */
+/** The setup and the rules of one run: everything except the learner's code. */
 export interface LabScene {
   readonly config: LabConfig;
   /** If a service throws on a server's message, the server has sent an invalid request. */
@@ -61,20 +61,27 @@ export interface LabScene {
   readonly faults?: (run: LiveRun) => void;
   /** When the faults end. Default 0. */
   readonly calmAtMs?: Millis;
-  /** How long `liveness` may take from then on. Default 5,000. */
+  /** The time after `calmAtMs` within which `liveness` must hold. Default 5,000. */
   readonly deadlineMs?: Millis;
   /** The run lasts at least this long, so that late messages arrive. Default: 1.5 times `calmAtMs`. */
   readonly minMs?: Millis;
-  /** Checked after every event. It must not depend on times, because a shrunk run has none. */
+  /** An invariant, checked after every event. It must not depend on times, because a shrunk run has none. */
   readonly safety?: LabRule;
-  /** The same for a slow rule that stays broken once it is, such as linearizability. It is checked at the end of a run. */
+  /**
+   * An expensive invariant that stays broken once it is, such as linearizability. It is checked at the end of a run.
+   */
   readonly costlySafety?: LabRule;
-  /** What is still missing. The run ends when nothing is, and fails if something is missing at the deadline. */
+  /**
+   * Returns the goal that is still unmet. The run ends when there is none, and fails if there is one at the deadline.
+   */
   readonly liveness?: LabRule;
   /** A rule about the finished run, which may depend on times. */
   readonly wholeRun?: (run: Run) => LabProblem | undefined;
   readonly scores?: (run: Run) => readonly LabScore[];
-  /** More is a flood. Defaults: 5,000 messages or timers of the servers per second, and 20,000 events per server. */
+  /**
+   * A run that exceeds these limits fails as a flood. Defaults: 5,000 messages or timers of the servers per second, and
+   * 20,000 events per server.
+   */
   readonly limits?: { readonly perSecond?: number; readonly events?: number };
   /** Whether the rules are fair only with all of the faults. Shrinking then reduces only the workload. */
   readonly needsAllFaults?: boolean;
@@ -84,7 +91,7 @@ export interface LabScene {
   readonly story?: (problem: LabProblem, steps: readonly LabStep[]) => LabStory;
   /** Steers the run and decides when it ends, in place of `faults`, `calmAtMs` and `liveness`. */
   readonly script?: (run: LiveRun, system: LabSystem) => LabScript;
-  /** What a script's stall was waiting for, so that a shrunk run can be judged without the script. */
+  /** The goal that a stalled script was waiting for, so that a shrunk run can be judged without the script. */
   readonly goalOf?: (stall: LabStall) => LabGoal;
 }
 
@@ -93,12 +100,12 @@ export interface LabScript {
   /** Called after every event. */
   advance(): void;
   readonly isDone: boolean;
-  /** Whether it got to the situation that it is about. */
+  /** Whether the run reached the situation that the script aims for. */
   readonly hasReached: boolean;
   readonly complaint: (LabProblem & { readonly stall?: LabStall }) | undefined;
 }
 
-/** What a script waited for in vain, as plain data. */
+/** A goal that a script waited for and did not reach, as plain data. */
 export interface LabStall {
   readonly goal: string;
   /** When the faults ended. */
@@ -116,7 +123,7 @@ export interface LabGoal {
   readonly sign?: LabRule;
 }
 
-/** What a scene is made from. The same draw must give the same scene. */
+/** The random inputs of a scene. The same draw must give the same scene. */
 export interface LabDraw {
   readonly seed: number;
   readonly random: Random;
@@ -124,9 +131,9 @@ export interface LabDraw {
   readonly shrinkable: <Item>(items: readonly Item[]) => readonly Item[];
 }
 
-/** A kind of run. */
+/** A test scenario, which is run with several seeds. */
 export interface LabTrial {
-  /** What happens in it, as a clause. */
+  /** Describes the scenario, as a clause. */
   readonly title: string;
   /** How many seeds the quick and the thorough check give it. */
   readonly runs: readonly [quick: number, thorough: number];

@@ -1,15 +1,18 @@
-/** A challenge's rules as the simulator and the shrinker ask for them: after every event, and so only for what is new. */
+/**
+ * A challenge's safety and liveness rules for the simulator and the shrinker. They run after every event, so they are
+ * incremental.
+ */
 import type { Millis, World } from "../../protocol";
 import type { CallRequest } from "../../sequential";
 import type { LabProblem } from "../scene";
 import { afterTheDeadline } from "./challenge";
 import type { Asked, Auditor, Cast, Challenge, Objection } from "./challenge";
 
-/** One run's history, as far as it has been read. */
+/** Feeds one run's history to an auditor as the history grows. */
 class Reading {
   fault: Objection | undefined;
   private read = 0;
-  /** Each client's latest operation, while it is open. */
+  /** The history index of each client's latest operation, while it is open. */
   private readonly open = new Map<string, number>();
   private calmAtMs: Millis | undefined;
   private verdict: true | Objection | undefined;
@@ -40,7 +43,7 @@ const problemOf = (rule: string, objection: Objection): LabProblem =>
 
 type Rule = (world: World) => LabProblem | undefined;
 
-/** @param calmAtMs when the faults end. Default: when `liveness` is first asked. */
+/** @param calmAtMs when the faults end. Default: when `liveness` is first called. */
 export function challengeRules(
   challenge: Challenge,
   cast: Cast,

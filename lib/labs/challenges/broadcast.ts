@@ -10,7 +10,7 @@ type Request = { readonly kind: "read" } | { readonly kind: "broadcast"; readonl
 function auditor(cast: Cast): Auditor<Request> {
   const sent = new Set<unknown>();
   const acknowledgedBy = new Map<number, NodeId>();
-  /** By client: what its server has acknowledged or listed. */
+  /** By client: the values that its server has acknowledged or listed. */
   const shown = new Map(cast.clients.map((client) => [client, new Set<unknown>()]));
   return {
     invoked({ operation }) {
@@ -55,7 +55,7 @@ function auditor(cast: Cast): Auditor<Request> {
   };
 }
 
-/** For each value, from its request until the last read that lacks it has returned; shortest first. */
+/** Each value's propagation time, from its request until the last read that lacks it has returned; shortest first. */
 function spreadingTimes(history: readonly Operation[]): readonly number[] {
   const operations = history as readonly Asked<Request>[];
   const reads = operations.flatMap(({ operation, returned, result }) =>

@@ -1,16 +1,18 @@
-/** What a challenge is made of: what its clients ask, the rules for the answers, and the runs of each stage. */
+/** The parts of a challenge: its clients' requests, the rules for the replies, and the runs of each stage. */
 import type { AnyProtocol, Data, Millis, NodeId, Operation, Out } from "../../protocol";
 import type { CallRequest } from "../../sequential";
 import type { LiveRun } from "../../sim";
 import type { LabProblem, LabScore, LabSystem } from "../scene";
 
-/** What the function `server` of a challenge is given. */
+/** The argument of a challenge's `server` function. */
 export type ChallengeConfig = { readonly servers: readonly NodeId[] };
 
-/** The same servers twice: the judge searches with `protocol`, and shows a run with `withStates`. */
+/**
+ * Creates the servers' protocol in two forms: the judge searches with `protocol`, and shows a run with `withStates`.
+ */
 export type Servers = (config: ChallengeConfig) => Pick<LabSystem, "protocol" | "withStates">;
 
-/** Who takes part in a run. Each server has one client, at the same place in the list. */
+/** The nodes of a run. Each server has one client, at the same index in the list. */
 export interface Cast {
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
@@ -20,34 +22,34 @@ export interface Cast {
 /** An operation of the history: the request without its id. */
 export type Asked<Request> = Operation & { readonly operation: Request };
 
-/** What a client knows when it makes a request. */
+/** The context in which a client chooses its next request. */
 export interface Turn {
   /** A whole number from 1 that no other request of the run has. */
   readonly unique: number;
-  /** Whether it is still among the requests that may write. */
+  /** Whether this request may still be a write. */
   readonly isBusy: boolean;
-  /** Its own notes, which `Challenge.note` may change too. */
+  /** The client's private state, which `Challenge.note` may change too. */
   readonly notes: { [name: string]: Data };
   /** The first option is the one that a shrunk run takes once its faults have ended. */
   readonly choose: Out<Data>["choose"];
 }
 
-/** What is wrong: a sentence, or a sentence with the value that it is about. */
+/** A rule violation: a sentence, or a sentence with the value that it is about. */
 export type Objection = string | Pick<LabProblem, "sentence" | "about">;
 
-/** Follows the history of one run. */
+/** Checks the history of one run, operation by operation. */
 export interface Auditor<Request> {
   invoked(asked: Asked<Request>): void;
-  /** @returns what is wrong with the answer */
+  /** @returns the violation, if the reply is wrong */
   answered(asked: Asked<Request>): Objection | undefined;
-  /** What has still to happen once the faults have ended; `recent` are the operations since then. */
+  /** The liveness condition that is still unmet after the faults have ended; `recent` are the operations since then. */
   missing(recent: readonly Asked<Request>[]): Objection | undefined;
 }
 
-/** A figure of a run. Less is better, and the stage is passed at par or below. */
+/** A metric of a run. Lower is better, and the stage is passed at par or below. */
 export type ChallengeScore = LabScore;
 
-/** What servers and services did while the clients were busy. Messages to clients and to oneself do not count. */
+/** The costs of servers and services while the clients were busy. Messages to clients and to oneself do not count. */
 export interface Usage {
   operations: number;
   messages: number;
@@ -56,9 +58,9 @@ export interface Usage {
   saves: number;
 }
 
-/** A kind of run. */
+/** A test scenario, which is run with several seeds. */
 export interface Trial {
-  /** What happens in it, as a clause. */
+  /** Describes the scenario, as a clause. */
   readonly title: string;
   readonly servers: number;
   /** How many seeds the quick and the thorough check give it. */
@@ -70,7 +72,7 @@ export interface Trial {
   readonly isBurst?: boolean;
   /** When the faults end, and the clock for the challenge's deadline starts. */
   readonly calmAtMs: Millis;
-  /** Between servers. Default 1 to 15 ms. */
+  /** The latency between servers. Default 1 to 15 ms. */
   readonly latencyMs?: Millis;
   readonly faults?: (run: LiveRun, cast: Cast, calmAtMs: Millis) => void;
   /** Whether a request may go unanswered before the faults end. */
@@ -80,14 +82,14 @@ export interface Trial {
 
 export interface Level {
   readonly title: string;
-  /** What a system that passes it does. */
+  /** The behaviour that this stage checks, as a claim. */
   readonly claim: string;
-  /** At most ten, the smallest first. */
+  /** At most ten trials, the smallest first. */
   readonly trials: readonly Trial[];
 }
 
 export interface Challenge<Request extends CallRequest = CallRequest> {
-  /** The name of the rule that `Auditor.answered` keeps. */
+  /** The name of the rule that `Auditor.answered` checks. */
   readonly rule: string;
   readonly answerWithinMs: Millis;
   readonly services?: { readonly [node: NodeId]: AnyProtocol };
@@ -97,7 +99,7 @@ export interface Challenge<Request extends CallRequest = CallRequest> {
   readonly levels: readonly Level[];
 }
 
-/** How long after the faults have ended nothing may be missing any more. */
+/** The liveness deadline, counted from the end of the faults. */
 export const settleMs = 5000;
 
 export const afterTheDeadline = (missing: string): string => `${settleMs / 1000} s after the last fault, ${missing}`;

@@ -45,7 +45,7 @@ function auditor(cast: Cast): Auditor<Request> {
   };
 }
 
-/** The longest time for which the sum of all additions had already been more than a read returned. */
+/** The greatest staleness of a read: how long the sum of all additions had already exceeded its result. */
 function stalest(history: readonly Operation[]): number {
   const operations = history as readonly Asked<Request>[];
   const passedAt = operations.flatMap(({ operation, invoked }) =>

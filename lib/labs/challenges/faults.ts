@@ -1,4 +1,4 @@
-/** What happens to a challenge's servers. The link between a client and its server is always sound. */
+/** Fault injection for a challenge's servers. The link between a client and its server never fails. */
 import { adversary } from "../../adversary";
 import type { NodeId } from "../../protocol";
 import { crash, cutLinks } from "../../sim";
@@ -63,7 +63,7 @@ export const crashBeforeLateSaves: Faults = (run, { servers, clients }, calmAtMs
   });
 };
 
-/** Every server crashes at these shares of the time, and restarts a moment later. */
+/** Every server crashes at these fractions of `calmAtMs`, and restarts a moment later. */
 export const crashAll =
   (...shares: readonly number[]): Faults =>
   (run, { servers }, calmAtMs) => {
@@ -85,12 +85,13 @@ export const crashEvery =
     });
   };
 
-/** The first life of the server that `crashAroundSaves` watches ends after so many answers at the latest. */
+/** The server that `crashAroundSaves` watches first crashes after at most this many replies. */
 const watchedAnswers = 1100;
 
 /**
- * The first server runs until it has saved twice between answers, and its later lives end just before, at and after these
- * numbers of answers. From then on, and for the other servers from the start, lives have 1, 2, 3, … answers.
+ * The first server runs until it has saved twice between answers, and after each restart it crashes just before, at and
+ * after these numbers of answers. From then on, and for the other servers from the start, crashes come after 1, 2, 3, …
+ * answers.
  */
 export const crashAroundSaves: Faults = (run, { servers, clients }, calmAtMs) => {
   for (const server of servers) {

@@ -23,7 +23,7 @@ export const challenges: { readonly [Name in ChallengeName]: Challenge } = {
   log,
 };
 
-/** Which runs the judge makes. */
+/** Options of `judgeChallenge`. */
 export interface ChallengeOptions {
   /** Only this stage, from 1 to 4. Default: one after the other, up to the first that fails. */
   readonly stage?: number;
@@ -31,9 +31,9 @@ export interface ChallengeOptions {
   readonly level?: number;
   /** Whether all runs are made, and not only the first few. Default true. */
   readonly thorough?: boolean;
-  /** Skips so many runs of each kind. Values that are 100 or more apart share no run. Default 0. */
+  /** Skips this many runs of each kind. Values that are 100 or more apart share no run. Default 0. */
   readonly seedFrom?: number;
-  /** Makes only the run that a report names. Its `run` is then there even if it passes. */
+  /** Runs only this seed, from an earlier report. The report then has a `run` even if it passes. */
   readonly seed?: number;
   /** Whether a failing run is shrunk and shown. Default true. */
   readonly shrink?: boolean;
@@ -42,7 +42,7 @@ export interface ChallengeOptions {
 
 /** A run of a challenge that `spaceTime` and `player` draw. */
 export interface ChallengeRun extends LabRun {
-  /** Only of a run that was shrunk. */
+  /** Present only if the run was shrunk. */
   readonly shrunk?: Required<Pick<LabRun, "lines" | "size" | "wrongAt">>;
 }
 
@@ -51,13 +51,16 @@ export interface LevelReport extends LabVerdict {
   /** The stage's number. */
   readonly level: number;
   readonly title: string;
-  /** `wrong`: an answer, or a handler that failed. `stall`: something is still missing at the deadline. */
+  /**
+   * The kind of failure. `wrong`: a wrong reply, or a handler that failed. `stall`: something is still missing at the
+   * deadline.
+   */
   readonly kind?: "wrong" | "late" | "stall" | "flood" | "over par";
   readonly run?: ChallengeRun;
   readonly scores: readonly ChallengeScore[];
 }
 
-/** The verdicts, stage by stage. It prints itself. */
+/** The verdicts, stage by stage. `console.log` prints them as text. */
 export class ChallengeReport {
   constructor(readonly levels: readonly LevelReport[]) {}
 

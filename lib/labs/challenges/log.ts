@@ -12,7 +12,7 @@ type Request = { readonly partition: string } & (
   | { readonly kind: "committed" }
 );
 
-/** What clients know of a partition when a request begins. */
+/** A partition's end and committed offset, as clients have observed them when a request begins. */
 interface Known {
   readonly end: number;
   readonly committed: number;

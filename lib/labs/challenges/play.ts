@@ -1,4 +1,4 @@
-/** A challenge's runs as a lab's scenes. */
+/** Converts a challenge's trials into scenes for the lab judge. */
 import { nodeNames } from "../../protocol";
 import type { Operation } from "../../protocol";
 import type { LiveRun, Run } from "../../sim";
@@ -15,7 +15,7 @@ const firstClients = ["ann", "bob", "cat", "dan", "eve"];
 
 export const lateRule = "every request is answered in time";
 
-/** A seed's last digit says which kind of run it is. */
+/** A stage's plan, in which a seed's last digit selects the trial. */
 export const planOf = (challenge: Challenge, { trials }: Level): StagePlan => ({
   seeds: { step: 10, first: 0 },
   trials: trials.map((trial) => ({

@@ -1,4 +1,7 @@
-/** What broadcast and the counter share: writes that any server accepts at once, and that reach all servers in the end. */
+/**
+ * Trials and helpers for broadcast and the counter. Both have writes that any server accepts at once, and that reach
+ * all servers in the end.
+ */
 import type { Asked, Level, Trial } from "./challenge";
 import { noNetwork, randomFaults } from "./faults";
 

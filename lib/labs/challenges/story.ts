@@ -1,4 +1,7 @@
-/** A challenge's storyboard: the way of the disputed value, or else the requests that write and the last steps of a server. */
+/**
+ * A challenge's storyboard: the path of the disputed value, or else the requests that write and the last steps of a
+ * server.
+ */
 import type { Data, NodeId } from "../../protocol";
 import { briefData } from "../../trace/brief";
 import type { LabProblem } from "../scene";

@@ -1,4 +1,4 @@
-/** Notices servers that send messages, or fire timers, without rest. */
+/** Detects floods: servers that send too many messages, or fire too many timers, per second. */
 import type { NodeId } from "../../protocol";
 import type { LiveRun } from "../../sim";
 import type { LabProblem } from "../scene";
@@ -35,7 +35,7 @@ export function watchForFloods(
   });
 }
 
-/** The three most frequent, for example `310 Append, 308 Appended`. */
+/** Formats the three most frequent kinds, for example `310 Append, 308 Appended`. */
 export function tallyText(counts: ReadonlyMap<unknown, number>): string {
   const frequent = [...counts].toSorted((one, other) => other[1] - one[1]).slice(0, 3);
   return frequent.map(([kind, count]) => `${count} ${typeof kind === "string" ? kind : "without a kind"}`).join(", ");

@@ -1,4 +1,4 @@
-/** One simulated run of a lab, and what was wrong with it. */
+/** Simulates one run of a lab, and checks its rules. */
 import { checkList, optionNames, refuseUnknown } from "../../options/errors";
 import { always } from "../../protocol";
 import type { AnyProtocol, NodeId, World } from "../../protocol";
@@ -10,12 +10,12 @@ import type { LabEvidence } from "../evidence";
 import type { LabProblem, LabScene, LabScore, LabScript, LabStall, LabSystem, LabSystems, LabTrial } from "../scene";
 import { floodRule, watchForFloods } from "./floods";
 
-/** All that decides a run. */
+/** The inputs that determine a run. */
 export interface Setup {
   readonly systems: LabSystems;
   readonly trial: LabTrial;
   readonly seed: number;
-  /** The items of the workload that shrinking has left out, by their places. */
+  /** The indices of the workload items that shrinking has removed. */
   readonly omitted: readonly number[];
 }
 
@@ -85,9 +85,9 @@ export function simulationOf({ scene, seed }: Staged, server: AnyProtocol): Simu
   return { protocol: nodes as { [node: NodeId]: AnyProtocol }, seed, network, onFailure: "report" };
 }
 
-/** How shrinking plays a setup again. */
+/** Overrides with which shrinking reruns a setup. */
 interface Changes {
-  /** In place of the scene's. The run then lasts until the deadline. */
+  /** Replaces the scene's faults. The run then lasts until the deadline. */
   readonly faults?: readonly Fault[];
   readonly eventsMax?: number;
 }
@@ -137,7 +137,7 @@ export function play(setup: Setup, changes: Changes = {}): Played {
   return { ...staged, run, finding: finding ?? overPar(scores), scores, hasReached: seen.script?.hasReached ?? true };
 }
 
-/** What was noticed while a run went on. */
+/** Observations collected during a run. */
 interface Seen {
   world?: World;
   finding?: Finding;
@@ -166,7 +166,10 @@ function findingIn(run: Run, { scene, system }: Staged, { world, finding, script
   return undecided && { ...undecided, kind: "undecided" };
 }
 
-/** A service or a client that throws on a server's message has been sent something that it cannot use. */
+/**
+ * Converts a handler's error into a finding. If a service or client throws on a server's message, the message is
+ * blamed.
+ */
 export function errorFinding({ node, input, message, reason, cause }: HandlerError, { config }: LabScene): Finding {
   if (config.servers.includes(node) || input.kind !== "message" || !config.servers.includes(input.from)) {
     return { kind: "error", rule: errorRule, sentence: message.split("\n")[0]! };

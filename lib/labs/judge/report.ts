@@ -16,9 +16,9 @@ import { errorFinding } from "./play";
 import type { Finding, Staged } from "./play";
 import type { Replayed } from "./shrink";
 
-/** A run that is shown. */
+/** A lab's run, prepared for display. */
 export interface LabRun {
-  /** For `spaceTime` and `player`. */
+  /** The trace, for `spaceTime` and `player`. */
   readonly traced: Traced;
   readonly sentence: string;
   /** Its steps in words. */
@@ -29,10 +29,10 @@ export interface LabRun {
   readonly wrongAt?: number;
 }
 
-/** What plays a failure again, as plain data. */
+/** The plain data needed to replay a failure. */
 export interface StoredFailure {
   readonly seed: number;
-  /** The items of the workload that were left out. */
+  /** The indices of the workload items that shrinking has removed. */
   readonly omitted?: readonly number[];
   readonly schedule?: KeptSchedule;
   readonly stall?: LabStall;
@@ -42,7 +42,7 @@ export interface StoredFailure {
 export interface LabVerdict {
   /** Whether no mistake was found, which does not prove that there is none. */
   readonly passed: boolean;
-  /** What was tried, or what is wrong. */
+  /** A summary of the runs that passed, or of the failure. */
   readonly sentence: string;
   readonly evidence?: LabEvidence;
   /** The kind of run that is reported, and its seed. */
@@ -60,7 +60,7 @@ export function verdictLines(stage: number, title: string, verdict: LabVerdict):
   return [`✗ Stage ${stage}. ${title}`, ...evidenceLines(evidence, sentence, seed)];
 }
 
-/** The protocol, drawn without the fields that `sequential` keeps for itself. */
+/** The protocol, drawn without the bookkeeping fields of `sequential`. */
 export const withOwnFields = (protocol: AnyProtocol): AnyProtocol => ({
   view: (state) => viewOf(protocol, ownFields(state)),
   ...protocol,
@@ -91,7 +91,7 @@ export function shownFailure(staged: Staged, replayed: Replayed, isShrunk: boole
   return { ...brief, run, evidence: { ...brief.evidence!, isShrunk, storyboard } };
 }
 
-/** A run in which nothing goes wrong. */
+/** A passing verdict with its run. */
 export function shownPass(staged: Staged, whole: Traced): LabVerdict {
   const { steps, traced } = read(staged, whole);
   const { seed, trial } = staged;
@@ -124,7 +124,7 @@ function read(
   return { steps, traced: { protocols: whole.protocols, trace: { ...whole.trace, nodes, events } }, clients };
 }
 
-/** Of a longer run, the middle is left out. */
+/** The most steps that are printed; the middle of a longer run is omitted. */
 const stepsMax = 1000;
 
 function runLines(all: readonly RunStep[], frames: Frames): readonly string[] {

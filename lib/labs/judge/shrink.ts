@@ -1,6 +1,6 @@
 /**
- * Makes a lab's failing run smaller. Fewer requests and fewer faults give another simulation, which the specification
- * allows as it allowed the first. Single steps are left out only where the broken rule does not depend on times.
+ * Shrinks a lab's failing run. Fewer requests and fewer faults give another simulation, which the specification allows
+ * as it allowed the first. Single steps are left out only where the broken rule does not depend on times.
  */
 import { OptionError } from "../../options/errors";
 import { always } from "../../protocol";
@@ -15,10 +15,10 @@ import type { LabRule, LabStall } from "../scene";
 import { deadlineOf, errorRule, play, simulationOf } from "./play";
 import type { Finding, Played, Staged } from "./play";
 
-/** A step costs more in a run with a large backlog, which has many nodes. */
+/** Scales a shrinking budget down: a step costs more in a run with a large backlog, which has many nodes. */
 const scaled = (work: number, { run }: Played): number => Math.round(work * Math.min(1, 12 / run.nodes.length));
 
-/** Counts simulated events, so that a run shrinks to the same on every machine. */
+/** A shrinking budget in simulated events, so that the result is the same on every machine. */
 class Effort {
   constructor(private left: number) {}
 
@@ -66,7 +66,7 @@ export function withFewerFaults(first: Played): Played {
   if (first.scene.script || first.scene.needsAllFaults === true) return first;
   const effort = new Effort(scaled(50_000, first));
   let best = first;
-  // The latest first: what comes before them then goes as it went.
+  // Remove the latest faults first, which leaves the earlier part of the run unchanged.
   fewest(
     (first.run.options.faults ?? []).toReversed(),
     (faults) => {
@@ -122,12 +122,12 @@ export function withFewerSteps(played: Played): KeptSchedule | undefined {
 export interface Replayed {
   readonly traced: Traced;
   readonly finding: Finding;
-  /** Of a stall, the events and the moves before the faults end. */
+  /** The numbers of events and moves; for a stall, only those before the faults end. */
   readonly size?: number;
   readonly moves?: number;
 }
 
-/** Undefined where the schedule cannot be played, or no longer fails. */
+/** Replays a schedule. Undefined if it cannot be played, or no longer fails. */
 export function replaySchedule(
   staged: Staged,
   schedule: KeptSchedule,
@@ -136,7 +136,7 @@ export function replaySchedule(
   return replayOf(simulationOf(staged, staged.system.withStates), new Rules(staged, stall), { schedule });
 }
 
-/** The same for a run that an exhaustive search has found. */
+/** Replays a run that an exhaustive search has found. */
 export function replayCounterexample(staged: Staged, run: Traced): Replayed | undefined {
   return replayOf(run, new Rules(staged, undefined), {});
 }
@@ -150,7 +150,10 @@ function replayOf(source: SimulateOptions | Traced, rules: Rules, more: ShrinkOp
   return finding && { traced: run, finding, size, moves: failure.schedule.moves.length };
 }
 
-/** A scene's rules as `shrinkRun` takes them. It remembers the last problem, of which `shrinkRun` knows only the words. */
+/**
+ * A scene's rules as `shrinkRun` takes them. It remembers the last problem, of which `shrinkRun` knows only the
+ * sentence.
+ */
 class Rules {
   readonly options: ShrinkOptions;
   private broken: ReturnType<LabRule>;

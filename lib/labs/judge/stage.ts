@@ -14,9 +14,9 @@ import { repeated, replaySchedule, similarFailures, withFewerFaults, withFewerSt
 export interface StageOptions {
   /** Whether to try about fifteen times as many runs. Default false. */
   readonly thorough?: boolean;
-  /** Skips so many runs of each kind. Values that are 1,000 or more apart share no run. Default 0. */
+  /** Skips this many runs of each kind. Values that are 1,000 or more apart share no run. Default 0. */
   readonly seedFrom?: number;
-  /** Whether a failing run is made small, and shown. Default true. */
+  /** Whether a failing run is shrunk and shown. Default true. */
   readonly shrink?: boolean;
   /** Runs only this seed, from an earlier report. */
   readonly seed?: number;
@@ -37,9 +37,9 @@ export function checkStageOptions({ thorough = false, shrink = true, seedFrom = 
 /** The runs of a stage. */
 export interface StagePlan {
   readonly trials: readonly LabTrial[];
-  /** A seed says what it runs: the nth run of a trial has the seed n × `step` + `first` + the trial's place. */
+  /** A seed identifies its trial: the nth run of a trial has the seed n × `step` + `first` + the trial's index. */
   readonly seeds: { readonly step: number; readonly first: number };
-  /** An exhaustive search before the seeds. It returns a failure, or the words for what it tried. */
+  /** An exhaustive search before the seeds. It returns a failure, or a text that describes its coverage. */
   readonly search?: (systems: LabSystems, isThorough: boolean) => LabVerdict | string;
 }
 
@@ -70,7 +70,7 @@ export function cached(make: LabSystems): LabSystems {
   };
 }
 
-/** @throws OptionError where `seed` is no run of this stage */
+/** @throws OptionError where `seed` does not belong to this stage */
 export function judgeStage(plan: StagePlan, given: LabSystems, options: StageOptions): LabVerdict {
   const systems = cached(given);
   if (options.seed !== undefined) return judgeSeed(plan, systems, options.seed, options.shrink !== false);
@@ -127,10 +127,10 @@ export function replayFailure(plan: StagePlan, given: LabSystems, kept: StoredFa
   return replayed && { ...shownFailure(scene, replayed, true), kept };
 }
 
-/** A schedule of at most so many moves is short enough, and no second failure is shrunk. */
+/** A schedule of at most this many moves is short enough, and no second failure is shrunk. */
 const shortMax = 20;
 
-/** @param seedStep where other seeds of the trial may be shown instead */
+/** @param seedStep the distance between the trial's seeds; if given, another failing seed may be shown instead */
 function failureOf(first: Played, shrink: boolean, seedStep?: number): LabVerdict {
   const { kind } = first.finding!;
   if (!shrink || kind === "over par" || kind === "undecided")
@@ -157,7 +157,7 @@ function shrunk(found: Played): { played: Played; schedule: StoredFailure["sched
   return { played, schedule: withFewerSteps(played), isReduced: played !== found };
 }
 
-/** Of a run that reached its limit of events, the beginning says enough. */
+/** A run that reached its event limit is shown only up to this many events. */
 const floodEventsShown = 1000;
 
 function withStates(played: Played): Run {

@@ -1,4 +1,7 @@
-/** Many clients with one write each, whose requests a script lets through at once: the way to a long log or a long backlog. */
+/**
+ * Many clients with one write each, whose requests a script lets through at once, to create a long log or a long
+ * backlog.
+ */
 import type { AnyProtocol, NodeId } from "../../protocol";
 import type { StoreCommand } from "./types";
 

@@ -33,7 +33,7 @@ const stalled = (what: string, about: About): Breach => ({
   about,
 });
 
-/** What keeps these servers from having exactly one leader, of the highest epoch. */
+/** Describes how these servers fail to have exactly one leader, of the highest epoch; undefined if they have one. */
 export function leaderGap(ledger: Ledger, connected: readonly NodeId[]): string | undefined {
   const leaders = connected.filter((server) => ledger.leads(server) !== null);
   const [leader] = leaders;
@@ -61,7 +61,7 @@ export function missingCommit(ledger: Ledger, connected: readonly NodeId[], posi
   });
 }
 
-/** About the oldest command that is open. */
+/** The liveness violation for the oldest unanswered command, if there is one. */
 export function missingAnswer(history: readonly Operation[], connected: readonly NodeId[]): Breach | undefined {
   const oldest = history.find(({ returned }) => returned === undefined);
   if (oldest === undefined) return undefined;
@@ -93,7 +93,7 @@ function* answers(director: Director, connected: readonly NodeId[], sinceMs: Mil
   });
 }
 
-/** Waits for something that only answers can bring about, and complains if a client waits too long. */
+/** Waits until replies have made `isEnough` true, and reports a stall if a client waits past the deadline. */
 export function* serving(
   director: Director,
   connected: readonly NodeId[],

@@ -3,7 +3,7 @@ import { checkBoolean, checkList, OptionError, optionNames, refuseUnknown } from
 import type { NodeId, Out, Protocol } from "../../protocol";
 import type { StoreCommand, StoreOperation, StoreReply, StoreRequest } from "./types";
 
-/** Whom a client asks, and what. */
+/** Options of `storeClient`. */
 export interface StoreClientOptions {
   readonly servers: readonly NodeId[];
   /**
@@ -11,7 +11,7 @@ export interface StoreClientOptions {
    * when there is none left.
    */
   readonly operations: readonly StoreOperation[] | ((seq: number, self: NodeId) => readonly StoreOperation[]);
-  /** How long it waits before each command. Default [0, 100] ms. */
+  /** How long the client waits before each command. Default [0, 100] ms. */
   readonly thinkMs?: readonly [min: number, max: number];
   /** Whether it sometimes begins with another server than the one that answered last. Default false. */
   readonly wanders?: boolean;
@@ -37,7 +37,7 @@ type State = {
   seq: number;
   open: StoreCommand | null;
   asked: NodeId;
-  /** The place in `servers` from which it goes on. Redirects do not move it, so they cannot lead it in a circle. */
+  /** The round-robin index in `servers`. Redirects do not change it, so they cannot lead the client in a circle. */
   turn: number;
   wasRedirected: boolean;
 };

@@ -8,15 +8,15 @@ import type { CrashFault, CutFault, HoldFault, LinkOptions, LiveRun, LiveStep, R
 import type { LabScript, LabStall } from "../scene";
 import type { Breach, Ledger } from "./ledger";
 
-/** A script, or a part of one. What it yields is the condition on which it goes on. */
+/** A script, or a part of one. It yields the condition on which it resumes. */
 export type Steps<Result = void> = Generator<() => boolean, Result, void>;
 
-/** What a script found wrong. */
+/** A violation that a script has detected. */
 export interface Complaint extends Breach {
   readonly stall?: LabStall & { readonly goal: "leader" | "answers" | "catching up" | "answers in the log" };
 }
 
-/** What a director is given. */
+/** A director's configuration. */
 export interface Scene {
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
@@ -27,7 +27,7 @@ export interface Scene {
   readonly deadlineMs: Millis;
   /** Whether servers may restart in this stage. */
   readonly restarts: boolean;
-  /** Whether their clocks may be wrong. */
+  /** Whether the servers' clocks may drift. */
   readonly drifts: boolean;
   readonly ledger: Ledger;
   readonly random: Random;
@@ -43,11 +43,11 @@ export class Director implements LabScript {
   readonly clients: Nodes;
   readonly ledger: Ledger;
   readonly random: Random;
-  /** The step that has just ended, while a condition is asked. */
+  /** The step that has just ended, while a condition is evaluated. */
   step: LiveStep | undefined;
   complaint: Complaint | undefined;
   isDone = false;
-  /** Whether the script got to the situation that it is about. */
+  /** Whether the run reached the situation that the script aims for. */
   hasReached = false;
   private readonly cuts = new Map<string, CutFault>();
   private readonly holds = new Map<string, HoldFault>();
@@ -78,7 +78,7 @@ export class Director implements LabScript {
     this.step = undefined;
   }
 
-  /** Ends the run. */
+  /** Records a violation and ends the run. */
   complain(complaint: Complaint): void {
     this.complaint ??= complaint;
     this.isDone = true;
@@ -98,7 +98,7 @@ export class Director implements LabScript {
 
   // Waiting
 
-  /** Whether it came true in time. */
+  /** Waits for a condition, and returns whether it became true in time. */
   *until(condition: () => boolean, withinMs: Millis): Steps<boolean> {
     let [isMet, isLate] = [false, false];
     this.run.at(this.nowMs + withinMs, () => {
@@ -135,7 +135,7 @@ export class Director implements LabScript {
     return this.leader(among, from);
   }
 
-  /** A leader that has been at work for a moment. */
+  /** Waits for a leader, lets it work for a moment, and returns the current leader. */
   *establishedLeader(): Steps<NodeId | undefined> {
     yield* this.until(() => this.leader() !== undefined, this.paced(2000));
     yield* this.wait(40, 250);
@@ -192,7 +192,7 @@ export class Director implements LabScript {
 
   // The backlog
 
-  /** Holds the backlog's requests back, in so many waves. To be called before the run starts. */
+  /** Holds the backlog's requests back, in this many waves. To be called before the run starts. */
   holdBacklog(waves: number): void {
     for (let wave = 0; wave < waves; wave++) {
       const clients = this.scene.backlog.filter((_, place) => place % waves === wave);
@@ -201,7 +201,7 @@ export class Director implements LabScript {
     }
   }
 
-  /** The next wave, if there is one, reaches this server. @returns how many writes it has */
+  /** Releases the next wave, if there is one, to this server. @returns how many writes it has */
   *letThrough(server: NodeId): Steps<number> {
     const hold = this.waves.shift()?.get(server);
     if (hold === undefined) return 0;

@@ -5,13 +5,13 @@ import type { LabStep } from "../story/story";
 import { faultOfView } from "./system";
 import type { StoreCommand, StoreRequest, StoreView } from "./types";
 
-/** What the store's rules put into a problem's `about`. */
+/** The `about` field of the store's violations. */
 export type About = {
   readonly position?: number;
   readonly command?: StoreCommand;
   /** The servers that the sentence names. */
   readonly servers?: readonly NodeId[];
-  /** Of a stall: the servers with a healthy network. */
+  /** For a stall: the servers with a healthy network. */
   readonly connected?: readonly NodeId[];
   readonly isLastAnswer?: boolean;
   readonly isElection?: boolean;
@@ -27,13 +27,13 @@ const blank: StoreView = { leads: null, compacted: 0, committed: [] };
 export const asView = (view: unknown): StoreView => (faultOfView(view) === undefined ? (view as StoreView) : blank);
 export const topOf = ({ compacted, committed }: StoreView): number => compacted + committed.length;
 
-/** For example `ann 2`. A view may hold anything in the place of a command. */
+/** A command's short name, for example `ann 2`. A view may hold anything in the place of a command. */
 export const nameOf = (command: unknown): string => {
   const { client, seq } = (command ?? {}) as Partial<StoreCommand>;
   return command === null ? "no-op" : typeof client === "string" && typeof seq === "number" ? `${client} ${seq}` : "?";
 };
 
-/** What a view shows at a position that is in its log. */
+/** The entry at a log position of a view; undefined if it is compacted or missing. */
 export function entryAt(
   view: StoreView,
   position: number,
@@ -92,7 +92,7 @@ function laggard(last: LabStep, connected: readonly NodeId[]): Omit<Dispute, "co
   return { position: least + 1, servers: [connected[tops.indexOf(least)]!] };
 }
 
-/** Where a view first shows the command. */
+/** The log position at which a view first shows the command. */
 function positionOf(command: StoreCommand, steps: readonly LabStep[]): number | undefined {
   for (const step of steps.filter(({ view, viewBefore }) => view !== viewBefore)) {
     const view = asView(step.view);

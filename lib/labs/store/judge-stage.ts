@@ -45,7 +45,7 @@ export function checkStage(stage: number): void {
 export interface StageReport extends LabVerdict {
   readonly stage: number;
   readonly title: string;
-  /** Of a failure: the rule that is broken. */
+  /** The broken rule, if the stage failed. */
   readonly rule?: string;
   /** Nothing ran, because the seed that was asked for belongs to another stage. */
   readonly isSkipped?: boolean;
@@ -53,12 +53,12 @@ export interface StageReport extends LabVerdict {
   readonly kept?: KeptFailure;
 }
 
-/** A shrunk run, and the seed that says who takes part in it. */
+/** A shrunk run, and the seed that determines its nodes. */
 export interface KeptFailure extends StoredFailure {
   readonly schedule: KeptSchedule;
 }
 
-/** 0 if the seed is no run of any stage. */
+/** The number of the stage that a seed belongs to, or 0. */
 export const stageOfSeed = (seed: number): number => storeLab.stages.findIndex((plan) => trialOf(plan, seed)) + 1;
 
 /** The seeds of a check, in order. */
@@ -66,7 +66,8 @@ export const seedsOf = (stage: number, options: StageOptions): readonly number[]
   plannedSeeds(storeLab.stages[stage - 1]!, options);
 
 /**
- * Judges only the runs of one stage, of servers that may live elsewhere. For a store of your own, `judgeStore` is simpler.
+ * Judges only the runs of one stage, for servers that may run in a sandbox. For a store of your own, `judgeStore` is
+ * simpler.
  * @param systems makes the servers of a configuration
  * @throws OptionError before anything runs
  */

@@ -16,7 +16,7 @@ export interface JudgeStoreOptions extends StageOptions {
 
 const names = optionNames<JudgeStoreOptions>({ ...stageOptions, stage: true });
 
-/** The verdicts, up to the first stage that fails. It prints itself. */
+/** The verdicts, up to the first stage that fails. `console.log` prints them as text. */
 export class StoreReport {
   constructor(readonly stages: readonly StageReport[]) {}
 

@@ -1,4 +1,4 @@
-/** What the servers' views have shown in one run, and the rules that the views must keep after every step. */
+/** Records the leaders and commits in the servers' views during a run, and checks their invariants after every step. */
 import type { NodeId, Operation, World } from "../../protocol";
 import { backlogCommand } from "./backlog";
 import type { About } from "./dispute";
@@ -30,10 +30,13 @@ export class Ledger {
   top = 0;
   /** The highest epoch that any server has led, or -1. */
   epoch = -1;
-  /** From position 1. A position is missing if each server compacted it in the very step that committed it. */
+  /**
+   * The committed log, from position 1. A position is missing if each server compacted it in the very step that
+   * committed it.
+   */
   readonly log: ({ readonly command: StoreCommand | null; readonly server: NodeId } | undefined)[] = [];
   private readonly leaders = new Map<number, NodeId>();
-  /** Of the servers that are up. */
+  /** The latest views of the servers that are up. */
   private readonly views = new Map<NodeId, { view: StoreView; leads: number | null; compacted: number; top: number }>();
   private readonly sent = new Map<NodeId, StoreOperation[]>();
   private operationsRead = 0;
@@ -57,7 +60,7 @@ export class Ledger {
     return this.views.get(server)?.compacted ?? 0;
   }
 
-  /** To be called after every event. */
+  /** Checks the servers' current views. Call it after every event. */
   observe(world: World): Breach | undefined {
     for (const server of this.config.servers) {
       const state = world.state(server);
@@ -139,7 +142,7 @@ export class Ledger {
     return Object.isFrozen(given) ? (given as StoreCommand) : { client, seq, operation };
   }
 
-  /** Where the log is known without a gap: whether the clients' answers can have come from it. */
+  /** Checks that the committed log explains the clients' results. Skipped if the log has gaps. */
   explains(history: readonly Operation[]): Breach | undefined {
     if (this.log.length < this.top || this.log.includes(undefined)) return undefined;
     const latest = new Map<NodeId, number>();

@@ -5,7 +5,7 @@ import type { LiveRun } from "../../sim";
 import type { StoreSystem } from "./system";
 import type { StoreConfig, StoreView } from "./types";
 
-/** What it takes with timeouts of 150 to 300 ms, for which the scripts' times are written. */
+/** The failover time with timeouts of 150 to 300 ms, for which the scripts' times are written. */
 const usualMs = 220;
 const paceMax = 8;
 const paces = new WeakMap<StoreSystem, number>();
@@ -21,7 +21,7 @@ export function paceOf(system: StoreSystem, config: StoreConfig): number {
   return paces.get(system)!;
 }
 
-/** 0 if there is no second leader. */
+/** Measures the time from a leader's crash to the next leader; 0 if there is no second leader. */
 function failoverMs(system: StoreSystem, { servers }: StoreConfig, seed: number): number {
   let live!: LiveRun;
   let crashMs: number | undefined;

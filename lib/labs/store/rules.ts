@@ -59,7 +59,7 @@ const linearizability: LabRule = ({ history }) => {
   };
 };
 
-/** A rule that only a new answer can break. */
+/** Wraps a rule so that it is checked only after a new reply. */
 function afterAnswers(rule: LabRule): LabRule {
   const counts = new WeakMap<World, number>();
   return (world, system) => {
@@ -71,7 +71,7 @@ function afterAnswers(rule: LabRule): LabRule {
   };
 }
 
-/** A goal is first asked when the faults end, and is about what had happened by then. */
+/** A goal is first evaluated when the faults end, and is about what had happened by then. */
 function goalOf({ goal, connected }: LabStall, ledgers: Ledgers): LabGoal {
   if (goal === "answers") return { isAnswers: true, missing: ({ history }) => missingAnswer(history, connected) };
   const atCalm = new WeakMap<World, { readonly top: number; readonly history: readonly Operation[] }>();

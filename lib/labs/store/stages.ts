@@ -28,7 +28,7 @@ import type { Workload } from "./workloads";
 export interface Stage extends Conditions {
   readonly title: string;
   readonly tiny?: TinyCluster;
-  /** A seed names its trial by its place here, so new ones go at the end. */
+  /** A seed names its trial by its index here, so new ones go at the end. */
   readonly trials: readonly Trial[];
 }
 

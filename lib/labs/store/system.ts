@@ -10,7 +10,7 @@ export type StoreSystem = LabSystem;
 /** Makes the servers of each configuration that the judge asks for. */
 export type StoreSystems = (config: StoreConfig) => StoreSystem;
 
-/** Asks for the view once per step, inside the step: a view that throws is then reported like a handler that throws. */
+/** Computes the view once per step, inside the step: a view that throws is then reported like a handler that throws. */
 export function systemOf(store: Store, config: StoreConfig): StoreSystem {
   const inner = store.server(config);
   const views = new WeakMap<object, StoreView>();
@@ -62,7 +62,7 @@ function nodeView(view: unknown): NodeView {
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
 
-/** What is wrong with the shape of a view, apart from its commands. */
+/** Validates a view's shape, apart from its commands. Returns the problem, if there is one. */
 export function faultOfView(view: unknown): string | undefined {
   if (typeof view !== "object" || view === null) return `is ${shown(view)}; it must be { leads, compacted, committed }`;
   const { leads, compacted, committed } = view as Partial<StoreView>;

@@ -1,4 +1,4 @@
-/** Every run of a tiny cluster, in the order of their length, up to a fixed number of states. */
+/** Model checking of a tiny cluster: explores every run, shortest first, up to a fixed number of states. */
 import type { FaultBounds } from "../../options/fault-bounds";
 import { always, nodeNames } from "../../protocol";
 import type { Property } from "../../protocol";
@@ -21,7 +21,7 @@ import type { StoreOperation } from "./types";
 /** The bounds of a search. */
 export interface TinyCluster {
   readonly size: number;
-  /** Of the only client. */
+  /** The operations of the only client. */
   readonly operations: readonly StoreOperation[];
   readonly firings: number;
   readonly faults: FaultBounds;
@@ -31,14 +31,14 @@ export interface TinyCluster {
 
 const situation = "every run of a tiny cluster";
 
-/** What a search found, what it looked for, and who took part. */
+/** A search's result, its properties and its scene. */
 export interface Searched {
   readonly exploration: Exploration;
   readonly properties: readonly Property[];
   readonly staged: Staged;
 }
 
-/** Undefined for a store that reads its clock, since the search has no time. */
+/** Runs the search. Undefined for a store that reads its clock, since the search has no time. */
 export function searchTiny(given: StoreSystems, tiny: TinyCluster, states: number): Searched | undefined {
   const { size, operations, firings, faults } = tiny;
   const systems = given as LabSystems;
@@ -72,7 +72,7 @@ export function searchTiny(given: StoreSystems, tiny: TinyCluster, states: numbe
     : { exploration, properties, staged };
 }
 
-/** A failure, or the words for what was tried. */
+/** Returns a failure, or a text that describes the search's coverage. */
 export function judgeTiny(systems: StoreSystems, tiny: TinyCluster, isThorough: boolean): LabVerdict | string {
   const searched = searchTiny(systems, tiny, tiny.states[isThorough ? 1 : 0]);
   if (searched === undefined) return "; the exhaustive search was skipped, because this store reads its clock";

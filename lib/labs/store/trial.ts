@@ -1,4 +1,4 @@
-/** A kind of run of the store as a lab's scene: who takes part, and the script that steers it. */
+/** Converts a trial of the store into a lab's scene: its nodes, and the script that steers it. */
 import { nodeNames } from "../../protocol";
 import type { NodeId } from "../../protocol";
 import { clock, createRandom } from "../../sim";
@@ -13,7 +13,7 @@ import { paceOf } from "./pace";
 import { Ledgers, storeRules } from "./rules";
 import type { Workload } from "./workloads";
 
-/** What a stage allows to happen. */
+/** A stage's settings: whether views are checked, which faults occur, and the snapshot intervals. */
 export interface Conditions {
   readonly looksAtView: boolean;
   readonly restarts: boolean;
@@ -21,16 +21,16 @@ export interface Conditions {
   readonly snapshotEvery: readonly number[];
 }
 
-/** A kind of run. Each seed draws one item from each list. */
+/** A test scenario. Each seed draws one item from each list. */
 export interface Trial {
-  /** What happens in it, as a clause. */
+  /** Describes the scenario, as a clause. */
   readonly title: string;
   readonly script: (director: Director) => Steps;
   readonly sizes: readonly number[];
   readonly workloads: readonly Workload[];
   /** How many further clients wait with one write each, until the script lets them through. Default: none. */
   readonly backlogs?: readonly number[];
-  /** Replaces the stage's. */
+  /** Overrides the stage's `snapshotEvery`. */
   readonly snapshotEvery?: readonly number[];
   /** How many seeds the quick and the thorough check give it. */
   readonly runs: readonly [quick: number, thorough: number];
@@ -74,7 +74,7 @@ function sceneOf(trial: Trial, conditions: Conditions, { seed, random, shrinkabl
   };
 }
 
-/** The extremes are the hard cases. */
+/** Gives each clock a skew and the greatest allowed drift, fast or slow: the extremes are the hard cases. */
 function setClocks(run: LiveRun, servers: readonly NodeId[], random: Random): void {
   for (const server of servers) {
     run.inject(clock(server, { skewMs: random.index(10) * 1000, driftPpm: random.pick([-driftPpm, driftPpm]) }));

@@ -1,7 +1,7 @@
-/** All that is prescribed for a replicated store: its configuration, its clients' messages, and its view. */
+/** The required interface of a replicated store: its configuration, its clients' messages, and its view. */
 import type { AnyProtocol, NodeId } from "../../protocol";
 
-/** What a server is told before it starts. */
+/** A server's configuration. */
 export type StoreConfig = {
   /** All servers, including this one. */
   readonly servers: readonly NodeId[];
@@ -25,7 +25,7 @@ export type StoreReply =
   | { readonly kind: "Reply"; readonly seq: number; readonly value: string | null }
   | { readonly kind: "Redirect"; readonly seq: number; readonly leader: NodeId | null };
 
-/** What a server shows of its state. */
+/** The part of a server's state that the judge can see. */
 export type StoreView = {
   /** The epoch (term, ballot or view number) that this server leads, or null. */
   readonly leads: number | null;

@@ -1,4 +1,7 @@
-/** What the judge's clients ask for. Every written value is unique, so a read shows exactly which writes took effect. */
+/**
+ * The workloads of the judge's clients. Every written value is unique, so a read shows exactly which writes took
+ * effect.
+ */
 import type { NodeId } from "../../protocol";
 import type { StoreClientOptions } from "./client";
 import type { StoreOperation } from "./types";

@@ -1,4 +1,4 @@
-/** The end of a run that stalls or floods: which steps repeat, and where the servers are. It names no cause. */
+/** The end of a run that stalls or floods: which steps repeat, and the servers' final states. It names no cause. */
 import type { Data, NodeId } from "../../protocol";
 import { kindOf } from "../../step";
 import { briefData } from "../../trace/brief";
@@ -9,7 +9,7 @@ import { fieldsOf } from "./story";
 
 const repeatsMax = 5;
 const statesMax = 3;
-/** A step that happens this often repeats. */
+/** A step counts as repeating from this many occurrences on. */
 const timesMin = 3;
 
 /** Steps of one shape at one node. */
@@ -21,7 +21,7 @@ interface Repeat {
 
 const isServerStep = ({ isAtServer, kind }: RunStep): boolean => isAtServer && kind !== "lose" && kind !== "duplicate";
 
-/** @param nodes those that matter most */
+/** Finds the steps that repeat after the last progress. @param nodes the nodes to prefer */
 export function repeatsOf(
   steps: readonly RunStep[],
   lastProgress: number | undefined,
@@ -42,7 +42,10 @@ export function repeatsOf(
     .slice(0, repeatsMax);
 }
 
-/** Where the two main repeats begin, and where a node last changed what it keeps under the name of its partner in a repeat. */
+/**
+ * The steps in which the two main repeats begin, and in which a node last changed its per-peer state for a repeat's
+ * sender.
+ */
 export function originsOfRepeats(steps: readonly RunStep[], repeats: readonly Repeat[]): ReadonlySet<RunStep> {
   const halfway = steps.at(-1)!.number / 2;
   const frozen = repeats.flatMap(({ last: { node, from = "", after } }) =>

@@ -73,7 +73,7 @@ export class Frames {
     };
   }
 
-  /** Equal objects stay the same object, which is how changes are found. */
+  /** Applies the story's abbreviations. Results are cached, because changes are detected by object identity. */
   abbreviated(data: Data): Data {
     const { abbreviate } = this.story;
     if (abbreviate === undefined || typeof data !== "object" || data === null) return data;
@@ -85,7 +85,7 @@ export class Frames {
     return this.abbreviations.get(data)!;
   }
 
-  /** A clock that has been set back is named with its earlier reading. */
+  /** Formats a step's clock reading, with the earlier reading if the clock was set back. */
   private clockText(step: RunStep): string {
     const clockOf = ({ first }: RunStep): number => ("clockMs" in first ? first.clockMs! : -Infinity);
     const earlier = this.steps.findLast(
@@ -110,7 +110,10 @@ export class Frames {
     }));
   }
 
-  /** Where a server sent the step's message. Sequential code retries a call without running the learner's line again. */
+  /**
+   * The server's effect that sent the step's message. Sequential code retries a call without running the learner's line
+   * again.
+   */
   private requestOf({ sentIn, node, message }: RunStep): StoryAction["origin"] {
     if (!sentIn?.isAtServer) return undefined;
     const isIt = (effect: Effect): boolean =>
@@ -141,7 +144,10 @@ export function goesBack(before: Data | undefined, after: Data | undefined): boo
   return Object.entries(before).some(([field, part]) => goesBack(part, (after as { [field: string]: Data })[field]));
 }
 
-/** First come the saved fields that a restart changes, then what goes back, then what is short. A field that a note covers is left out. */
+/**
+ * A step's state changes: first saved fields that a restart changes, then values that decrease, then short ones. A
+ * field that a note covers is left out.
+ */
 function changesOf(step: RunStep, event: number, width: number, notes: readonly LabNote[]): readonly StoryAction[] {
   if (step.number === 0) return [];
   const [old, now] = [fieldsOf(step.before), fieldsOf(step.after)];

@@ -14,7 +14,7 @@ export interface RunStep extends LabStep {
   readonly first: TraceEvent;
   readonly sentIn?: RunStep;
   readonly isAtServer: boolean;
-  /** All that the handler asked for. If the node crashed in the step, only `effectsKept` of them took place. */
+  /** All of the handler's effects. If the node crashed in the step, only `effectsKept` of them took place. */
   readonly effects: readonly Effect[];
   readonly effectsKept?: number | undefined;
   /** Whether the message has arrived before, or after a later one on the same link. */
@@ -38,7 +38,7 @@ class StepReader {
   private count = 0;
   /** The states that the handlers continue from. */
   private readonly states = new Map<NodeId, Data>();
-  /** Each node's steps, with their places in `steps`. */
+  /** Each node's steps, with their indices in `steps`. */
   private readonly byNode = new Map<NodeId, (readonly [place: number, step: RunStep])[]>();
   private readonly senders = new Map<number, { readonly step: RunStep | undefined; readonly message: Data }>();
   private readonly arrived = new Set<number>();

@@ -1,4 +1,7 @@
-/** What a lab says about the steps of a failing run, so that the storyboard can follow what is disputed. */
+/**
+ * The types with which a lab annotates the steps of a failing run, so that the storyboard can follow the disputed
+ * value.
+ */
 import { sameData } from "../../model/data";
 import type { Data, NodeId } from "../../protocol";
 import type { StoryCell, StoryColumn } from "../evidence";
@@ -8,7 +11,7 @@ export interface LabStep {
   /** From 1. The first start of a node is step 0. */
   readonly number: number;
   readonly kind: "start" | "deliver" | "timer" | "crash" | "lose" | "duplicate";
-  /** Of a message that is lost or duplicated: its receiver. */
+  /** The node that takes the step; for a lost or duplicated message, its receiver. */
   readonly node: NodeId;
   readonly from?: NodeId;
   /** Null in a step without a message. */
@@ -18,7 +21,7 @@ export interface LabStep {
   /** The node's state. At a restart, `before` is its last state before the crash; at its first start, null. */
   readonly before: Data;
   readonly after: Data;
-  /** The same for the `view` of a learner's server. */
+  /** The `view` of a learner's server, before and after the step. */
   readonly viewBefore: unknown;
   readonly view: unknown;
   readonly sent: readonly { readonly to: NodeId; readonly message: Data }[];
@@ -28,12 +31,12 @@ export interface LabStep {
   viewOf(node: NodeId): unknown;
 }
 
-/** What a step means for the subject, and which of the learner's lines belongs to that. */
+/** An annotation of a step, and how to find the learner's source line for it. */
 export interface LabNote {
   readonly text: string;
-  /** The line that sent this item of `step.sent`. */
+  /** Links the note to the line that sent this item of `step.sent`. */
   readonly sent?: LabStep["sent"][number];
-  /** The line that changed this field, for example `view.leads` or `state.log`. */
+  /** Links the note to the line that changed this field, for example `view.leads` or `state.log`. */
   readonly field?: string;
   /** Whether the step may be left out if there is little room. */
   readonly isMinor?: boolean;
@@ -63,7 +66,7 @@ export function occurrences(data: Data | undefined, value: Data): number {
   return count;
 }
 
-/** The fields of a state. A state that is no object has the one field `state`. */
+/** The fields of a state. A state that is not an object has the one field `state`. */
 export function fieldsOf(state: Data): { readonly [field: string]: Data } {
   if (state === null) return {};
   return typeof state === "object" && !Array.isArray(state) ? (state as { readonly [field: string]: Data }) : { state };

@@ -10,16 +10,16 @@ import { gainsOf, occurrences } from "./story";
 import type { LabNote, LabStory } from "./story";
 import { framesLines } from "./text";
 
-/** How much a step deserves a frame. */
+/** The priorities with which steps are chosen as frames. */
 const weights = { last: 100, note: 70, restart: 60, involved: 40, minor: 35, linked: 20, change: 15, other: 5 };
-/** What is added if a step's message is a copy or was overtaken, or if its state goes back. */
+/** The extra weight of a step whose message is duplicated or reordered, or in whose state a value decreases. */
 const unusual = 12;
 /** The share of a step's weight that the sender of its message gets. */
 const inherited = 0.5;
 /** Lines of text for all frames, and for those before an ending. */
 const room = { frames: 34, beforeEnding: 24 };
 const framesMax = 16;
-/** In a longer run, a step needs a link to the subject. */
+/** In a run with more steps than this, only steps related to the subject are shown. */
 const shortRun = 80;
 
 /** A failing run, read for its storyboard. */
@@ -30,7 +30,7 @@ export interface StorySource {
   readonly clients: ReadonlySet<NodeId>;
   readonly kind: LabEvidence["kind"];
   readonly about: Data | undefined;
-  /** Of a schedule that was shrunk: how many steps it has. In a stall, a healthy network follows them. */
+  /** The number of steps in the shrunk schedule, if there is one. In a stall, a healthy network follows them. */
   readonly needed: number | undefined;
 }
 
@@ -62,7 +62,9 @@ export function storyboardOf(source: StorySource): Storyboard {
   return { subject: story.subject, steps: total, columns, frames: chosen, ...(ending && { ending }) };
 }
 
-/** Every candidate first gets a short frame, and then the weightiest get their whole one, while the lines last. */
+/**
+ * Every candidate first gets a short frame, and then those of highest weight get a full one, within the limit of lines.
+ */
 function fitted(
   candidates: readonly { readonly frame: StoryFrame; readonly weight: number }[],
   columns: Storyboard["columns"],
@@ -80,7 +82,7 @@ function fitted(
   return chosen;
 }
 
-/** Without the message's fields, and with only the first two actions and the notes. */
+/** A frame without the message's fields, and with only the first two actions and the notes. */
 function shortened({ message: _message, actions, ...frame }: StoryFrame): StoryFrame {
   const main = actions.filter(({ kind }) => kind === "note" || kind === "crash" || kind === "error");
   return { ...frame, actions: actions.filter((action, place) => place < 2 || main.includes(action)), isShort: true };
@@ -113,7 +115,7 @@ function lastProgressOf(source: StorySource, notes: Notes): number | undefined {
     .findLast((number) => number !== undefined);
 }
 
-/** @param clues the steps in which what repeats at the end took its final form */
+/** Computes each step's weight. @param clues the steps that set up the repeats at the run's end */
 function weigh(source: StorySource, notes: Notes, clues: ReadonlySet<RunStep>): ReadonlyMap<RunStep, number> {
   const { steps, clients, kind } = source;
   const weighed = new Map<RunStep, number>();
@@ -123,7 +125,7 @@ function weigh(source: StorySource, notes: Notes, clues: ReadonlySet<RunStep>): 
     const isNoted = own.some(({ isMinor }) => isMinor !== true);
     const base = Math.max(isNoted ? weights.note : own.length > 0 ? weights.minor : 0, plainWeight(source, step));
     const isUnusual = base > weights.other && (step.arrival !== undefined || goesBack(step.before, step.after));
-    // A step that only repeats an earlier one says less each time.
+    // A step that only repeats an earlier one gets less weight each time.
     const input = [step.node, clients.has(step.from ?? "") || step.from, kindOf(step.message)];
     const key = JSON.stringify([step.kind, base, isUnusual, isNoted ? own.map(({ text }) => text) : input]);
     const count = counts.get(key) ?? 0;
@@ -152,7 +154,7 @@ function plainWeight({ story, clients, about, steps }: StorySource, step: RunSte
   const matters = story.nodes?.includes(step.node) ?? true;
   if (step.kind === "start" || step.effectsKept !== undefined) return matters ? weights.restart : weights.minor;
   if (story.involves ? story.involves(step) : about !== undefined && contains(step, about)) return weights.involved;
-  // A restart stands for its crash.
+  // A crash needs no frame if the node restarts, since the restart has one.
   if (step.kind === "crash") return steps.at(-1)!.state(step.node) === null ? weights.minor : 0;
   return step.before === step.after ? weights.other : weights.change;
 }

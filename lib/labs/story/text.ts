@@ -7,7 +7,7 @@ const lineWidth = 100;
 const nameMax = 13;
 const indent = "       ";
 
-/** Parts are kept whole on a line where they fit. */
+/** Wraps parts into lines, and splits only a part that is too long for one line. */
 function filled(parts: readonly string[], first: string, later: string): string[] {
   const lines: string[] = [];
   for (const part of parts.flatMap((one) => (later.length + one.length > lineWidth ? one.split(" ") : one))) {
@@ -51,7 +51,7 @@ function storyboardLines(storyboard: Storyboard): readonly string[] {
   ];
 }
 
-/** The boxes are printed where they change, at the right edge. */
+/** Formats frames as text. The boxes are printed where they change, at the right edge. */
 export function framesLines({
   frames,
   columns,

@@ -1,4 +1,4 @@
-/** Situations that tell a right election from one that is nearly right. */
+/** Scenarios that expose subtle bugs in leader election. */
 import type { NodeId } from "../../../protocol";
 import { calm, deadlineMs } from "../calm";
 import type { Director, Steps } from "../director";

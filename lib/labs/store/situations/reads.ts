@@ -1,4 +1,4 @@
-/** Situations in which a server is tempted to answer a read from old data. */
+/** Scenarios that expose stale reads. */
 import type { NodeId } from "../../../protocol";
 import { calm } from "../calm";
 import { kindOf } from "../director";
@@ -10,7 +10,7 @@ import type { Director, Steps } from "../director";
  */
 export function* deposedLeader(director: Director): Steps {
   const { random, servers, scene, run } = director;
-  // They wait, so that each has a request ready at every server.
+  // These two clients are held back, so that each has a request ready at every server.
   director.hold(["ann", "bob"], servers);
   const leader = yield* director.establishedLeader();
   if (leader === undefined) return yield* calm(director);

@@ -1,4 +1,4 @@
-/** Situations that tell a right log from one that is nearly right. */
+/** Scenarios that expose subtle bugs in log replication. */
 import type { NodeId } from "../../../protocol";
 import { calm, serving } from "../calm";
 import type { Director, Steps } from "../director";
@@ -79,7 +79,7 @@ export function* lateAcknowledgements(director: Director): Steps {
   yield* calm(director, [leader, voters[0]!]);
 }
 
-/** A follower misses so many commands, and has to catch up. Afterwards it is made the leader, if that can be done. */
+/** A follower misses this many commands, and has to catch up. Afterwards it is made the leader, if that can be done. */
 export function serverAway(commands: number): (director: Director) => Steps {
   return function* (director) {
     const { random, scene } = director;
@@ -195,7 +195,7 @@ export function* installedSnapshot(director: Director): Steps {
 
 type Script = (director: Director) => Steps;
 
-/** The script lets the backlog through, in so many waves. */
+/** Holds the backlog in this many waves, which the script releases. */
 export const withBacklog = (script: Script, waves: number): Script =>
   function* (director) {
     director.holdBacklog(waves);

@@ -7,7 +7,7 @@ import { calm } from "../calm";
 import type { Director, Steps } from "../director";
 import { tearSteps } from "./crashes";
 
-/** Which tricks a run uses, and how often. All of them at once would let nothing happen. */
+/** The probability of each kind of fault in a run. All of them at once would prevent any progress. */
 interface Tricks {
   readonly reboots: number;
   readonly lateMessages: number;

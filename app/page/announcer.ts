@@ -1,4 +1,4 @@
-/** Says to screen readers what others see happen: a live region that is written to, one sentence at a time. */
+/** Announces events to screen readers through ARIA live regions, one sentence at a time. */
 
 const regions = new Map<"polite" | "assertive", HTMLElement>();
 
@@ -14,7 +14,7 @@ function region(urgency: "polite" | "assertive"): HTMLElement {
   return element;
 }
 
-/** Must be called once at the start: readers ignore regions that appear together with their text. */
+/** Call this once at startup: screen readers ignore a live region that appears together with its text. */
 export function prepareAnnouncer(): void {
   region("polite");
   region("assertive");
@@ -22,7 +22,7 @@ export function prepareAnnouncer(): void {
 
 export function announce(sentence: string, urgency: "polite" | "assertive" = "polite"): void {
   const element = region(urgency);
-  // The same sentence twice in a row is only spoken twice when the text was gone in between.
+  // Clear the region first, or a repeated sentence is not spoken again.
   element.textContent = "";
   setTimeout(() => {
     element.textContent = sentence;

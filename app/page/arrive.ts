@@ -1,6 +1,6 @@
 /**
- * Runs when a chapter that came with its page is there, before it is painted: as the reader likes it, and where the
- * address says or the reader left it.
+ * Runs before a prerendered chapter is first painted. Applies the reader's display settings, and scrolls to the URL's
+ * target or the last reading position.
  */
 import { pageOf, readRoute } from "./state/address";
 import { layOutTo } from "./state/far";
@@ -8,7 +8,7 @@ import { elementOf, placeIn, putInView, sectionOf } from "./state/place";
 
 const root = document.documentElement;
 
-/** Takes what is held back out of its fold: it then stands there as if it had never been held back. */
+/** Replaces a fold of held-back cells with the cells themselves. */
 function unfold(fold: HTMLDetailsElement): void {
   fold.replaceWith(...fold.querySelector(".held-back-cells")!.childNodes);
 }
@@ -33,6 +33,6 @@ function arrive(chapter: string): void {
   root.dataset["arrived"] = "";
 }
 
-// A link to a run does not show the chapter that came with the page.
+// A link to a run does not show the prerendered chapter.
 if (readRoute(location.hash).view === "stage") document.querySelector("#app")?.replaceChildren();
 if (pageOf !== null && document.querySelector(".cells") !== null) arrive(pageOf);

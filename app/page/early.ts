@@ -1,6 +1,6 @@
 /**
- * Runs before anything is shown: the right page in the right colours. The page's script comes later; until it is there,
- * clicks and keys are noted.
+ * Runs before the first paint: redirects to the right page, applies the theme, and records clicks and key presses until
+ * the main script has loaded.
  */
 import { watchParts } from "./missing-part";
 import { otherPage } from "./state/address";
@@ -15,7 +15,7 @@ replaceRefusedStorage();
 const other = otherPage(location.hash);
 if (other !== null) location.replace(other);
 
-// Until the page's script has held back the answers, a room sees no text (style/present.css).
+// In presentation mode, text is hidden until the main script has hidden the answers (style/present.css).
 document.documentElement.toggleAttribute("data-presenting", new URLSearchParams(location.search).has("present"));
 
 const theme = keptTheme();
@@ -25,7 +25,7 @@ showTheme(theme === "system" ? (systemIsDark.matches ? "dark" : "light") : theme
 const leaves = /^(?:Tab|Shift|Control|Alt|Meta)$/;
 const scrolls = /^(?:Arrow|End|Home|Page| )/;
 
-/** Whether the last click was into code: then nearly all keys write there. */
+/** Whether the last click was into code, so that most keys count as typing. */
 let writes = false;
 
 function noteKey(event: KeyboardEvent): void {
@@ -35,7 +35,7 @@ function noteKey(event: KeyboardEvent): void {
   if (leaves.test(key) || (!isInText && scrolls.test(key))) return;
   const isPlain = !altKey && !ctrlKey && !metaKey;
   const edits = isPlain && (scrolls.test(key) || /^(?:Backspace|Delete|Enter)$/.test(key));
-  // The space bar would scroll, and a letter would be written twice. The browser's own shortcuts work.
+  // Space would scroll, and a character would be typed twice. The browser's shortcuts still work.
   if (isInText && (isText(event) || edits)) event.preventDefault();
   event.stopImmediatePropagation();
   early.push(event);
@@ -49,29 +49,29 @@ function noteClick(event: MouseEvent, target: Element): void {
   if (isRepeated || early.length > 0) early.push(event);
 }
 
-/** Until the page's script is there, and has done what was asked for before. */
+/** Records an event, until the main script has loaded and replayed the earlier ones. */
 function note(event: MouseEvent | KeyboardEvent): void {
   const { live, stuck } = document.documentElement.dataset;
   if (live !== undefined || repeated.has(event) || !(event.target instanceof Element)) return;
   // The browser follows the link itself.
   if (!("key" in event) && leadsTo(event) !== null) return noteFollowed();
-  // Nobody will do what is noted.
+  // The main script failed to load, so nothing would replay the event.
   if (stuck !== undefined) return;
   if ("key" in event) noteKey(event);
   else noteClick(event, event.target);
 }
 
 /**
- * A key with which an input method writes, such as the Enter that confirms its letters, is no command. The code editor
- * has to know of it.
+ * Stops keys of an IME composition, such as the confirming Enter, from triggering shortcuts. The code editor still
+ * receives them.
  */
 function keepFromCommands(event: KeyboardEvent): void {
-  // Safari says so only by the number.
+  // Safari signals composition only by key code 229.
   const isComposing = event.isComposing || event.keyCode === 229;
   if (isComposing && document.activeElement?.matches(".cm-content") !== true) event.stopImmediatePropagation();
 }
 
-/** From now on the window belongs to the reader. */
+/** Records the reader's first interaction, after which the page must not restore the scroll position. */
 const noteAct = (): void => {
   document.documentElement.dataset["acted"] = "";
 };

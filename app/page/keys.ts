@@ -34,7 +34,7 @@ export type Command =
   | "scroll-up"
   | "help";
 
-/** A key as pressed: `key` is what it writes (see `letterOf`), or its name. */
+/** A key press. `key` is the character (see `letterOf`) or the key's name. */
 export interface Press {
   readonly key: string;
   readonly shift: boolean;
@@ -85,7 +85,7 @@ export const bindings: readonly Binding[] = [
 /** "Shift-Enter", "d", "Mod-s": letters in lower case, as the table above has them. */
 export function nameOf({ key, shift: shifted, mod, alt }: Press): string {
   const letter = key.length === 1 ? key.toLowerCase() : key;
-  // A sign that itself needs Shift ("?") is named by the sign alone.
+  // A symbol that needs Shift ("?") is named without the modifier.
   const shift = shifted && (key.length > 1 || key === " " || /[a-z]/.test(letter));
   return `${mod ? "Mod-" : ""}${alt ? "Alt-" : ""}${shift ? "Shift-" : ""}${letter}`;
 }
@@ -98,7 +98,7 @@ export interface Pressed {
   readonly pending: string | null;
 }
 
-/** What a press means, after a first half that may be pending. */
+/** Resolves a key press to a command, given the pending first key of a sequence. */
 export function press(pending: string | null, name: string): Pressed {
   if (pending !== null) {
     const double = byKeys.get(`${pending} ${name}`);

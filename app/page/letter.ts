@@ -1,8 +1,8 @@
-/** Keys that are known by their letters, on keyboards of all scripts. */
+/** Makes letter shortcuts work with non-Latin keyboard layouts. */
 
 /**
- * What a key writes. Where that is no Latin letter, as on a Russian or a Greek keyboard, it is the Latin letter at the
- * same place: Ctrl+S is Ctrl+Ы there.
+ * A key's character. On a non-Latin layout, such as Russian or Greek, returns the Latin letter of the same physical
+ * key: Ctrl+Ы is Ctrl+S.
  */
 export function letterOf({ key, code }: Pick<KeyboardEvent, "key" | "code">): string {
   const isOtherScript = /^\p{L}/u.test(key) && !/^\p{Script=Latin}/u.test(key);

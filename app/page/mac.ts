@@ -1,2 +1,2 @@
-/** On a Mac, shortcuts have ⌘ instead of Ctrl, and Alt writes signs such as brackets. */
+/** On a Mac, shortcuts use ⌘ instead of Ctrl, and Alt types characters such as brackets. */
 export const isMac = /Mac|iPhone|iPad/.test(navigator.userAgent);

@@ -1,20 +1,20 @@
-/** Starts the page. A chapter that came with it is shown first: loading its script would hold that up. */
+/** The page's entry point. A prerendered chapter is painted first, since loading the scripts would delay it. */
 
 const paintAtMostMs = 300;
 
-/** Resolves after the next painting; soon in a tab that nobody sees. */
+/** Resolves after the next paint, or after a timeout in a background tab. */
 const painted = (): Promise<void> =>
   new Promise((resolve) => {
     requestAnimationFrame(() => setTimeout(resolve));
     setTimeout(resolve, paintAtMostMs);
   });
 
-/** All at the same time: the browser would find each script only in the one before it. */
+/** Preloads all scripts in parallel, to avoid a waterfall of imports. */
 function fetchScripts(): void {
   document.head.append(document.querySelector<HTMLTemplateElement>("#scripts")!.content);
 }
 
-/** The browser reads the kernel's program on another core, while this one lays the page out. */
+/** Starts the kernel's worker, which parses its script on another core during layout. */
 async function startKernel(): Promise<void> {
   const { startAhead } = await import("./client/open-kernel");
   startAhead(`notebooks/${document.documentElement.dataset["chapter"]}.ipynb`);
@@ -25,7 +25,7 @@ async function start(): Promise<void> {
   if (isThere) await painted();
   fetchScripts();
   if (isThere) {
-    // One after the other, so that no key or click has to wait for all.
+    // Import one at a time, so that input is not blocked by one long task.
     await startKernel();
     await import("./editor/editor");
     await import("./prose/markdown");
@@ -35,7 +35,7 @@ async function start(): Promise<void> {
 }
 
 start().catch((error: unknown) => {
-  // From now on the browser has the keys and clicks again (./early.ts): for scrolling, links and what is folded.
+  // Stop intercepting keys and clicks (./early.ts), so that scrolling, links and folds still work.
   document.documentElement.dataset["stuck"] = "";
   throw error;
 });

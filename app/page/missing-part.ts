@@ -1,6 +1,6 @@
 /**
- * Says that a part of the page did not load or does not run, whichever part it is, and what the reader can do. A browser
- * never asks again for a module that it could not load, so only a reload helps.
+ * Shows an error banner when a script or style sheet fails to load or run. Browsers never retry a failed module import,
+ * so only a reload helps.
  */
 import { neededBrowsers } from "./browsers";
 import { isConnected, isNotLoaded } from "./client/connected";
@@ -40,14 +40,14 @@ function close(): void {
 const sayReload = (words: string): void =>
   say(words, " ", button("Reload the page", reload), " ", button("Close", close));
 
-/** The reader goes on at the same place. */
+/** Reloads the page, preserving the reading position. */
 function reload(): void {
   const place = topCell();
   if (pageOf !== null && place !== null) keepPlace(pageOf, place);
   location.reload();
 }
 
-/** What begins again by itself must not take away what somebody has typed. */
+/** Waits for the connection, then reloads automatically only if that cannot lose the reader's input. */
 async function waitForConnection(): Promise<void> {
   say("There is no connection, so this page has not loaded completely. It continues when the connection is back.");
   // oxlint-disable-next-line no-await-in-loop -- until somebody answers
@@ -57,7 +57,7 @@ async function waitForConnection(): Promise<void> {
   else sayReload("The connection is back. Reload the page, so that the rest of it loads.");
 }
 
-/** A host may keep scripts from a frame. */
+/** Offers to open the page in its own tab, since a host may block scripts in an iframe. */
 function sayOpenAlone(): void {
   const { href } = location;
   const link = Object.assign(document.createElement("a"), { href, target: "_blank", textContent: href });
@@ -75,17 +75,17 @@ async function tell(reason: string | null): Promise<void> {
   );
 }
 
-/** Whether the page could not begin, which it says itself (./main.ts). */
+/** Whether the page failed to start (set by ./main.ts). */
 const isStuck = (): boolean => document.documentElement.dataset["stuck"] !== undefined;
 
 function judge(error: unknown): void {
   const words = String(error);
   if (isNotLoaded(error)) void tell(null);
-  // What a browser cannot read is newer than it is; JSON is data.
+  // A syntax error, other than in JSON data, means that the browser is too old.
   else if ((error instanceof SyntaxError && !words.includes("JSON")) || isStuck()) void tell(words);
 }
 
-/** Looks out for it, on any page and at any time. */
+/** Installs the global listeners that detect load failures. */
 export function watchParts(): void {
   addEventListener("unhandledrejection", ({ reason }) => judge(reason));
   const folder = new URL(".", location.href).href;

@@ -1,10 +1,10 @@
 /**
- * What costs time is made when its reader comes near it: a chapter then opens at once, however long it is. The rest
- * follows when the browser has nothing else to do, so that the browser's own search finds all words.
+ * Lazy rendering: expensive content is built when it nears the viewport, so even a long chapter opens at once. The rest
+ * is built when the browser is idle, so that find-in-page sees all text.
  */
 
 const acts = new Map<Element, () => void>();
-/** What has come near and waits for its turn: each gets a task of its own, so that no key has to wait for all. */
+/** Elements near the viewport that await rendering. Each gets its own task, so that input is not blocked. */
 const due: Element[] = [];
 
 const observer = new IntersectionObserver(
@@ -15,7 +15,7 @@ const observer = new IntersectionObserver(
       if (due.push(target) === 1) setTimeout(performDue);
     }
   },
-  // Most of a screen in both directions: nobody sees it being made.
+  // Most of a screen in both directions, so that rendering happens out of sight.
   { rootMargin: "700px 0px" },
 );
 
@@ -25,7 +25,7 @@ function performDue(): void {
   perform(element);
 }
 
-// Paper has no reader who comes near.
+// Render everything before printing.
 addEventListener("beforeprint", () => {
   for (const element of acts.keys()) perform(element);
 });
@@ -37,16 +37,16 @@ function perform(element: Element): void {
   act?.();
 }
 
-/** Whether the browser was asked to say when it is idle. */
+/** Whether the idle loop is scheduled. */
 let asked = false;
 
-/** How many things there are that the reader waits for, and what is put off until they are done. */
+/** The number of priority tasks in progress. Idle work waits in `putOff` until they are done. */
 let awaited = 0;
 let hasAwaited = false;
 const putOff: (() => void)[] = [];
 const putOffAtMostMs = 10_000;
 
-/** Until this is done, or takes very long, nothing is made ahead: a cell that runs has the processor to itself. */
+/** Suspends idle work until `work` settles or times out, so that a running cell has the processor to itself. */
 export async function comesFirst(work: Promise<unknown>): Promise<void> {
   awaited += 1;
   hasAwaited = true;
@@ -60,23 +60,23 @@ export async function comesFirst(work: Promise<unknown>): Promise<void> {
   if (awaited === 0) for (const act of putOff.splice(0)) whenIdle(act);
 }
 
-/** Not every browser says when it is idle, and one that does may stay silent for a long time. */
+/** Runs `act` when the browser is idle, with a timeout and a fallback for browsers without `requestIdleCallback`. */
 export function whenIdle(act: () => void): void {
   if (awaited > 0) putOff.push(act);
   else if ("requestIdleCallback" in globalThis) requestIdleCallback(act, { timeout: 500 });
   else setTimeout(act, 60);
 }
 
-/** The same, but only once the reader has run a cell: somebody who only reads does not pay for it. */
+/** Like `whenIdle`, but only after the reader has run a cell, so that reading alone costs nothing. */
 export function whenIdleAfterRun(act: () => void): void {
   if (hasAwaited) whenIdle(act);
   else putOff.push(act);
 }
 
 /**
- * Does something once: when an element is in view or nearly so, or earlier if the browser is idle. One thing at a time,
- * so that no key has to wait.
- * @returns how to call it off
+ * Runs `act` once: when the element nears the viewport, or earlier if the browser is idle. Actions run one per task, so
+ * that input is not blocked.
+ * @returns a function that cancels it
  */
 export function whenNear(element: Element, act: () => void): () => void {
   acts.set(element, act);

@@ -1,4 +1,4 @@
-/** The page as its script makes it, or takes it over. */
+/** Renders the page, or hydrates a prerendered chapter. */
 import { h, hydrate, render } from "preact";
 import type { KnownChapter } from "../course/contract";
 import { openKernel } from "./client/open-kernel";
@@ -28,7 +28,7 @@ import { base } from "./client/address";
 
 const root = document.querySelector<HTMLElement>("#app")!;
 
-/** What the reader has unfolded before the script came stays open: it stands there like any other cell. */
+/** Unwraps the held-back cells that the reader opened before the script loaded, so that they stay visible. */
 function takeOutOpened(): void {
   for (const fold of root.querySelectorAll<HTMLDetailsElement>("details.held-back[open]")) {
     passOver(fold.dataset["question"] ?? "");
@@ -36,17 +36,17 @@ function takeOutOpened(): void {
   }
 }
 
-/** Takes over a chapter that came with the page, if its notebook is still the same and this browser has no other text. */
+/** Hydrates a prerendered chapter, or renders it afresh if its notebook or its hidden cells differ. */
 async function takeOver(known: KnownChapter): Promise<void> {
   learn(isSite ? await withAnswers(known) : known);
   const path = known.map.chapters.find(({ id }) => id === known.chapter)?.path ?? `notebooks/${known.chapter}.ipynb`;
   const chapter = new OpenChapter(known.chapter, path, true);
   await Promise.all([chapter.load(), root.querySelector("math") === null ? undefined : loadMath()]);
   const loading = chapter.loading.peek();
-  // The text that came stays.
+  // The prerendered text stays on screen.
   if (typeof loading === "object") throw new Error(loading.failed);
   prepared.chapter = chapter;
-  // Then the cells that are held back are not those of the page that came.
+  // These modes hide other cells than the prerendered page does.
   const holdsOther = presenting.peek() || outcomesShown.peek();
   if (holdsOther || !chapter.saver.isAs(known.version)) {
     const focused = document.activeElement;
@@ -61,24 +61,24 @@ async function takeOver(known: KnownChapter): Promise<void> {
   hydrate(h(App, {}), root);
 }
 
-/** The page still opens where the browser does not give the reader's answers. */
+/** Adds the reader's answers to the hydration data. The page still opens if storage fails. */
 async function withAnswers(known: KnownChapter): Promise<KnownChapter> {
   const work = await import("./client/site/readers-work");
   return work.withAnswers(known).catch(() => known);
 }
 
-/** What the reader has done in the course. */
+/** Loads the reader's progress and predictions. */
 const loadWork = (): Promise<unknown> => Promise.all([loadCourse(), loadPredictions()]);
 
 export async function startPage(): Promise<void> {
   renderIn({ base, frameAddress, openKernel, safeProse, harmlessHtml, safeSvg });
-  // Each chapter is opened where it was left, by the page itself.
+  // The page restores each chapter's scroll position itself.
   history.scrollRestoration = "manual";
   prepareAnnouncer();
   followTranslators(root);
   followLinks();
   await loadServer();
-  // The reader comes back to a page that the browser has kept, and has done something elsewhere.
+  // A page restored from the back/forward cache may show outdated progress.
   addEventListener("pageshow", ({ persisted }) => persisted && void loadCourse());
   const known = readKnown();
   if (known === null || route.peek().view === "stage") {
@@ -86,7 +86,7 @@ export async function startPage(): Promise<void> {
     render(h(App, {}), root);
   } else {
     await takeOver(known);
-    // A site's pages are the same for all its readers: what this one has done is in the browser.
+    // A static site's pages are the same for all readers, so load this reader's work from the browser.
     if (isSite) void loadWork();
   }
   applyTheme();
@@ -96,7 +96,7 @@ export async function startPage(): Promise<void> {
   await layOutAll();
 }
 
-/** The reader's first steps come before what is for the next visit. */
+/** Caching for offline use is delayed, so that it does not slow the reader's first actions. */
 const offlineAfterMs = 5000;
 if (isSite && aloneWith === null) {
   const offline = async (): Promise<void> => (await import("./client/site/offline")).workOffline();

@@ -1,21 +1,21 @@
 /**
- * What the page's components need of the place in which they are rendered. In a browser, start.ts hands it in; where a
- * chapter is written as HTML beforehand, prerender/main.tsx does.
+ * The environment-specific dependencies of the page's components. start.ts injects them in a browser, and
+ * prerender/main.tsx for prerendering.
  */
 import type { ChapterKernel } from "./client/kernel";
 
 export interface Surroundings {
-  /** What addresses in the page are relative to. */
+  /** The page's base URL. */
   readonly base: string;
   /** An empty document in a sandbox of its own, for outputs with scripts. */
   readonly frameAddress: string;
   /** @param path the chapter's notebook */
   openKernel(path: string): ChapterKernel;
-  /** Markdown's HTML, without what could do harm. */
+  /** Sanitizes HTML rendered from Markdown. */
   safeProse(html: string): DocumentFragment;
-  /** Null where the HTML is more than text, tables and the like. */
+  /** Sanitizes an HTML output. Returns null if it is more than text, tables and the like. */
   harmlessHtml(html: string): DocumentFragment | null;
-  /** Null where the drawing cannot be shown safely. */
+  /** Sanitizes an SVG. Returns null if it cannot be shown safely. */
   safeSvg(svg: string): SVGSVGElement | null;
 }
 

@@ -1,4 +1,4 @@
-/** Light or dark: as the system says, until the reader chooses. The choice is this browser's. */
+/** The light or dark theme. It follows the system until the reader chooses one, which is stored in this browser. */
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
 import { keepTheme, keptTheme, showTheme, systemIsDark, type Theme, type ThemeChoice } from "./state/kept-theme";
 
@@ -21,7 +21,7 @@ export function chooseTheme(next: ThemeChoice): void {
   keepTheme(next);
 }
 
-/** Shows the reader's choice, and follows it. */
+/** Applies the stored theme and subscribes to changes. */
 export function applyTheme(): void {
   choice.value = keptTheme();
   theme.subscribe(showTheme);

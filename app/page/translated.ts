@@ -1,7 +1,7 @@
 /**
- * A browser's translator puts an element with the translation in the place of each text. Preact goes on writing into the
- * text that is no longer there, so labels would stay as they were: "Run" on the button that stops a cell. Here a text that
- * changes comes back, and is then translated anew.
+ * A workaround for browser translation, which replaces text nodes with elements. Preact would go on updating the
+ * detached nodes, leaving stale labels such as "Run" on the button that stops a cell. Here a changed text node is
+ * reattached, and the browser translates it again.
  */
 import { options, type VNode } from "preact";
 
@@ -35,10 +35,10 @@ const replacements = new MutationObserver((records) => {
   }
 });
 
-/** How Preact's build names the node that belongs to a virtual one; its hooks have no other way to it. */
+/** `__e` is Preact's minified name for a virtual node's DOM node. Its hooks have no other access to it. */
 type Rendered = VNode & { readonly __e?: Node | null };
 
-/** @param root whose texts Preact writes */
+/** @param root the element that Preact renders into */
 export function followTranslators(root: Element): void {
   replacements.observe(root, { childList: true, subtree: true });
   const { unmount } = options;

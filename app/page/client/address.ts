@@ -1,4 +1,4 @@
-/** Where the server is, and how a request to it is written. */
+/** The server's base URL, request options and path escaping. */
 
 /** The server's root: the page's own folder, or `?base=/user/ada/` where something else serves the page's files. */
 function baseUrl(): string {

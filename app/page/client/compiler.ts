@@ -20,12 +20,12 @@ export class TabCompiler {
     this.#files = files;
   }
 
-  /** Whether somebody has asked for it. */
+  /** Whether the worker has been started. */
   get isThere(): boolean {
     return this.#worker !== null;
   }
 
-  /** Loads the compiler, which takes a second or two; the first question does it too. */
+  /** Loads the compiler, which takes a second or two. The first request also loads it. */
   start(): Promise<RunningWorker> {
     this.#worker ??= this.#open();
     return this.#worker;
@@ -36,7 +36,7 @@ export class TabCompiler {
     let fault: string | null = null;
     try {
       const program = await this.#files.text("compile.js");
-      // The browser reads the program while the types are on their way.
+      // The browser parses the script while the types download.
       const types = this.#files.text("types.json");
       worker = (this.#files.start ?? startWorker)(
         program,
@@ -80,19 +80,22 @@ export class TabCompiler {
     });
   }
 
-  /** What TypeScript objects to in an answer, which costs no points. */
+  /** The type errors in an answer. They cost no points. */
   async typeFaults(file: Omit<TypedFile, "root">): Promise<readonly TypeFault[]> {
     return (await this.ask({ kind: "types", ...file })) as readonly TypeFault[];
   }
 
-  /** What could stand at a place in a cell. @param declarations what the cells before it have declared */
+  /**
+   * The completions at a position in a cell.
+   * @param declarations the declarations of earlier cells
+   */
   async complete(code: string, position: number, declarations: string): Promise<Completions> {
     const reply = (await this.ask({ kind: "complete", code, position, declarations })) as CompleteReply;
     const types = reply.metadata[typesField].map(({ type }) => type);
     return { matches: reply.matches, from: reply.cursor_start, to: reply.cursor_end, types };
   }
 
-  /** What is known of the name at a place in a cell; null where nothing is. */
+  /** The hover text for the name at a position in a cell, or null. */
   async inspect(code: string, position: number, declarations: string): Promise<string | null> {
     const reply = await this.ask({ kind: "inspect", code, position, declarations });
     return (reply as { readonly data: { readonly "text/plain"?: string } }).data["text/plain"] ?? null;
@@ -109,7 +112,7 @@ export class TabCompiler {
   }
 }
 
-/** JupyterLab's way to say what a match is. */
+/** The metadata field in which JupyterLab expects each completion's type. */
 const typesField = "_jupyter_types_experimental";
 
 interface CompleteReply {

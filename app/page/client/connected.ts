@@ -1,7 +1,7 @@
-/** A small file that every page has: a chapter's page may take its server a while. */
+/** The URL for the connectivity check: the icon, since a server may be slow to render a chapter's page. */
 const address = (): string => document.querySelector<HTMLLinkElement>('link[rel="icon"]')?.href ?? document.baseURI;
 
-/** Whether anybody answers where the page came from. What was kept of an earlier visit is no answer. */
+/** Whether the page's host is reachable. Bypasses the cache. */
 export const isConnected = (): Promise<boolean> =>
   fetch(address(), { method: "HEAD", mode: "no-cors", cache: "no-store" }).then(
     () => true,
@@ -9,7 +9,7 @@ export const isConnected = (): Promise<boolean> =>
   );
 
 /**
- * Whether a module could not be loaded: "Failed to fetch dynamically imported module", "error loading dynamically imported
- * module" or "Importing a module script failed".
+ * Whether a module could not be loaded: "Failed to fetch dynamically imported module", "error loading dynamically
+ * imported module" or "Importing a module script failed".
  */
 export const isNotLoaded = (error: unknown): boolean => /\bimport(?:ed|ing)\b.*\bmodule\b/i.test(String(error));

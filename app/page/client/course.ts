@@ -1,4 +1,4 @@
-/** The course and the reader's work in it, whoever keeps that: the server, or on a site this browser. */
+/** The API for the course and the reader's work, which is stored on the server or, on a static site, in the browser. */
 import type { Execution } from "../../course/contract";
 import type { ReadersWork } from "../../work/readers-work";
 import { readersWork, request } from "./settings";
@@ -27,7 +27,7 @@ export function numberOf(id: string): string {
   return /^\d+/.exec(id)?.[0] ?? "";
 }
 
-/** One of the questions, to whoever answers here. */
+/** Forwards a method to the active implementation of `ReadersWork`. */
 const ask = <Name extends keyof ReadersWork>(name: Name): ReadersWork[Name] =>
   (async (...given: readonly unknown[]) => {
     const work = await readersWork();
@@ -55,7 +55,7 @@ export const originalChapter = ask("originalChapter");
 export const deleteNotebook = ask("deleteNotebook");
 export const courseText = ask("courseText");
 
-/** What a page that was reloaded may have missed of a server's kernel. */
+/** The executions of a server's kernel, so that a reloaded page can recover output that it missed. */
 export async function executions(kernelId: string): Promise<readonly Execution[]> {
   return (await request(`course/kernels/${encodeURIComponent(kernelId)}/executions`)) as readonly Execution[];
 }

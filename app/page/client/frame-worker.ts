@@ -1,36 +1,36 @@
 /**
- * Starts workers in a frame that belongs to no site and has no way to the network. So the page of a server, which can do
- * much more than a site's, need not allow workers. Chromium also gives such a frame a process of its own: if a worker
- * uses up the memory, the frame ends and the page does not.
+ * Starts workers in a sandboxed iframe with an opaque origin and no network access. A server's page, which is more
+ * privileged than a static site's, then need not allow workers. Chromium also gives the iframe its own process, so a
+ * worker that runs out of memory crashes only the iframe.
  */
 import { workerFrame } from "../../site/frame";
 import { faultIn, outOfMemory, startWorker, starter, type RunningWorker, type StartWorker } from "./worker";
 
-/** What a frame says of its worker: see `workerFrame` in app/site/frame.ts. */
+/** A message from the iframe: see `workerFrame` in app/site/frame.ts. */
 type FromFrame =
   | { readonly kind: "message"; readonly data: unknown }
   | { readonly kind: "error"; readonly message?: string }
   | { readonly kind: "alive" };
 
 const askEveryMs = 1000;
-/** After so many questions without an answer the frame has not started, or is gone. Hidden pages ask more rarely. */
+/** How many pings may go unanswered before the iframe counts as not started or crashed. Hidden tabs ping less often. */
 const unansweredMax = { atFirst: 4, later: 10 };
 
 /**
- * @param content its address, or its text
- * @param instead starts the worker where the frame's script may not run, because of the host's policy
+ * @param content the iframe's URL or HTML
+ * @param instead the fallback if the host's content security policy blocks the iframe's script
  */
 const framed =
   (content: { readonly src: string } | { readonly srcdoc: string }, instead?: StartWorker): StartWorker =>
   (program, onMessage, onFault) => {
     const frame = Object.assign(document.createElement("iframe"), { ...content, hidden: true });
     frame.sandbox.add("allow-scripts");
-    // Until the frame answers, what is said to it waits.
+    // Messages queued until the iframe first replies.
     let waiting: unknown[] | null = [];
     let unanswered = 0;
     let replacement: RunningWorker | undefined;
     let timer: ReturnType<typeof setInterval> | undefined;
-    // It belongs to no site, so the message cannot be addressed to one.
+    // The iframe's origin is opaque, so the target origin must be "*".
     const post = (message: unknown): void => frame.contentWindow?.postMessage(message, "*");
     const end = (): void => {
       clearInterval(timer);
@@ -78,8 +78,8 @@ const framed =
     };
   };
 
-/** @param address of the document in the frame */
+/** @param address the URL of the iframe's document */
 export const inFrame = (address: string): StartWorker => framed({ src: address });
 
-/** A worker that may take all memory. */
+/** Starts a worker in its own iframe, for code that may run out of memory. */
 export const startApart: StartWorker = framed({ srcdoc: workerFrame }, startWorker);

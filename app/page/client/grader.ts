@@ -1,4 +1,4 @@
-/** Checks answers in this tab, by the same steps and the same checks as everywhere. */
+/** Grades answers in this tab, with the same steps and checks as the installed course. */
 import { checkAnswer, type CheckParts, type HowToCheck } from "../../../lib/grade/check-answer";
 import type { Bundled } from "../../../lib/grade/compiler/compile";
 import {
@@ -35,7 +35,7 @@ export async function checkInTab(
   return checkAnswer(checkParts(files, compiler), answer, { lines: true, ...how });
 }
 
-/** A cell that calls `check` asks the page for these, too. */
+/** The grader's compile, type-check and judge steps. They also serve cells that call `check`. */
 export const checkParts = (files: KernelFiles, compiler: TabCompiler): CheckParts => ({
   async compile(answer) {
     const wanted = String(answer.imports ?? []);
@@ -52,8 +52,8 @@ export const checkParts = (files: KernelFiles, compiler: TabCompiler): CheckPart
 });
 
 /**
- * Judges an answer in a worker of its own, which can be ended whatever the answer does.
- * @param program of the worker that cells run in, which has the library
+ * Judges an answer in its own worker, which can be terminated whatever the answer does.
+ * @param program the script of the cells' worker, including the library
  */
 function judged(
   program: string,

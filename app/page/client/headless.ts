@@ -4,7 +4,7 @@ import type { Message } from "./kernel";
 import { TabKernel } from "./tab-kernel";
 import { type KernelFiles } from "./worker";
 
-/** What one run has said so far. */
+/** A run's outcome and its messages so far. */
 interface Heard {
   readonly outcome: string;
   readonly messages: readonly Message[];
@@ -34,7 +34,7 @@ const program = {
     clearTimeout(limit);
     return { outcome: isLate ? "late" : outcome, messages: messages.splice(0) };
   },
-  /** What a cell has said since it ended. */
+  /** Takes the messages that a cell has published since it ended. */
   late: (id: string): readonly Message[] => heard.get(id)?.splice(0) ?? [],
 };
 

@@ -23,21 +23,21 @@ export interface Message {
   readonly content: unknown;
 }
 
-/** A message of the kernel's, and the id of the request that it belongs to. */
+/** A kernel message, with the id of its parent request. */
 export interface Said extends Message {
   readonly id: string;
   readonly request: string;
 }
 
-/** What a run is given beside the code. */
+/** A run's inputs other than the code. */
 export interface Given {
   /** The cell's controls, with the values that the reader has chosen. */
   readonly controls: readonly unknown[];
-  /** The number of the run that is repeated because a control has moved; null for a run of its own. */
+  /** The execution count of the run to repeat after a control changed; null for a new run. */
   readonly repeats: number | null;
 }
 
-/** What could stand at a place in the code. */
+/** The completions at a position in the code. */
 export interface Completions {
   readonly matches: readonly string[];
   /** The part of the code that a match replaces, in Unicode characters. */
@@ -49,16 +49,16 @@ export interface Completions {
 
 export interface ChapterKernel {
   readonly state: ReadonlySignal<KernelState>;
-  /** Counts restarts, after which all variables are gone. An interrupt is none, even where it costs the variables. */
+  /** Counts restarts, which clear all variables. An interrupt does not count, even if it clears them too. */
   readonly generation: ReadonlySignal<number>;
-  /** Another kernel has another one; null before there is any. */
+  /** Identifies the running kernel; null before one has started. */
   readonly id: string | null;
   /** Joins the chapter's running kernel or starts one. Safe to call again at any time. */
   start(): Promise<void>;
   /**
-   * Runs code for a cell. `onMessage` also gets what is printed after the run has ended, until the cell runs again or
-   * is released, because a timer of the cell may speak late. The first message comes when the run begins: it may
-   * have to wait for those of other tabs, and an interrupt ends whichever runs.
+   * Runs a cell's code. Because timers may print late, `onMessage` receives output until the cell runs again or is
+   * released. The first message marks the start of the run, which may first wait for other tabs' runs. An interrupt
+   * stops whichever run is active.
    */
   execute(
     code: string,
@@ -66,24 +66,24 @@ export interface ChapterKernel {
     onMessage: (message: Message) => void,
     given: Given,
   ): Promise<{ readonly outcome: RunOutcome; readonly executionCount: number | null }>;
-  /** Runs code that belongs to no cell and shows nothing. False if that did not go well. */
+  /** Runs code silently, outside any cell. Returns false on failure. */
   prepare(code: string): Promise<boolean>;
   /**
-   * Listens to everything that the kernel says, also of runs that another page has started. Settles when nothing that
-   * it says from then on can be missed.
+   * Subscribes to all kernel messages, including those of runs that another page started. Resolves once no further
+   * message can be missed.
    */
   listen(onSaid: (said: Said) => void): Promise<void>;
-  /** Stops listening to what a cell's last run may still say. */
+  /** Unsubscribes from late output of a cell's last run. */
   release(cellId: string): void;
   interrupt(): Promise<void>;
-  /** A fresh kernel: all variables are gone. Also the way back from a dead one. */
+  /** Starts a fresh kernel, without variables. Also recovers from a dead kernel. */
   restart(): Promise<void>;
-  /** A question while a cell runs would be answered when nobody asks any more. */
+  /** Whether completion and hover requests can be sent. While a cell runs, the reply would come too late. */
   readonly canAsk: boolean;
   complete(code: string, position: number): Promise<Completions | null>;
-  /** What the kernel knows of the name at a position, as text; null when it is busy or knows nothing. */
+  /** The hover text for the name at a position; null if there is none or the kernel is busy. */
   inspect(code: string, position: number): Promise<string | null>;
-  /** Asks the library something that belongs to no cell; null where it does not answer. */
+  /** Sends a request to the library, outside any cell. Returns null if there is no reply. */
   ask(target: string, question: object): Promise<unknown>;
   close(): void;
 }

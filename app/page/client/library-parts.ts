@@ -1,10 +1,10 @@
-/** Which parts of the library a cell needs. They must be in the worker before it runs: nothing can wait inside a cell. */
+/** Finds the library parts that a cell needs. They must be loaded before it runs, because `require` is synchronous. */
 import type { LibraryPart } from "../../browser-kernel/messages";
 
 /** The exports of each part, as the build writes them into library-parts.json. */
 export type LibraryParts = { readonly [Name in LibraryPart]: readonly string[] };
 
-/** Ways to reach an export without its name. */
+/** Matches code that can use an export without naming it: `require`, dynamic imports and `*` imports. */
 const namesNothing = /\brequire\b|\bimport\s*\(|\*\s*(?:as|from)\b/;
 
 export function partsNamedIn(code: string, parts: LibraryParts): readonly LibraryPart[] {

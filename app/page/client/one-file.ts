@@ -1,10 +1,10 @@
-/** A chapter as one HTML file that opens by double-click, from whoever answers the page. */
+/** Exports a chapter as one standalone HTML file, built by the server or, on a static site, by the page. */
 import { oneFile, type OneFile } from "../../site/one-file";
 import { request } from "./settings";
 import { isSite, siteFiles } from "./site/site";
 import { escapePath } from "./address";
 
-/** The file's chapter, and what it opens with or holds instead of the course's text. */
+/** The export's options: the chapter, what the file opens with, and any text that replaces the course's. */
 type Wanted = Omit<OneFile, "source">;
 
 export async function chapterFile({ chapter, ...wanted }: Wanted): Promise<Blob> {

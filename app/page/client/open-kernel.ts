@@ -1,4 +1,4 @@
-/** Which of the two kernels a chapter gets. */
+/** Opens a chapter's kernel: on the server or in this tab. */
 import { inFrame } from "./frame-worker";
 import type { ChapterKernel } from "./kernel";
 import { theServer } from "./settings";
@@ -10,24 +10,24 @@ import { TabKernel } from "./tab-kernel";
 import { type KernelFiles } from "./worker";
 import { base } from "./address";
 
-/** The open chapter's, where that is in this tab. */
+/** The open chapter's kernel, if it runs in this tab. */
 let newest: TabKernel | null = null;
 
-/** The compiler takes seconds to load: it is sent for as soon as somebody clicks into code. */
+/** Preloads the compiler, which takes seconds, as soon as the reader clicks into code. */
 function expectEdits({ target }: Event): void {
   if (target instanceof Element && target.closest(".still-code, .cm-content") !== null) newest?.expectEdits();
 }
 
 if (isSite) for (const type of ["mousedown", "focusin"]) addEventListener(type, expectEdits, true);
 
-/** What could not be loaded without a connection. */
+/** Retries a kernel that failed to start, for example while offline. */
 function startAgain(): void {
   if (newest?.state.peek().kind === "failed") void newest.start();
 }
 
 if (isSite) addEventListener("online", startAgain);
 
-/** Started before the chapter asks for it. */
+/** The kernel that `startAhead` started. */
 let ahead: { readonly path: string; readonly kernel: TabKernel } | null = null;
 
 function tabKernel(path: string): TabKernel {
@@ -41,13 +41,13 @@ function tabKernel(path: string): TabKernel {
     compiler: chapterCompiler,
   });
   for (const event of early) expectEdits(event);
-  // Whoever has run a cell may soon edit one. The compiler must not hold up what that run still has to load.
+  // A reader who has run a cell may soon edit one. Preload the compiler, without delaying that run's downloads.
   whenIdleAfterRun(() => newest?.expectEdits());
   return newest;
 }
 
 /**
- * Starts a site's kernel while the page's own script is still being read: the browser does that on another core.
+ * Starts a static site's kernel on another core while the page's script is still being parsed.
  * @param path the chapter's notebook
  */
 export function startAhead(path: string): void {
@@ -73,15 +73,15 @@ async function fromServer(name: string): Promise<Response> {
 }
 
 const serverFiles: KernelFiles = {
-  // The server keeps what it knows of the exercises to itself: code from links has no answers to check.
+  // The server does not publish checks or solutions: code from links has no answers to check.
   text: async (name) => (/^(?:exercises|solutions)\.json$/.test(name) ? "{}" : (await fromServer(name)).text()),
   bytes: async (name) => (await fromServer(name)).arrayBuffer(),
   start: inFrame(`${base}course/worker-frame`),
 };
 
 /**
- * A kernel for code that others wrote. It runs in this tab and belongs to no site: it has neither the reader's files nor
- * the variables of the chapter's own kernel.
+ * A sandboxed kernel for untrusted code. It runs in this tab with an opaque origin, without access to the reader's
+ * files or the variables of the chapter's kernel.
  */
 export const openKernelApart = (path: string): ChapterKernel =>
   isSite ? new TabKernel(siteFiles, { published: compiledCells(path) }) : new TabKernel(serverFiles);

@@ -1,4 +1,4 @@
-/** A request's failure, in words: `status` is 0 when no answer came at all. */
+/** A failed HTTP request. `status` is 0 if there was no response. */
 export class RequestError extends Error {
   constructor(
     readonly status: number,

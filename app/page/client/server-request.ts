@@ -1,6 +1,6 @@
 /**
- * How to speak with the server. The log-in is a cookie that scripts cannot read, so the page holds no token; Jupyter's
- * own client library does the rest, which is why the page also works with a Jupyter server.
+ * HTTP requests to the server. Authentication uses an HttpOnly cookie, so the page holds no token. Requests go through
+ * Jupyter's client library, so the page also works with a Jupyter server.
  */
 import { ServerConnection } from "@jupyterlab/services/lib/serverconnection";
 import { RequestError } from "./request-error";

@@ -1,6 +1,6 @@
 /**
- * The reader's work where a server keeps it (the contract is the server's). A Jupyter server knows notebooks only: then the
- * map is made from those in its folder, and progress stays in this browser.
+ * `ReadersWork` over the server's HTTP API. A Jupyter server only serves notebooks: the course map is then built from
+ * its folder, and progress stays in this browser.
  */
 import type {
   Chapter,
@@ -25,7 +25,7 @@ const ask = async <Answer>(path: string, method = "GET", options: RequestOptions
 
 const exercise = (id: string): string => `course/exercises/${escapePath(id)}`;
 
-/** Null where the answer has this status. */
+/** Returns null if the request fails with this HTTP status. */
 async function unless<Answer>(status: number, answer: Promise<Answer>): Promise<Answer | null> {
   return answer.catch((error: unknown) => {
     if (error instanceof RequestError && error.status === status) return null;
@@ -33,20 +33,20 @@ async function unless<Answer>(status: number, answer: Promise<Answer>): Promise<
   });
 }
 
-/** What the course's grader knows; null where the server has none. */
+/** Calls a grader endpoint. Returns null if the server has no grader. */
 const graded = <Answer>(id: string, action: string, method = "POST", body?: unknown): Promise<Answer | null> =>
   unless(501, ask<Answer>(`${exercise(id)}/${action}`, method, body === undefined ? {} : { body }));
 
 const askAgainMs = 400;
 
-/** While a check that can be stopped is under way, the server is asked how far it is. */
+/** Checks an exercise. Polls the server for progress during a thorough or cancellable check. */
 async function checkExercise(
   id: string,
   { isThorough, onProgress, signal }: CheckRequest = {},
 ): Promise<ExerciseResult | null> {
   if (isThorough !== true && signal === undefined) return graded(id, "check");
   const look = async (): Promise<void> => {
-    // A stop that came before the check had begun is said again.
+    // Repeat the stop request, since an earlier one may have arrived before the check began.
     if (signal?.aborted === true) return void (await graded(id, "stop"));
     const said = await graded<{ readonly progress: CheckProgress | null }>(id, "check", "GET");
     if (said?.progress) onProgress?.(said.progress);

@@ -1,4 +1,4 @@
-/** What speaks with a server. The page of a site, which has none, does not load it. */
+/** The modules that talk to a server. A static site does not load them. */
 export { request } from "./server-request";
 export { serverWork } from "./server-work";
 export { SocketKernel } from "./socket-kernel";

@@ -1,4 +1,4 @@
-/** Who answers the page: the server, or on a site the page itself. */
+/** Selects the page's backend: the server or, on a static site, the browser. */
 import type { ReadersWork } from "../../work/readers-work";
 import { isSite } from "./site/site";
 import { base } from "./address";
@@ -8,7 +8,7 @@ type Server = typeof import("./server");
 
 let loaded: Server | null = null;
 
-/** To be called before the page is shown: a save that outlives the page has no time to load anything. */
+/** Call this before the page is shown: a save during unload has no time to import modules. */
 export async function loadServer(): Promise<void> {
   if (!isSite) loaded ??= await import("./server");
 }
@@ -18,12 +18,12 @@ export function theServer(): Server {
   return loaded;
 }
 
-/** JSON in, JSON out; anything but 2xx is a RequestError. A site has nobody to ask. */
+/** JSON in, JSON out; anything but 2xx is a RequestError. Not available on a static site. */
 export async function request(path: string, options: RequestOptions = {}): Promise<unknown> {
   return theServer().request(path, options);
 }
 
-/** Who keeps the reader's work. */
+/** The backend that stores the reader's work. */
 export const readersWork = async (): Promise<ReadersWork> =>
   isSite ? (await import("./site/readers-work")).siteWork() : theServer().serverWork;
 

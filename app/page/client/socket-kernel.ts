@@ -1,8 +1,8 @@
 /**
- * One chapter's kernel: finds or starts it, runs code on it, and knows at every moment what is the matter with it.
+ * A chapter's kernel over a WebSocket: finds or starts it, runs code on it, and tracks its state.
  *
- * Jupyter's client reconnects by itself, but slowly, and takes a server that was restarted for one that is slow. So a
- * look-out asks the server as soon as the connection is lost: is it gone, or is only the kernel gone?
+ * Jupyter's client reconnects slowly, and mistakes a restarted server for a slow one. When the connection drops, a
+ * watchdog (`#lookOut`) therefore polls the server to learn whether the server or only the kernel is gone.
  */
 import { KernelConnection } from "@jupyterlab/services/lib/kernel/default";
 import { getKernelModel, restartKernel } from "@jupyterlab/services/lib/kernel/restapi";
@@ -24,7 +24,7 @@ type ExecuteFuture = IShellFuture<IExecuteRequestMsg, IExecuteReplyMsg>;
 
 const lookOutEveryMs = 700;
 
-/** A kernel of the server's, or of a Jupyter server's. */
+/** A kernel on the course's server or on a Jupyter server. */
 export class SocketKernel implements ChapterKernel {
   readonly #state = signal<KernelState>({ kind: "starting" });
   readonly state: ReadonlySignal<KernelState> = this.#state;
@@ -84,7 +84,7 @@ export class SocketKernel implements ChapterKernel {
     this.#refresh();
   }
 
-  /** Turns what Jupyter's client says into what a reader needs to know. */
+  /** Updates `state` from the status of Jupyter's client. */
   #refresh(): void {
     const connection = this.#connection;
     if (connection === null || this.#closed) return;
@@ -146,10 +146,7 @@ export class SocketKernel implements ChapterKernel {
     this.#futures.clear();
   }
 
-  /**
-   * Runs code for a cell. `onMessage` also gets what is printed after the run has ended, until the cell runs again or
-   * is released, because a timer of the cell may speak late.
-   */
+  /** Runs a cell's code. Timers may print late, so `onMessage` is called until the cell reruns or is released. */
   async execute(
     code: string,
     cellId: string,
@@ -179,7 +176,7 @@ export class SocketKernel implements ChapterKernel {
     }
   }
 
-  /** Runs code that belongs to no cell and shows nothing. False if that did not go well. */
+  /** Runs code silently, outside any cell. Returns false on failure. */
   async prepare(code: string): Promise<boolean> {
     if (this.#connection === null) await this.start();
     const connection = this.#connection;
@@ -192,10 +189,7 @@ export class SocketKernel implements ChapterKernel {
     }
   }
 
-  /**
-   * Listens to everything that the kernel says, also of runs that another page has started. Settles when nothing that
-   * it says from then on can be missed.
-   */
+  /** Subscribes to all kernel messages, including other pages' runs. Resolves once the socket is connected. */
   async listen(onSaid: (said: Said) => void): Promise<void> {
     const connection = this.#connection;
     if (connection === null) return;
@@ -212,7 +206,7 @@ export class SocketKernel implements ChapterKernel {
     });
   }
 
-  /** Stops listening to what a cell's last run may still say. */
+  /** Unsubscribes from late output of a cell's last run. */
   release(cellId: string): void {
     this.#futures.get(cellId)?.dispose();
     this.#futures.delete(cellId);
@@ -222,7 +216,7 @@ export class SocketKernel implements ChapterKernel {
     await this.#connection?.interrupt();
   }
 
-  /** A fresh kernel: all variables are gone. Also the way back from a dead one. */
+  /** Starts a fresh kernel, without variables. Also recovers from a dead kernel. */
   async restart(): Promise<void> {
     const connection = this.#connection;
     this.#dropFutures();
@@ -239,7 +233,7 @@ export class SocketKernel implements ChapterKernel {
     this.#refresh();
   }
 
-  /** A question while a cell runs would be answered when nobody asks any more. */
+  /** False while a cell runs, because a completion or hover reply would come too late. */
   get canAsk(): boolean {
     if (this.#connection === null || this.#connection.isDisposed || this.#executing > 0) return false;
     return this.#connection.connectionStatus === "connected";
@@ -255,7 +249,7 @@ export class SocketKernel implements ChapterKernel {
     return { matches: [...matches], from, to, types };
   }
 
-  /** What the kernel knows of the name at a position, as text; null when it is busy or knows nothing. */
+  /** The hover text for the name at a position; null if there is none or the kernel is busy. */
   async inspect(code: string, position: number): Promise<string | null> {
     if (this.#connection === null || !this.canAsk) return null;
     const reply = await this.#connection.requestInspect({ code, cursor_pos: position, detail_level: 0 });
@@ -264,7 +258,7 @@ export class SocketKernel implements ChapterKernel {
     return typeof text === "string" ? text : null;
   }
 
-  /** Asks the library something that belongs to no cell; null where it does not answer. */
+  /** Sends a request to the library over a Jupyter comm. Returns null if there is no reply. */
   async ask(target: string, question: object): Promise<unknown> {
     const connection = this.#connection;
     if (connection === null || connection.isDisposed) return null;
@@ -281,7 +275,7 @@ export class SocketKernel implements ChapterKernel {
     const future = connection.sendShellMessage(opened, false, true);
     let answer: unknown = null;
     future.onIOPub = ({ header, content: said }) => {
-      // Without an answer there is nothing in it.
+      // `data` is empty if the library has no reply.
       const { data } = said as { readonly data?: object };
       if (header.msg_type === "comm_close" && data !== undefined && Object.keys(data).length > 0) answer = data;
     };
@@ -289,7 +283,7 @@ export class SocketKernel implements ChapterKernel {
     return answer;
   }
 
-  /** Lets go of the connection; the kernel itself goes on, so that coming back finds its variables. */
+  /** Disconnects. The kernel keeps running, so its variables are there when the reader returns. */
   close(): void {
     this.#closed = true;
     if (this.#lookOut !== null) clearTimeout(this.#lookOut);

@@ -1,6 +1,7 @@
 /**
  * A kernel in this tab: cells run in a worker, with the same library and compiled by the same converter as in the
- * installed course. An interrupt ends the worker, and with it all variables; the page then runs again what a cell needs.
+ * installed course. An interrupt ends the worker, and with it all variables; the page then runs again what a cell
+ * needs.
  */
 import { signal, type ReadonlySignal } from "@preact/signals";
 import { tookLonger } from "../../../lib/grade/processes/messages";
@@ -15,17 +16,17 @@ import { checkParts } from "./grader";
 import { partsNamedIn, type LibraryParts } from "./library-parts";
 import { startWorker, type KernelFiles, type RunningWorker } from "./worker";
 
-/** Words by which a cell asks for the reader's answers, and the call that also needs the solutions. */
+/** Patterns for code that needs the reader's answers, and code that also needs the solutions. */
 const [usesAnswers, usesSolutions] = [/\b(?:capstone|check|replay)\b/, /\bcapstone\s*\(/];
 
-/** Large parts beside the library, and the word by which a cell asks for each. */
+/** The large parts other than the library, each with the pattern of code that needs it. */
 const parts: readonly (readonly [name: PartName, word: RegExp])[] = [
   ["exercises", /\b(?:capstone|check|grading|hint|replay)\b/],
   ["vega", /\bchart\b/],
   ["pglite", /\bopenPostgres\b|electric-sql\/pglite/],
 ];
 const postgresFiles = ["pglite.wasm", "initdb.wasm", "pglite.data"];
-/** What a cell only imports is sent when a cell uses it, by the same name. */
+/** Matches an import without renaming. It is ignored, so that a part loads only when a cell uses the name. */
 const plainImport = /\bimport\s*\{(?:(?!\bas\b)[^}])*\}\s*from\s*["']distlab["']/g;
 
 /** Texts by their paths in the course. */
@@ -39,7 +40,7 @@ export interface TabKernelOptions {
   readonly answers?: () => Promise<Files>;
   /** Checks one of these answers and records its points. */
   readonly recordedCheck?: (id: string, isQuick: boolean) => Promise<PageReply>;
-  /** One that others use, too. Default: one of its own, which ends with the kernel. */
+  /** A shared compiler. By default the kernel creates its own, and closes it at the end. */
   readonly compiler?: TabCompiler | undefined;
 }
 
@@ -47,13 +48,13 @@ interface Run {
   readonly id: string;
   readonly onMessage: (message: Message) => void;
   readonly end: (outcome: RunOutcome) => void;
-  /** What cells have declared if this one ends well. */
+  /** The declarations that apply if this run succeeds. */
   declarations: string;
-  /** The worker has it. Before that it waits for the compiler, or for a part of the library. */
+  /** Whether the run was sent to the worker. Until then it waits for the compiler or a library part. */
   isSent: boolean;
 }
 
-/** What is to be run, before it is compiled. */
+/** A run request before compilation. */
 type Wanted = Omit<RunMessage, "kind" | "run" | "cell">;
 
 export class TabKernel implements ChapterKernel {
@@ -67,18 +68,18 @@ export class TabKernel implements ChapterKernel {
   readonly #compiler: TabCompiler;
   #worker: RunningWorker | null = null;
   #starting: Promise<void> | null = null;
-  /** The last run of each cell, by the cell's id: it may still say something. */
+  /** Each cell's last run, by cell id. It may still produce output. */
   readonly #runs = new Map<string, Run>();
   #current: Run | null = null;
-  /** One run after the other. */
+  /** The tail of the promise chain that serializes runs. */
   #last: Promise<unknown> = Promise.resolve();
-  /** What this worker has, or will have. */
+  /** The parts that were sent to this worker, or are being sent. */
   readonly #sent = new Map<PartName | "solutions", Promise<void>>();
-  /** Who waits for the library's answers, by the questions' numbers. */
+  /** The callbacks of pending library requests, by request number. */
   readonly #questions = new Map<number, (answer: unknown) => void>();
   #questionCount = 0;
   #declarations = "";
-  /** Then the published cells, which were compiled with all names of the chapter, would find them again. */
+  /** Whether names were undeclared. Precompiled cells are then bypassed, since they would still see those names. */
   #hasForgotten = false;
   #executionCount = 0;
   #runCount = 0;
@@ -91,7 +92,7 @@ export class TabKernel implements ChapterKernel {
     this.#compiler = options.compiler ?? new TabCompiler(files);
   }
 
-  /** After an interrupt it stays what it was until the next kernel is there: the run's end belongs to the old one. */
+  /** After an interrupt, the id changes only when the next worker starts: the run's end belongs to the old worker. */
   get id(): string | null {
     return this.#workerCount === 0 ? null : `tab ${performance.timeOrigin} ${this.#workerCount}`;
   }
@@ -117,7 +118,7 @@ export class TabKernel implements ChapterKernel {
         (data) => this.#take(data as FromCells),
         (why) => this.#fail(why),
       );
-      // The worker before it has failed, and taken the variables with it.
+      // The previous worker failed, so its variables are lost.
       if (this.#workerCount > 0 && this.#state.peek().kind === "failed") this.#generation.value += 1;
       this.#workerCount += 1;
       this.#state.value = { kind: "idle" };
@@ -195,7 +196,7 @@ export class TabKernel implements ChapterKernel {
     return { outcome, executionCount };
   }
 
-  /** Somebody begins to edit: the compiler is there when the cell runs. */
+  /** Preloads the compiler when the reader starts editing. */
   expectEdits(): void {
     if (!this.#closed) this.#compiler.start().catch(() => undefined);
   }
@@ -239,7 +240,7 @@ export class TabKernel implements ChapterKernel {
     });
   }
 
-  /** Compiles the cell and hands it over. */
+  /** Compiles the cell and sends it to the worker. */
   async #send(worker: RunningWorker, run: Run, wanted: Wanted, repeats: boolean): Promise<void> {
     const { code } = wanted;
     const declarations = this.#declarations;
@@ -267,7 +268,7 @@ export class TabKernel implements ChapterKernel {
     }
   }
 
-  /** Shows what a cell gave elsewhere that cannot run here. */
+  /** Shows the recorded output of a cell that cannot run in a browser. */
   #replay(run: Run, recorded: readonly RecordedOutput[]): void {
     const text = "A browser cannot start processes. This is what the cell showed when the course was written:\n";
     run.onMessage({ type: "stream", content: { name: "stdout", text } });
@@ -298,9 +299,9 @@ export class TabKernel implements ChapterKernel {
     return this.#sendOnce(worker, name, () => this.#loadPart(worker, name));
   }
 
-  /** After a failure it is sent when it is wanted again. */
+  /** Sends a part once per worker. After a failure, the next call retries. */
   #sendOnce(worker: RunningWorker, name: PartName | "solutions", send: () => Promise<void>): Promise<void> {
-    // What an ended worker was to get must not count for the next one.
+    // A part for a terminated worker must not be marked as sent to its successor.
     if (worker !== this.#worker) return Promise.resolve();
     const known = this.#sent.get(name);
     if (known !== undefined) return known;
@@ -322,7 +323,7 @@ export class TabKernel implements ChapterKernel {
     worker.send(part);
   }
 
-  /** Nobody else runs anything here. */
+  /** Does nothing, since no other page shares this kernel. */
   async listen(_onSaid: (said: Said) => void): Promise<void> {}
 
   release(cellId: string): void {
@@ -383,7 +384,7 @@ export class TabKernel implements ChapterKernel {
     const worker = this.#worker;
     if (worker === null) return null;
     if (target === "distlab.begin-exercise") await this.#sendPart(worker, "exercises");
-    // Without the library, the worker answers as if nobody knew.
+    // If the library fails to load, the worker replies with null.
     await this.#sendPart(worker, "library").catch(() => undefined);
     if (worker !== this.#worker) return null;
     this.#questionCount += 1;

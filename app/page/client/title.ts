@@ -1,4 +1,4 @@
-/** What a notebook is called that has no title. */
+/** The fallback title of a notebook. */
 
 /** "14-raft-election" → "Raft election". */
 export function titleFromId(id: string): string {

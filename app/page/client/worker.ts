@@ -1,13 +1,12 @@
 /**
- * The one way in which the page starts a worker. It begins as a few letters whose address is a `data:` one, and gets its
- * program by message: so it starts from a server, from a file and in a frame alike, and belongs to no site. What runs in
- * it cannot reach what the reader has saved.
+ * Starts all of the page's workers. A worker boots from a tiny `data:` URL and receives its script by message, which
+ * works from a server, a file or an iframe. Its origin is opaque, so its code cannot reach the reader's storage.
  */
 import { neededBrowsers } from "../browsers";
 
 export const starter = `data:text/javascript,${encodeURIComponent("onmessage = ({ data }) => (0, eval)(data)")}`;
 
-/** A browser's worker, as far as it is used here: tests have their own. */
+/** The part of the `Worker` interface that is used here. Tests supply a fake. */
 interface BrowserWorker {
   postMessage(message: unknown, transfer: readonly never[]): void;
   addEventListener(
@@ -21,17 +20,16 @@ interface WithWorkers {
   readonly Worker: new (address: string) => BrowserWorker;
 }
 
-/** A worker that runs. */
 export interface RunningWorker {
   send(message: unknown): void;
   end(): void;
 }
 
-/** What a browser cannot read of a program is newer than the browser. */
+/** Describes a worker's error. A syntax error means that the browser is too old for the script. */
 export const faultIn = (message = "the browser gave no reason"): string =>
   message.includes("SyntaxError") ? `this browser cannot read its program. ${neededBrowsers} (${message})` : message;
 
-/** Why a worker ended that the browser has ended together with its frame. */
+/** The reason reported when the browser kills a worker together with its iframe. */
 export const outOfMemory = "it needed more memory than the browser gives";
 
 /** @param program a script; it sets its own `onmessage` */
@@ -50,12 +48,12 @@ export function startWorker(
 
 export type StartWorker = typeof startWorker;
 
-/** Where the kernel's programs come from. */
+/** Loads the kernel's scripts and data files. */
 export interface KernelFiles {
   text(name: string): Promise<string>;
   bytes(name: string): Promise<ArrayBuffer>;
   /** How workers start, if the page may not do it itself. */
   readonly start?: StartWorker;
-  /** How those start that judge answers, which may use up the memory. Default: as all others. */
+  /** Starts the workers that judge answers, which may run out of memory. Default: `start`. */
   readonly startJudge?: StartWorker;
 }

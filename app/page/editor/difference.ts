@@ -1,4 +1,4 @@
-/** Two texts as one, with what only one of them has in colour. Loaded when a reader first compares something. */
+/** A unified diff view. Loaded when a reader first compares two texts. */
 import { typescriptLanguage } from "@codemirror/lang-javascript";
 import { unifiedMergeView } from "@codemirror/merge";
 import { EditorState } from "@codemirror/state";
@@ -11,7 +11,7 @@ const removed = "color-mix(in srgb, var(--bad) 11%, transparent)";
 
 const sign = { position: "absolute", left: "7px", textIndent: "0" };
 
-/** The page's colours, and a sign for those who do not see them. */
+/** The page's colours, with + and − signs for colour-blind readers. */
 const colours = EditorView.theme({
   "&.cm-merge-b .cm-changedLine, & .cm-changedLine": { backgroundColor: added },
   "& .cm-deletedChunk": { backgroundColor: removed, padding: "0" },
@@ -26,8 +26,8 @@ const colours = EditorView.theme({
 });
 
 /**
- * @param before what is marked as removed where `after` has something else
- * @param label what a screen reader calls it
+ * @param before the old text of the diff
+ * @param label the accessible name
  */
 export function showDifference(parent: HTMLElement, before: string, after: string, label: string): EditorView {
   return new EditorView({
@@ -35,7 +35,7 @@ export function showDifference(parent: HTMLElement, before: string, after: strin
     state: EditorState.create({
       doc: after,
       extensions: [
-        // The first theme counts, in all editors: the same order as in theirs.
+        // Theme order affects all editors and the first theme wins, so use the same order as they do.
         colours,
         wrapCode,
         typescriptLanguage,

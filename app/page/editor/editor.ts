@@ -43,21 +43,21 @@ export interface EditorOptions {
   readonly parent: HTMLElement;
   readonly text: string;
   readonly language: "typescript" | "markdown";
-  /** What a screen reader calls it. */
+  /** The accessible name. */
   readonly label: string;
   readonly hint?: string;
   readonly lineNumbers?: boolean;
-  /** An exercise's task, which stands beside the editor: the comment that says the same is folded. */
+  /** The exercise's task, shown beside the editor. The comment that repeats it is folded. */
   readonly task?: string | null;
   readonly help?: KernelHelp;
   readonly extensions?: Extension;
-  /** Keys that come before the editor's own. */
+  /** Key bindings that take precedence over the editor's own. */
   readonly keys: readonly KeyBinding[];
   onChange(text: string): void;
   onFocus?(): void;
 }
 
-/** A key's action that always takes the key; a list of completions that is open goes away. */
+/** Makes a key handler that closes the completion list, runs the action and consumes the key. */
 export function perform(act: () => void): (view: EditorView) => boolean {
   return (view) => {
     leaveAlone(view);
@@ -69,14 +69,14 @@ export function perform(act: () => void): (view: EditorView) => boolean {
 /** Marks changes that come from outside, which must not be reported as typed. */
 const fromOutside = Annotation.define<boolean>();
 
-/** Takes what the reader has chosen from the list, or its first entry. */
+/** Accepts the selected completion, or the first one. */
 function takeCompletion(view: EditorView): boolean {
   if (selectedCompletionIndex(view.state) === null) moveCompletionSelection(true)(view);
   acceptCompletion(view);
   return true;
 }
 
-/** Tab takes or asks for completions behind a word, and indents elsewhere; Esc leaves the editor, and the page says so. */
+/** Tab accepts or requests a completion after a word, and indents elsewhere. Esc leaves the editor. */
 const tabKey: KeyBinding = {
   key: "Tab",
   run: (view) => {
@@ -157,7 +157,7 @@ export function createEditor(options: EditorOptions): EditorView {
   });
 }
 
-/** Brings in text that was changed elsewhere, touching only what differs so that the caret stays where it is. */
+/** Applies an external change, replacing only the differing range so that the caret stays put. */
 export function replaceText(view: EditorView, text: string): void {
   const old = view.state.doc.toString();
   if (old === text) return;
@@ -185,10 +185,10 @@ function diagnosticsOf(view: EditorView, marks: readonly Mark[]): readonly Diagn
   });
 }
 
-/** Loaded with the first error. Without it, the error's text still says where it is. */
+/** The lint module, loaded with the first error. If it fails to load, the error message still gives the position. */
 let lint: Promise<typeof import("@codemirror/lint") | null> | undefined;
 
-/** Underlines what an error is about; an empty list takes the marks away. */
+/** Underlines errors. An empty list clears the marks. */
 export function showMarks(view: EditorView, marks: readonly Mark[]): void {
   if (marks.length > 0) lint ??= import("@codemirror/lint").catch(() => null);
   void lint?.then((loaded) => loaded && view.dispatch(loaded.setDiagnostics(view.state, diagnosticsOf(view, marks))));

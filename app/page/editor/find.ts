@@ -1,4 +1,4 @@
-/** For an exercise's file: find and replace, go to a line, and see where else a selected name stands. */
+/** For an exercise's file: find and replace, go to line, and highlighting of the selected name's other occurrences. */
 import { highlightSelectionMatches, search, searchKeymap } from "@codemirror/search";
 import { Prec, StateEffect } from "@codemirror/state";
 import { keymap, type EditorView } from "@codemirror/view";

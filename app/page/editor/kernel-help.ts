@@ -10,7 +10,7 @@ import type { EditorState, Extension, Text } from "@codemirror/state";
 import { hoverTooltip, type EditorView, type Tooltip } from "@codemirror/view";
 import type { Completions } from "../client/kernel";
 
-/** What an editor asks of the kernel. Positions are offsets in the code. */
+/** The editor's requests to the kernel. Positions are offsets in the code. */
 export interface KernelHelp {
   complete(code: string, position: number): Promise<Completions | null>;
   inspect(code: string, position: number): Promise<string | null>;
@@ -18,13 +18,13 @@ export interface KernelHelp {
 
 const leftAlone = new WeakMap<EditorView, Text>();
 
-/** After a cell was run no list of completions opens by itself until one types again. */
+/** Closes the completion list and suppresses it until the next edit. Used when a cell is run. */
 export function leaveAlone(view: EditorView): void {
   leftAlone.set(view, view.state.doc);
   closeCompletion(view);
 }
 
-/** Numbers, comments and the names that a reader thinks up are not in any list, and neither is what follows a text. */
+/** Whether to skip completion: in numbers, comments, regular expressions and new names, and right after a string. */
 function needsNoHelp(state: EditorState, position: number): boolean {
   const { name, from, to } = syntaxTree(state).resolveInner(position, -1);
   if (name !== "String") return /^(?:Number|LineComment|BlockComment|RegExp|(?:Variable|Type)Definition)$/.test(name);
@@ -73,7 +73,7 @@ export function kernelHelp(help: KernelHelp): Extension {
       override: [(context) => complete(help, context)],
       activateOnTypingDelay: 120,
       icons: false,
-      // Enter begins a new line, whatever a list offers. Only what the reader has chosen is written.
+      // Enter inserts a line break unless the reader has selected a completion.
       selectOnOpen: false,
       interactionDelay: 0,
     }),

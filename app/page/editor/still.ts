@@ -1,6 +1,6 @@
 /**
- * Code as plain lines, until its editor is made: it can be read and found in the page at once, and takes the same room,
- * so that nothing moves when the editor comes.
+ * A static placeholder for an editor. The code is readable and searchable at once, and has the editor's size, which
+ * avoids a layout shift.
  */
 import { taskOf } from "../../course/task";
 import type { EditorOptions } from "./editor";

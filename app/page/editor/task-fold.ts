@@ -18,7 +18,7 @@ export const canFoldTask = codeFolding({
   },
 });
 
-/** The state with its opening comment folded, if that tells the task. */
+/** The state with its opening comment folded, if that comment is the task. */
 export function foldTask(state: EditorState, task: string): EditorState {
   const text = state.doc.toString();
   if (taskOf(text) !== task) return state;

@@ -7,7 +7,7 @@ import { Decoration, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate
 
 const extra = 4;
 
-/** How many columns the rest of a line is indented where it is wrapped. */
+/** The hanging indent of a wrapped line, in columns. */
 export function hangOf(line: string): number {
   return Math.min(/^ */.exec(line)![0].length, 40) + extra;
 }

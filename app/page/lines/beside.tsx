@@ -1,4 +1,4 @@
-/** The code beside a player. The kernel is asked once for the lines of a run; each step is then shown from these. */
+/** The code panel beside a player. It fetches a run's executed lines from the kernel once, and shows them per step. */
 import files from "built:protocol-files";
 import type { ReadonlySignal } from "@preact/signals";
 import type { JSX } from "preact";
@@ -20,13 +20,16 @@ function linesIn(answer: WhatIfAnswer): RunLines | string {
     : "This run comes from another version of the course. Reload the page, then choose “Restart and run all”.";
 }
 
-/** Which run a player shows, and which part of it. */
+/** The kernel's reply, and the run that it is for. */
 interface Asked {
   readonly run: unknown;
   readonly lines: RunLines | string;
 }
 
-/** Null while the kernel is asked. @param run another value for each run that the player shows */
+/**
+ * Fetches a run's executed lines. Returns null while loading.
+ * @param run a key that changes when the player shows another run
+ */
 function useLines(whatIf: WhatIf | undefined, run: unknown, event: number): RunLines | string | null {
   const [asked, setAsked] = useState<Asked | null>(null);
   const lines = asked !== null && asked.run === run ? asked.lines : null;
@@ -45,7 +48,7 @@ export interface BesideProperties {
   readonly player: PagePlayer;
   /** The event that the player shows. */
   readonly shown: ReadonlySignal<number>;
-  /** One of these two has the lines. */
+  /** The lines come from `given`, or else are fetched through `whatIf`. */
   readonly whatIf: WhatIf | undefined;
   readonly given: RunLines | undefined;
   readonly isSimulated: boolean;

@@ -1,7 +1,7 @@
-/** What the build makes of the library's protocols (app/bin/count-protocols.mjs). */
+/** Types of the modules that the build generates from the library's protocols (app/bin/count-protocols.mjs). */
 
 declare module "built:protocol-files" {
-  /** By the key that a file's counters carry. */
+  /** Source files, by the key in their line counters. */
   const files: { readonly [key: string]: import("../../../lib/lines/model").CodeFile };
   export default files;
 }

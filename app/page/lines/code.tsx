@@ -1,4 +1,4 @@
-/** Lines of a file in colour, with what ran of them. Each line that can run is a button; the arrow keys lead through them. */
+/** Highlighted source lines, marked with what ran. Executable lines are buttons, navigable with the arrow keys. */
 import { typescriptLanguage } from "@codemirror/lang-javascript";
 import { highlightTree } from "@lezer/highlight";
 import { signal, type ReadonlySignal } from "@preact/signals";
@@ -10,7 +10,7 @@ import { whenIdle } from "../near";
 
 const knownColours = new WeakMap<CodeFile, ReadonlySignal<readonly string[]>>();
 
-/** The class of each letter. Parsing a file takes longer than showing its lines, so the colours follow later. */
+/** The CSS class of each character. Parsing is slow, so the classes are filled in when the browser is idle. */
 function coloursOf(file: CodeFile): readonly string[] {
   const known = knownColours.get(file);
   if (known) return known.value;
@@ -26,10 +26,10 @@ function coloursOf(file: CodeFile): readonly string[] {
   return colours.value;
 }
 
-/** How a site came out. `both`: a condition that was tested more than once. */
+/** The outcome of an instrumented statement or condition. `both`: it was true once and false another time. */
 export type Outcome = "ran" | "true" | "false" | "both";
 
-/** By site, for one file. */
+/** The outcomes in one file, by site index. */
 export function outcomesOf(hits: readonly Hit[], file: number): ReadonlyMap<number, Outcome> {
   const outcomes = new Map<number, Outcome>();
   for (const [, site, truth] of hits.filter(([of]) => of === file)) {
@@ -39,10 +39,10 @@ export function outcomesOf(hits: readonly Hit[], file: number): ReadonlyMap<numb
   return outcomes;
 }
 
-/** What is known of a file's lines, and what can be done with them. */
+/** A file to display, with its coverage and click handlers. */
 export interface Reading {
   readonly file: CodeFile;
-  /** Missing where no run is shown. */
+  /** The outcomes by site index. Undefined if no run is shown. */
   readonly outcomes?: ReadonlyMap<number, Outcome> | undefined;
   /** The numbers of the lines that changed state, sent or saved something. */
   readonly effects?: readonly number[] | undefined;
@@ -85,7 +85,7 @@ function Guard({ name, onGuard, children }: { name: string; children: ComponentC
     onGuard!(name);
   };
   const label = `Run without the guard “${name}”`;
-  // It is no `button` element, because its words flow with the code around it.
+  // Not a `button` element, so that its text wraps with the surrounding code.
   return (
     <span
       role="button"
@@ -101,13 +101,13 @@ function Guard({ name, onGuard, children }: { name: string; children: ComponentC
   );
 }
 
-/** A line's text from its first letter on. */
+/** Renders a line's highlighted tokens and outcome marks, without its indentation. */
 export function piecesOf(line: Line, reading: Reading): JSX.Element[] {
   const { file, outcomes, timesOf, onGuard } = reading;
   const colours = coloursOf(file);
   const end = line.start + line.text.trimEnd().length;
   const isMarked = hasRun(line, outcomes);
-  // Not the statement that has made this rule.
+  // Exclude the enclosing statement that defines this rule.
   const rule = file.sites[line.sites[0] ?? -1]?.rule ?? Infinity;
   const here = [...file.sites.entries()].filter(
     ([, site]) => site.rule >= rule && site.start < end && site.end > line.start,
@@ -143,7 +143,10 @@ export function piecesOf(line: Line, reading: Reading): JSX.Element[] {
   return pieces;
 }
 
-/** @param outdent how many of its leading spaces are left out  @param isFirst whether Tab leads to it */
+/**
+ * @param outdent how many leading spaces to remove
+ * @param isFirst whether this line is the tab stop
+ */
 export function CodeLine(properties: Reading & { line: Line; outdent?: number; isFirst: boolean }): JSX.Element {
   const { line, outcomes, chosen, timesOf, onLine, outdent = 0, isFirst } = properties;
   const { number, sites, text } = line;
@@ -152,7 +155,7 @@ export function CodeLine(properties: Reading & { line: Line; outdent?: number; i
   const times = canRun ? timesOf?.(number) : undefined;
   const words = times === undefined ? (ran ? "ran" : "did not run") : ran ? inSteps(times) : "never ran";
   const indent = Math.max(0, text.length - text.trimStart().length - outdent);
-  // Somebody who marks code to copy it has not chosen a line.
+  // Selecting text to copy it does not choose a line.
   const choose = (event: MouseEvent): void =>
     void ((event.detail === 0 || getSelection()?.isCollapsed !== false) && onLine?.(number));
   return (
@@ -201,7 +204,7 @@ export function CodeFileView(reading: Reading): JSX.Element {
   );
 }
 
-/** For the element around lines: up and down lead from one line's button to the next. */
+/** The key handler of the lines' container: up and down move the focus between line buttons. */
 export function moveAmongLines(event: KeyboardEvent): void {
   const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   const buttons = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>("button.code-number")];

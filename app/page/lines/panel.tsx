@@ -6,7 +6,7 @@ import type { CodeFile, RunLines, StepLines } from "../../../lib/lines/model";
 import { linesOf, momentsOf, rulesOf, type Line, type RuleRun } from "../../../lib/lines/reading";
 import { CodeLine, hasRun, inSteps, moveAmongLines, outcomesOf, piecesOf, type Reading } from "./code";
 
-/** A line whose moments the reader has asked for. */
+/** The line that the reader has selected, to see when it ran. */
 export interface ChosenLine {
   readonly file: CodeFile;
   readonly line: number;
@@ -14,16 +14,16 @@ export interface ChosenLine {
 
 export interface LinesProperties {
   readonly lines: RunLines;
-  /** Undefined where no code ran. */
+  /** The step to show. Undefined if no code ran. */
   readonly step: StepLines | undefined;
   /** The event that is shown, where it has no step. */
   readonly event?: number;
   /** The steps that are shown as one moment, where the reader can choose among them. */
   readonly together?: readonly StepLines[];
   readonly onGo: (event: number) => void;
-  /** The steps in which the chosen line ran; none when no line is chosen. */
+  /** Receives the steps in which the chosen line ran; an empty list if no line is chosen. */
   readonly onMark?: (steps: readonly StepLines[]) => void;
-  /** Missing where guards cannot be switched off. */
+  /** Reruns without a guard. Undefined if guards cannot be switched off. */
   readonly onGuard?: ((name: string) => void) | undefined;
   /** Opens a whole file. Missing where that is not offered. */
   readonly onRead?: (file: CodeFile | undefined, choose: (chosen: ChosenLine) => void) => void;
@@ -33,7 +33,7 @@ export interface LinesProperties {
 const unrunMost = 5;
 const momentsMost = 8;
 
-/** The lines of a rule in groups: those that are shown, and by turns those that are folded. */
+/** A rule's lines, with each long stretch of lines to fold grouped into an array. */
 function grouped(lines: readonly Line[], isKept: (line: Line) => boolean): readonly (Line | readonly Line[])[] {
   const groups: (Line | readonly Line[])[] = [];
   let row: Line[] = [];
@@ -125,7 +125,7 @@ function Summary({
   );
 }
 
-/** In place of the code, where none ran. */
+/** The message shown for a step in which no code ran. */
 function NoCode({ lines, step, event, onGo }: LinesProperties & { event: number }): JSX.Element {
   const next = lines.steps.find((one) => one.event > event && one.hits.length > 0);
   return (
@@ -161,7 +161,7 @@ function Changes({ changes }: StepLines): JSX.Element {
   );
 }
 
-/** What a node was given in the step; of a learner's node, what it printed and its local variables. */
+/** A step's inputs and, for a learner's node, its printed lines and local variables. */
 function Values({ printed = [], locals = [] }: StepLines): JSX.Element | null {
   if (printed.length + locals.length === 0) return null;
   return (
@@ -188,7 +188,7 @@ interface MomentsProperties extends Pick<LinesProperties, "lines" | "onGo"> {
   readonly onClose: () => void;
 }
 
-/** When the chosen line ran. Of many moments, those around the present one are named. */
+/** Lists the steps in which the chosen line ran. If there are many, only those near the current step are listed. */
 function Moments({
   lines: { part },
   chosen: { file, line },
@@ -284,7 +284,7 @@ function Together({
 /** The steps in which the chosen line ran. They are marked for as long as it is chosen. */
 function useMoments({ lines, onMark }: LinesProperties, chosen: ChosenLine | null): readonly StepLines[] {
   const moments = useMemo(() => {
-    // A cell's file is another object in each answer of the kernel.
+    // Compare by text, since each kernel reply has a new object for a cell's file.
     const file = lines.files.findIndex(({ text }) => text === chosen?.file.text);
     return file < 0 ? [] : momentsOf(lines, file, chosen!.line);
   }, [lines, chosen]);

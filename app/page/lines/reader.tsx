@@ -12,13 +12,13 @@ const all = Object.values(library);
 
 interface Wanted {
   readonly first: CodeFile | undefined;
-  /** The files that are offered before all others, and what they have in common. */
+  /** The group of files that is listed first, with its title. */
   readonly near?: readonly [title: string, files: readonly CodeFile[]];
   readonly lines?: RunLines;
   readonly onLine?: (chosen: ChosenLine) => void;
 }
 
-/** What a run has made of a file. */
+/** A file's coverage in a run. */
 function inRun(file: CodeFile, lines: RunLines | undefined): Pick<Reading, "outcomes" | "timesOf"> {
   const number = lines?.files.indexOf(file) ?? -1;
   if (!lines || number < 0) return {};
@@ -28,7 +28,7 @@ function inRun(file: CodeFile, lines: RunLines | undefined): Pick<Reading, "outc
 
 function onKeyDown(event: KeyboardEvent): void {
   moveAmongLines(event);
-  // The chapter behind it has keys of its own.
+  // Do not trigger the shortcuts of the chapter behind the dialog.
   event.stopPropagation();
 }
 

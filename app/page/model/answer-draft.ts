@@ -1,7 +1,7 @@
 /** The format in which the browser stores an answer's unsaved text. */
 import { isObject } from "../../notebook/json";
 
-/** Unsaved text, and the version of the file that it is a change of. */
+/** Unsaved text, and the file version that it is based on. */
 export interface Draft {
   readonly text: string;
   readonly base: string;

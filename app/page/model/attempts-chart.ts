@@ -2,7 +2,7 @@
 import type { ExerciseResult, Measure } from "../../../lib/grade/result";
 import type { JsonObject } from "../../notebook/json";
 
-/** Logarithmic where a first attempt would otherwise squeeze all later ones into a corner. */
+/** An axis for a measure. It is logarithmic if an outlier would squeeze the other attempts into a corner. */
 function axisOf(
   field: string,
   { name, unit, par }: Measure,

@@ -1,4 +1,4 @@
-/** A notebook's cells as the analysis of what they need sees them. */
+/** Converts a notebook's cells to the input of the dependency analysis. */
 import type { CellCode } from "../../notebook/needs/needs";
 import { type Cell, type Notebook, type Output } from "../../notebook/notebook";
 import { controlsIn } from "./control";
@@ -11,7 +11,7 @@ function needsOf(cell: Cell): readonly string[] {
   return Array.isArray(needs) ? needs.filter((id) => typeof id === "string") : [];
 }
 
-/** The values of a cell's controls where they are not those of the code. */
+/** The values of a cell's controls that differ from their defaults, as JSON. Empty if none do. */
 export function givenOf(outputs: readonly Output[]): string {
   const values = controlsIn(outputs).map(({ initial, value }) => (value === initial ? null : value));
   return values.every((value) => value === null) ? "" : JSON.stringify(values);

@@ -1,4 +1,4 @@
-/** What the history of a lab's checks says: which version to compare with, and whether a stage is new to the learner. */
+/** Reads a lab's check history: which version to compare with, and whether a stage was just passed. */
 import type { CheckedVersion } from "../../course/contract";
 
 /** After a regression, the last version that passed more stages. Otherwise, the first that passed as many as now. */
@@ -9,7 +9,7 @@ export function milestoneOf(checked: readonly CheckedVersion[]): CheckedVersion 
   return better ?? checked.find(({ stagesPassed }) => stagesPassed > 0 && stagesPassed === now.stagesPassed);
 }
 
-/** Whether the last version is the first to get this far. Its failure in the next stage is then no news. */
+/** Whether the latest version is the first to get this far, so that a failure in the next stage is expected. */
 export function hasJustPassed(checked: readonly CheckedVersion[]): boolean {
   const { fingerprint, stagesPassed = 0 } = checked.at(-1) ?? {};
   const isSame = (one: CheckedVersion): boolean => one.fingerprint === fingerprint && one.stagesPassed === stagesPassed;

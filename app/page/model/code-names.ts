@@ -1,4 +1,6 @@
-/** What a name in an answer refers to, by the editor's syntax tree: its definition, and its value in a step of a run. */
+/**
+ * What a name in an answer refers to, by the editor's syntax tree: its definition, and its value in a step of a run.
+ */
 import type { SyntaxNode, Tree } from "@lezer/common";
 import { parser } from "@lezer/javascript";
 import type { CheckResult } from "../../../lib/grade/result";

@@ -8,7 +8,7 @@ import type { Cell, Output } from "../../notebook/notebook";
 import { isObject, type Json, type JsonObject } from "../../notebook/json";
 
 interface Common {
-  /** What stands in the code. */
+  /** The default value, from the cell's code. */
   readonly initial: string | number | boolean;
   readonly label: string | null;
   readonly onRelease: boolean;
@@ -36,7 +36,7 @@ const isPlain = (value: unknown): value is string | number | boolean =>
   ["string", "number", "boolean"].includes(typeof value);
 const isNumber = (value: unknown): value is number => typeof value === "number" && Number.isFinite(value);
 
-/** Null where the data is none that the library makes: notebooks come from anywhere. */
+/** Validates a control's data, since notebooks are untrusted. Returns null if it is invalid. */
 export function readControl(json: Json): Control | null {
   if (!isObject(json)) return null;
   const { control, initial, value, label, onRelease, min, max, step, unit, options } = json;
@@ -55,12 +55,12 @@ function controlIn(output: Output | undefined): JsonObject | null {
   return isObject(json) ? json : null;
 }
 
-/** A cell's controls as they stand in its outputs: what the kernel gets with the next run. */
+/** The controls in a cell's outputs. They are sent to the kernel with the next run. */
 export function controlsIn(outputs: readonly Output[]): readonly JsonObject[] {
   return outputs.map((output) => controlIn(output)).filter((json) => json !== null);
 }
 
-/** The same, or none where the reader has moved none. */
+/** Like `controlsIn`, but empty if every control has its default value. */
 export function movedControls(outputs: readonly Output[]): readonly JsonObject[] {
   const controls = controlsIn(outputs);
   return controls.some(({ initial, value }) => initial !== value) ? controls : [];
@@ -84,7 +84,7 @@ export function withValue(outputs: readonly Output[], at: number, value: Control
   return outputs.with(at, { ...output, data: { ...output.data, [controlMime]: { ...json, value } } });
 }
 
-/** What a control is, whatever its value. A saved notebook has its fields in another order than the kernel. */
+/** A key for a control that ignores its value. Fields are sorted, since saving a notebook reorders them. */
 const kindOf = (control: JsonObject): string =>
   JSON.stringify(Object.entries({ ...control, value: 0 }).toSorted(([one], [other]) => (one < other ? -1 : 1)));
 
@@ -93,9 +93,9 @@ const isSame = (one: JsonObject | null, other: JsonObject | null): boolean =>
   one !== null && other !== null && kindOf(one) === kindOf(other);
 
 /**
- * What a cell shows while it runs again because a control has moved: each new output takes the place of an old one, so
- * that nothing disappears meanwhile, and a control keeps the value that the reader has given it since.
- * @param given what was shown when the run began: a kernel that does not know controls ran with other values
+ * A cell's outputs during a rerun for a changed control. New outputs replace old ones by index, so nothing flickers,
+ * and a control retains any value that the reader has set since.
+ * @param given the outputs when the run began, to detect a kernel that ignored the controls' values
  */
 export function redrawn(shown: readonly Output[], next: readonly Output[], given = shown): readonly Output[] {
   const replaced = next.map((output, at) => {
@@ -112,8 +112,8 @@ function movesIn({ outputs }: Cell, before: Ancestor | undefined): readonly Json
 }
 
 /**
- * A merge takes a cell's outputs from one side, and a move of a control on the other side would go with the rest of
- * them. This is the cell with the moves of both; where both have moved one control, the chosen side's value holds.
+ * Merges both sides' changes to controls, which taking the outputs from one side would lose. If both sides changed the
+ * same control, `chosen` wins.
  */
 export function withMovesOf(other: Cell, chosen: Cell, base: Ancestor | undefined): Cell {
   const [theirs, own] = [movesIn(other, base), movesIn(chosen, base)];

@@ -1,4 +1,4 @@
-/** "3 May 2026, 14:05", wherever the page says when something was. */
+/** The page's date format: "3 May 2026, 14:05". */
 const format = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" });
 
 /** @param at ISO 8601 */

@@ -1,6 +1,6 @@
 /**
- * The unsaved text of a chapter as it is kept in the browser until the server has it: a killed server, a closed lid or
- * a crashed tab loses nothing. Only texts are kept, not outputs, so that it is small enough to be written at each key.
+ * A chapter's unsaved text, stored in the browser until the server has saved it, so that a crashed server or tab loses
+ * nothing. Outputs are left out, which makes a draft small enough to write on every keystroke.
  */
 import type { Ancestor } from "../../notebook/merge";
 import type { Cell, Notebook } from "../../notebook/notebook";
@@ -8,7 +8,7 @@ import { isObject } from "../../notebook/json";
 import type { JsonObject } from "../../notebook/json";
 
 export interface Draft {
-  /** The cells' texts at the last save: what `cells` is a change of. */
+  /** The cells' texts at the last save: the merge base of `cells`. */
   readonly base: readonly Ancestor[];
   readonly cells: readonly (Ancestor & { readonly metadata: JsonObject })[];
 }
@@ -47,7 +47,7 @@ function isAncestor(value: unknown): value is Ancestor {
   return isObject(value) && typeof value["id"] === "string" && typeof value["source"] === "string";
 }
 
-/** Reads what was kept; null when it is damaged or of another shape. */
+/** Parses a stored draft. Returns null if it is missing or invalid. */
 export function readDraft(text: string | null): Draft | null {
   if (text === null) return null;
   try {

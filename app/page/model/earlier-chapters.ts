@@ -1,6 +1,6 @@
 /**
- * The chapters as earlier releases had them, for what readers have sent or noted since: the code that links refer to, and
- * the cells and sections that addresses name. It is loaded only when such a link or address is opened.
+ * The chapters of earlier releases, for old links and bookmarks: the code that links refer to, and the anchors of cells
+ * and sections. Loaded only when such a URL is opened.
  */
 import { isObject } from "../../notebook/json";
 import { readNotebook, type Notebook } from "../../notebook/notebook";
@@ -10,12 +10,12 @@ import form2 from "./earlier-chapters.json";
 import type { EarlierForm } from "./link";
 
 interface EarlierChapter {
-  /** What addresses said behind "#", in page order, with spaces between them: "cell-title section-two-generals …". */
+  /** The chapter's anchors in page order, separated by spaces: "cell-title section-two-generals …". */
   readonly places: string;
   readonly code: readonly { readonly id: string; readonly source: string; readonly distlab?: object }[];
 }
 
-/** By the form of the links that refer to them. */
+/** The earlier chapters, by link format version. */
 const earlier = {
   2: new Map<string, EarlierChapter>(Object.entries(form2)),
   3: new Map<string, EarlierChapter>(Object.entries(form3)),
@@ -30,10 +30,10 @@ export function earlierCode(chapter: string, form: EarlierForm): Notebook | null
 }
 
 /**
- * The cell that stands where a cell or section stood: itself, the cell whose metadata says that it `replaces` it, or else
- * the nearest one above it that is still there.
- * @param place as an address names it: "cell-two-bobs", "section-retries"
- * @returns null for a place that the chapter never had
+ * Resolves an old anchor to a current cell: the same cell, the cell whose metadata `replaces` it, or else the nearest
+ * surviving one above it.
+ * @param place an anchor: "cell-two-bobs", "section-retries"
+ * @returns null for an anchor that the chapter never had
  */
 export function cellInPlaceOf(chapter: string, place: string, today: Notebook): string | null {
   const present = new Map<string, string>([

@@ -3,19 +3,21 @@ import { stripAnsi } from "../../notebook/ansi";
 import type { Output } from "../../notebook/notebook";
 
 export interface Mark {
-  /** From 1. */
+  /** The line number, counted from 1. */
   readonly line: number;
-  /** From 1; null when the error names no column. */
+  /** The column, counted from 1; null if the error names none. */
   readonly column: number | null;
   readonly message: string;
 }
 
 export type ErrorValue = Extract<Output, { kind: "error" }>;
 
-/** "3:14 - Cannot find name 'x'.": how the TypeScript compiler inside the kernel says where. */
+/** Matches a compiler diagnostic from the kernel: "3:14 - Cannot find name 'x'." */
 const compilerLine = /^(\d+):(\d+) - (.+)$/;
 
-/** A frame of a stack that lies in a cell: "cell [7]:3:14", and on an unchanged tslab "evalmachine.<anonymous>:3:14". */
+/**
+ * A frame of a stack that lies in a cell: "cell [7]:3:14", and on an unchanged tslab "evalmachine.<anonymous>:3:14".
+ */
 const frame = /(?:cell \[(\d+)\]|evalmachine\.<anonymous>):(\d+):(\d+)/g;
 
 /** The compiler's messages, one mark each. */
@@ -45,7 +47,7 @@ export function marksOf(error: ErrorValue, executionCount: number | null): Mark[
   return fromCompiler.length > 0 ? fromCompiler : stackMark(error, executionCount);
 }
 
-/** What was thrown, as a part of a sentence that goes on behind it. */
+/** An error's message without its final full stop, for use inside a sentence. */
 export function reasonOf(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
   return message.replace(/\.$/, "");

@@ -1,4 +1,4 @@
-/** The run on the first page: five servers elect a leader, in the course's own simulator, and the reader crashes them. */
+/** The home page's demo: five simulated servers elect a leader, and the reader crashes them. */
 import { list } from "../../../lib/draw/words";
 import { raftElection } from "../../../lib/protocols/raft/raft-election";
 import type { Fault } from "../../../lib/sim/faults";
@@ -9,11 +9,11 @@ export const servers = ["A", "B", "C", "D", "E"] as const;
 const latencyMs = 25;
 const protocol = raftElection({ members: servers, firstLeader: "A" });
 
-/** A message on its way, between places in `servers`. */
+/** A message in flight. `from` and `to` are indexes into `servers`. */
 export interface Flight {
   readonly from: number;
   readonly to: number;
-  /** How much of its way it has come, from 0 to 1. */
+  /** The fraction of the distance travelled, from 0 to 1. */
   readonly share: number;
 }
 
@@ -27,7 +27,7 @@ export interface FirstRun {
 
 const placeOf = (node: string): number => (servers as readonly string[]).indexOf(node);
 
-/** Whatever the faults are, all that comes before the newest of them is the same. */
+/** Simulates the demo. The seed is fixed, so adding a fault changes nothing before that fault. */
 export function firstRun(faults: readonly Fault[], untilMs: number): FirstRun {
   const run = simulate({ protocol, faults, untilMs, network: { latencyMs }, seed: 1 });
   const { events } = run.trace;
@@ -48,7 +48,7 @@ export function firstRun(faults: readonly Fault[], untilMs: number): FirstRun {
   };
 }
 
-/** What is going on, for somebody who knows nothing of the subject. */
+/** Describes the servers' state in a sentence for a beginner. */
 export function sentenceFor(roles: readonly string[]): string {
   const withRole = (role: string): readonly string[] => servers.filter((_, place) => roles[place] === role);
   const [[leader], candidates, { length: down }] = [withRole("leader"), withRole("candidate"), withRole("down")];

@@ -1,4 +1,4 @@
-/** Undo and redo of what was done to cells: a bounded list of the shapes that the notebook had. */
+/** Undo and redo of cell operations: a bounded list of snapshots of the notebook's cells. */
 import type { Shape } from "./operations";
 
 export interface History {

@@ -1,15 +1,15 @@
 /** The ninety-minute lesson of docs/instructor.md, as the presenter's notes show it. A test compares the two. */
 
-/** A place in a chapter, as in an address. */
+/** A section or cell of a chapter, as named in a URL. */
 type PlaceIn = { readonly section: string } | { readonly cell: string };
 
 export interface Part {
   /** The minute at which it begins. It ends where the next one begins. */
   readonly from: number;
   readonly title: string;
-  /** What to do and to ask. */
+  /** The presenter's instructions and questions for this part. */
   readonly ask: string;
-  /** A break has none. */
+  /** The chapter and anchor to show. A break has none. */
   readonly at?: { readonly chapter: string; readonly place: PlaceIn };
 }
 
@@ -72,17 +72,17 @@ export const lesson: readonly Part[] = [
 export const anchorOf = (place: PlaceIn): string =>
   "section" in place ? `section-${place.section}` : `cell-${place.cell}`;
 
-/** The part that is on the wall: the last one whose place has been reached. Undefined outside the lesson. */
+/** The part being presented: the last one whose anchor has been reached. Undefined outside the lesson. */
 export const partAt = (chapter: string, reached: readonly string[]): Part | undefined =>
   lesson.findLast(({ at }) => at?.chapter === chapter && reached.includes(anchorOf(at.place)));
 
-/** The next part that has a place: during a break, the wall stays as it is. */
+/** The next part with an anchor. Breaks are skipped, since they leave the screen unchanged. */
 export const partAfter = (part: Part): Part | undefined =>
   lesson.find(({ from, at }) => from > part.from && at !== undefined);
 
 export const endOf = (part: Part): number => lesson.find(({ from }) => from > part.from)?.from ?? lessonMinutes;
 
-/** Whole minutes behind the plan; below 0 ahead of it. */
+/** Whole minutes behind the plan; negative if ahead. */
 export function minutesLate(part: Part, minutes: number): number {
   const end = partAfter(part)?.from ?? lessonMinutes;
   return minutes < part.from ? -Math.floor(part.from - minutes) : Math.max(0, Math.floor(minutes - end));

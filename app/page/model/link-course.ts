@@ -4,14 +4,14 @@ import { linkForm, readLink, type Linked, type SentCell } from "./link";
 import type { LinkAddress } from "./link-address";
 import { fingerprintIn, textsOf } from "./sent-cells";
 
-/** What a link brings, and the chapter among whose cells that stands. */
+/** A decoded link, and the version of the chapter that it refers to. */
 export interface LinkedIn {
   readonly linked: Linked;
   readonly course: Notebook | null;
 }
 
 /**
- * @param today the chapter as the course has it; null with `chapter`
+ * @param today the course's current version of the chapter; null if `chapter` is null
  * @throws Error that says why the link cannot be read
  */
 export async function readLinkTo(

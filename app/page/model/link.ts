@@ -1,8 +1,7 @@
 /**
- * A cell, the cells that it needs and the changes to its run, as a few letters that can stand behind "#" in an address.
- * Only what differs from the course is in it, and only letters that mail programs and chats leave alone.
- *
- * A reader of an older form stays here when there is a newer one: links live longer than versions.
+ * Encodes a cell, its dependencies and the changes to its run as a URL fragment. Only differences from the course are
+ * included, in base64url, which mail and chat programs leave intact. Older formats must stay readable, because links
+ * outlive releases.
  */
 import type { RunChange } from "../../../lib/what-if/intervention";
 import type { ChangedRun } from "../../../lib/what-if/messages";
@@ -10,7 +9,7 @@ import { fingerprintOf } from "../../notebook/needs/fingerprint";
 import { linkAddress, type LinkAddress } from "./link-address";
 import { isObject, type JsonObject } from "../../notebook/json";
 
-/** Forms 2 to 4 are written alike. Links of earlier forms refer to the chapters of ./earlier-chapters.ts. */
+/** The link format version. 2 to 4 share an encoding; older links refer to the chapters in ./earlier-chapters.ts. */
 export const linkForm = "4";
 /** Form 1 refers to the same chapters as form 2. */
 export type EarlierForm = "2" | "3";
@@ -19,9 +18,9 @@ export type EarlierForm = "2" | "3";
 const lettersMax = 200_000;
 const markLength = 5;
 
-/** What is sent of a cell. */
+/** A cell in a link. */
 export interface SentCell {
-  /** The id of the course's cell; of the one above for a cell that the course does not have. */
+  /** The id of the course's cell. For a cell that the reader added, the id of the course's cell above it. */
   readonly cell: string;
   /** The course's code; empty for a cell that the course does not have. */
   readonly original: string;
@@ -30,40 +29,40 @@ export interface SentCell {
   readonly controls: readonly JsonObject[];
 }
 
-/** What the sender has made of a run: plain data. */
+/** The sender's changes to a run, as plain data. */
 export interface SentRun {
   /** Which of the cell's outputs shows the run. */
   readonly output: number;
   /** Which of that output's runs, if it is a table of verdicts. Default 0. */
   readonly place?: number;
   readonly changes: readonly RunChange[];
-  /** The moment that is shown; without it, the one at which the futures part. */
+  /** The time to show. Default: the time at which the runs diverge. */
   readonly at?: number | undefined;
-  /** Of what came of the changes: by this the receiver knows that it is the same run. */
+  /** A checksum of the changed run, with which the receiver verifies that it reproduced the same run. */
   readonly checksum: string;
 }
 
-/** The faults or moves of a future, and the moments at which it differs: the same in every wording and layout. */
+/** Hashes a changed run's faults or moves and its turning points, independently of wording and layout. */
 export const checksumOf = ({ code, turningPoints }: Pick<ChangedRun, "code" | "turningPoints">): string =>
   fingerprintOf(JSON.stringify([code.match(/\d[\d.]*/g), turningPoints])).slice(0, markLength);
 
-/** All that a link holds. */
+/** A link's payload. */
 export interface Sent {
-  /** In page order. The last one is shown, and the others are needed for it. */
+  /** The cells in page order. The last is shown, and the others are its dependencies. */
   readonly cells: readonly SentCell[];
-  /** Whether these cells are all: otherwise they stand among those of the course's chapter. */
+  /** Whether the cells are self-contained. Otherwise they are merged into the course's chapter. */
   readonly isAlone?: boolean | undefined;
-  /** Of a notebook that the course does not have. */
+  /** The title, for a notebook that is not part of the course. */
   readonly title?: string | undefined;
   readonly run?: SentRun | undefined;
-  /** Set if the cells stand among those of an earlier version of the chapter. */
+  /** Set if the cells refer to an earlier version of the chapter. */
   readonly earlierForm?: EarlierForm | undefined;
 }
 
-/** Which lines of the original are others, from the first to the one after the last, and what stands there instead. */
+/** A diff hunk: `lines` replaces the original's lines from `from` up to, but not including, `to`. */
 type Change = readonly [from: number, to: number, lines: readonly string[]];
 type Moved = readonly [control: string, label: string | null, initial: unknown, value: unknown];
-/** The mark is that of the original; null where the cell is the course's, whatever that says by now. */
+/** An encoded cell. `mark` is the original's hash; null means the course's current code, unchanged. */
 type PackedCell = readonly [cell: string, mark: string | null, changes: readonly Change[], moved?: readonly Moved[]];
 
 const markOf = (original: string): string => (original === "" ? "" : fingerprintOf(original).slice(0, markLength));
@@ -92,7 +91,7 @@ async function unpacked(letters: string): Promise<string> {
   }
 }
 
-/** Whole lines: whoever gets a link to an earlier version of the course can still read what was written. */
+/** Diffs by whole lines, so that the changes stay readable if the course's code has changed since. */
 function changesBetween(original: readonly string[], source: readonly string[]): readonly Change[] {
   const most = Math.min(original.length, source.length);
   let [head, tail] = [0, 0];
@@ -111,7 +110,10 @@ function packedCell({ cell, original, source, controls }: SentCell): PackedCell 
   return moved.length === 0 ? [cell, mark, changes] : [cell, mark, changes, moved as unknown as Moved[]];
 }
 
-/** @returns what stands behind "#"  @throws Error where that would be too much for the receiver */
+/**
+ * @returns the URL fragment, without "#"
+ * @throws Error if the payload exceeds the receiver's limit
+ */
 export async function linkTo({ cells, earlierForm, ...others }: Sent): Promise<string> {
   const text = JSON.stringify({ cells: cells.map((cell) => packedCell(cell)), ...others });
   if (text.length > lettersMax) {
@@ -119,16 +121,16 @@ export async function linkTo({ cells, earlierForm, ...others }: Sent): Promise<s
     throw new Error(`the code has ${has} characters, and a link can hold ${most}`);
   }
   const kind = others.run === undefined && others.title === undefined ? "code" : "run";
-  // An address has no room for every id that a notebook may have.
+  // Cell ids may contain characters that the fragment's syntax does not allow.
   const cell = cells.at(-1)!.cell.replaceAll(/[^a-zA-Z0-9-]/g, "-") || "cell";
   return linkAddress({ kind, version: earlierForm ?? linkForm, cell, letters: await packed(text) });
 }
 
-/** What a link brings. */
+/** A decoded link. */
 export interface Linked extends Sent {
   /**
-   * False when the course has another text of a cell by now, so that what was changed does not fit: then that cell's
-   * `source` is only what was written.
+   * False if a cell's diff no longer applies, because the course's code has changed. That cell's `source` then holds
+   * only the sender's changed lines.
    */
   readonly isWhole: boolean;
 }
@@ -146,7 +148,7 @@ function isPackedCell(value: unknown): value is PackedCell {
   return typeof cell === "string" && isMark && isList(changes, isChange) && isList(moved, Array.isArray);
 }
 
-/** What the changes say is checked by the kernel that applies them. */
+/** Checks only the shape. The kernel validates the changes when it applies them. */
 function isSentRun(value: unknown): value is SentRun {
   const { output, place = 0, changes, at = 0, checksum } = isObject(value) ? value : {};
   const hasChanges = Array.isArray(changes) && changes.every(isObject);
@@ -162,7 +164,7 @@ async function contentOf(address: LinkAddress): Promise<Omit<Sent, "cells"> & { 
   const json: unknown = await unpacked(address.letters)
     .then((text) => JSON.parse(text) as unknown)
     .catch(() => Promise.reject(damaged));
-  // The first form holds one cell, which the address names.
+  // Format 1 holds a single cell, whose id is in the fragment.
   const content = address.version === "1" && Array.isArray(json) ? { cells: [[address.cell, ...json]] } : json;
   const { cells, isAlone, title, run } = (isObject(content) ? content : {}) as { readonly [field: string]: unknown };
   if (!Array.isArray(cells) || cells.length === 0 || !cells.every(isPackedCell)) throw damaged;
@@ -170,7 +172,7 @@ async function contentOf(address: LinkAddress): Promise<Omit<Sent, "cells"> & { 
   return { cells, isAlone: isAlone === true || undefined, title, run };
 }
 
-/** @param texts that the course's cell has and has had, the present one first */
+/** @param texts the current and earlier sources of the course's cell, current first */
 function readCell([cell, mark, changes, moved = []]: PackedCell, texts: readonly string[]): [SentCell, boolean] {
   const base = mark === "" ? "" : texts.find((text) => mark === null || markOf(text) === mark);
   const original = mark === "" ? "" : (texts[0] ?? "");
@@ -179,15 +181,15 @@ function readCell([cell, mark, changes, moved = []]: PackedCell, texts: readonly
     return [{ cell, original, source, controls: [] }, false];
   }
   const controls = moved.map(([control, label, initial, value]) => ({ control, label, initial, value }) as JsonObject);
-  // From the end, so that the numbers of the lines before stay what they are.
+  // Apply the hunks in reverse, so that earlier line numbers stay valid.
   let lines = linesOf(base);
   for (const [from, to, written] of changes.toReversed()) lines = lines.toSpliced(from, to - from, ...written);
   return [{ cell, original, source: lines.join("\n"), controls }, true];
 }
 
 /**
- * Reads a link.
- * @param textsOf the code that a cell of the course has and has had, the present one first; none without such a cell
+ * Decodes a link.
+ * @param textsOf the current and earlier sources of a course's cell, current first; empty for an unknown cell
  * @throws Error that says why the link cannot be read
  */
 export async function readLink(address: LinkAddress, textsOf: (cell: string) => readonly string[]): Promise<Linked> {

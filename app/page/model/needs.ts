@@ -1,11 +1,11 @@
-/** What a chapter needs, and which of that must be drawn: whoever reads 10, which needs 02, need not be told of 02. */
+/** Chapters' prerequisites: the transitive closure, and the transitive reduction for display. */
 
 interface Needing {
   readonly id: string;
   readonly prerequisites: readonly string[];
 }
 
-/** All that `id` needs, directly or by way of another, without itself. What is not among the chapters needs nothing. */
+/** All direct and indirect prerequisites of `id`, excluding itself. An unknown chapter has none. */
 export function allNeeds(id: string, chapters: readonly Needing[]): ReadonlySet<string> {
   const found = new Set<string>();
   const visit = (one: string): void => {

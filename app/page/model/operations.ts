@@ -1,8 +1,6 @@
 /**
- * What one does to cells, as pure functions from notebook to notebook, and the way back.
- *
- * An undo restores which cells there are, their order and their kind; it keeps the text typed since, because text has
- * its own undo in the editor.
+ * Cell operations, as pure functions from notebook to notebook, and their undo. Undo restores the cells, their order
+ * and their kinds. It preserves text typed since, because the editor has its own undo.
  */
 import type { Cell, CellKind, Notebook, Output } from "../../notebook/notebook";
 import { unused } from "../../notebook/notebook";
@@ -89,7 +87,7 @@ export function splitAt(notebook: Notebook, id: string, offset: number): Noteboo
   return insertAt(above, indexOf(notebook, id) + 1, [below]);
 }
 
-/** Which cells there were, in which order and of which kind: what an undo goes back to. */
+/** A snapshot for undo: the cells, their order and their kinds. */
 export type Shape = readonly Cell[];
 
 /** The cells of `shape` in its order, with the text and outputs that those still present have now. */

@@ -1,6 +1,6 @@
 /**
- * What a chapter holds back until its reader has said what she expects: the rest of the section, from the question on.
- * A surprise that one has read already is none.
+ * Finds the cells to hide until the reader has made a prediction: the rest of the section after the question, which
+ * would spoil the result.
  */
 import { exerciseOf } from "../../notebook/exercise";
 import type { Cell } from "../../notebook/notebook";
@@ -18,9 +18,9 @@ const asksInPassing = (cell: Cell, next: Cell | undefined): boolean =>
   exerciseOf(next) === null;
 
 /**
- * The cells that are held back, each with the cell whose question holds it. Headings and exercises end it.
- * @param isOpen whether a question still waits for its answer
- * @param pauses whether a text that ends with a question holds back what follows, too, as it does in front of a room
+ * Maps each hidden cell's id to the id of the question that hides it. A heading or exercise ends the hidden range.
+ * @param isOpen whether a question is still unanswered
+ * @param pauses whether a text that ends with a question also hides what follows, as in presentation mode
  */
 export function heldBack(
   cells: readonly Cell[],

@@ -1,4 +1,4 @@
-/** The answer to a prediction exercise, as it stands in its file: three constants. */
+/** Reads and writes the answer to a prediction exercise: three constants in its file. */
 
 export interface Predicted {
   readonly prediction: string;
@@ -14,7 +14,7 @@ const constant = (name: keyof Predicted): RegExp =>
     "m",
   );
 
-/** Null where a value is computed or written in another way: such a file is for the editor. */
+/** Parses the three constants. Returns null if one is not a plain literal: such a file needs the editor. */
 export function predictedIn(file: string): Predicted | null {
   const valueOf = (name: keyof Predicted): unknown => JSON.parse(constant(name).exec(file)?.[2] ?? "");
   try {

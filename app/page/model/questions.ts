@@ -1,4 +1,4 @@
-/** All questions that the course answers, by subject, taken from what the search knows. */
+/** Groups the questions that the course answers by subject, from the search entries. */
 import type { Findable } from "../../course/contract";
 import { isNumbered } from "../../course/numbered";
 import { subjects } from "../../course/reading-order";
@@ -40,7 +40,10 @@ export function questionsBySubject(entries: readonly Findable[]): { shortAnswers
 export const countOf = (all: readonly Subject[]): number =>
   all.flatMap(({ notebooks }) => notebooks).reduce((sum, { others }) => sum + 1 + others.length, 0);
 
-/** The questions in which, or in whose subject, each typed word begins a word. Their notebook's main question stays as a heading. */
+/**
+ * Filters the questions: each typed word must be a prefix of a word in the question or its subject. The notebook's main
+ * question stays as a heading.
+ */
 export function matching(all: readonly Subject[], query: string): readonly Subject[] {
   // So that "retry" finds "retries".
   const wanted = slug(query)

@@ -1,10 +1,10 @@
-/** The runs that are to come, and the one function by which they change. */
+/** The queue of cell runs, and its reducer. */
 
-/** What a kernel is told before the first of some cells runs. */
+/** The preamble that is sent to the kernel before the first cell of a batch. */
 export interface Beforehand {
-  /** Code that cells need from others that do not run for it. */
+  /** The imports that the batch needs from cells that do not run. */
   readonly imports: string;
-  /** Names that it has to forget. */
+  /** The names that the kernel must undeclare. */
   readonly gone: readonly string[];
 }
 
@@ -13,7 +13,7 @@ export const nothing: Beforehand = { imports: "", gone: [] };
 /** One run of one cell, from the queue to its end. */
 export interface Job {
   readonly id: string;
-  /** It runs because a control has moved, and not because the reader has asked for it. */
+  /** Whether a changed control triggered the run, rather than a Run command. */
   readonly isRedraw: boolean;
   readonly beforehand: Beforehand;
 }
@@ -29,9 +29,9 @@ export const emptyQueue: Queue = { running: null, waiting: [], ended: [] };
 
 export type QueueEvent =
   | ({ readonly kind: "add"; readonly ids: readonly string[] } & Omit<Job, "id">)
-  /** The first that waits begins. */
+  /** Starts the first waiting job. */
   | { readonly kind: "next" }
-  /** An error stops what waits for the same cause; a run that was stopped or lost stops everything. */
+  /** An error drops the waiting jobs with the same `isRedraw`. An aborted or lost run drops all. */
   | { readonly kind: "end"; readonly outcome: "ok" | "error" | "aborted" | "lost" }
   /** The running job has to begin again. */
   | { readonly kind: "supersede" }

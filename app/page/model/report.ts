@@ -1,18 +1,18 @@
-/** What a reader sends to whoever hosts the course, when something in it seems wrong. */
+/** The text of a problem report, which a reader sends to the course's host. */
 import { stripAnsi } from "../../notebook/ansi";
 import { textOf } from "../../notebook/display";
 import type { Output } from "../../notebook/notebook";
 
 export interface Report {
-  /** What the reader has to say. */
+  /** The reader's description of the problem. */
   readonly words: string;
   /** "Chapter", "Version" and the like, each with its value. */
   readonly facts: { readonly [name: string]: string };
-  /** The code and what came of it, each under its title. Empty ones are left out. */
+  /** The code and its output, by title. Empty blocks are left out. */
   readonly blocks: { readonly [title: string]: string };
 }
 
-/** A result may be long, and its beginning is enough to know it by. */
+/** Longer output is truncated; its beginning is enough to identify it. */
 const resultLengthMax = 2000;
 
 export function resultText(outputs: readonly Output[]): string {
@@ -24,7 +24,7 @@ export function resultText(outputs: readonly Output[]): string {
   return text.length > resultLengthMax ? `${text.slice(0, resultLengthMax)} …` : text;
 }
 
-/** Code stands between fences that it does not contain, so it stays as it is in mail, chats and issue trackers. */
+/** Wraps text in a Markdown code fence longer than any run of backticks in it. */
 function fenced(text: string): string {
   const fence = "`".repeat(Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
   return `${fence}\n${text.trimEnd()}\n${fence}`;

@@ -5,7 +5,7 @@ export type Extent = "cell" | "section" | "chapter";
 
 const beginsSection = (cell: Cell): boolean => cell.kind === "markdown" && /^\s*#{1,2}\s/.test(cell.source);
 
-/** Each cell's section, known by the cell that begins it. Cells that the course lacks belong to what is above them. */
+/** Maps each cell to the id of its section's first cell. Cells that the reader added belong to the section above. */
 function sectionsOf(cells: readonly Cell[], course: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const sections = new Map<string, string>();
   let here = course.values().next().value ?? "";
@@ -51,7 +51,7 @@ export function restored(mine: Notebook, original: Notebook, extent: Extent, id:
   return { ...mine, cells: mine.cells.with(at, cell) };
 }
 
-/** Whether both say and show the same. How often a cell was run does not matter. */
+/** Whether the cells have the same sources and outputs, ignoring execution counts. */
 function sameText(left: readonly Cell[], right: readonly Cell[]): boolean {
   const shown = (cells: readonly Cell[]): string =>
     JSON.stringify(cells.map(({ id, kind, source, outputs }) => [id, kind, source, outputs]));

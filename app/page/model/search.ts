@@ -1,13 +1,13 @@
 /**
- * Finds what was typed among the names of chapters, sections, exercises, terms and functions, and in the text.
- * MiniSearch weighs the words (BM25); this file says what a word is, and which kinds of places come first.
+ * Searches the text and the names of chapters, sections, exercises, terms and functions. MiniSearch scores the matches
+ * (BM25); this file does the tokenizing and weights each kind of result.
  */
 import MiniSearch from "minisearch";
 import { stemmer } from "stemmer";
 import { nearest } from "../../../lib/options/nearest";
 import type { Findable } from "../../course/contract";
 
-/** Lower case and without accents. "Two-phase" is two words, and "serialisable" is "serializable". */
+/** Splits text into lower-case words without accents. "Two-phase" is two words; "serialisable" is "serializable". */
 function wordsOf(text: string): readonly string[] {
   return (
     text
@@ -19,7 +19,7 @@ function wordsOf(text: string): readonly string[] {
   );
 }
 
-/** Words of a question that say nothing about its subject. */
+/** Stop words. */
 const fillers = new Set(
   wordsOf(`a about an and are as at be between by can could did difference do does explain for from how i if in is it
     its me mean means my of on or should so that the their there this to versus vs was we what when where which who why
@@ -32,7 +32,7 @@ const synonyms = new Map([
   ["machin", "node"],
 ]);
 
-/** What readers type, and how the chapters write it. */
+/** Query expansions: terms that readers type, with the words that the chapters use. */
 const spelledOut = new Map([
   ["backpressure", ["back", "pressure"]],
   ["bft", ["byzantine", "fault"]],
@@ -53,13 +53,13 @@ function stemOf(word: string): string {
   return stem;
 }
 
-/** The words that matter; all of them where there are only fillers. */
+/** Removes stop words, unless there are no others. */
 function telling(words: readonly string[]): readonly string[] {
   const kept = words.filter((word) => !fillers.has(word));
   return kept.length > 0 ? kept : words;
 }
 
-/** A text as it is compared: the stems of the words that matter, between spaces. */
+/** The normalized form of a text: its stems without stop words, delimited by spaces. */
 const phraseOf = (words: readonly string[]): string => ` ${telling(words).map(stemOf).join(" ")} `;
 
 /** An entry's fields, each as a phrase. A paragraph has a heading instead of a name. */
@@ -105,9 +105,9 @@ function indexOf(entries: readonly Findable[]): Index {
 
 const indexes = new WeakMap<readonly Findable[], Index>();
 
-/** Shorter words are too like each other for a guess at what was meant. */
+/** The minimum word length for typo correction. Shorter words are too similar to each other. */
 const shortestTypo = 5;
-/** Words after so many are not looked at: somebody has pasted a text. */
+/** Further words of a query are ignored, in case a whole text was pasted. */
 const mostWords = 20;
 
 /** The course's word for one that was typed: itself, the word that it begins, or the one that it is a typo of. */
@@ -131,13 +131,13 @@ const weights: Record<Findable["kind"], number> = {
   protocol: 0.5,
 };
 
-/** The entries that have any of the words: first those that are called so, then by their scores. */
+/** The entries that match any word: exact name matches first, then by score. */
 function ranked(entries: readonly Findable[], { engine, documents }: Index, phrase: string): readonly Findable[] {
   const asked = phrase.trim().split(" ");
   const pairs = asked.slice(1).map((stem, at) => ` ${asked[at]} ${stem} `);
   const hits = engine.search([...new Set(asked)].join(" ")).flatMap(({ id, score, match }) => {
     const [entry, { name, heading, detail }] = [entries[id as number]!, documents[id as number]!];
-    // A chapter's name only helps to choose among places that have a word themselves.
+    // A match in the chapter's name alone is not enough; it only affects ranking.
     if (Object.values(match).every((fields) => fields.join() === "chapter")) return [];
     const together = pairs.filter((pair) => `${name}|${heading}|${detail}`.includes(pair)).length;
     const naming = name === phrase ? (entry.kind === "term" ? 2 : 1) : 0;
@@ -151,14 +151,14 @@ export interface Found {
   readonly entries: readonly Findable[];
   /** The words that were looked for. */
   readonly words: readonly string[];
-  /** Those of them that stand in for a typo. */
+  /** The words that are corrections of typos. */
   readonly meant: readonly string[];
   /** Typed words that the course does not have. */
   readonly missing: readonly string[];
 }
 
 export function search(entries: readonly Findable[], typed: string, most = 30): Found {
-  // Also while nothing is typed: the index is then there for the first key.
+  // Build the index even for an empty query, so that it is ready for the first keystroke.
   const index = indexes.get(entries) ?? indexOf(entries);
   indexes.set(entries, index);
   const asked = telling(wordsOf(typed).flatMap((word) => spelledOut.get(word) ?? word)).slice(0, mostWords);
@@ -175,7 +175,7 @@ export function search(entries: readonly Findable[], typed: string, most = 30): 
   };
 }
 
-/** What the reader has to know about the results: which words were replaced, and which were left out. */
+/** A note about the results: which words were corrected, and which were ignored. */
 export function noteOf({ entries, meant, missing }: Found): string {
   const quoted = (words: readonly string[], joint: string): string => words.map((word) => `“${word}”`).join(joint);
   const rest = entries.length > 0 ? " These results are for the other words." : "";
@@ -185,7 +185,7 @@ export function noteOf({ entries, meant, missing }: Found): string {
   ].join(" ");
 }
 
-/** Of the paragraphs below one heading the best, and none where its cell or its heading was found already. */
+/** Drops paragraphs whose heading or cell already has a better result. */
 function onceEach(entries: readonly Findable[]): readonly Findable[] {
   const seen = new Set<string>();
   return entries.filter(({ kind, chapter, name, cell }) => {
@@ -201,7 +201,7 @@ export interface Piece {
   readonly isFound: boolean;
 }
 
-/** So many words stand before the first one that was found, and so many are shown in all. */
+/** A snippet's length in words: before the first match, and in total. */
 const snippetWords = { before: 7, all: 28 };
 
 /** The part of a paragraph that has the most of the words that were looked for, word by word. */

@@ -1,4 +1,4 @@
-/** Which cells a link must hold so that its receiver sees what the sender sees, and the notebook that they make there. */
+/** Selects the cells that a link needs to reproduce the sender's result, and rebuilds the notebook from them. */
 import { nothingRun, planOf, snapshots, type CellCode } from "../../notebook/needs/needs";
 import { asOutputs, movedControls } from "./control";
 import type { Sent, SentCell } from "./link";
@@ -9,7 +9,7 @@ import { isObject } from "../../notebook/json";
 
 const noNotebook: Notebook = { cells: [], metadata: {}, formatMinor: 5 };
 
-/** The code that a cell of the course has, and then what its metadata says it had: earlier links were made from that. */
+/** A course cell's current source, followed by the earlier sources in its metadata, which old links refer to. */
 export function textsOf(course: Notebook | null, id: string): readonly string[] {
   const cell = course?.cells.find((one) => one.id === id && one.kind === "code");
   if (cell === undefined) return [];
@@ -40,7 +40,7 @@ export function receivedIn(course: Notebook | null, { cells, isAlone }: Sent): R
   return { notebook, id: idOf(cells.at(-1)!, cells.length - 1) };
 }
 
-/** A cell and those that it needs, after one with the imports that they take from others. */
+/** A cell and its dependencies, preceded by a cell with the imports that they need. */
 export function cellsAlone(notebook: Notebook, id: string): readonly SentCell[] {
   const { imports, cells } = planOf(codeOf(notebook), nothingRun, [id]);
   const needed = notebook.cells.filter((cell) => cells.includes(cell.id));
@@ -71,9 +71,9 @@ export function fingerprintIn(course: Notebook | null, sent: Sent): string | und
 }
 
 /**
- * What a link to a cell holds. Where the course's chapter with the changed cells would give another result, because cells
- * were moved or deleted, the link does without the chapter.
- * @param course null for a notebook that the course does not have
+ * The payload of a link to a cell. It is self-contained if applying the changed cells to the course's chapter would
+ * give another result, because cells were moved or deleted.
+ * @param course null for a notebook that is not part of the course
  */
 export function cellsToSend(course: Notebook | null, notebook: Notebook, id: string): Sent {
   const among = course === null ? null : { cells: cellsAmong(course, notebook, id) };
@@ -82,7 +82,7 @@ export function cellsToSend(course: Notebook | null, notebook: Notebook, id: str
   return { cells: cellsAlone(notebook, id).map((one) => ({ ...one, cell })), isAlone: true };
 }
 
-/** What a cell's result may depend on that no link holds, by the words in its code. */
+/** Patterns of code that depends on something a link cannot include, each with a description. */
 const uncarried: readonly (readonly [RegExp, string])[] = [
   [/(?<![\w.])(?:capstone|check|replay)\s*\(\s*["'`]/, "your answer to an exercise"],
   [
@@ -93,7 +93,7 @@ const uncarried: readonly (readonly [RegExp, string])[] = [
   [/\b(?:Date|performance)\.now\b|\bnew Date\(\)/, "the time of day"],
 ];
 
-/** What the receiver of a link to this cell will not have, in words. */
+/** Describes the cell's dependencies that a link cannot include. */
 export function notCarried(notebook: Notebook, id: string): readonly string[] {
   const code = cellsAlone(notebook, id)
     .map(({ source }) => source)

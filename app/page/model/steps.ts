@@ -4,7 +4,7 @@ import { outline } from "../../notebook/outline";
 
 export interface Step {
   readonly title: string;
-  /** What the address names it by; empty for the chapter's beginning. */
+  /** The section's slug in the URL; empty for the chapter's beginning. */
   readonly slug: string;
   readonly cells: readonly string[];
 }

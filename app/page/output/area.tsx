@@ -1,4 +1,4 @@
-/** All outputs of a cell, each shown by the richest of its types that the page knows. */
+/** A cell's outputs, each rendered in its richest supported MIME type. */
 import type { JSX } from "preact";
 import {
   controlMime,
@@ -36,17 +36,17 @@ export interface OutputContext {
   readonly cellId: string;
   readonly folder: string;
   readonly executionCount: number | null;
-  /** What the cell's metadata knows about the question that it asks. */
+  /** The correct answer to the cell's prediction question, from its metadata. */
   readonly settlement: Settlement | null;
   /** Puts the caret at an error's line. */
   readonly onGo: (mark: Mark) => void;
-  /** The reader moves a control: the one in the output at this position. Without it, controls are text. */
+  /** Called when the control in output `at` changes. Without it, controls are shown as text. */
   readonly onMove?: (at: number, ...moved: Parameters<OnMove>) => void;
-  /** What the reader makes of the run in the output at this position. Without it, runs can only be played. */
+  /** The what-if state of the run in output `at`. Without it, runs can only be played. */
   readonly whatIf?: (at: number) => WhatIf;
 }
 
-/** Whatever else the bundle holds, less the types named: a poorer form to fall back to. */
+/** The bundle without these MIME types, as a fallback. */
 function without(bundle: MimeBundle, ...mimes: string[]): MimeBundle {
   return Object.fromEntries(Object.entries(bundle).filter(([mime]) => !mimes.includes(mime)));
 }
@@ -76,7 +76,7 @@ function Unknown({ kinds }: { kinds: readonly string[] }): JSX.Element | null {
 interface BundleProperties {
   readonly data: MimeBundle;
   readonly context: OutputContext;
-  /** Which of the cell's outputs it is. */
+  /** The index among the cell's outputs. */
   readonly at?: number;
 }
 

@@ -1,4 +1,4 @@
-/** A Vega or Vega-Lite chart. The library is loaded when the first one comes; until then its picture or text stands in. */
+/** A Vega or Vega-Lite chart. Vega is loaded on demand; until then the output's image or text is shown. */
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { isNotLoaded } from "../client/connected";
@@ -11,10 +11,10 @@ import type { JsonObject } from "../../notebook/json";
 
 type Drawn = "waiting" | "drawn" | { readonly failed: string };
 
-/** What a cell has above and below the plot: its bar, a slider, the axes and the caption. */
+/** The height in pixels of what surrounds the plot: the cell's bar, a slider, the axes and the caption. */
 const aroundPlot = 250;
 
-/** The element has a padding at both sides. On the wall, a chart is seen whole with its slider. */
+/** The space for a chart, less padding. In presentation mode, the chart and its slider must fit the screen. */
 function roomIn(figure: HTMLElement): Room {
   const { clientWidth } = figure;
   const zoom = figure.getBoundingClientRect().width / clientWidth;
@@ -54,7 +54,7 @@ export function Chart({
     };
     draw().catch((error: unknown) => {
       if (!cancelled) setDrawn({ failed: error instanceof Error ? error.message : String(error) });
-      // The page says what the reader can do (../missing-part.ts).
+      // Rethrow a load failure, so that ../missing-part.ts shows its banner.
       if (isNotLoaded(error)) throw error;
     });
     return () => {

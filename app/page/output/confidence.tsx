@@ -6,14 +6,14 @@ interface Properties {
   readonly label: string;
   /** How many answers there are. */
   readonly choices: number;
-  /** In per cent; 0 while none is chosen. Left out where a choice ends the question. */
+  /** The chosen confidence in per cent, or 0 for none. Omitted if choosing submits the answer. */
   readonly chosen?: number;
   readonly onChoose: (percent: number) => void;
 }
 
 export function Confidence({ label, choices, chosen, onChoose }: Properties): JSX.Element {
   const offered = percentsFor(choices);
-  // An exercise's file may say something else.
+  // An exercise's file may hold a value that is not on the scale.
   const steps = [...new Set(chosen ? [...offered, chosen] : offered)].toSorted((one, other) => one - other);
   return (
     <div class="choices" role="group" aria-label="How sure are you?">

@@ -1,4 +1,4 @@
-/** A value that the reader changes with the mouse, a finger or the keyboard; what depends on it follows. */
+/** Slider and choice controls in a cell's output. Changing one reruns the code that depends on it. */
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useId, useState } from "preact/hooks";
 import { withUnit } from "../../../lib/draw/units";
@@ -6,7 +6,7 @@ import { readControl, type Choice, type Control, type Slider } from "../model/co
 import type { Json } from "../../notebook/json";
 import { replayInputs, unhandledInputs } from "../state/early-events";
 
-/** `isHeld`: the reader has not let go yet. */
+/** Called when a control changes. `isHeld` is true while the reader is still dragging. */
 export type OnMove = (value: Control["value"], isHeld: boolean) => void;
 
 const markHandled = ({ target }: Event): void => void unhandledInputs.delete(target);
@@ -16,7 +16,7 @@ function written(value: Control["value"], unit?: string): string {
   return withUnit(text, unit);
 }
 
-/** Back to what stands in the code, and so to what the text around it speaks of. */
+/** A button that restores the control's default, which the surrounding text assumes. */
 function Reset({ control, onMove }: { control: Control; onMove: OnMove }): JSX.Element | null {
   if (control.value === control.initial) return null;
   const value = written(control.initial, control.kind === "slider" ? control.unit : undefined);
@@ -29,7 +29,7 @@ function Reset({ control, onMove }: { control: Control; onMove: OnMove }): JSX.E
 
 function SliderControl({ control, onMove }: { control: Slider; onMove: OnMove }): JSX.Element {
   const id = useId();
-  // The page follows a moment later; until then the handle must not go back.
+  // The value during a drag. The notebook's state lags, and the handle must not jump back.
   const [held, setHeld] = useState<number | null>(null);
   const value = held ?? control.value;
   const { min, max, step, unit, label } = control;
@@ -80,7 +80,7 @@ function ChoiceControl({ control, onMove }: { control: Choice; onMove: OnMove })
 interface Properties {
   readonly value: Json;
   readonly onMove: OnMove;
-  /** Shown where the data is no control. */
+  /** The fallback if the data is not a valid control. */
   readonly children: ComponentChildren;
 }
 

@@ -1,4 +1,4 @@
-/** An error: what went wrong first, then where, and the whole trace for those who want it. */
+/** An error output: the message, its line, and a collapsed stack trace. */
 import type { JSX } from "preact";
 import { stripAnsi } from "../../notebook/ansi";
 import { compilerMarks, marksOf, type ErrorValue, type Mark } from "../model/errors";
@@ -18,7 +18,7 @@ function LineButton({ mark, onGo }: { mark: Mark; onGo: Properties["onGo"] }): J
   );
 }
 
-/** What the compiler objects to, line by line; a line's number leads to it. */
+/** The compiler's errors, each with a button that jumps to its line. */
 function Faults({ marks, onGo }: { marks: readonly Mark[]; onGo: Properties["onGo"] }): JSX.Element {
   return (
     <ul class="error-faults">

@@ -1,4 +1,4 @@
-/** A prediction in front of a room: the hands for each choice, clicked or typed, and then the result. */
+/** A prediction in presentation mode: counts a show of hands for each choice, then reveals the result. */
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Question, Settlement } from "../../notebook/prediction";

@@ -1,7 +1,7 @@
 /**
- * HTML outputs. What is only text and tables is cleaned and shown in a shadow root, with the page's type and colours.
- * Anything that would lose something by the cleaning (scripts above all) runs in a frame whose origin is nobody's: it
- * can reach neither this page nor the server.
+ * HTML outputs. Plain text and tables are sanitized and shown in a shadow root, with the page's fonts and colours. HTML
+ * that sanitizing would change, such as scripts, runs in a sandboxed iframe with an opaque origin, which can reach
+ * neither this page nor the server.
  */
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
@@ -11,10 +11,10 @@ import { theme } from "../theme";
 import { ShadowContent } from "./shadow";
 
 const [heightAtFirst, heightMax] = [40, 4000];
-/** So soon the frame's document has told its height, where it could be loaded. */
+/** How long to wait, when offline, for the iframe to report its height. */
 const tellsMs = 1000;
 
-/** The page's type and colours, for a document that cannot see the page. */
+/** The page's font and colours, as CSS for the iframe. */
 function frameStyle(): string {
   const style = getComputedStyle(document.documentElement);
   const value = (name: string): string => style.getPropertyValue(name);
@@ -46,11 +46,11 @@ function Frame({ html }: { html: string }): JSX.Element {
     addEventListener("message", onMessage);
     return () => removeEventListener("message", onMessage);
   }, []);
-  // The opaque origin has no name, so the message cannot be addressed to it: it holds nothing secret.
+  // An opaque origin requires the target "*". The message holds nothing secret.
   const show = (): void =>
     frame.current?.contentWindow?.postMessage({ kind: "show", html: frameDocument(html), theme: currentTheme }, "*");
   useEffect(() => {
-    // Browsers take such a frame past the service worker, so there is none without a connection.
+    // Sandboxed iframes bypass the service worker, so they do not load offline.
     if (navigator.onLine || height > 0) return;
     const timer = setTimeout(() => setMissing(true), tellsMs);
     return () => clearTimeout(timer);
@@ -70,7 +70,7 @@ function Frame({ html }: { html: string }): JSX.Element {
   );
 }
 
-/** Without the course's frame, or where it cannot be loaded: shown in a frame as well, but its scripts do not run. */
+/** The fallback if the course's frame document is unavailable: an iframe in which scripts do not run. */
 function StillFrame({ html }: { html: string }): JSX.Element {
   const currentTheme = theme.value;
   return (

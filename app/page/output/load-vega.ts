@@ -1,7 +1,4 @@
-/**
- * Loads what draws charts. On a site, the kernel in the tab draws them too: the page then takes the same file, so that a
- * reader loads Vega once.
- */
+/** Loads Vega. On a static site, the page shares the file with the tab's kernel, so that it is downloaded once. */
 import { isSite, siteText } from "../client/site/site";
 
 interface Vega {

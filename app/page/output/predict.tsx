@@ -1,6 +1,6 @@
 /**
- * A question before a surprising run: the reader picks an answer and how sure she is. The answer goes to the server,
- * which keeps the first one; nothing waits for it, and without an answer the chapter goes on.
+ * A prediction question: the reader picks an answer and a confidence. Only the first answer is stored. The chapter can
+ * be continued without one.
  */
 import { signal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
@@ -22,13 +22,13 @@ interface Given {
   readonly confidence: number | null;
 }
 
-/** What this reader answered: in the page, or in the cell's code. */
+/** The reader's answer, given in the page or in the cell's code. */
 function givenTo(question: Question, made: course.Prediction | undefined): Given | null {
   if (made !== undefined) return { answer: String(made.answer), confidence: made.confidence };
   return question.mine === null ? null : { answer: question.mine, confidence: question.confidence };
 }
 
-/** What the reader has said, whether it was right, and why. */
+/** Shows the reader's answer, whether it was right, and why. */
 function Verdict({ given, settlement }: { given: Given; settlement: Settlement | null }): JSX.Element {
   const said = todaysWords(given.answer, settlement);
   const tone = settlement === null ? "" : said === settlement.right ? " is-right" : " is-wrong";
@@ -69,7 +69,7 @@ function spoken(answer: string, settlement: Settlement | null): string {
   return `${isRight ? "That is right." : `The answer is: ${settlement.right}.`} ${settlement.why}`;
 }
 
-/** Answers that wait for "how sure", by question. They outlast the output, which goes and comes when its cell runs. */
+/** Answers that still await a confidence, by question. Module state, since rerunning a cell recreates its output. */
 const chosen = signal<ReadonlyMap<string, string>>(new Map());
 
 function Ask({ question, settlement }: { question: Question; settlement: Settlement | null }): JSX.Element {

@@ -1,6 +1,6 @@
 /**
- * Cleaned markup in a shadow root: its style sheets and ids stay inside, the page's colours and fonts go in, and it
- * cannot be laid over anything else (`contain` in style/output.css).
+ * Sanitized markup in a shadow root. Its styles and ids stay inside, it inherits the page's colours and fonts, and it
+ * cannot overlay other content (`contain` in style/output.css).
  */
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
@@ -27,7 +27,7 @@ const inner = `
   a { color: var(--accent); }
 `;
 
-/** The room of a picture that is not made yet. */
+/** A placeholder with the size of a picture that is not rendered yet. */
 function roomFor({ width, height }: Size): HTMLElement {
   const room = document.createElement("div");
   room.className = "room";
@@ -42,7 +42,7 @@ export interface Size {
   readonly height: number;
 }
 
-/** What a drawing says of its size, which is how large it will be shown. */
+/** The size in an SVG's `width` and `height` attributes. */
 export function sizeOf(svg: string): Size | null {
   const root = /<svg[^>]*>/.exec(svg)?.[0] ?? "";
   const [width, height] = ["width", "height"].map((name) => new RegExp(` ${name}="([\\d.]+)"`).exec(root)?.[1]);
@@ -58,7 +58,7 @@ export function ShadowContent({
   content: string;
   make: (content: string) => Node | null;
   label?: string;
-  /** Of a picture: it is made when its reader comes near. Anything else is made at once. */
+  /** A picture's size. Content with a size is rendered lazily, other content at once. */
   size?: Size | null;
 }): JSX.Element {
   const host = useRef<HTMLDivElement>(null);
@@ -72,7 +72,7 @@ export function ShadowContent({
     const node = near || !size ? make(content) : roomFor(size);
     root.replaceChildren(style, ...(node === null ? [] : [node]));
   }, [content, make, near || !size]);
-  // A picture is shown whole, however narrow the window is. A tap gives it its own size, in which it scrolls.
+  // A picture shrinks to fit the window. A tap toggles its natural size, with scrolling.
   const enlarge = (): void => void host.current?.toggleAttribute("data-enlarged");
   return (
     <div

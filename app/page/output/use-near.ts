@@ -1,9 +1,9 @@
-/** Whether it is time to make an output: its reader has come near, or the browser was idle. It then stays. */
+/** A hook for lazy rendering: becomes true, for good, when the element nears the viewport or the browser is idle. */
 import { createContext, type RefObject } from "preact";
 import { useContext, useLayoutEffect, useState } from "preact/hooks";
 import { whenNear } from "../near";
 
-/** True in a cell that takes the place of one that came with the page: its drawings are seen already. */
+/** Disables lazy rendering, for example in a cell that replaces a prerendered one whose drawings are visible. */
 export const MadeAtOnce = createContext(false);
 
 export function useNear(place: RefObject<Element | null>): boolean {

@@ -1,13 +1,13 @@
 /**
- * Draws charts with vega-embed. A specification can come from anyone: its expressions are interpreted, never compiled
- * to code; nothing is loaded from an address; and the part of it that could steer the embedding is left out.
+ * Draws charts with vega-embed. Specifications are untrusted: expressions are interpreted rather than compiled, no URL
+ * is loaded, and `usermeta`, which could set embed options, is removed.
  */
 import embed, { type VisualizationSpec } from "vega-embed";
 import { recoloured } from "../../../lib/draw/chart/recolour";
 import { wrapped } from "../../../lib/draw/measure";
 import { isObject, type Json, type JsonObject } from "../../notebook/json";
 
-/** Loads nothing, and remembers that it was asked to; links lead out to the web only, in a window of their own. */
+/** A Vega loader that refuses to load, and records the attempt. Links must be HTTP(S), and open in a new tab. */
 class NoLoader {
   asked = false;
 
@@ -36,7 +36,7 @@ function fontOf(name: string): string {
   return colour(name).replaceAll('"', "'");
 }
 
-/** The page's type and colours, for what the chart does not say itself. */
+/** Vega defaults with the page's fonts and colours. */
 function pageConfig(): JsonObject {
   const [ink, soft, line] = [colour("--ink"), colour("--soft"), colour("--line")];
   const font = fontOf("--font-ui");
@@ -74,11 +74,11 @@ function pageConfig(): JsonObject {
 
 export interface Room {
   readonly width: number;
-  /** The most that the plot may have, without its axes and its caption. */
+  /** The plot's maximum height, without axes and caption. */
   readonly plotHeight: number;
 }
 
-/** A chart of the library is drawn as wide as its box: its letters keep their size on a phone, and its caption breaks. */
+/** Lays out a library chart for its container's width, so that text is not scaled down on a phone and titles wrap. */
 function fitted(spec: JsonObject, { width: room, plotHeight }: Room): JsonObject {
   const { width, height, layer, autosize, title } = spec;
   if (typeof width !== "number" || layer === undefined || autosize !== undefined || room <= 0) return spec;
@@ -103,7 +103,7 @@ function fitted(spec: JsonObject, { width: room, plotHeight }: Room): JsonObject
   } as JsonObject;
 }
 
-/** Draws into `place` and returns what undoes it. */
+/** Draws a chart into `place`, and returns a cleanup function. */
 export async function drawChart(
   place: HTMLElement,
   spec: JsonObject,
@@ -114,7 +114,7 @@ export async function drawChart(
   const { usermeta: _, ...chart } = mode === "vega-lite" ? fitted(spec, room) : spec;
   const loader = new NoLoader();
   const described = chart["description"] === undefined && description !== "" ? { ...chart, description } : chart;
-  // The library's charts have colours for any ground; here they get the page's own.
+  // Replace the library's colours, which suit any background, with the theme's.
   const themed = recoloured(described, (name) => colour(`--${name}`));
   const { finalize } = await embed(place, structuredClone(themed) as unknown as VisualizationSpec, {
     mode,

@@ -1,4 +1,4 @@
-/** A sentence of the course's as the page shows it: code stands between backticks, and stressed words between asterisks. */
+/** Renders minimal inline Markdown: code between backticks, and emphasis between asterisks. */
 import type { JSX } from "preact";
 
 const stressed = /(?<![\w*])\*(\S(?:[^*]*\S)?)\*(?![\w*])/;

@@ -1,9 +1,9 @@
 /**
- * A run that the reader has made, as code: the cell that shows the original run, with other faults or other moves. Run
- * again, it gives the same run, since nothing else decides what happens.
+ * Turns a what-if run into code: the original cell with the changed faults or moves. Simulation is deterministic, so
+ * the new cell reproduces the run.
  */
 
-/** What a future has that its cell needs. */
+/** The parts of a changed run that are needed to generate its cell. */
 export interface Changed {
   /** For example `A crashes at 161 ms`. */
   readonly story: readonly string[];
@@ -12,10 +12,13 @@ export interface Changed {
 }
 
 const closing: { readonly [bracket: string]: string } = { "(": ")", "[": "]", "{": "}" };
-/** Texts and comments, in which brackets mean nothing. */
+/** Matches strings and comments, whose brackets are ignored. */
 const quoted = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|`(?:\\.|[^`\\])*`|\/\/.*|\/\*[^]*?\*\//y;
 
-/** The arguments of a call, each with its place. @param from after the opening bracket */
+/**
+ * The source ranges of a call's arguments.
+ * @param from the offset after the opening bracket
+ */
 function argumentsAt(source: string, from: number): readonly (readonly [begin: number, end: number])[] | null {
   const found: (readonly [number, number])[] = [];
   const open: string[] = [];
@@ -37,10 +40,10 @@ function argumentsAt(source: string, from: number): readonly (readonly [begin: n
   return null;
 }
 
-/** The function that makes a run of it. */
+/** The name of the function that runs these faults or moves. */
 const makerOf = (code: string): string => (code.startsWith("moves: ") ? "playSchedule" : "simulate");
 
-/** What the code calls, such as `partition`, and the cell does not import yet. */
+/** An import statement for functions that the code calls, such as `partition`, and the cell does not import yet. */
 function importsFor(source: string, code: string): string {
   const called = [...code.matchAll(/^\s+(\w+)\(/gm)].map(([, name]) => name!);
   const imported = [...source.matchAll(/import\s*\{([^}]*)\}/g)].map(([, names]) => names!).join(",");
@@ -56,12 +59,12 @@ function optionsFrom(options: string, begin: number): string {
     .trim()
     .replace(/,$/, "");
   if (others === "") return `{ begin: ${begin} }`;
-  // The later field wins over what is not written as a plain value.
+  // If `begin` cannot be removed from the options, override it after a spread.
   const isPlain = options.startsWith("{") && !/\bbegin\b/.test(others);
   return isPlain ? `{ begin: ${begin}, ${others} }` : `{ ...${options}, begin: ${begin} }`;
 }
 
-/** What a run that counts steps is played on: its original, without the moves that it has already. */
+/** The first argument of a `playSchedule` call, or else the expression itself: the system without its moves. */
 function startOf(original: string): string {
   const call = "playSchedule(";
   const [start] = (original.startsWith(call) && argumentsAt(original, call.length)) || [];

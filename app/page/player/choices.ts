@@ -1,4 +1,4 @@
-/** What can be done to the node, the message or the links that a reader has clicked on. */
+/** The what-if choices for a clicked node, message or link. */
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { statesAt } from "../../../lib/draw/player/playback";
 import type { Arrow, PlacedWall } from "../../../lib/draw/space/layout";
@@ -14,7 +14,7 @@ import type { Intervention } from "../../../lib/what-if/intervention";
 import type { NextStep, Possibilities } from "../../../lib/what-if/messages";
 import { kindOfArrow, type Thing, type ThingAt } from "./things";
 
-/** A thing's name above its menu. */
+/** The title of the clicked item's menu. */
 export function nameOf({ layout: { lanes } }: PlayerModel, thing: Thing): string {
   if (thing.kind === "node") return lanes[thing.lane]!.name;
   if (thing.kind === "message") {
@@ -26,7 +26,7 @@ export function nameOf({ layout: { lanes } }: PlayerModel, thing: Thing): string
   return `Links ${names.slice(0, thing.lane + 1).join(" ")} – ${names.slice(thing.lane + 1).join(" ")}`;
 }
 
-/** A repair for each wall that stands after a lane at a step. Both directions of a cut begin together, and are one. */
+/** A repair for each partition to the right of a lane at a step. Two directions that begin together count as one. */
 function repairsOf({ layout: { lanes, walls }, steps }: PlayerModel, lane: number, index: number): readonly Choice[] {
   const { y } = steps[index]!;
   const since = ({ title }: PlacedWall): string => title.split(" to ")[0]!;
@@ -47,7 +47,7 @@ function choicesOfLink({ ends, cut }: Extract<Thing, { kind: "link" }>, names: r
   return [{ verb: "is cut", change: cutOf([names[ends[0]]!], [names[ends[1]]!], true) }];
 }
 
-/** What a menu offers before the kernel has been asked: the diagram shows who is up, and what is cut. */
+/** The menu's entries, derived from the diagram's node states and partitions without asking the kernel. */
 export function verbsOf(model: PlayerModel, { thing, index }: ThingAt): readonly string[] {
   const verbs = (choices: readonly Choice[]): readonly string[] => choices.map(({ verb }) => verb);
   if (thing.kind === "message") return thing.arrow.end === "lost" ? [] : verbs(choicesOfMessage(0));
@@ -57,14 +57,14 @@ export function verbsOf(model: PlayerModel, { thing, index }: ThingAt): readonly
   return verbs(choicesOfNode("", condition, model.layout.lanes.length > 1 ? [""] : []));
 }
 
-/** The link that a click is nearest to, as places among the run's nodes. */
+/** The link nearest to a click, as two indexes into the run's nodes. */
 export function linkOf({ layout: { lanes } }: PlayerModel, thing: Thing): readonly [number, number] {
   if (thing.kind === "link") return [lanes[thing.ends[0]]!.colour, lanes[thing.ends[1]]!.colour];
   const [from, to] = thing.kind === "message" ? [thing.arrow.from, thing.arrow.to] : [thing.lane, thing.lane + 1];
   return [lanes[from]!.colour, (lanes[to] ?? lanes[0]!).colour];
 }
 
-/** What a verb of a thing's menu means in the run itself; undefined where it is not possible there. */
+/** The intervention for a menu entry; undefined if it is not possible in the run. */
 export function changeFor(
   model: PlayerModel,
   { thing, index }: ThingAt,
@@ -76,7 +76,7 @@ export function changeFor(
   const find = (choices: readonly Choice[]): Intervention | undefined =>
     choices.find((choice) => choice.verb === verb)?.change;
   if (thing.kind === "node") {
-    // A scripted client is not among them.
+    // Scripted clients are not in `possible.nodes`.
     const node = possible.nodes.find(({ name }) => name === names[thing.lane]);
     return node && find(choicesOfNode(node.name, node.condition, othersThan(node.name, possible)));
   }
@@ -89,7 +89,7 @@ export function changeFor(
   return find([...repairsOf(model, thing.lane, index), ...cuts]);
 }
 
-/** An arrow's message. A node may have sent several at the same time: then they are in the same order. */
+/** Finds an arrow's message. Messages sent at the same time are matched to arrows by order. */
 function messageOf(
   { layout: { arrows }, steps }: PlayerModel,
   arrow: Arrow,
@@ -100,14 +100,14 @@ function messageOf(
     other.sent === arrow.sent && other.from === arrow.from && other.to === arrow.to && other.copy !== true;
   const place = arrows.filter(isAlike).findIndex((other) => other.y2 === arrow.y2);
   const onLink = messages.filter(({ from, to }) => from === names[arrow.from] && to === names[arrow.to]);
-  // What was sent before the part in view, or within a band, has no step of its own.
+  // A message sent before the visible part, or within a folded band, has no step of its own.
   const sentThen = onLink.filter(({ sentAt }) => sentAt === steps[arrow.sent]?.at);
   return sentThen[Math.max(0, place)] ?? onLink.at(-1);
 }
 
 type Moves = NextStep["moves"];
 
-/** Of all that can happen next in a run that counts steps, what concerns a thing. */
+/** The next moves of a step-based run that involve the clicked item. */
 export function movesOf({ layout: { lanes } }: PlayerModel, { thing }: ThingAt, moves: Moves): Moves {
   const laneOf = (node: string): number => lanes.findIndex(({ name }) => name === node);
   return moves.filter(({ move }) => {

@@ -1,13 +1,13 @@
-/** A diagram for the room that it has, and without what its reader has hidden. Letters keep their size. Pure. */
+/** Pure functions that fit a diagram to a width without scaling its text, and filter out what the reader has hidden. */
 import { textWidth } from "../../../lib/draw/measure";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { placeLabels } from "../../../lib/draw/space/labels";
 import { headHeight, type Arrow, type Label, type Layout } from "../../../lib/draw/space/layout";
 import { arrowOfLabel, boxOf, kindOfArrow } from "./things";
 
-/** Lanes are never nearer to each other: then the whole drawing shrinks instead. */
+/** The minimum gap between lanes. Below it, the whole drawing is scaled down instead. */
 const gapLeast = 30;
-/** What is this near to a lane belongs to it, and keeps its distance. */
+/** Items within this distance of a lane move with the lane. */
 const beside = 13;
 
 /** The same drawing with its lanes spread over another width. A label for which there is no room is left out. */
@@ -29,7 +29,7 @@ export function withWidth(model: PlayerModel, room: number): PlayerModel {
   const labels = layout.labels.map((label) => {
     const size = boxOf(label).width;
     const lane = arrowOfLabel(layout, label) ? undefined : lanes[label.lane];
-    // Beside its lane, or along its arrow, or at the drawing's edge.
+    // A label moves with its lane or its arrow, or stays at the drawing's edge.
     const shift = lane ? moved(lane.x) - lane.x : label.lane < 0 ? 0 : moved(label.x + size / 2) - label.x - size / 2;
     return { ...label, x: Math.max(left - 6, Math.min(label.x + shift, width - size - 2)) };
   });
@@ -46,12 +46,12 @@ export function withWidth(model: PlayerModel, room: number): PlayerModel {
   return { ...model, layout: width < layout.width ? { ...spread, labels: apart(spread) } : spread };
 }
 
-/** Where a label may go from its place, in heights of a line and in its own width. */
+/** Candidate offsets for a label, in multiples of its height and width. */
 const shifts = [0, -0.55, 0.55, -1.1, 1.1, -1.6].flatMap((down) =>
   [0, -0.35, 0.35].map((across) => ({ down, across })),
 );
 
-/** Labels that lie neither on each other nor on marks, and on few arrows. */
+/** Repositions labels so that they overlap neither each other nor marks, and few arrows. */
 function apart({ labels, arrows, marks, left, width, bottom }: Layout): readonly Label[] {
   const requests = labels.map((label) => {
     const box = boxOf(label);
@@ -73,14 +73,14 @@ function apart({ labels, arrows, marks, left, width, bottom }: Layout): readonly
   });
 }
 
-/** How large the nodes' names can be written without touching each other. */
+/** The font size at which the nodes' names do not overlap. */
 export function nameSize({ lanes, width, left }: Layout): number {
   const widths = lanes.map(({ name }) => textWidth(name, 0.88, true));
   const widest = Math.max(...widths.map((one, lane) => (one + (widths[lane + 1] ?? one)) / 2));
   return Math.max(8, Math.min(14, ((width - left - 12) / lanes.length - 4) / widest));
 }
 
-/** What a reader does not want to see: messages of these kinds, and those of the nodes in these lanes. */
+/** The reader's filters: the message kinds and lanes to hide. */
 export interface Hidden {
   readonly kinds: ReadonlySet<string>;
   readonly lanes: ReadonlySet<number>;

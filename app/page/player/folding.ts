@@ -1,6 +1,6 @@
 /**
- * Rounds that only repeat what was seen just before, such as heartbeats, as one band that says how many and from when to
- * when. Whatever changes a node, goes wrong or belongs to a client stays in view. Pure: a model in, a shorter model out.
+ * Folds repeated rounds, such as heartbeats, into one band that shows their message count and time span. State changes,
+ * faults and client operations stay visible. Pure: takes a model and returns a shorter one.
  */
 import type { PlayerModel, Step } from "../../../lib/draw/player/model";
 
@@ -9,7 +9,7 @@ interface Fold {
   /** Indices of the first and the last of them in the whole model. */
   readonly first: number;
   readonly last: number;
-  /** The heights between which it lies. */
+  /** The fold's top and bottom y coordinates. */
   readonly from: number;
   readonly to: number;
 }
@@ -35,15 +35,15 @@ export interface Folding {
   readonly opened?: ReadonlySet<number>;
   /** A time whose steps stay in view. */
   readonly kept?: number | undefined;
-  /** A run of the same scale, which it is to keep: only what is quiet in both is folded. */
+  /** A run shown on the same time scale. Only periods that are repetitive in both runs are folded. */
   readonly other?: PlayerModel | undefined;
 }
 
-/** Fewer steps are soon read, and the first rounds that somebody sees are worth it. */
+/** The minimum number of steps to fold. Fewer are quick to read. */
 const stepsLeast = 24;
 const bandHeight = 42;
 
-/** A message arrives or is sent, or a timer fires. */
+/** Matches routine steps: a message arrives or is sent, or a timer fires. */
 const usual = /^(?:timer |\S.* · .* → [^ ]+$|.* sends )/;
 
 function foldsOf({ steps, layout }: PlayerModel, { opened = new Set(), kept }: Folding): readonly Fold[] {
@@ -66,7 +66,7 @@ function foldsOf({ steps, layout }: PlayerModel, { opened = new Set(), kept }: F
       end(index - 1);
       seen.clear();
     }
-    // The last step stays, for the run goes on from there; the first round stays, for it shows what is repeated.
+    // Never fold the last step, where the run continues, or the first round, which shows what repeats.
     else if (step.at === kept || index === steps.length - 1) end(index - 1);
     else if (first < 0 && seen.has(step.text)) first = index;
     else seen.add(step.text);
@@ -74,7 +74,7 @@ function foldsOf({ steps, layout }: PlayerModel, { opened = new Set(), kept }: F
   return folds;
 }
 
-/** What of a fold lies between two heights. */
+/** Clips a fold to a range of y coordinates. */
 function between({ steps }: PlayerModel, fold: Fold, from: number, to: number): Fold {
   const first = steps.findIndex(({ y }, index) => index >= fold.first && y >= from);
   const last = steps.findLastIndex(({ y }, index) => index <= fold.last && y <= to);

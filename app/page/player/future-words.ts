@@ -1,7 +1,7 @@
-/** What the page says of another future: the reader's question, and the first sentence of the answer. */
+/** The text for a what-if run: its title, and the summary of its result. */
 import type { ChangedRun, Difference } from "../../../lib/what-if/messages";
 
-/** A run that is played by hand has a step for each choice: only a few are worth a question. */
+/** A changed run's title. A run played by hand usually gets a count of its choices instead of a question. */
 export function titleOf({ story, next, before }: ChangedRun): string {
   if (next && (story.length !== 1 || !before))
     return `Your run, ${story.length} ${story.length === 1 ? "choice" : "choices"}`;
@@ -37,7 +37,7 @@ export function leadingDifference({ outcome, differences: [first] }: ChangedRun)
   return outcome === undefined || first?.isFailure ? first : undefined;
 }
 
-/** What a screen reader says of a future. */
+/** The screen reader announcement for a changed run. */
 export function spokenOf(future: ChangedRun): string {
   const { verdict, next, story } = future;
   const broken = next?.standings

@@ -11,7 +11,7 @@ function partingOf({ partsAt, model }: Future): string {
   return `Both runs are the same until ${model.time === "ms" ? `${partsAt} ms` : `step ${partsAt}`}.`;
 }
 
-/** A future as a cell of its own, or as a link: as it is shown at that moment. */
+/** Buttons that export the changed run, at the current time, as a link or a new cell. */
 function TakeAlong({ future, whatIf }: { future: Future; whatIf: WhatIf }): JSX.Element | null {
   const { home } = whatIf;
   if (home === undefined) return null;
@@ -35,7 +35,7 @@ function TakeAlong({ future, whatIf }: { future: Future; whatIf: WhatIf }): JSX.
   );
 }
 
-/** Leads to its moment. It is no `button` element, because its sentence flows with the text around it. */
+/** Jumps to the time of a difference. Not a `button` element, so that it wraps with the surrounding text. */
 function DifferenceLink({ difference, player }: { difference: Difference; player: PagePlayer }): JSX.Element {
   const go = (event: Event): void => {
     event.preventDefault();
@@ -77,7 +77,7 @@ interface Properties {
   readonly future: Future;
   readonly whatIf: WhatIf;
   readonly player: PagePlayer;
-  /** More that can be done with it. */
+  /** Additional action buttons. */
   readonly children?: ComponentChildren;
 }
 

@@ -1,4 +1,4 @@
-/** What the signs in a run's diagram mean: those that occur in it, each as the diagram draws it. */
+/** A diagram's legend: the symbols that occur in it, drawn as in the diagram. */
 import { asMessages } from "../../../lib/draw/canvas";
 import { element, type Shape } from "../../../lib/draw/element";
 import type { Arrow, Layout, Line, PlacedMark, PlacedWall } from "../../../lib/draw/space/layout";
@@ -96,12 +96,15 @@ function drawn(sample: Partial<Layout>): SVGElement {
   return svgElement(element("svg", attributes, ...shapes, asMessages(parts.arrows)));
 }
 
-/** Closed at first, and made when it is opened. */
+/** The collapsible legend. Its content is rendered when it is opened. */
 export class Legend {
   readonly element = html("details", { class: "dlp-legend" }, html("summary", {}, "Legend and pictures"));
   private readonly content = html("div");
 
-  /** @param layoutNow what the diagram shows  @param onSave the reader wants it as a file */
+  /**
+   * @param layoutNow returns the diagram's current layout
+   * @param onSave saves the diagram as a file
+   */
   constructor(
     private readonly layoutNow: () => Layout,
     onSave: (type: "svg" | "png") => void,
@@ -115,7 +118,7 @@ export class Legend {
     this.element.addEventListener("toggle", () => this.refresh());
   }
 
-  /** Another part of the run may have other signs. */
+  /** Renders the legend again, since another part of the run may have other symbols. */
   refresh(): void {
     if (!this.element.open) return;
     const items = samples(this.layoutNow()).map(([sample, words]) =>

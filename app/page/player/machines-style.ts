@@ -1,4 +1,4 @@
-/** How the picture of the machines looks, within the player's shadow root, and what gives way to it. */
+/** The CSS of the machines view, within the player's shadow root. It also hides the parts that the view replaces. */
 export const machinesStyle = `
 .dlp.dlp[data-machines]:not([data-offer]) .dlp-panes{height:auto;max-height:none;min-height:0}
 [data-code] .dlm-key{display:none}

@@ -1,4 +1,4 @@
-/** The picture of the machines in a player: it moves, can be touched, and says in words what it shows. */
+/** A player's machines view: animated, clickable, and described for screen readers. */
 import { letters } from "../../../lib/draw/canvas";
 import { element } from "../../../lib/draw/element";
 import {
@@ -18,14 +18,14 @@ import { machinesStyle } from "./machines-style";
 import { Sliders, type OnScale } from "./sliders";
 import type { Thing, ThingAt } from "./things";
 
-/** What the picture tells its player. Without a kernel, there is nothing to tell. */
+/** The view's callbacks to its player. The optional ones need a kernel. */
 export interface MachinesActions {
   pause(): void;
   readonly onThing?: ((found: ThingAt, point: { clientX: number; clientY: number }) => void) | undefined;
   readonly onScale?: OnScale | undefined;
 }
 
-/** A step, and the height in the diagram that stands for the time within it. */
+/** A playback position: a step's index, and the diagram's y coordinate for the time within that step. */
 interface Standing {
   readonly index: number;
   readonly y: number;
@@ -34,7 +34,7 @@ interface Standing {
 /** How long things take at normal speed: a usual message, and at most the time between two steps. */
 const seconds = { message: 0.7, quiet: 1.2, busy: 4 } as const;
 
-/** A click so near to a link means it. */
+/** A click within this many pixels of a link selects it. */
 const reach = 14;
 
 const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
@@ -49,9 +49,9 @@ export class Machines {
   readonly #boxes = html("ul", { "aria-label": "Machines" });
   readonly #messages = html("ul", { "aria-label": "Messages" });
   readonly #cuts = html("ul", { "aria-label": "Cut links", class: "dlm-words" });
-  /** Each message keeps its button while it moves, and so the focus. */
+  /** Each message's button, reused across frames so that it retains the focus. */
   readonly #buttons = new Map<Arrow, HTMLElement>();
-  /** The same pace for every future, so that a higher latency is seen as one. */
+  /** The original run's typical latency. It sets the pace of changed runs too, so that higher latency looks slower. */
   readonly #usual: number;
   #model!: MachinesModel;
   #places!: Places;
@@ -59,7 +59,7 @@ export class Machines {
   #moment!: MachinesMoment;
   #arrows: ReadonlySet<Arrow> = new Set();
   #position: Position = { index: -1, at: 0, isMoving: false };
-  /** Where it has last played to: a height is too coarse to tell the time. */
+  /** The last playback position with its exact time, since the y coordinate is too coarse to recover the time. */
   #played: (Standing & { readonly at: number }) | undefined;
 
   constructor(
@@ -87,12 +87,12 @@ export class Machines {
     );
   }
 
-  /** On a phone, it shares the window with the code or the choices: its style says so. */
+  /** Whether the CSS asks for the low layout, as on a phone when the code or choices are open. */
   get #isLow(): boolean {
     return getComputedStyle(this.element).getPropertyValue("--low") !== "";
   }
 
-  /** Whether it was drawn for more or less height than it has now. */
+  /** Whether the layout has switched between low and normal since the last draw. */
   get isOutgrown(): boolean {
     return this.#isLow !== this.#wasLow;
   }
@@ -102,7 +102,10 @@ export class Machines {
     return this.#position.at;
   }
 
-  /** @param arrows those that the reader has not hidden  @param room in the picture's own pixels */
+  /**
+   * @param arrows the arrows that the reader has not hidden
+   * @param room the available width, in SVG units
+   */
   draw(model: MachinesModel, arrows: readonly Arrow[], room: number, zoom: number): void {
     this.element.toggleAttribute("data-large", zoom > 1);
     if (model !== this.#model) this.#played = undefined;
@@ -142,7 +145,7 @@ export class Machines {
     this.sliders.show(model.machines.scalings, model.steps.find((step) => step.at > at)?.at ?? Math.floor(at) + 2);
   }
 
-  /** Where it stands after playing for a time. */
+  /** The playback position after `played` more seconds. */
   advance(standing: Standing, played: number): Standing {
     const position = this.#positionOf(standing);
     const { steps } = this.#model;
@@ -152,7 +155,7 @@ export class Machines {
     return this.standingAt(Math.min(next.at, position.at + played * pace));
   }
 
-  /** Where it stands at a time, which may be between two steps. */
+  /** The playback position at a time, which may be between two steps. */
   standingAt(time: number): Standing {
     const { steps } = this.#model;
     const index = Math.max(
@@ -178,7 +181,7 @@ export class Machines {
   #showMessages(points: readonly Point[]): void {
     for (const [arrow, item] of this.#buttons) {
       if (points.some((point) => point.arrow === arrow)) continue;
-      // The keys still belong to the player when the message has gone.
+      // Move the focus to the player when the focused message disappears.
       if (item.matches(":focus-within")) this.element.closest<HTMLElement>(".dlp")?.focus({ preventScroll: true });
       item.remove();
       this.#buttons.delete(arrow);
@@ -197,7 +200,7 @@ export class Machines {
     [style.left, style.top] = [percent(x / this.#places.width), percent(y / this.#places.height)];
   }
 
-  /** What lies over a machine or a message, for the pointer, the keys and a screen reader. */
+  /** An overlay on a machine or message, for the pointer, the keyboard and screen readers. */
   #target(thing: Thing): HTMLElement {
     const words = html("span", { class: "dlm-words" });
     if (!this.actions.onThing) return html("li", {}, words);

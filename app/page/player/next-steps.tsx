@@ -1,4 +1,4 @@
-/** The reader is the network: everything that can happen next in a run that counts steps, and how its properties stand. */
+/** Lets the reader schedule a step-based run: lists the possible next moves and the status of each property. */
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { NextStep, Outlook } from "../../../lib/what-if/messages";

@@ -1,6 +1,6 @@
 /**
- * A run that can be played and changed: the library's own player, in a shadow root so that its style and the page's stay
- * apart. It is made when its reader comes near or the browser is idle; if the run cannot be shown, its picture or text stands in.
+ * A cell's player output, in a shadow root that isolates its styles. It is rendered lazily. If the run cannot be shown,
+ * the output's image or text is the fallback.
  */
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX, RefObject } from "preact";
@@ -24,7 +24,7 @@ import { WhatIfOffer } from "./what-if";
 import { isObject } from "../../notebook/json";
 
 const loadCode = (): Promise<typeof import("../lines/beside")> => import("../lines/beside");
-/** If it fails, the page says so when the code is wanted. */
+/** Preloads the code panel. A failure is reported only when the reader opens it. */
 const loadCodeAhead = (): void => void loadCode().catch(() => undefined);
 const CodeBeside = later(async () => (await loadCode()).CodeBeside);
 
@@ -36,7 +36,7 @@ function heightOf(model: unknown): number {
   return typeof bottom === "number" ? bottom + 14 : 400;
 }
 
-/** The run behind a player: its name, and what its reader makes of it. */
+/** The run behind a player: its name in the kernel, and its what-if state. */
 export interface Changeable {
   readonly player: string;
   readonly whatIf: WhatIf;
@@ -45,19 +45,19 @@ export interface Changeable {
 interface Properties {
   /** A player's model. */
   readonly value: unknown;
-  /** Missing where no kernel knows the run. */
+  /** The run to change. Undefined if no kernel has it. */
   readonly run?: Changeable | undefined;
   /** The lines of its steps, where they are known without a kernel: the player then opens with the code. */
   readonly lines?: RunLines | undefined;
   /** Gets the index of each event that the player shows. */
   readonly onEvent?: ((event: number) => void) | undefined;
-  /** More buttons above a future. */
+  /** Additional buttons above a changed run. */
   readonly actions?: ComponentChildren;
-  /** What stands in for the player. */
+  /** The fallback content. */
   readonly children?: ComponentChildren;
 }
 
-/** Beside the player's speed: asks what could have happened, or can happen next, at the moment that is shown. */
+/** The "What if …" or "What next …" button, and the player's callbacks to the what-if state. */
 function additionsFor({ time }: PlayerModel, whatIf: WhatIf): PageAdditions {
   const control = document.createElement("button");
   control.type = "button";
@@ -81,12 +81,12 @@ function runsOf({ model, before, events, partsAt, differences }: Future, whatIf:
   return { models: { before, after: model }, compared, long: longRuns(whatIf, events) };
 }
 
-/** On a wall, nobody scrolls: what the keys move must be in view. */
+/** In presentation mode, scrolls the player into view after a key press. */
 function revealOnWall(whole: HTMLElement, player: PagePlayer): void {
   if (document.querySelector("[data-presenting]")) reveal(whole, player, "bottom");
 }
 
-/** Puts the player in its place, and takes it out when there is another. */
+/** Mounts the player, and replaces it when the run changes. */
 function usePlayer(
   { value, run }: Properties,
   whole: RefObject<HTMLDivElement | null>,
@@ -127,7 +127,7 @@ function usePlayer(
       element.classList.remove("unseen");
       const onKeyed = (): void => revealOnWall(whole.current!, mounted!);
       const additions = { ...told, onKeyed, ...(whatIf ? { ...additionsFor(model, whatIf), onThing } : {}) };
-      // A cell that was run to answer the reader shows the same run, though a saved result may have had another name.
+      // A cell rerun for a what-if request shows the same run, although the saved output may name it differently.
       const isAsked = whatIf && (whatIf.isBusy || whatIf.errands.peek().length > 0 || whatIf.offer.peek() !== null);
       const left = places.get(player) ?? (isAsked ? places.get("") : undefined);
       mounted = new page.PagePlayer(place, model, additions, left);
@@ -135,7 +135,7 @@ function usePlayer(
     };
     mount().catch((error: unknown) => {
       if (!cancelled) setShown("failed");
-      // The page says what the reader can do (../missing-part.ts).
+      // Rethrow a load failure, so that ../missing-part.ts shows its banner.
       if (isNotLoaded(error)) throw error;
     });
     return () => {
@@ -148,14 +148,14 @@ function usePlayer(
 }
 
 /**
- * Shows the reader's future in the player, or else the cell's own run, all of which the reader can see if the kernel has it.
- * @returns what gets the rest of that run by running the cell, where that is necessary
+ * Shows the changed run in the player, or else the original, in full if the kernel has it.
+ * @returns a function that runs the cell to load the rest of the run, or null if that is not needed
  */
 function useRuns(player: PagePlayer | null, original: PlayerModel, whatIf: WhatIf | undefined): (() => void) | null {
   const future = whatIf?.future.value ?? null;
   const [more, setMore] = useState<(() => void) | null>(null);
   const compares = useRef<PagePlayer | null>(null);
-  // Before the next painting: what the reader has changed is to be seen at once.
+  // A layout effect, so that the change is visible in the next paint.
   useLayoutEffect(() => {
     if (player === null || whatIf === undefined) return;
     let isCurrent = true;
@@ -209,7 +209,7 @@ function perform(errand: Errand, whole: HTMLElement, player: PagePlayer, whatIf:
 /** The code beside a player. */
 interface Code {
   readonly isShown: boolean;
-  /** What the player is to tell it. */
+  /** The callbacks through which the player updates the code panel. */
   readonly told: PageAdditions;
   readonly makeRoom: (player: PagePlayer | null) => void;
   readonly beside: (player: PagePlayer | null) => JSX.Element | null;
@@ -273,7 +273,7 @@ function WholeRun({ onClick }: { onClick: () => void }): JSX.Element {
   );
 }
 
-/** A player, and above it what has come of its reader's changes. */
+/** A player, with the result of the reader's changes above it. */
 export function PlayerOutput({ value, run, lines, onEvent, actions, children }: Properties): JSX.Element {
   const whole = useRef<HTMLDivElement>(null);
   const host = useRef<HTMLDivElement>(null);
@@ -326,7 +326,7 @@ export function PlayerOutput({ value, run, lines, onEvent, actions, children }: 
   );
 }
 
-/** That the kernel is at work, or why it has refused: over the drawing, in whichever part of it is in the window. */
+/** An overlay on the visible part of the drawing that says that the kernel is busy, or why it refused. */
 export function Progress({ whatIf }: { whatIf: WhatIf }): JSX.Element | null {
   const problem = whatIf.problem.value;
   if (problem === null && !whatIf.isBusy) return null;

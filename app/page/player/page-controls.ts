@@ -1,4 +1,4 @@
-/** The library's controls as the page has them: landmarks on the slider, and a menu with the speed, a search and filters. */
+/** Extends the library's controls with landmarks on the slider, and a menu with speed, search and filters. */
 import type { Finds } from "../../../lib/draw/player/find";
 import type { Landmark, PlayerModel } from "../../../lib/draw/player/model";
 import { Controls, type Actions } from "../../../lib/draw/player/view/controls";
@@ -24,7 +24,7 @@ const kinds = {
   cut: "cut",
 } as const;
 
-/** Whose name is written first, where there is no room for all. */
+/** The priority of landmark labels, when there is no room for all. */
 const ranks: readonly Landmark["kind"][] = ["broken", "crash", "pause", "leader", "cut", "decision"];
 
 function button(text: string, onPress: () => void, title?: string): HTMLButtonElement {
@@ -61,7 +61,7 @@ export class PageControls extends Controls {
     own?: HTMLElement,
   ) {
     super(1, actions, own);
-    // First, so that it stays in its place when the other buttons appear.
+    // Play comes first, so that it does not move when the other buttons appear.
     this.element.prepend(this.element.querySelector(".dlp-play")!);
     const track = html("div", { class: "dlp-track" });
     this.scrub.replaceWith(track);
@@ -100,7 +100,7 @@ export class PageControls extends Controls {
     void this.search();
   }
 
-  /** @param length how many places the slider has */
+  /** @param length the number of slider positions */
   showRun({ landmarks = [], layout }: PlayerModel, length: number): void {
     this.steps = length;
     this.scrub.max = String(length - 1);
@@ -152,13 +152,13 @@ export class PageControls extends Controls {
     this.marks.replaceChildren(...shown);
   }
 
-  /** @param shares where the moments of a line are on the slider, from 0 to 1 */
+  /** @param shares the slider positions at which the chosen line ran, from 0 to 1 */
   showMarked(shares: readonly number[]): void {
     const places = new Set(shares.map((share) => (share * 100).toFixed(1)));
     this.moments.replaceChildren(...[...places].map((place) => html("span", { style: `left:${place}%` })));
   }
 
-  /** @param time of the moment that the player opened with, while the reader is elsewhere */
+  /** @param time the player's initial time, for the "Back to" button; undefined hides the button */
   showOpening(time: string | undefined): void {
     if (time === undefined && this.opening.matches(":focus")) this.scrub.focus({ preventScroll: true });
     this.opening.hidden = time === undefined;
@@ -166,7 +166,7 @@ export class PageControls extends Controls {
     this.status.textContent = this.finds ? this.place() : "";
   }
 
-  /** Goes to the next or the previous of what is looked for: a match, a landmark of one kind, or any landmark. */
+  /** Jumps to the next or previous search match or, without a query, landmark of the selected kind. */
   jump(by: 1 | -1): void {
     const { first, last } = this.actions.here();
     const events = this.finds?.events ?? this.chosen().map(({ event }) => event);
@@ -175,7 +175,10 @@ export class PageControls extends Controls {
     else this.status.textContent = `No ${by > 0 ? "later" : "earlier"} ${this.sought()}`;
   }
 
-  /** Searches again: another run is shown. @param moves whether the player goes to the first match */
+  /**
+   * Runs the search, after the query or the run has changed.
+   * @param moves whether to jump to the first match
+   */
   async search(moves = true): Promise<void> {
     const query = this.query.value.trim();
     const finds = query === "" ? undefined : await this.actions.find(query);

@@ -1,4 +1,4 @@
-/** The library's diagram as the page has it: with the moment at which two runs part, and with where they differ. */
+/** Extends the library's diagram with marks for where two runs diverge and where they differ. */
 import { element } from "../../../lib/draw/element";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { Diagram, type Moment } from "../../../lib/draw/player/view/diagram";
@@ -8,7 +8,7 @@ import { filled, stroked } from "../../../lib/draw/theme";
 import { nameSize } from "./fit";
 import { arrowOfLabel, boxOf } from "./things";
 
-/** Heights in the diagram. */
+/** The y coordinates at which two runs diverge and differ. */
 export interface Comparison {
   readonly parting: number | undefined;
   readonly differences: readonly number[];
@@ -18,7 +18,7 @@ export class PageDiagram extends Diagram {
   private readonly words: readonly SVGElement[];
   /** Each part of the drawing with the step that it belongs to. */
   private readonly parts: readonly (readonly [Element, number])[];
-  /** Over the veil: the names of messages that are on their way. */
+  /** The labels of messages in flight, drawn above the overlay that hides later events (the veil). */
   private readonly ahead = svgElement(element("g", { class: "halo dlp-line" }));
   private readonly moments = svgElement(element("g", { class: "dlp-line dlp-ran" }));
 
@@ -79,20 +79,20 @@ export class PageDiagram extends Diagram {
     const { index, y, whole } = moment;
     const { layout } = this.drawn;
     const isHiding = !whole && this.drawn.whole !== true;
-    // Some of what is to come lies above the veil's edge.
+    // Hide the shapes of later steps that reach above the veil's edge.
     for (const [part, step] of this.parts) part.classList.toggle("dlp-unseen", isHiding && step > index);
     const veil = this.main.querySelector("rect.dlp-line")!;
     const from = Number(veil.getAttribute("y"));
     const begun = layout.labels.flatMap((label, at) =>
       label.event <= index ? [{ label, text: this.words[at]! }] : [],
     );
-    // The veil would cut through the words beside what has just happened: it begins below them.
+    // Start the veil below the latest labels, so that it does not cut through them.
     const boxes = begun.map(({ label }) => boxOf(label)).filter((box) => box.y < from);
     const below = Math.max(from, ...boxes.map((box) => box.y + box.height + 1));
     veil.setAttribute("y", String(below));
     const underway = isHiding ? begun.filter(({ label }) => label.y > below && arrowOfLabel(layout, label)) : [];
     this.ahead.replaceChildren(...underway.map(({ text }) => text.cloneNode(true)));
-    // What an operation will return is not known while it waits.
+    // Hide an operation's result while it is pending.
     for (const { label, text } of begun) {
       const waits = isHiding && layout.bars.some((bar) => bar.event === label.event && bar.y2 > y + 0.5);
       const said = waits ? label.text.replace(/ → .*/, "") : label.text;
@@ -100,25 +100,25 @@ export class PageDiagram extends Diagram {
     }
   }
 
-  /** Keeps only its size: what is about to be replaced need not be laid out for another width. */
+  /** Clears the drawing but retains its size, to avoid laying out content that is about to be replaced. */
   empty(): void {
     this.main.replaceChildren();
   }
 
-  /** A point of the window in the diagram's own pixels. */
+  /** Converts viewport coordinates to diagram coordinates. */
   pointAt(event: MouseEvent): { readonly x: number; readonly y: number } {
     const { left, width } = this.main.getBoundingClientRect();
     return { x: ((event.clientX - left) / width) * this.drawn.layout.width, y: this.heightAt(event) };
   }
 
-  /** The other way round. */
+  /** Converts diagram coordinates to viewport coordinates. */
   inWindow(x: number, y: number): { readonly clientX: number; readonly clientY: number } {
     const { left, top, width } = this.main.getBoundingClientRect();
     const scale = width / this.drawn.layout.width;
     return { clientX: left + x * scale, clientY: top + (y - headHeight) * scale };
   }
 
-  /** Scrolls so that a height is in the upper part of what is in view: what follows matters more. */
+  /** Scrolls `y` into the upper part of the view, since what follows it matters more. */
   centre(y: number): void {
     const scale = this.main.getBoundingClientRect().width / this.drawn.layout.width;
     this.element.scrollTop = y * scale - Math.max(this.element.clientHeight * 0.33, (headHeight + 44) * scale);

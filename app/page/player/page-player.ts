@@ -1,6 +1,6 @@
 /**
- * The library's player as the page has it. This class knows which run and which step are shown, and moves between them.
- * The drawing is in panes.ts, what surrounds it in shell.ts, and the loading of long runs in part-loader.ts.
+ * The page's subclass of the library's player. It tracks which run and step are shown, and navigates between them. The
+ * drawing is in panes.ts, what surrounds it in shell.ts, and the loading of long runs in part-loader.ts.
  */
 import { find, searchedOf } from "../../../lib/draw/player/find";
 import type { PlayerModel, Step } from "../../../lib/draw/player/model";
@@ -28,11 +28,11 @@ export class PagePlayer extends Player {
   declare protected controls: PageControls;
   private runs: Runs;
   private side: Side = "before";
-  /** Where its reader was, if that is in a later part than the first. */
+  /** The event to return to, if it lies beyond the first loaded part of a long run. */
   private away: number | undefined;
-  /** The last event that the reader has seen of a run whose future is to be guessed. */
+  /** The furthest event that the reader has seen, in a run whose outcome is to be predicted. */
   private seen = 0;
-  /** The steps in which the line ran that the reader has chosen. */
+  /** The steps in which the chosen line ran. */
   private marked: readonly Marked[] = [];
   private readonly panes: Panes;
   private readonly shell: Shell;
@@ -46,7 +46,7 @@ export class PagePlayer extends Player {
   private readonly pictures: PictureSwitch;
   private readonly sizes = new ResizeObserver(() => requestAnimationFrame(() => this.refit()));
 
-  /** @param before where its reader was in the same run */
+  /** @param before the player state to restore, from the same run */
   constructor(
     place: HTMLElement,
     private readonly original: PlayerModel,
@@ -107,7 +107,7 @@ export class PagePlayer extends Player {
     return this.runs.models[this.side]!;
   }
 
-  /** How many events the run has, where only a part of it is drawn: then the slider counts events, and not steps. */
+  /** The run's total number of events, if only a part is drawn. The slider then counts events instead of steps. */
   private get length(): number | undefined {
     return this.unfolded.beyond && this.runs.long?.events[this.side];
   }
@@ -129,7 +129,7 @@ export class PagePlayer extends Player {
 
   /** Shows other runs, at the first step of the one on this side. */
   showRuns(runs: Runs, side: Side): void {
-    // Without its changes, the run is where the reader made the first of them.
+    // When the changes are undone, return to the point of the first change.
     const partsAt = this.runs.compared?.partsAt ?? 0;
     const isCommon = ({ at }: Step): boolean => at < partsAt || (at === partsAt && this.model.time === "steps");
     const common = this.unfolded.steps.findLast(isCommon)?.event ?? 0;
@@ -148,7 +148,7 @@ export class PagePlayer extends Player {
     void this.controls.search(false);
   }
 
-  /** From now on its reader can go anywhere in the run. */
+  /** Enables navigation through the whole of a long run. */
   lengthen(long: LongRuns): void {
     if (this.runs.compared) return;
     this.runs = { ...this.runs, long };
@@ -156,10 +156,10 @@ export class PagePlayer extends Player {
     if (this.away !== undefined && this.index === this.model.steps.length - 1) this.goToEvent(this.away);
   }
 
-  /** Turns to the other run, at the same time. */
+  /** Switches between the original and the changed run, staying at the same time. */
   turnTo(side: Side): void {
     if (side === this.side) return;
-    // A part of this run that is still on its way would turn the player back.
+    // A pending part of the current run would switch the player back.
     this.parts.cancel();
     this.pause();
     const { events } = this.runs.long ?? {};
@@ -176,7 +176,7 @@ export class PagePlayer extends Player {
     void this.controls.search(false);
   }
 
-  /** Goes where the page sends it. */
+  /** Jumps to the end, to a time, or to an event of either run. */
   go(to: Destination): void {
     if (to === "end") return this.goToEvent((this.length ?? Infinity) - 1);
     if (typeof to === "number") return void this.goToTime(to);
@@ -193,13 +193,16 @@ export class PagePlayer extends Player {
     this.goToEvent(finds?.events.at(-1) ?? (steps.findLast((step) => step.at <= at) ?? steps[0]!).event);
   }
 
-  /** Makes room for the page's choices, which stand in the slot. @param draws false where other runs follow at once */
+  /**
+   * Opens or closes the slot for the what-if choices.
+   * @param draws false to skip the redraw, if `showRuns` follows at once
+   */
   showOffer(isOpen: boolean, draws = true): void {
     this.shell.showSlot("offer", isOpen);
     if (draws) this.refit();
   }
 
-  /** Makes room for the code, which stands in the slot of that name. */
+  /** Opens or closes the slot for the code panel. */
   showCode(isOpen: boolean, draws = true): void {
     this.shell.showSlot("code", isOpen);
     if (draws) this.refit();
@@ -221,7 +224,7 @@ export class PagePlayer extends Player {
     return this.root.isConnected;
   }
 
-  /** How far down the window the drawing and the choices reach. */
+  /** The bottom edge of the drawing and its slots, in viewport coordinates. */
   get bottom(): number {
     return this.shell.bottom;
   }
@@ -235,7 +238,7 @@ export class PagePlayer extends Player {
     if (this.root.isConnected && hasOtherRoom) this.redraw(true);
   }
 
-  /** Draws the same moment anew. */
+  /** Redraws without changing the current time. */
   private redraw(follow = false): void {
     const { event, y } = this;
     const [top, stepY] = [this.diagram.element.scrollTop, this.model.steps[this.index]!.y];
@@ -258,7 +261,7 @@ export class PagePlayer extends Player {
     this.panel = new Panel(this.model, () => this.panel.show(this.index));
     this.panel.element.prepend(this.figure.element);
     this.body.append(this.panel.element);
-    // Where there is a kernel, the rest of a long run is not left out.
+    // With a kernel, the rest of a long run can be loaded, so drop the notes about truncation.
     const isAllThere = this.page.control !== undefined;
     const notes = notesOf(this.model).filter(
       (note) => !isAllThere || !/^(Starts|Ends) at .*: shows the /.test(note.textContent),
@@ -272,13 +275,13 @@ export class PagePlayer extends Player {
     if (hadFocus && !this.body.matches(":focus-within")) this.focus();
   }
 
-  /** Does what a click at a point of the diagram does. Nothing scrolls away under the pointer. */
+  /** Handles a click at a point of the diagram, without scrolling. */
   private touch(x: number, y: number, byFinger: boolean): void {
     const band = this.panes.bands.find(({ y1, y2 }) => y1 <= y && y <= y2);
     if (band) return this.unfold(band);
     const found = thingAt(this.model, x, y, { byFinger, index: this.index });
     this.pause();
-    // A click that opens a menu leaves in view what follows.
+    // A click that opens a menu does not hide the later events.
     this.untouched &&= found !== undefined && this.page.onThing !== undefined;
     this.arrive(found?.index ?? Math.max(0, stepAtHeight(this.model, y + 4)), false);
     if (found) this.page.onThing?.(found, this.model, this.diagram.inWindow(x, y));
@@ -290,7 +293,7 @@ export class PagePlayer extends Player {
     this.page.onThing!(found, this.unfolded, point);
   }
 
-  /** After its end nothing is left to change: then the run is changed from its beginning, and plays again. */
+  /** Changes the load or latency from the current time on, or from the start if playback has ended. */
   private scale(change: Scaled["change"], top: number): Promise<void> {
     const hasEnded = this.index === this.model.steps.length - 1 && !this.model.beyond?.later;
     const moment = hasEnded ? { event: 0, at: 0 } : { event: this.event, at: this.pictures.machines!.at };
@@ -298,7 +301,7 @@ export class PagePlayer extends Player {
     return this.page.onScale!({ change, ...moment, top });
   }
 
-  /** The changed run goes on from where the reader has moved a slider. */
+  /** Resumes the changed run at the time at which the reader moved a slider. */
   goOn({ change, at, top }: Scaled): void {
     const { machines } = this.pictures;
     if (!machines) return;
@@ -309,13 +312,16 @@ export class PagePlayer extends Player {
     this.playOn();
   }
 
-  /** Plays on after a change, unless the run is over or its reader wants nothing to move by itself. */
+  /** Resumes playback after a change, unless the run is over or the reader prefers reduced motion. */
   playOn(): void {
     const isOver = this.index >= this.model.steps.length - 1 && !this.model.beyond?.later;
     if (!isOver && this.frame === undefined && !matchMedia("(prefers-reduced-motion: reduce)").matches) this.play();
   }
 
-  /** Repeats a click on the still picture of the same run. @param reveal brings the player into the window */
+  /**
+   * Replays a click on the static picture of the same run.
+   * @param reveal scrolls the player into view
+   */
   touchPicture(x: number, y: number, byFinger: boolean, reveal: () => void): void {
     const found = thingAt(this.unfolded, x, y, { byFinger });
     const step = this.unfolded.steps[found?.index ?? Math.max(0, stepAtHeight(this.unfolded, y + 4))]!;
@@ -335,7 +341,7 @@ export class PagePlayer extends Player {
     this.show(follow);
   }
 
-  /** Shows what a band stands for. */
+  /** Expands a folded band. */
   private unfold({ at, step }: Band): void {
     const { event } = this.model.steps[step]!;
     const top = this.diagram.element.scrollTop;
@@ -360,7 +366,7 @@ export class PagePlayer extends Player {
 
   protected override show(follow: boolean): void {
     const isNew = this.shownIndex !== this.index;
-    // Two futures are there to be compared: no part of them is pale.
+    // When two runs are compared, neither is dimmed.
     this.untouched ||= this.runs.compared !== undefined && this.model.time === "ms";
     super.show(follow);
     const { y, model, index } = this;
@@ -419,7 +425,7 @@ export class PagePlayer extends Player {
     this.parts.request(this.side, steps.at(by < 0 ? 0 : -1)!.event, by);
   }
 
-  /** @param isExact whether a band that hides the event gives way */
+  /** @param isExact whether to split a folded band that hides the event */
   goToEvent(event: number, isExact = true): void {
     const { steps, beyond } = this.unfolded;
     const isHere = (event >= steps[0]!.event || !beyond?.earlier) && (event <= steps.at(-1)!.event || !beyond?.later);
@@ -433,13 +439,13 @@ export class PagePlayer extends Player {
   }
 
   private showPart({ model, other }: OtherPart, { side, event, by }: Wanted): void {
-    // What the reader was to guess stays hidden, and what was in view stays in view.
+    // The new part inherits whether later events are hidden.
     const whole = this.unfolded.whole === true;
     const models = { [side]: { ...model, whole }, [otherThan(side)]: other && { ...other, whole } };
     this.runs = { ...this.runs, models };
     if (side !== this.side) this.page.onSide?.(side);
     this.side = side;
-    // A band bears the time at which it begins: over this step it would lead back in time.
+    // Keep this step out of bands: a band has its start time, so the player would jump backwards.
     this.panes.pinned = model.steps[stepOf(model, event)]!.at;
     this.draw();
     const { steps } = this.model;
@@ -467,7 +473,7 @@ export class PagePlayer extends Player {
     else this.parts.request(this.side, 0, 0, true);
   }
 
-  /** The machines have a pace of their own: the diagram's is that of its height. */
+  /** Advances playback. The machines view has its own pace, whereas the diagram advances by height. */
   protected override tickMoving(seconds: number, atMs: number): boolean {
     const { machines } = this.pictures;
     if (!machines) return super.tickMoving(seconds, atMs);
@@ -482,7 +488,7 @@ export class PagePlayer extends Player {
     if (hasEnded && this.length !== undefined && this.model.beyond?.later) this.play();
   }
 
-  /** The page's own parts around the player pass their keys on to it. */
+  /** Handles a key press. Public, because the components around the player forward their keys. */
   override onKey(event: KeyboardEvent): void {
     const { key, target } = event;
     const isTyped = target instanceof Element && target.matches("select, input:not([type=range])");
@@ -506,7 +512,7 @@ export class PagePlayer extends Player {
     if (event.defaultPrevented) this.page.onKeyed?.();
   }
 
-  /** By key, what a click does: opens the band, or offers what can be changed at this moment. */
+  /** Handles Enter: expands the current band, or opens the what-if choices. */
   private enter(): void {
     const band = this.panes.bandAt(this.index);
     if (band) this.unfold(band);

@@ -1,6 +1,6 @@
 /**
- * What the page adds to the style of the library's player, within its shadow root. `--player-size` is the size of all
- * letters on a wall, and `--player-height` that of the drawing (style/player.css).
+ * The page's additions to the player's CSS, within its shadow root. `--player-size` is the font size in presentation
+ * mode, and `--player-height` is the drawing's height (style/player.css).
  */
 export const pageStyle = `
 .dlp{font-size:var(--player-size,13px);border-radius:0}

@@ -1,4 +1,7 @@
-/** A player's drawing: one diagram, two side by side that scroll together, or the machines. It fits the room that it has. */
+/**
+ * A player's drawing: one diagram, two side by side that scroll together, or the machines. It fits the room that it
+ * has.
+ */
 import type { MachinesModel } from "../../../lib/draw/machines/moment";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { stepAtHeight } from "../../../lib/draw/player/playback";
@@ -10,7 +13,7 @@ import type { Machines } from "./machines";
 import { PageDiagram } from "./page-diagram";
 import { otherThan, type Runs } from "./runs";
 
-/** The height of a time in diagrams of one scale; undefined where they do not show it. */
+/** The y coordinate of a time in diagrams that share a scale; undefined if it is out of their range. */
 function heightOf(models: readonly PlayerModel[], at: number): number | undefined {
   const steps = models.flatMap((model) => model.steps).toSorted((one, other) => one.at - other.at);
   const [before, after] = [steps.findLast((step) => step.at <= at), steps.find((step) => step.at >= at)];
@@ -38,7 +41,7 @@ export class Panes {
     private readonly onClick: (side: Side, x: number, y: number, byFinger: boolean) => void,
   ) {}
 
-  /** Letters in the diagram are so many times their usual size. */
+  /** The diagram's zoom factor, from CSS. */
   get zoom(): number {
     return Number(getComputedStyle(this.element).getPropertyValue("--player-zoom")) || 1;
   }
@@ -80,7 +83,7 @@ export class Panes {
     [this.bands, this.drawnFor] = [short.bands, `${width} ${zoom}`];
     const panes = [this.paneOf(this.diagram, side), ...(this.twin ? [this.paneOf(this.twin, otherThan(side))] : [])];
     if (!machines) this.element.replaceChildren(...(side === "before" ? panes : panes.toReversed()));
-    // Its sliders keep the focus, and the finger that drags them.
+    // Do not reattach the view: its sliders would lose the focus and any drag in progress.
     else if (!machines.element.isConnected) this.element.replaceChildren(machines.element);
     machines?.draw(unfolded as MachinesModel, without(unfolded, hidden).layout.arrows, room, zoom);
     return this.diagram;

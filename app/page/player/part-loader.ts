@@ -1,9 +1,11 @@
-/** Loads the parts of a long run from the kernel, one at a time. The reader's newest request replaces those before it. */
+/**
+ * Loads the parts of a long run from the kernel, one at a time. The reader's newest request replaces those before it.
+ */
 import type { OtherPart } from "../../../lib/what-if/messages";
 import type { Side } from "../state/what-if";
 import type { LongRuns } from "./runs";
 
-/** Where the reader wants to be in a long run: at the step of an event, or the one before or after it. */
+/** A target in a long run: an event's step, or the step before or after it. */
 export interface Wanted {
   readonly side: Side;
   readonly event: number;
@@ -11,7 +13,7 @@ export interface Wanted {
   readonly plays: boolean;
 }
 
-/** Where the nodes that are shown do nothing for a whole part, the next one is this many events further. */
+/** How many events to skip when a part has no step of the visible nodes. */
 const eventsOnward = 100;
 
 interface PartViewer {
@@ -50,7 +52,7 @@ export class PartLoader {
       // oxlint-disable-next-line no-await-in-loop -- the newest request is known only when the last is fulfilled
       const part = await this.partFor(wanted);
       const newest = this.wanted as Wanted | undefined;
-      // While the slider is dragged, a part on the way is better than none.
+      // While the slider is dragged, show intermediate parts too, unless cancelled or for the other run.
       if (newest === undefined || newest.side !== wanted.side) continue;
       const isLast = newest.event === wanted.event && newest.by === wanted.by;
       if (isLast) this.wanted = undefined;
@@ -62,7 +64,7 @@ export class PartLoader {
     this.isLoading = false;
   }
 
-  /** A part that has the step that is wanted. */
+  /** Loads a part that contains the target step. */
   private async partFor({ side, event, by }: Wanted): Promise<OtherPart | null> {
     const long = this.player.long();
     if (long === undefined) return null;

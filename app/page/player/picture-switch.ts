@@ -1,4 +1,4 @@
-/** Which of its two pictures a player shows. The machines are loaded when they are first wanted. */
+/** Switches a player between the diagram and the machines view, which is loaded on demand. */
 import type { MachinesModel } from "../../../lib/draw/machines/moment";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { html } from "../../../lib/draw/player/view/dom";
@@ -15,7 +15,7 @@ export class PictureSwitch {
   /** Undefined while the diagram is shown. */
   machines: Machines | undefined;
 
-  /** @param isOn whether it begins with the machines, which have been loaded then */
+  /** @param isOn whether to start with the machines view, which must already be loaded */
   constructor(
     private readonly original: PlayerModel,
     isOn: boolean,

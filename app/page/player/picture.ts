@@ -1,10 +1,10 @@
-/** A run's diagram as a file. */
+/** Saves a run's diagram as an SVG or PNG file. */
 import { markup } from "../../../lib/draw/element";
 import type { Layout } from "../../../lib/draw/space/layout";
 import { paint } from "../../../lib/draw/space/paint";
 import { download } from "../state/download";
 
-/** Sharp on paper, and on screens with small pixels. */
+/** The PNG's scale, for print and high-density screens. */
 const pixelsPerPoint = 2;
 
 async function asPng(svg: string, { width, height }: Layout): Promise<Blob> {

@@ -1,4 +1,7 @@
-/** An exercise whose answer is a schedule can be played: the reader chooses each step, and takes the moves as the answer. */
+/**
+ * An exercise whose answer is a schedule can be played: the reader chooses each step, and takes the moves as the
+ * answer.
+ */
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import type { ChangedRun, WhatIfAnswer } from "../../../lib/what-if/messages";
@@ -23,7 +26,7 @@ export class PlayedExercise {
     await this.#start([]);
     return ask();
   });
-  /** What it began with. */
+  /** The run as it was when playing began. */
   readonly first = signal<ChangedRun | null>(null);
   readonly trouble = signal<string | null>(null);
   /** The file as it was when moves were last put into it. */

@@ -5,21 +5,21 @@ import type { OtherPart } from "../../../lib/what-if/messages";
 import type { Scaled, Side } from "../state/what-if";
 import type { ThingAt } from "./things";
 
-/** What the player tells the page. */
+/** The page's additions to the player: a button and callbacks. */
 export interface PageAdditions {
   /** A button of the page's own, which Enter presses. */
   readonly control?: HTMLElement;
-  /** Another step is shown: the trace's event that it began with, and its time. */
+  /** Called when the step changes, with its first trace event and its time. */
   readonly onEvent?: (event: number, at: number) => void;
-  /** The reader has clicked on something, and the player shows when it was there. */
+  /** Called when the reader clicks a node, message or link, after the player has moved to that step. */
   readonly onThing?: (thing: ThingAt, model: PlayerModel, point: { clientX: number; clientY: number }) => void;
-  /** The reader has moved a slider of the machines. */
+  /** Called when the reader moves the load or latency slider. */
   readonly onScale?: (scaled: Scaled) => Promise<void>;
-  /** The player has turned to the other run. */
+  /** Called when the player switches between the original and the changed run. */
   readonly onSide?: (side: Side) => void;
-  /** The reader wants to see the code beside the run, or no longer. Missing where there is none. */
+  /** Toggles the code panel. Undefined if there is no code to show. */
   readonly onCode?: () => void;
-  /** The reader has pressed one of the player's keys. */
+  /** Called after the player has handled a key. */
   readonly onKeyed?: () => void;
 }
 
@@ -28,12 +28,12 @@ type BySide<Value> = { readonly [side in Side]?: Value | undefined };
 /** What a player shows: one run, which is `before`, or two. */
 export interface Runs {
   readonly models: BySide<PlayerModel>;
-  /** Until when two runs are the same, and when they differ. */
+  /** The time at which two runs diverge, and the times of their differences. */
   readonly compared?: { readonly partsAt: number; readonly differences: readonly number[] };
   readonly long?: LongRuns;
 }
 
-/** Runs of which a kernel has more than is drawn. */
+/** Access to runs that are too long to draw whole, and are loaded from the kernel in parts. */
 export interface LongRuns {
   readonly events: BySide<number>;
   /** The part in which an event is; null where the kernel no longer has the run. */

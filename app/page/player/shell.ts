@@ -1,4 +1,7 @@
-/** What surrounds a player's drawing: the slots for the page's choices and code, the legend, and which controls are visible. */
+/**
+ * What surrounds a player's drawing: the slots for the page's choices and code, the legend, and which controls are
+ * visible.
+ */
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { html } from "../../../lib/draw/player/view/dom";
 import { Legend } from "./legend";
@@ -54,10 +57,10 @@ export class Shell {
     return this.root.hasAttribute("data-quiet");
   }
 
-  /** Shows only the picture, Play, the slider and the page's button, until the reader uses one or comes by key. */
+  /** Shows only the picture, Play, the slider and the page's button, until the first interaction or keyboard focus. */
   quieten(): void {
     this.root.toggleAttribute("data-quiet", true);
-    // Not when the pointer goes down: what it points at must not move before it comes up.
+    // Not on pointerdown: the target must not move before the click completes.
     for (const type of ["click", "change", "keydown"]) this.root.addEventListener(type, () => this.wake());
     this.root.addEventListener("focusin", ({ target }) => {
       if ((target as Element).matches(":focus-visible")) this.wake();
@@ -76,7 +79,7 @@ export class Shell {
     if (name === "code") this.codeButton.textContent = isOpen ? "Hide code" : "Show code";
   }
 
-  /** Follows a new drawing. */
+  /** Updates the legend and the height button after a redraw. */
   refresh(): void {
     this.legend.refresh();
     const { scrollHeight = 0, clientHeight = 0 } = this.panes.querySelector(".is-chosen .dlp-scroll") ?? {};

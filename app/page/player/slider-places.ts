@@ -16,7 +16,7 @@ export function sliderValue(index: number, { steps, beyond }: PlayerModel, lengt
   return index >= steps.length - 1 && beyond?.later !== true ? length - 1 : steps[index]!.event;
 }
 
-/** From 0 to 1; undefined for an event that the slider does not reach. */
+/** An event's slider position, from 0 to 1; undefined if it is out of range. */
 export function shareOf(event: number, model: PlayerModel, length: number | undefined): number | undefined {
   const { steps, beyond } = model;
   if (length !== undefined) return event / Math.max(1, length - 1);

@@ -5,7 +5,10 @@ import type { ScaleIntervention } from "../../../lib/what-if/intervention";
 
 type Kind = ScaleIntervention["kind"];
 
-/** Makes the change; ends when it has been made or refused. @param top where its slider is in the window */
+/**
+ * Applies a change, and resolves when it has been applied or refused.
+ * @param top the slider's top edge in the viewport
+ */
 export type OnScale = (change: ScaleIntervention, top: number) => Promise<void>;
 
 const kinds = {
@@ -13,7 +16,7 @@ const kinds = {
   latency: { name: "Latency", title: "How long a message takes", factors: [0.25, 0.5, 0.75, 1, 2, 4, 8] },
 } as const;
 
-/** Several presses of an arrow key are one change. */
+/** The debounce delay, so that several arrow key presses make one change. */
 const restMs = 300;
 
 const wordsOf = (factor: number): string => (factor === 1 ? "normal" : `${factor} ×`);
@@ -22,11 +25,11 @@ class Slider {
   readonly element: HTMLElement;
   readonly input: HTMLInputElement;
   readonly #words = html("span", { "aria-hidden": "true" });
-  /** What the run has at this moment. */
+  /** The run's factor at the current time. */
   #factor = 1;
-  /** While the reader moves it or waits for the kernel, it does not follow the run. */
+  /** True while the reader drags or waits for the kernel. The slider then does not follow the run. */
   #isHeld = false;
-  /** Where it was in the window when it was last moved. */
+  /** The slider's top edge in the viewport when it was last moved. */
   #top = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -43,7 +46,7 @@ class Slider {
       clearTimeout(this.#timer);
       this.#say(this.#chosen);
     });
-    // A slider that is dragged away and back again has not changed, but it is let go.
+    // Dragging away and back fires no `change` event, so listen for `pointerup` too.
     for (const type of ["change", "pointerup"]) {
       this.input.addEventListener(type, () => {
         clearTimeout(this.#timer);
@@ -95,7 +98,7 @@ export class Sliders {
     this.element.append(html("span", { "aria-hidden": "true" }, "From this moment on:"), ...sliders);
   }
 
-  /** @param nextAt when the next thing happens: what is changed before that is in force now */
+  /** @param nextAt the time of the next step; the sliders show the last change before it */
   show(scalings: Scalings | undefined, nextAt: number): void {
     for (const [kind, slider] of this.#sliders) {
       slider.element.hidden = scalings?.[kind] === undefined;
@@ -104,7 +107,7 @@ export class Sliders {
     this.element.hidden = [...this.#sliders.values()].every(({ element }) => element.hidden);
   }
 
-  /** What came of a change stands above the player: the slider stays under the reader's finger all the same. */
+  /** Scrolls so that the slider stays under the pointer when the change's result appears above the player. */
   keep(kind: Kind, top: number): void {
     const { input } = this.#sliders.get(kind)!;
     const moved = input.getBoundingClientRect().top - top;

@@ -6,7 +6,7 @@ import { MadeAtOnce } from "../output/use-near";
 import { surroundings } from "../surroundings";
 import { PlayerOutput, Progress, type Changeable } from "./output";
 
-/** Below this share of its own size, a picture's letters could not be read. */
+/** The smallest scale at which a picture's text is readable. */
 const shareLeast = 0.75;
 
 /** Room for the times at the left edge, which keep their width. */
@@ -25,7 +25,7 @@ const style = `
   .notes { margin: 0 10px; font-size: 12px; line-height: 17px; white-space: pre-line; color: var(--soft); }
 `;
 
-/** Moves the lanes together, while letters and marks keep their size. A label for which there is no room is hidden. */
+/** Moves the lanes closer without scaling text and marks. Labels that do not fit are hidden. */
 function fit(picture: SVGSVGElement, room: number, { width, height }: Size): void {
   const isNarrow = room > 0 && room < shareLeast * width;
   const labels = [...picture.querySelectorAll<SVGTextElement>(".halo text")];
@@ -62,13 +62,13 @@ function pictureOf(source: string): Node | null {
   whole.append(surroundings.safeSvg(source) ?? "");
   const picture = whole.querySelector("svg");
   if (picture === null) return null;
-  // From the text: where a chapter is written as HTML beforehand, a picture knows nothing of its size.
+  // Parse the size from the source, since the prerenderer's DOM does not provide it.
   const [, width = 0, height = 0] = /viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(source)?.map(Number) ?? [];
   whole.setAttribute("style", `min-height:calc(var(--drawing-keeps-height, 0) * ${height}px)`);
   const [notes, sheet] = [document.createElement("p"), document.createElement("style")];
   notes.className = "notes";
   const lines = [...picture.querySelectorAll('text[x="12"]')].map(({ textContent }) => textContent);
-  // Only a line that fills the picture's width goes on in the next.
+  // Rejoin lines that were wrapped at the picture's width.
   notes.textContent = lines
     .map((line) => `${line}${line.length > width / 9 ? " " : "\n"}`)
     .join("")
@@ -88,7 +88,7 @@ interface Properties {
   readonly source: string;
   readonly label: string;
   readonly size: Size | null;
-  /** Missing where there is no kernel. */
+  /** The run behind the picture. Undefined without a kernel. */
   readonly run: Changeable | undefined;
 }
 
@@ -118,7 +118,7 @@ export function StillRun({ source, label, size, run }: Properties): JSX.Element 
     const { left, top, width, height } = drawing.getBoundingClientRect();
     const own = drawing.viewBox.baseVal;
     const [x, y] = [((event.clientX - left) / width) * own.width, ((event.clientY - top) / height) * own.height];
-    // In a narrow picture a label reaches further than in the layout: what counts is that it was hit.
+    // In a narrow picture, labels are wider than in the layout, so a click on one uses the label's own position.
     const hit = event.composedPath().find((part) => part instanceof SVGTextElement && part.closest(".halo") !== null);
     const point =
       hit instanceof SVGTextElement

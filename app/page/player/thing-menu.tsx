@@ -1,4 +1,4 @@
-/** Where the reader has clicked in a diagram: what could have happened there, or can happen next. */
+/** The context menu for a clicked node, message or link: what-if choices, or the next moves. */
 import type { JSX } from "preact";
 import { useLayoutEffect, useId, useRef, useState } from "preact/hooks";
 import type { PlayerModel } from "../../../lib/draw/player/model";
@@ -12,7 +12,7 @@ import type { ThingAt } from "./things";
 /** More would not fit beside the click; "What next …" has them all. */
 const movesMost = 8;
 
-/** Something was clicked. */
+/** A click on a node, message or link. */
 export interface Clicked {
   readonly at: ThingAt;
   readonly model: PlayerModel;
@@ -25,13 +25,13 @@ interface Properties {
   readonly clicked: Clicked;
   readonly whatIf: WhatIf;
   readonly onClose: () => void;
-  /** Gets the keys that are the player's. */
+  /** Forwards the player's shortcuts to it. */
   readonly onKey: (event: KeyboardEvent) => void;
 }
 
 type Possible = Possibilities | NextStep | null;
 
-/** What can be done at the moment of the click; null until the kernel has said it. */
+/** The choices at the clicked time; null until the kernel replies. */
 function usePossible({ clicked: { at, model }, whatIf }: Properties): Possible {
   const [possible, setPossible] = useState<Possible>(null);
   useLayoutEffect(() => {
@@ -75,7 +75,7 @@ function itemsFor({ clicked: { at, model }, whatIf }: Properties, known: Possibl
   return [...moves, { label: "What next …", act: open }];
 }
 
-/** Below the click, or above it where the player or the window ends too soon. */
+/** Positions the menu below the click, or above it if it would overflow the player or the window. */
 function place(menu: HTMLElement, y: number): void {
   const { top, bottom } = menu.parentElement!.getBoundingClientRect();
   const floor = Math.min(bottom, document.querySelector(".presenter")?.getBoundingClientRect().top ?? innerHeight);

@@ -1,4 +1,4 @@
-/** What a reader has clicked on in a run's diagram, and when: pure, so that it can be tried without a browser. */
+/** Hit testing: finds the node, message or link at a point of a diagram. Pure, so that tests need no browser. */
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { stepAtHeight } from "../../../lib/draw/player/playback";
 import { textWidth } from "../../../lib/draw/measure";
@@ -13,13 +13,13 @@ export type Thing =
   /** The link between two lanes, with the id of a cut that lies across it. */
   | { readonly kind: "link"; readonly ends: readonly [number, number]; readonly cut: number | undefined };
 
-/** Something that happens at the step with this index. */
+/** A clicked item, and the index of the step at which it was clicked. */
 export interface ThingAt {
   readonly thing: Thing;
   readonly index: number;
 }
 
-/** How near one has to click, in the diagram's own pixels. */
+/** The hit tolerance, in diagram pixels. */
 const near = { mouse: { line: 9, arrow: 9 }, finger: { line: 12, arrow: 18 } } as const;
 
 /** How far a point is from an arrow's line. */
@@ -29,17 +29,17 @@ function distance({ x1, y1, x2, y2 }: Arrow, x: number, y: number): number {
   return Math.hypot(x - x1 - share * dx, y - y1 - share * dy);
 }
 
-/** The room that a label takes, in the page's own font. */
+/** A label's bounding box, in the page's font. */
 export function boxOf({ text, x, y, bold }: Label): { x: number; y: number; width: number; height: number } {
   return { x, y: y - 10, width: textWidth(text, 10.4, bold), height: 13 };
 }
 
-/** `RequestVote`. */
+/** The message kind in an arrow's title, such as `RequestVote`. */
 export function kindOfArrow({ title }: Arrow): string {
   return / at (?:step )?[\d.,]+(?: ms)?: ([^\s;]+)/.exec(title)?.[1] ?? "message";
 }
 
-/** The message that a label names. One label may stand for all that a node sent at once: then the nearest. */
+/** The arrow that a label names. If one label covers a broadcast, the nearest arrow. */
 export function arrowOfLabel({ arrows, bars }: Layout, label: Label): Arrow | undefined {
   const { event, lane, text, tone, bold } = label;
   if (tone !== "lane" || bold === true) return undefined;
@@ -55,7 +55,7 @@ function nearestOf(arrows: readonly Arrow[], x: number, y: number): Arrow | unde
   return arrows.toSorted((one, other) => distance(one, x, y) - distance(other, x, y))[0];
 }
 
-/** Of the steps at one time, the last that this lane's node takes. */
+/** The last step of this lane's node at the time of step `index`, or else `index`. */
 function ownStep({ steps }: PlayerModel, index: number, lane: number): number {
   const { at } = steps[index]!;
   const own = steps.findLastIndex((step) => step.at === at && step.log.some((line) => line.lane === lane));
@@ -68,14 +68,14 @@ interface Click {
   readonly index?: number;
 }
 
-/** What lies at a point of the diagram; undefined beside it. */
+/** The item at a point of the diagram, if any. */
 export function thingAt(model: PlayerModel, x: number, y: number, click: Click = {}): ThingAt | undefined {
   const { layout } = model;
   const { lanes, arrows, labels, left } = layout;
   const reach = near[click.byFinger ? "finger" : "mouse"];
   const index = Math.max(0, stepAtHeight(model, y + 4));
   const message = (arrow: Arrow): ThingAt => {
-    // While it is on its way: not after it has arrived, nor before it was sent. The player moves only if it has to.
+    // Clamp to the steps in which the message is in flight, preferring the current step.
     const last = arrow.ended < 0 ? Infinity : arrow.ended - 1;
     const stays = click.index !== undefined && arrow.sent <= click.index && click.index <= last;
     return {

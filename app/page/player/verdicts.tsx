@@ -22,7 +22,7 @@ interface Verdicts {
 const isListOf = (list: unknown, isOne: (one: unknown) => boolean): boolean => Array.isArray(list) && list.every(isOne);
 const isText = (value: unknown): boolean => typeof value === "string";
 
-/** A notebook can come from anyone. */
+/** Validates the table's data, since notebooks are untrusted. */
 function isVerdicts(value: unknown): value is Verdicts {
   const { heads, numeric, cells, caption, runs } = isObject(value) ? value : {};
   return (
@@ -38,7 +38,7 @@ const tones: { readonly [sign: string]: string } = { "✓": "holds", "✗": "fai
 
 interface Properties {
   readonly value: Json;
-  /** Missing where there is no kernel. */
+  /** The what-if state. Undefined without a kernel. */
   readonly whatIf: WhatIf | undefined;
   /** The same table without runs. */
   readonly still: JSX.Element;
@@ -47,7 +47,7 @@ interface Properties {
 export function VerdictTable({ value, whatIf, still }: Properties): JSX.Element {
   if (whatIf === undefined || !isVerdicts(value)) return still;
   const { heads, numeric, cells, caption, runs } = value;
-  // When the cell shows other runs, the one that was played goes.
+  // The player closes if its run is no longer in the table.
   const { player, model } = whatIf.woken.value ?? {};
   const played = runs.find(({ name }) => name === player);
   const play = ({ name }: Played): Promise<void> => whatIf.wake(name, { kind: "answer" });

@@ -1,4 +1,4 @@
-/** Beside a player's drawing: what could have happened at the moment that it shows. */
+/** The panel beside a player's drawing that lists the what-if choices at the current time. */
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { choicesOfMessage, choicesOfNode, cutOf, othersThan, type Choice } from "../../../lib/what-if/choices";
@@ -43,7 +43,7 @@ interface Chosen {
   readonly choose: Choose;
 }
 
-/** Any one link, or all that pass between two neighbours, in one direction or both. */
+/** A form that cuts one link, or all links across the gap between two lanes, in one or both directions. */
 function CutLink({ possible, link, forMs, choose }: Chosen & { readonly forMs: number | undefined }): JSX.Element {
   const names = possible.nodes.map(({ name }) => name);
   const single = names.map((name) => [name]);

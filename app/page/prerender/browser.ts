@@ -1,11 +1,11 @@
-/** As much of a browser as the page's components need to be rendered without one. Imported before any of them. */
+/** Stubs the browser globals that the page's components need for prerendering. Import it before any of them. */
 import { parseHTML } from "linkedom";
 
 const { window, document } = parseHTML(
   "<!doctype html><html data-prerendering data-chapter><base href=http://course.invalid/><body></body></html>",
 );
 
-// What it does not have itself.
+// Properties that the stub DOM lacks.
 Object.assign(document, { cookie: "", compatMode: "CSS1Compat" });
 
 const nothing = (): void => {};

@@ -1,11 +1,10 @@
 /**
  * A chapter as HTML that can be read at once: text, outputs and drawings, before any script has run and without one. It
- * is made of the page's own components, so that the page's script can take it over without anything moving (../start.ts).
- * What follows a prediction that was not made is in a closed `<details>`.
- *
- * The server sends it (app/server/chapter-pages.ts). A static site writes one file for each chapter, beside the other
- * files of app/dist/page: `15-raft-log.html` holds `await chapterPage(index, known, notebook)`, where `index` is the
- * text of that folder's index.html, `known.map` the course without anybody's progress, `known.predictions` empty, and
+ * is made of the page's own components, so that the page's script can take it over without anything moving
+ * (../start.ts). What follows a prediction that was not made is in a closed `<details>`. The server sends it
+ * (app/server/chapter-pages.ts). A static site writes one file for each chapter, beside the other files of
+ * app/dist/page: `15-raft-log.html` holds `await chapterPage(index, known, notebook)`, where `index` is the text of
+ * that folder's index.html, `known.map` the course without anybody's progress, `known.predictions` empty, and
  * `known.exercises` the stubs. Use app/course/prerender.ts, which keeps this file's globals in a thread.
  */
 // oxlint-disable-next-line import/no-unassigned-import -- it makes the globals that the others need
@@ -25,7 +24,7 @@ import { App } from "../views/app";
 import { noteSections, sectionsOf } from "../views/sections";
 import { harmlessHtml, safeProse, safeSvg } from "./safe";
 
-/** Nothing runs here: this is all that the components look at. */
+/** A stub kernel with only the fields that the components read. */
 const openKernel = (): ChapterKernel =>
   ({ id: null, state: signal({ kind: "starting" }), generation: signal(0) }) as Partial<ChapterKernel> as ChapterKernel;
 
@@ -34,7 +33,7 @@ renderIn({ base: "", frameAddress: "", openKernel, safeProse, harmlessHtml, safe
 const escape = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
 
-/** Shadow roots as the parser makes them. */
+/** Serializes shadow roots as declarative shadow DOM. */
 function writeShadows(root: HTMLElement): void {
   for (const host of root.querySelectorAll<HTMLElement>(".shadow-output")) {
     if (host.shadowRoot === null) continue;
@@ -45,10 +44,10 @@ function writeShadows(root: HTMLElement): void {
   }
 }
 
-/** Nothing of it is seen: when the reader was where. */
+/** Fields left out of the cache key: reading times and positions, which do not affect the markup. */
 const unseen = new Set(["leftOff", "openedAt", "lastAt", "ran", "cell", "cells", "at"]);
 const pagesKept = 40;
-/** Markup that was made already, by what it was made from: most readers come back to what they have seen. */
+/** An LRU cache of rendered markup, keyed by its input. */
 const made = new Map<string, string>();
 
 function markupOf(known: KnownChapter, notebook: unknown): string | null {
@@ -62,7 +61,7 @@ function markupOf(known: KnownChapter, notebook: unknown): string | null {
   return markup;
 }
 
-/** The components' markup. Nothing of them stays. */
+/** Renders the components to HTML, then unmounts them. */
 function write(known: KnownChapter, notebook: unknown): string {
   learn(known);
   const { chapter: id, map } = known;
@@ -83,9 +82,9 @@ function write(known: KnownChapter, notebook: unknown): string {
 
 /**
  * @param index the built index.html, into which the chapter is written
- * @param known what the page may know of the course and its reader
- * @param notebook the chapter's notebook, as it stands in its file; null to learn whether the page was written already
- * @returns null where only the notebook is missing
+ * @param known the hydration data about the course and its reader
+ * @param notebook the chapter's notebook as JSON; null to use only the cache
+ * @returns null if `notebook` is null and the page is not cached
  */
 export async function chapterPage(index: string, known: KnownChapter, notebook: unknown): Promise<string | null> {
   await loadMath();

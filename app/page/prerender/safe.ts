@@ -1,7 +1,6 @@
 /**
- * What of a notebook's HTML and SVG may enter a page that is rendered without a browser: tags and attributes from short
- * lists, written plainly. Everything else is left out; a browser, which knows better, shows it later (see
- * ../prose/safe.ts).
+ * Sanitizes a notebook's HTML and SVG for prerendering, with short allowlists of tags and attributes in plain syntax.
+ * Everything else is left out until the browser renders it with the full sanitizer (../prose/safe.ts).
  */
 
 interface Allowed {
@@ -19,7 +18,7 @@ const html: Allowed = {
   attributes: listed("align alt class colspan href id open rowspan scope src start title"),
 };
 
-/** Outputs are shown in a root of their own, where styles reach nothing else. */
+/** Outputs may have inline styles, since they are shown in a shadow root. */
 const outputs: Allowed = {
   tags: html.tags,
   attributes: new Set([...html.attributes, "style"]),
@@ -41,7 +40,7 @@ const drawings: Allowed = {
 };
 
 const plainTag = /^<\/?([a-z][a-z0-9]*)((?:\s+[a-z][\w:-]*(?:="[^"<]*")?)*)\s*\/?>$/i;
-/** To the web, to places in the course, and inline pictures. */
+/** Allowed URLs: the web, mail, paths within the course, and inline images. */
 const address = /^(?:https?:|mailto:|data:image\/(?:png|jpeg|gif|webp);|#|[\w.%/-]+(?:[?#]|$))/i;
 
 function isAllowed(name: string, value: string, { attributes }: Allowed): boolean {
@@ -51,7 +50,7 @@ function isAllowed(name: string, value: string, { attributes }: Allowed): boolea
   return !/url\(\s*["']?(?!#)/i.test(value);
 }
 
-/** Whatever begins with "<" and is not on the lists goes, so what is left can do nothing. */
+/** Removes everything that begins with "<" and is not an allowed tag with allowed attributes. */
 function clean(markup: string, allowed: Allowed): string {
   return markup.replace(/<(script|iframe|object|textarea|template)\b[^]*?<\/\1\s*>|<[^>]*(?:>|$)/gi, (tag) => {
     const [, name = "", attributes = ""] = plainTag.exec(tag) ?? [];
@@ -69,12 +68,12 @@ function parsed(markup: string): DocumentFragment {
 
 export const safeProse = (markup: string): DocumentFragment => parsed(clean(markup, html));
 
-/** Null when something would be lost. */
+/** Parses HTML, or returns null if sanitizing would change it. */
 export function harmlessHtml(markup: string): DocumentFragment | null {
   return clean(markup, outputs) === markup ? parsed(markup) : null;
 }
 
-/** Null when something would be lost, or when it loads anything. */
+/** Parses SVG, or returns null if sanitizing would change it or it loads any resource. */
 export function safeSvg(markup: string): SVGSVGElement | null {
   if (clean(markup, drawings) !== markup || /@import|@font-face|image-set|url\(\s*["']?(?!#)/i.test(markup))
     return null;

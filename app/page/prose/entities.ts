@@ -1,6 +1,6 @@
 /**
- * What markdown-it needs of the package "entities", by the browser's own table of HTML's names instead of a second one
- * of 24 kB. The build puts this in the package's place.
+ * Replaces the package "entities" for markdown-it in the build. Using the browser's own table of HTML entities saves 24
+ * kB.
  */
 
 const place = document.createElement("textarea");

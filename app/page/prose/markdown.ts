@@ -30,7 +30,7 @@ export interface ProseOptions {
   readonly base: string;
 }
 
-/** Colours a block of TypeScript, from the same grammar as the editor. */
+/** Highlights a block of TypeScript with the editor's grammar. */
 function colourBlock(code: HTMLElement): void {
   const text = code.textContent ?? "";
   const pieces = document.createDocumentFragment();
@@ -66,7 +66,7 @@ function mendLink(link: HTMLAnchorElement): void {
   }
 }
 
-/** Footnotes jump within the page; the address bar belongs to the chapter. */
+/** Makes footnote links scroll without changing the URL fragment, which the router uses. */
 function jumpInside(link: HTMLAnchorElement, fragment: ParentNode): void {
   const target = link.getAttribute("href")!.slice(1);
   if (!target.startsWith("fn")) return;
@@ -85,7 +85,7 @@ function jumpInside(link: HTMLAnchorElement, fragment: ParentNode): void {
   if (goal === null) link.removeAttribute("href");
 }
 
-/** Pictures of other servers are not loaded, since that tells them who reads; a link leads there. */
+/** Replaces an external image with a link, since loading it would reveal the reader to its host. */
 function linkInstead(image: HTMLImageElement, address: string): void {
   const link = document.createElement("a");
   link.href = address;

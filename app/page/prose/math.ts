@@ -54,7 +54,7 @@ export function mathRules(markdown: MarkdownIt): void {
 
 let temml: typeof import("temml").default | null = null;
 
-/** Gets the renderer, so that formulas are there at once. */
+/** Preloads Temml, so that formulas render synchronously. */
 export async function loadMath(): Promise<void> {
   temml ??= (await import("temml")).default;
 }

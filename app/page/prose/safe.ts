@@ -1,7 +1,6 @@
 /**
- * What of a notebook's HTML and SVG may enter the page. A notebook can come from anyone, so everything that could run
- * a script, leave the page, ask for a password or lay itself over the page is taken out; the page's
- * Content-Security-Policy refuses what would still be there.
+ * Sanitizes a notebook's HTML and SVG. Notebooks are untrusted, so anything that could run a script, navigate away, ask
+ * for a password or overlay the page is removed. The Content-Security-Policy blocks whatever remains.
  */
 import DOMPurify, { type Config } from "dompurify";
 
@@ -32,7 +31,7 @@ const uris =
 
 const purifier = DOMPurify(window);
 
-/** Ids of a notebook must not stand for the page's own; those of footnotes keep working. */
+/** Prefix a notebook's ids, so that they cannot clobber the page's own. Footnote ids stay unchanged. */
 purifier.addHook("uponSanitizeAttribute", (_node, data) => {
   if (data.attrName === "id" || data.attrName === "name") {
     if (!data.attrValue.startsWith("fn")) data.attrValue = `notebook-${data.attrValue}`;
@@ -40,7 +39,7 @@ purifier.addHook("uponSanitizeAttribute", (_node, data) => {
   if (data.attrName === "class" && !/^[\w -]*$/.test(data.attrValue)) data.keepAttr = false;
 });
 
-/** A style sheet may paint, not fetch. */
+/** Empty any style sheet that loads resources. */
 purifier.addHook("uponSanitizeElement", (node, { tagName }) => {
   if (tagName !== "style") return;
   const text = node.textContent ?? "";
@@ -58,8 +57,8 @@ export function safeProse(html: string): DocumentFragment {
 }
 
 /**
- * An HTML output that is nothing but text, tables and the like, or null when taking out what is dangerous would change
- * it: then it belongs into a frame of its own. Style sheets are kept, since it is shown in a shadow root.
+ * Sanitizes an HTML output. Returns null if that would remove anything: the output then needs an iframe. Style sheets
+ * are allowed, since the result is shown in a shadow root.
  */
 export function harmlessHtml(html: string): DocumentFragment | null {
   const forbidden = common.FORBID_TAGS!.filter((tag) => tag !== "style");

@@ -1,22 +1,22 @@
 /**
- * Addresses. Each chapter has a page of its own, with a place in it behind "#": `14-raft-election.html`,
- * `14-raft-election.html#section-split-votes`, `14-raft-election.html#cell-first-vote`, and
- * `14-raft-election.html#cell-first-vote/term` for the words "term" that stand out in that cell. Behind
- * `#code-4-first-vote_` stands code for that cell, and behind `#run-4-first-vote_` a run (see ../model/link.ts). Each
- * famous failure has a page, too: `failure-github.html`. A lab's workbench is at `24-build-a-store.html#workbench-store`.
+ * Builds and parses the page's URLs. Each chapter has its own page, and the fragment names a position in it:
+ * `14-raft-election.html#section-split-votes`, `#cell-first-vote`, or `#cell-first-vote/term` for the bold words "term"
+ * in that cell. `#code-4-first-vote_…` carries code for that cell, and `#run-4-first-vote_…` a run (see
+ * ../model/link.ts). Each famous failure has a page, too: `failure-github.html`. A lab's workbench is at
+ * `24-build-a-store.html#workbench-store`.
  *
- * The first page shows everything else: `#/` the list of chapters, `#evening` the route of one evening,
- * `#summaries` all summaries, `#questions` all questions, `#predictions` the
- * reader's predictions, `#notes` what a presenter sees and the room does not, `#/my-notes` a notebook of the reader's own.
- * It knows chapters, too: `#/14-raft-election`, `#/14-raft-election/split-votes` and
- * `#/14-raft-election/cell:first-vote/term` lead to their pages, or show them where another server lends only this page.
+ * index.html shows everything else: `#/` the list of chapters, `#evening` the one-evening route, `#summaries` all
+ * summaries, `#questions` all questions, `#predictions` the reader's predictions, `#notes` the presenter's notes, and
+ * `#/my-notes` one of the reader's own notebooks. `#/14-raft-election`, `#/14-raft-election/split-votes` and
+ * `#/14-raft-election/cell:first-vote/term` redirect to the chapter's page, or show the chapter in index.html if the
+ * server has no chapter pages.
  */
 import type { Findable } from "../../course/contract";
 import { failureIn, failureName, galleryId, hasPage, isShortAnswer } from "../../course/numbered";
 import { linkIn } from "../model/link-address";
 
 export interface Route {
-  /** On the `stage` there is one run: a famous failure, or what a link brings. */
+  /** The `stage` view shows a single run: a famous failure, or a run from a link. */
   readonly view: "home" | "evening" | "summaries" | "questions" | "predictions" | "notes" | "chapter" | "stage";
   /** The chapter's id; null where the view belongs to none. */
   readonly chapter: string | null;
@@ -32,22 +32,22 @@ export type PlaceIn = { readonly section: string } | { readonly cell: string; re
 const cellMark = "cell:";
 const workbenchMark = "workbench:";
 
-/** The chapter whose page this is; null on the first page. */
+/** The id of this page's chapter; null on index.html. */
 export const pageOf: string | null = document.documentElement.dataset["chapter"] ?? null;
 
-/** Whether a program renders the page, for a reader who is not there yet (see ../prerender/main.tsx). */
+/** Whether the page is being prerendered, outside a browser (see ../prerender/main.tsx). */
 export const isPrerendering = document.documentElement.dataset["prerendering"] !== undefined;
 
-/** The chapter of a page that was saved as one file; null where the whole course is. */
+/** The chapter's id in a single-file export; otherwise null. */
 export const aloneWith: string | null = document.documentElement.dataset["alone"] ?? null;
 
-/** What such a file opens with, as an address says it after "#". */
+/** A single-file export's default URL fragment. */
 const opens = document.documentElement.dataset["opens"] ?? "";
 
-/** What the address says after "#". */
+/** The current URL fragment with its "#", or the export's default. */
 export const hashOf = (): string => location.hash || (opens === "" ? "" : `#${opens}`);
 
-/** Another server has the notebooks, not the chapters' pages, and so has a file. */
+/** Whether chapters have their own pages. They do not on a Jupyter server or in a single-file export. */
 const hasPages = aloneWith === null && !new URLSearchParams(location.search).has("base");
 const firstPage = pageOf === null ? "" : "index.html";
 
@@ -67,7 +67,7 @@ function anchorOf(place: PlaceIn): string {
   return `cell-${encodeURIComponent(place.cell)}${text}`;
 }
 
-/** The address of a chapter or notebook, or of a place in it. */
+/** The URL of a chapter or notebook, or of a section or cell in it. */
 export function addressOf(chapter: string, place: PlaceIn | null = null): string {
   if (hasPages && hasPage(chapter) && !ownIds.has(chapter))
     return `${chapter}.html${place === null ? "" : `#${anchorOf(place)}`}`;
@@ -84,9 +84,9 @@ export function workbenchAddress(chapter: string, exercise: string): string {
   return start.includes("#") ? `${start}/${workbenchMark}${name}` : `${start}#workbench-${name}`;
 }
 
-/** Where something is that the search has found. */
+/** The URL of a search result. */
 export function addressOfEntry({ kind, detail, chapter, cell, section, text }: Findable): string {
-  // A paragraph is known by its first words.
+  // A paragraph is identified by its first words.
   if (kind === "text" && cell !== null)
     return addressOf(chapter, { cell, text: (text ?? detail).split(" ", 6).join(" ") });
   if (section !== undefined) return addressOf(chapter, { section });
@@ -97,7 +97,7 @@ export function addressOfEntry({ kind, detail, chapter, cell, section, text }: F
 export const failureAddress = (id: string, section: string): string =>
   hasPages ? `${failureName(id)}.html` : addressOf(galleryId, { section });
 
-/** Null for what is left out. What is no escaped text was typed by hand: then it is meant as it stands. */
+/** Decodes a URL component; null if it is empty. One with invalid escapes is taken literally. */
 function decode(part: string): string | null {
   try {
     return part === "" ? null : decodeURIComponent(part);
@@ -111,7 +111,7 @@ const nowhere = { chapter: null, section: null, cell: null, text: null };
 const namedViews = ["evening", "summaries", "questions", "predictions", "notes"] as const;
 const viewIn = (hash: string): Route["view"] | undefined => namedViews.find((view) => hash === `#${view}`);
 
-/** What `#…` names on the first page. */
+/** Parses a fragment of index.html. */
 function readFirst(hash: string): Route {
   const view = viewIn(hash);
   if (view !== undefined) return { view, ...nowhere };
@@ -133,7 +133,7 @@ function readFirst(hash: string): Route {
   };
 }
 
-/** What `#…` names: on a chapter's page, a place in it. */
+/** Parses a URL fragment into a route. */
 export function readRoute(hash: string, chapter: string | null = pageOf): Route {
   const [code, known] = [linkIn(hash), chapter ?? aloneWith];
   if (code?.kind === "run" || (known === galleryId && failureIn(hash) !== null))
@@ -152,12 +152,12 @@ export function readRoute(hash: string, chapter: string | null = pageOf): Route 
   };
 }
 
-/** The page that an address belongs to, if it is another one than this. */
+/** The URL to redirect to if a fragment belongs to another page; otherwise null. */
 export function otherPage(hash: string): string | null {
-  // A chapter's page was given an address of the first page.
+  // A chapter's page was given a fragment of index.html.
   if (pageOf !== null) return hash.startsWith("#/") || viewIn(hash) !== undefined ? `${firstPage}${hash}` : null;
   const { chapter, section, cell, text, workbench } = readRoute(hash);
-  // "Q and A" may be the reader's own, and that is not known yet. The first page shows either kind.
+  // The reader's notebook "Q and A" has an id like a short answer's. index.html can show either kind.
   if (chapter === null || !hasPages || !hasPage(chapter) || isShortAnswer(chapter)) return null;
   if (workbench !== undefined) return workbenchAddress(chapter, workbench);
   if (cell !== null) return addressOf(chapter, { cell, ...(text === null ? {} : { text }) });

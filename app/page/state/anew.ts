@@ -1,8 +1,8 @@
-/** Where the page makes a cell anew, or all of them, what a reader has just clicked or has the focus on is found again. */
+/** Restores focus and replays clicks after cells are re-rendered, by finding each old element's counterpart. */
 import { elementOf } from "./place";
 
 const place = globalThis as { repeatedEvents?: WeakSet<Event> };
-/** Events that the page makes itself. They are kept where the script for early events finds them. */
+/** The events that the page has replayed. The set is global, to be shared with ../early.ts. */
 export const repeated = (place.repeatedEvents ??= new WeakSet());
 
 export function dispatchAgain(element: Element, event: Event): void {
@@ -10,11 +10,11 @@ export function dispatchAgain(element: Element, event: Event): void {
   element.dispatchEvent(event);
 }
 
-/** Code, before and after its editor is there. */
+/** The selector for code: the static placeholder or the editor. */
 export const code = ".still-code, .cm-content";
-/** What takes the focus when it is clicked, the cell last. */
+/** The selector for elements that take the focus when clicked. */
 export const focusable = "a, button, input, select, summary, textarea, [data-cell]";
-/** What a reader can click or have the focus on. */
+/** The selector for elements that a reader can click or focus. */
 const operable = `a, button, input, select, summary, textarea, .shadow-output, pre, [id^='section-'], ${code}`;
 
 const isAlike =
@@ -24,7 +24,7 @@ const isAlike =
     one.textContent === old.textContent &&
     one.getAttribute("aria-label") === old.getAttribute("aria-label");
 
-/** Finds in `now` what `target` is in `old`: what looks alike there, else what stands at the same place. */
+/** Finds the element in `now` that corresponds to `target` in `old`: by tag, text and label, or else by index. */
 export function counterpart(target: Element, old: Element, now: ParentNode): HTMLElement | null {
   const found = target.closest<HTMLElement>(operable);
   if (found === null || !old.contains(found)) return null;
@@ -38,7 +38,7 @@ export function counterpart(target: Element, old: Element, now: ParentNode): HTM
   return after.filter(isAlike(found))[before.filter(isAlike(found)).indexOf(found)] ?? same;
 }
 
-/** An element that is still in the page, or what stands there in its place: the cell, if nothing in it is the same. */
+/** The element itself if it is still in the DOM, or else its replacement, falling back to its cell. */
 export function present(element: Element): HTMLElement | null {
   if (element.isConnected) return element as HTMLElement;
   const old = element.closest<HTMLElement>("[data-cell]");
@@ -57,7 +57,7 @@ export function focusAgain(element: HTMLElement): void {
 
 type Point = Pick<MouseEvent, "clientX" | "clientY">;
 
-/** An editor takes the focus when the button goes down, and puts its caret there. */
+/** Replays a click. Editors also get `mousedown`, on which they take the focus and place the caret. */
 export function clickAgain(element: HTMLElement, { clientX, clientY }: Point): void {
   // Editors count clicks: two select a word.
   const at = { bubbles: true, cancelable: true, clientX, clientY, detail: 1 };

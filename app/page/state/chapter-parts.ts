@@ -1,4 +1,4 @@
-/** What the commands on a chapter (restore, copy a link, …) use of the `OpenChapter` that calls them. */
+/** The part of `OpenChapter` that chapter commands (restore, copy a link, …) depend on. */
 import type { ChapterDocument } from "./document";
 import type { Freshness } from "./freshness";
 import type { Runner } from "./runner";
@@ -7,7 +7,7 @@ import type { Saver } from "./saver";
 export interface Notice {
   readonly id: number;
   readonly text: string;
-  /** What the reader can do about it. */
+  /** An optional action button. */
   readonly action?: { readonly label: string; readonly act: () => void };
 }
 

@@ -1,4 +1,6 @@
-/** An open chapter with all that belongs to it: document, kernel, runs, saving, and the commands of keys and buttons. */
+/**
+ * An open chapter with all that belongs to it: document, kernel, runs, saving, and the commands of keys and buttons.
+ */
 import { effect, signal } from "@preact/signals";
 import { announce } from "../announcer";
 import type { ChapterKernel } from "../client/kernel";
@@ -29,7 +31,7 @@ import { WhatIfs, type WhatIf } from "./what-if";
 import type { Notice } from "./chapter-parts";
 import { withClipboard } from "./clipboard";
 
-/** What a reader finds something wrong with: a cell, or the exercise below it. */
+/** The subject of a problem report: a cell, or the exercise below it. */
 export interface Reported {
   readonly cell: string;
   readonly answer?: { readonly id: string; readonly text: string };
@@ -54,14 +56,14 @@ export class OpenChapter {
   readonly document = new ChapterDocument();
   readonly kernel: ChapterKernel;
   readonly runner: Runner;
-  /** What follows when the reader moves a control. */
+  /** Reruns dependent cells when a control changes. */
   readonly redraw: Redraw;
   readonly saver: Saver;
   readonly progress: Progress;
   readonly freshness: Freshness;
   readonly heldBack: HeldBackCells;
   readonly times: Times;
-  /** What the reader makes of the runs that cells show. */
+  /** The what-if state of the runs that cells show. */
   readonly whatIfs = new WhatIfs(
     (...asked) => this.#askOfRun(...asked),
     (cell) => ({
@@ -130,12 +132,12 @@ export class OpenChapter {
     if (this.isCourse) await recoverRuns(this.kernel, this.runner, this.saver.openedAs, this.document);
   }
 
-  /** What the server should know before the reader is elsewhere. */
+  /** Saves the notebook and progress before the reader leaves. */
   async #settle(): Promise<void> {
     await Promise.all([this.saver.saveNow(), this.progress.send()]);
   }
 
-  /** Tells when the kernel was replaced by a new one: then everything that was defined is gone. */
+  /** Notifies the reader when the kernel restarts, dies or becomes unreachable. */
   #watchKernel(): void {
     let known = this.kernel.generation.peek();
     this.#stops.push(
@@ -159,7 +161,7 @@ export class OpenChapter {
     );
   }
 
-  /** @param forMs after this time it goes by itself */
+  /** @param forMs dismisses the notice automatically after this time */
   notify(text: string, action?: Notice["action"], forMs?: number): void {
     noticeCount += 1;
     const id = noticeCount;
@@ -169,7 +171,7 @@ export class OpenChapter {
     if (forMs !== undefined) setTimeout(() => this.dismiss(id), forMs);
   }
 
-  /** A link to a cell, or to what the reader has made of its run. */
+  /** Copies a link to a cell, or to its changed run. */
   async copyLink(cell: string, whatIf?: WhatIf): Promise<void> {
     await withClipboard(async (copy) => (await import("./copy-link")).copyLink(this, copy, cell, whatIf));
   }
@@ -202,7 +204,7 @@ export class OpenChapter {
 
   #tellRun(id: string, run: Ended["run"]): void {
     const { outputs = [] } = this.document.cell(id) ?? {};
-    // By the number that its editor and its place in the page are called by.
+    // Use the same number as the accessible names of the cell and its editor.
     const name = `Cell ${operations.indexOf(this.document.notebook.peek(), id) + 1}`;
     if (run.outcome === "ok") {
       const result = spoken(outputs);
@@ -213,7 +215,7 @@ export class OpenChapter {
     announce(`${name} ${run.outcome === "lost" ? "crashed" : what}.`, "assertive");
   }
 
-  /** What the notebook's links and pictures are relative to. */
+  /** The base folder of the notebook's relative links and images. */
   get folder(): string {
     return this.path.split("/").slice(0, -1).join("/");
   }
@@ -243,14 +245,14 @@ export class OpenChapter {
   }
 
   async #planAndRun(ids: readonly string[], isRedraw: boolean): Promise<void> {
-    // Only who knows the kernel knows what it holds.
+    // Planning needs the kernel's id, to look up its variables.
     if (this.kernel.id === null) await this.kernel.start();
     await this.freshness.load();
     const plan = this.freshness.plan(ids, this.runner.pending);
     await this.runner.run(plan.cells, plan, isRedraw);
   }
 
-  /** A kernel that does not know the run has not run its cell. */
+  /** Sends a what-if request. If the kernel does not know the run, runs its cell and retries, unless `peeks`. */
   async #askOfRun(cell: string, at: number, request: WhatIfRequest, peeks = false): Promise<WhatIfAnswer> {
     const ask = async (player: string): Promise<WhatIfAnswer> =>
       ((await this.kernel.ask("distlab.what-if", { ...request, player })) as WhatIfAnswer | null) ?? {
@@ -309,7 +311,7 @@ export class OpenChapter {
     this.runner.forget([id]);
   }
 
-  /** What a command of the keys does. False leaves the key to the browser. */
+  /** Performs a keyboard command. Returns false to leave the key to the browser. */
   perform(command: Command): boolean {
     const { document } = this;
     const [before, cell] = [document.notebook.peek(), document.cell(document.selected.peek())];

@@ -1,6 +1,8 @@
-/** Copies a text that is not ready at the click. Safari allows writing only within the click, so it gets a promise then. */
+/**
+ * Copies a text that is not ready at the click. Safari allows writing only within the click, so it gets a promise then.
+ */
 
-/** False where the browser does not allow it, or the page came without encryption. */
+/** Copies text. Returns false if the browser refuses, or the page is not a secure context. */
 export type Copy = (text: string) => Promise<boolean>;
 
 async function succeeds(write: () => Promise<void>): Promise<boolean> {

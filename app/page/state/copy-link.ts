@@ -1,4 +1,4 @@
-/** Makes a link to a cell, a run or a famous failure; or a file, where the course has no address. */
+/** Copies a link to a cell, a run or a famous failure. Offers a file instead if the course has no public URL. */
 import { failuresIn } from "../../course/failures";
 import { failureName, galleryId } from "../../course/numbered";
 import { courseText } from "../client/course";
@@ -16,24 +16,24 @@ import { chapterOf, isChapterOfCourse, theCourse } from "./course";
 import { download } from "./download";
 import type { WhatIf } from "./what-if";
 
-/** Some chat programs cut longer ones. */
+/** Some chat programs truncate links with more characters than this. */
 const lettersMax = 2000;
 const toldForMs = 8000;
 
-/** Who tells the reader what has happened. */
+/** Shows notices to the reader. */
 type Teller = Pick<ChapterParts, "notify">;
 
 /** Where a link leads. */
 interface Destination {
-  /** Null for what needs no chapter. */
+  /** The chapter's id; null for a self-contained link. */
   readonly chapter: string | null;
   /** The famous failure whose page it is. */
   readonly failure?: string | undefined;
-  /** What stands behind "#". */
+  /** The URL fragment, without "#". */
   readonly letters?: string;
 }
 
-/** The address at which others find the course: the one that it names, or that of a site that is not on this computer. */
+/** The course's public URL: its configured home page, or else this static site unless it is on localhost. */
 function publicAddress(): string | null {
   const isPublic = isSite && aloneWith === null && !/^(?:localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
   return theCourse.peek()?.map.homepage ?? (isPublic ? new URL(".", location.href).href : null);
@@ -42,7 +42,7 @@ function publicAddress(): string | null {
 async function saveFile(teller: Teller, { chapter, failure, letters }: Destination): Promise<void> {
   const page = failure === undefined ? chapter : failureName(failure);
   const name = `${page ?? "run"}.html`;
-  // A file holds the page and the kernel together with a chapter, also where it needs none.
+  // An export always includes a chapter, even if the link needs none.
   const carrier = chapter ?? theCourse.peek()?.map.chapters.find(({ own }) => !own)?.id ?? "";
   try {
     download(await chapterFile({ chapter: carrier, opens: letters ?? page ?? "" }), name);
@@ -66,19 +66,19 @@ async function handOver(teller: Teller, copy: Copy, to: Destination): Promise<vo
     teller.notify(`${told} Some chat programs truncate links this long. You can send a file instead.`, asFile);
   };
   if (await copy(address)) return tell();
-  // Both need a click of their own.
+  // Copying and sharing each need a fresh user gesture.
   const again = (): void => void withClipboard(async (copyNow) => (await copyNow(address)) && tell());
   const share = (): void => void navigator.share({ url: address }).catch(() => undefined);
   const isPhone = "share" in navigator && matchMedia("(pointer: coarse)").matches;
   const action = isPhone ? { label: "Share", act: share } : { label: "Copy", act: again };
-  // A page without encryption has neither.
+  // Neither is available outside a secure context.
   teller.notify(`Copy this link (${length}): ${address}`, isSecureContext ? action : asFile);
 }
 
 export const sendFailure = (teller: Teller, copy: Copy, failure: string): Promise<void> =>
   handOver(teller, copy, { chapter: galleryId, failure });
 
-/** @param course the chapter's own text; null with `chapter` */
+/** @param course the course's version of the chapter; null if `chapter` is null */
 export async function send(
   teller: Teller,
   copy: Copy,
@@ -95,20 +95,20 @@ export async function send(
   }
 }
 
-/** Whether a future comes of the run that its cell would show if it ran now. */
+/** Whether the changed run is based on the run that its cell would produce now. */
 async function isCurrent({ document, freshness }: ChapterParts, id: string, whatIf: WhatIf): Promise<boolean> {
   const names = runNamesIn(document.cell(id)?.outputs[whatIf.output]);
   return names.includes(whatIf.future.peek()?.original ?? "") && !(await freshness.outdated()).includes(id);
 }
 
-/** The future that a player has, at the moment that it shows. */
+/** The link payload for a player's changed run, at its current time. */
 export function runToSend({ future, output, at }: WhatIf, outputs: readonly Output[]): SentRun {
   const shown = future.peek()!;
   const place = runNamesIn(outputs[output]).indexOf(shown.original);
   return { output, ...(place > 0 ? { place } : {}), changes: shown.changes, at, checksum: checksumOf(shown) };
 }
 
-/** A link to a cell with its present code, or to what the reader has made of its run. */
+/** Copies a link to a cell with its current code, or to its changed run. */
 export async function copyLink(chapter: ChapterParts, copy: Copy, id: string, whatIf?: WhatIf): Promise<void> {
   try {
     if (whatIf !== undefined && !(await isCurrent(chapter, id, whatIf))) {

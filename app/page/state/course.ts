@@ -1,6 +1,6 @@
 /**
- * The course's map: loaded at the start and whenever the reader comes back to the home page, and changed at once by what
- * the reader does meanwhile.
+ * The course's map: loaded at the start and whenever the reader comes back to the home page, and changed at once by
+ * what the reader does meanwhile.
  */
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
 import { galleryId, isShortAnswer } from "../../course/numbered";
@@ -15,7 +15,7 @@ export interface Course {
 }
 
 const loadedCourse = signal<Course | null>(null);
-/** With this page's answers, of which a map that was asked for earlier knows nothing. */
+/** The course map, including predictions made on this page since the map was loaded. */
 export const theCourse: ReadonlySignal<Course | null> = computed(() => {
   const [known, made] = [loadedCourse.value, predictionsMade.value];
   if (known === null) return null;
@@ -55,14 +55,14 @@ export function chapterOf(id: string): course.Chapter | undefined {
   return theCourse.value?.map.chapters.find((chapter) => chapter.id === id);
 }
 
-/** Whether there is a text of the course's to go back to. */
+/** Whether a notebook is one of the course's, and so has an original to restore. */
 export const isChapterOfCourse = ({ id, isCourse }: { readonly id: string; readonly isCourse: boolean }): boolean =>
   isCourse && chapterOf(id)?.own === false;
 
 /** How much of a chapter is done, 0 to 1. */
 export const shareDone = (chapter: course.Chapter): number => standingOf(chapter).share;
 
-/** "40% done", for those who do not see the ring. */
+/** The progress ring's accessible label: "40% done". */
 export const progressLabel = (chapter: course.Chapter): string =>
   standingInWords(standingOf(chapter), chapter.progress !== null);
 
@@ -73,7 +73,7 @@ export function pointsOf(chapter: course.Chapter): { readonly earned: number; re
   return all === 0 ? null : { earned: Math.min(earned, all), all };
 }
 
-/** Notes in the map what the reader has just done. */
+/** Updates a chapter's entry in the loaded map. */
 function note(id: string, change: (chapter: course.Chapter) => Partial<course.Chapter>): void {
   const known = loadedCourse.peek();
   if (known === null) return;
@@ -83,14 +83,14 @@ function note(id: string, change: (chapter: course.Chapter) => Partial<course.Ch
 
 const chapterIn = (id: string): string => id.split("/")[0] ?? "";
 
-/** An exercise's most points so far. */
+/** Records an exercise's best score in the map. */
 export function noteBest(id: string, best: number): void {
   note(chapterIn(id), ({ exercises }) => ({
     exercises: exercises.map((one) => (one.id === id ? { ...one, best } : one)),
   }));
 }
 
-/** That a chapter was begun. Where the reader is in it changes all the time, and is shown only after the map was loaded anew. */
+/** Marks a chapter as begun. Later changes of the reading position appear only when the map is reloaded. */
 export function noteBegun(id: string, progress: course.ChapterProgress): void {
   if (chapterOf(id)?.progress === null) note(id, () => ({ progress }));
 }

@@ -1,6 +1,6 @@
 /**
- * An open chapter: its notebook, which cell is selected, whether one commands or edits, and what one can do to cells.
- * Everything shown follows from the signals here.
+ * A chapter's editing state: its notebook, the selected cell, command or edit mode, and the operations on cells. The
+ * views render from these signals.
  */
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
 import { emptyHistory, redo, remember, undo, type History } from "../model/history";
@@ -16,7 +16,7 @@ export type Mode = "command" | "edit";
 export interface FocusRequest {
   readonly id: string;
   readonly target: "cell" | "editor";
-  /** Where in the text; where it was, if left out. */
+  /** Where to put the caret. Default: leave it where it is. */
   readonly caret?: "start" | "end";
   /** False when the cell should not be scrolled into view. */
   readonly scroll: boolean;
@@ -29,7 +29,7 @@ export class ChapterDocument {
   readonly focusRequest = signal<FocusRequest | null>(null);
   /** Text cells that are shown as source, not rendered. */
   readonly sourcesShown = signal<ReadonlySet<string>>(new Set());
-  /** Changes when cells come, go, move or become of another kind, not when one types: what the list of cells shows. */
+  /** A key for the list of cells. It changes with their ids, order and kinds, but not with their text. */
   readonly shape: ReadonlySignal<string> = computed(() =>
     this.notebook.value.cells.map(({ id, kind }) => `${id}:${kind}`).join("\n"),
   );
@@ -45,7 +45,7 @@ export class ChapterDocument {
     return id === null ? undefined : this.#byId.peek().get(id);
   }
 
-  /** The same for views, which are told when it changes. */
+  /** A cell as a signal, for views. */
   watch(id: string): ReadonlySignal<Cell | undefined> {
     return computed(() => this.#byId.value.get(id));
   }
@@ -76,7 +76,7 @@ export class ChapterDocument {
     this.focusRequest.value = { id, target: mode === "edit" ? "editor" : "cell", scroll: true, ...rest };
   }
 
-  /** Says what is selected without moving the focus: the focus is already there. */
+  /** Updates the selection to a cell that already has the focus. */
   noteFocus(id: string, mode: Mode): void {
     this.selected.value = id;
     this.mode.value = mode;
@@ -173,7 +173,7 @@ export class ChapterDocument {
     if (below !== undefined) this.select(below.id, { mode: "edit", caret: "start" });
   }
 
-  /** Joins the selected cell with the one below, if both are of a kind. */
+  /** Joins the selected cell with the one below, if both are of the same kind. */
   mergeBelow(): void {
     const notebook = this.notebook.peek();
     const at = operations.indexOf(notebook, this.selected.peek() ?? "");

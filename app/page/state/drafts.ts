@@ -1,7 +1,7 @@
 /**
- * Where unsaved text waits: this browser's local storage, one entry for each tab and file, because two tabs with one
- * file must not overwrite each other's. A tab holds a lock for as long as it lives; an entry whose lock nobody holds was
- * left behind by a tab that is gone, and the next one with this file takes it over.
+ * Stores drafts (unsaved text) in localStorage, one entry per tab and file, so that tabs do not overwrite each other's.
+ * Each tab holds a Web Lock while it is open. A draft whose lock is free is orphaned, and the next tab that opens the
+ * file adopts it.
  */
 
 import { noteWaiting } from "./former-address";
@@ -9,13 +9,13 @@ import { ownKey } from "./own-key";
 
 const prefix = ownKey("draft:");
 
-/** Removes a draft, and the word that text waits here when it was the last. */
+/** Removes a draft. After the last one, also clears the cookie that announces drafts (former-address.ts). */
 function forget(key: string): void {
   localStorage.removeItem(key);
   if (!Object.keys(localStorage).some((other) => other.startsWith(prefix))) noteWaiting(null);
 }
 const lockName = (tab: string): string => `distlab:tab:${tab}`;
-/** Pages that come from another machine without encryption have neither `crypto.randomUUID` nor locks. */
+/** Web Locks and `crypto.randomUUID` are unavailable outside a secure context. */
 const locks: LockManager | undefined = globalThis.navigator?.locks;
 
 const newName = (): string =>
@@ -35,7 +35,7 @@ export const allDrafts = (): readonly { readonly path: string; readonly stored: 
     .filter((key) => key.startsWith(prefix))
     .map((key) => ({ path: key.slice(key.indexOf(":", prefix.length) + 1), stored: localStorage.getItem(key) }));
 
-/** Text that a tab left behind. It stays in the store until it is `taken`: saved, or written as this tab's own draft. */
+/** An orphaned draft. It stays stored until `taken` is called, once it is saved or has become this tab's draft. */
 export interface Left<Draft> {
   readonly draft: Draft;
   taken(): void;
@@ -56,7 +56,7 @@ export class DraftStore<Draft> {
     this.#key = `${prefix}${tab}:${path}`;
   }
 
-  /** False when the browser has no room. */
+  /** Stores the draft. Returns false if storage is full. */
   write(draft: Draft): boolean {
     try {
       localStorage.setItem(this.#key, JSON.stringify(draft));
@@ -72,8 +72,8 @@ export class DraftStore<Draft> {
   }
 
   /**
-   * Drafts of this file that tabs which are gone have left.
-   * @param later is called when a tab that still lives has gone, since it may leave something then
+   * This file's orphaned drafts.
+   * @param later called when another tab with a draft closes, since that may orphan it
    */
   async left(later: () => void): Promise<readonly Left<Draft>[]> {
     const living = await livingTabs();
@@ -92,7 +92,7 @@ export class DraftStore<Draft> {
     return found;
   }
 
-  /** A tab's lock is free when the tab is gone. The page that was reloaded just now may be on its way still. */
+  /** Waits for another tab's lock to be released. After a reload, the previous page may still hold its lock. */
   async #await(owner: string, later: () => void): Promise<void> {
     if (this.#awaited.has(owner)) return;
     const stop = new AbortController();
@@ -107,7 +107,7 @@ export class DraftStore<Draft> {
     later();
   }
 
-  /** The file is closed in this tab; what could not be saved stays for the next one that opens it. */
+  /** Call this on closing the file. An unsaved draft is orphaned, for the next tab that opens it. */
   release(): void {
     for (const stop of this.#awaited.values()) stop.abort();
     this.#awaited.clear();

@@ -1,4 +1,4 @@
-/** Clicks and keys that came before the page's script. They are kept where that finds them: it is another script. */
+/** Replays clicks and keys from before the main script loaded. The queue is global, to be shared with ../early.ts. */
 import { letterOf } from "../letter";
 import { isMac } from "../mac";
 import { clickAgain, code, dispatchAgain, focusable, present } from "./anew";
@@ -7,16 +7,16 @@ const place = globalThis as { earlyEvents?: (MouseEvent | KeyboardEvent)[]; unha
 
 export const early: (MouseEvent | KeyboardEvent)[] = (place.earlyEvents ??= []);
 
-/** What has to be clicked again: the browser itself has opened what was folded, and gone to places in the page. */
+/** The selector for elements whose clicks need replaying. The browser handles folds and anchors itself. */
 export const clicked = `button, ${code}`;
 
-/** Whether a key writes a character, where one writes. */
+/** Whether a key would type a character in a text field. */
 export function isText(event: KeyboardEvent): boolean {
   if (event.key.length !== 1) return false;
   return event.getModifierState("AltGraph") || !(event.ctrlKey || event.metaKey || (event.altKey && !isMac));
 }
 
-/** Whether keys write something where the focus is. */
+/** Whether the focus is in an editor or text field. */
 export const isWriting = (): boolean =>
   document.activeElement?.matches(".cm-content, input:not([type=range], [type=radio]), textarea") === true;
 
@@ -26,7 +26,7 @@ const tickMs = 10;
 const listeningMs = 50;
 const tick = (ms = tickMs): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Tells the cell that has the focus, which may have come before it could know. */
+/** Fires `focusin` again on the focused element, which may have got the focus before its listener existed. */
 export async function tellFocused(): Promise<void> {
   document.activeElement?.dispatchEvent(new FocusEvent("focusin", { bubbles: true }));
   await tick();
@@ -34,14 +34,14 @@ export async function tellFocused(): Promise<void> {
 
 const searchMsMax = 3000;
 
-/** The search is loaded when it is opened, and the next keys are for it: elsewhere they would be commands. */
+/** Waits for the lazily loaded search field. On timeout, drops the queued keys, which would act as shortcuts. */
 async function searchOpens(): Promise<void> {
   // oxlint-disable-next-line no-await-in-loop -- until it is there
   for (let waited = 0; waited < searchMsMax && !isWriting(); waited += tickMs) await tick();
   if (!isWriting()) early.length = 0;
 }
 
-/** What was typed in one go from this key on. */
+/** Takes this key's character, and those that directly follow it in the queue. */
 function typedFrom({ key }: KeyboardEvent): string {
   let text = key;
   for (let [next] = early; next !== undefined && "key" in next && isText(next); [next] = early) {
@@ -55,7 +55,7 @@ async function pressAgain(event: KeyboardEvent): Promise<void> {
   if (!isWriting()) await tellFocused();
   const writes = isWriting();
   if (writes && isText(event)) {
-    // A key that is only reported writes nothing. An editor has to see one change before the next.
+    // Synthetic key events insert no text. The editor must process each change before the next.
     document.execCommand("insertText", false, typedFrom(event));
     return tick();
   }
@@ -82,7 +82,7 @@ async function clickOnceMore(event: MouseEvent): Promise<void> {
   if (event.target.closest(".search-button") !== null) await searchOpens();
 }
 
-/** Does what they asked for, and what the reader asks for meanwhile. */
+/** Replays the queued events, including any that arrive meanwhile. */
 export async function catchUp(): Promise<void> {
   while (early.length > 0) {
     const event = early.shift()!;
@@ -94,7 +94,7 @@ export async function catchUp(): Promise<void> {
 /** Sliders and choices that the reader has moved in a prerendered cell, where no component listens yet. */
 export const unhandledInputs: Set<EventTarget | null> = (place.unhandledInputs ??= new Set());
 
-/** Gives their values to the live controls that have replaced them. */
+/** Copies the values of `unhandledInputs` to the live controls that replaced them. */
 export function replayInputs(): void {
   for (const old of unhandledInputs) {
     if (!(old instanceof HTMLInputElement) || old.isConnected) continue;

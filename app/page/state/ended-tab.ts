@@ -1,6 +1,6 @@
 /**
- * Where cells run in this tab, one that uses up the memory may end the tab. Nothing can be said then, so the cell that
- * runs is noted, and the page that is opened next in this tab names it. Nothing runs again unless the reader wants it.
+ * Detects a tab crash, which a cell that runs out of memory can cause. The running cell is recorded in sessionStorage,
+ * so that the next page in this tab can name it. No cell is rerun automatically.
  */
 import { effect } from "@preact/signals";
 import type { ChapterParts } from "./chapter-parts";
@@ -12,7 +12,10 @@ function note(cell: string | null): void {
   else sessionStorage.setItem(key, cell);
 }
 
-/** Says what the tab ended with, and notes from now on what runs. @returns ends that */
+/**
+ * Reports an earlier crash, and starts recording the running cell.
+ * @returns a function that stops recording
+ */
 export function watchForEnd(chapter: ChapterParts): () => void {
   const cell = chapter.document.cell(sessionStorage.getItem(key) ?? "");
   if (cell !== undefined) {
@@ -22,7 +25,7 @@ export function watchForEnd(chapter: ChapterParts): () => void {
   }
   const { runner } = chapter;
   const stop = effect(() => note(runner.runs.value.size === 0 ? null : runner.current));
-  // Who reloads or leaves the page has not lost anything.
+  // Reloading or leaving the page is not a crash.
   const leave = (): void => note(null);
   addEventListener("pagehide", leave);
   return () => {

@@ -1,6 +1,6 @@
 /**
- * An exercise's file, open in a chapter: loaded, edited, saved by itself, reset and taken back. It may also be open in
- * another tab or editor. Where both were changed the reader sees both texts and chooses; the other one is kept aside.
+ * An open exercise file: loading, editing, autosave, reset and undo. If another tab or editor has also changed the
+ * file, the reader chooses between the two texts, and the other is backed up.
  */
 import { signal, type ReadonlySignal } from "@preact/signals";
 import * as course from "../client/course";
@@ -11,10 +11,10 @@ import { reasonOf } from "../model/errors";
 import { ownKey } from "./own-key";
 import { SyncedFile, type SaveState } from "./synced-file";
 
-/** Files that came with the page, by exercise: each is taken once. */
+/** Exercise files from the hydration data, by id. Each is used once. */
 export const knownFiles = new Map<string, course.ExerciseFile>();
 
-/** Where earlier versions of the page kept unsaved text: one entry for all tabs. */
+/** The legacy draft key, which all tabs shared. */
 const formerKey = (id: string): string => ownKey(`exercise:${id}`);
 
 export class OpenExercise {
@@ -22,12 +22,12 @@ export class OpenExercise {
   readonly text = signal("");
   /** The file as the server has it; null while it loads, and where there is no such exercise. */
   readonly file: ReadonlySignal<course.ExerciseFile | null>;
-  /** What was there before a reset, to be taken back. */
+  /** The text before a reset, for undo. */
   readonly beforeReset = signal<string | null>(null);
   /** Why the file could not be loaded or reset, or an earlier version not read or stored. */
   readonly trouble = signal<string | null>(null);
   readonly #synced: SyncedFile<string, course.ExerciseFile, Draft>;
-  /** Whether another tab's text still waits for a place of its own. */
+  /** Whether an orphaned draft could not be adopted yet. */
   #othersWait = false;
   #restoredDrafts: Promise<void> | undefined;
 
@@ -60,7 +60,7 @@ export class OpenExercise {
     await this.pull();
   }
 
-  /** Loads a file that did not come with the page. */
+  /** Loads the file if it was not in the hydration data. */
   async #load(): Promise<void> {
     if (this.file.peek() !== null) return;
     try {
@@ -79,7 +79,7 @@ export class OpenExercise {
     await this.#bringBack();
   }
 
-  /** Brings in unsaved text that tabs which are gone have left. */
+  /** Adopts the drafts of closed tabs. */
   async #bringBack(): Promise<void> {
     this.#othersWait = false;
     for (const { draft, taken } of await this.#synced.leftDrafts(() => void this.#bringBack())) {
@@ -89,7 +89,7 @@ export class OpenExercise {
     }
   }
 
-  /** @returns false when the text has no other place yet */
+  /** @returns false if the text could not be stored elsewhere, so that the draft must stay */
   async #takeOver({ text, base }: Draft): Promise<boolean> {
     await this.save();
     const theirs = this.file.peek();
@@ -107,18 +107,18 @@ export class OpenExercise {
     this.#synced.keepDraft();
   }
 
-  /** Saves what is not saved yet; resolves when the file holds the text, or when it is known why not. */
+  /** Saves pending changes. Resolves when the save has succeeded or failed. */
   save(): Promise<void> {
     return this.#synced.save();
   }
 
-  /** Takes the file as it is now if it was changed elsewhere; where there is unsaved text here, it stands beside it. */
+  /** Reloads the file if it was changed elsewhere. Unsaved text here then causes a conflict. */
   async pull(): Promise<void> {
     await (this.file.peek() === null ? this.#synced.inTurn(() => this.#load()) : this.#synced.pull());
     if (this.file.peek() !== null) await (this.#restoredDrafts ??= this.#restoreDrafts());
   }
 
-  /** Puts a text that is to be replaced where the reader finds it again. False when that failed. */
+  /** Backs up a text as an earlier version. Returns false on failure. */
   async #keepAside(text: string): Promise<boolean> {
     try {
       const { length } = await course.keepText(this.id, text);
@@ -132,13 +132,15 @@ export class OpenExercise {
     }
   }
 
-  /** Stores the editor's text as an earlier version, and again if the reader types meanwhile. False when that failed. */
+  /**
+   * Stores the editor's text as an earlier version, and again if the reader types meanwhile. False when that failed.
+   */
   async #backUp(): Promise<boolean> {
     const text = this.text.peek();
     return (await this.#keepAside(text)) && (this.text.peek() === text || this.#backUp());
   }
 
-  /** Ends a conflict: with the text here (the file is overwritten), or with the file's. The other one is kept aside. */
+  /** Resolves a conflict in favour of the editor's text or the file's. The other text is backed up. */
   async resolve(choice: "mine" | "theirs"): Promise<void> {
     const state = this.state.peek();
     if (state.kind !== "newer") return;
@@ -151,7 +153,7 @@ export class OpenExercise {
     await this.save();
   }
 
-  /** Goes on from an earlier version; the present text takes its place there. */
+  /** Restores an earlier version, after backing up the current text. */
   async goBackTo(text: string): Promise<boolean> {
     if (!(await this.#backUp())) return false;
     this.edit(text);
@@ -159,7 +161,7 @@ export class OpenExercise {
     return true;
   }
 
-  /** Back to the stub. The server keeps the old text aside, and `takeBack` brings it back at once. */
+  /** Resets the file to the stub. The old text is backed up, and `takeBack` restores it. */
   async reset(): Promise<void> {
     await this.save();
     await this.#synced.inTurn(() => this.#reset());
@@ -170,7 +172,7 @@ export class OpenExercise {
     if (before !== this.file.peek()?.content && !(await this.#keepAside(before))) return;
     try {
       const stub = await course.resetExercise(this.id);
-      // With what was typed meanwhile. A second reset leaves what the first has replaced.
+      // Include text typed meanwhile. A second reset must not overwrite the first one's undo text.
       const replaced = this.text.peek();
       if (replaced !== stub.content || this.beforeReset.peek() === null) this.beforeReset.value = replaced;
       this.#synced.accept(stub);

@@ -1,7 +1,6 @@
 /**
- * The cells of a chapter that came with its page are not laid out before its first painting, unless they are in view:
- * that takes several times as long as the rest. They are laid out as soon as the page is ready, a few at a time, so that no
- * key or click has to wait for all.
+ * Deferred layout. A prerendered chapter's off-screen cells are skipped in the first paint, which they would make
+ * several times slower. Once the page is ready they are laid out a few at a time, so that input is not blocked.
  */
 
 /** The class of a cell that is laid out only when it comes into view. */
@@ -10,7 +9,7 @@ const far = "is-far";
 const atATime = 5;
 const frameMs = 16;
 
-/** Says which cells are far from a reader who begins at the top. */
+/** Defers the layout of all but the first few cells. */
 export function markFar(cells: readonly Element[]): void {
   for (const cell of cells.slice(atATime)) cell.classList.add(far);
 }
@@ -24,7 +23,7 @@ export function layOutTo(target: Element): void {
   for (const cell of behind < 0 ? cells : cells.slice(0, behind + atATime)) cell.classList.remove(far);
 }
 
-/** Lays out the others. */
+/** Lays out all remaining cells, in batches. */
 export async function layOutAll(): Promise<void> {
   for (let cells = [...document.querySelectorAll(`.${far}`)]; cells.length > 0; cells = cells.slice(atATime)) {
     for (const cell of cells.slice(0, atATime)) cell.classList.remove(far);

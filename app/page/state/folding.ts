@@ -1,4 +1,4 @@
-/** Whether code that chapters fold is open in all of them; the choice is this browser's. */
+/** The setting that shows all folded code. It is stored in this browser. */
 import { signal, type ReadonlySignal } from "@preact/signals";
 
 const key = "distlab:code";

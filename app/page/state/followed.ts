@@ -1,6 +1,6 @@
 /** Links from one page of the course to another. A page's first script needs this, too, so it imports nothing. */
 
-/** Whether an address is this page, or a place in it. */
+/** Whether a URL is this page's, ignoring the fragment. */
 export function isThisPage(address: string): boolean {
   const withoutPlace = (href: string): string => href.replace(/#.*/, "");
   return withoutPlace(new URL(address).href) === withoutPlace(location.href);
@@ -18,7 +18,7 @@ const key = "distlab:followed";
 
 export const noteFollowed = (): void => sessionStorage.setItem(key, "");
 
-/** Whether the reader has followed a link of the course to this page. Asked once. */
+/** Whether the reader reached this page through a link in the course. Clears the flag. */
 export function hasFollowed(): boolean {
   const followed = sessionStorage.getItem(key) !== null;
   sessionStorage.removeItem(key);

@@ -1,12 +1,11 @@
 /**
- * Unsaved text waits in the browser's storage, and that belongs to one address with its port. When the course is at
- * another port, its page cannot read it there. A cookie belongs to all ports of a machine: with it the page learns that
- * there is text, and where.
+ * Finds drafts stored under another port. localStorage is per origin, so drafts are out of reach when the course moves
+ * to another port. Cookies are shared by all ports of a host, so a cookie records which port has drafts.
  */
 const name = (port: string): string => `distlab-waits-${port}`;
 const yearInSeconds = 31_536_000;
 
-/** Notes that a file's text waits here; null: nothing does. */
+/** Sets the cookie that says this port has a draft of `path`; null clears it. */
 export function noteWaiting(path: string | null): void {
   const chapter = path === null ? null : (/\d\d-[a-z0-9-]+/.exec(path)?.[0] ?? "");
   const age = chapter === null ? 0 : yearInSeconds;
@@ -15,11 +14,11 @@ export function noteWaiting(path: string | null): void {
 
 export interface Elsewhere {
   readonly port: string;
-  /** The chapter whose text waits there. */
+  /** The URL of the chapter with the draft. */
   readonly address: string;
 }
 
-/** The course's former addresses at which text waits. */
+/** The other ports that have drafts. */
 export function waitingElsewhere(): readonly Elsewhere[] {
   return document.cookie.split("; ").flatMap((cookie) => {
     const [, port, chapter] = /^distlab-waits-(\d+)=([a-z0-9-]*)$/.exec(cookie) ?? [];

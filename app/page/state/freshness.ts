@@ -1,7 +1,7 @@
 /**
- * Which results of a chapter still hold, and what must run before a cell. Both follow from snapshots (see
- * `app/notebook/needs`): of what the results' runs saw, and of what the kernel holds. This browser keeps them, so that a
- * reload changes nothing, and two tabs agree.
+ * Tracks which outputs are out of date, and which cells must run before a cell. Both follow from snapshots (see
+ * `app/notebook/needs`) of each run's inputs and of the kernel's variables. They are stored in localStorage, so they
+ * survive a reload and two tabs agree.
  */
 import { batch, computed, effect, signal, type ReadonlySignal } from "@preact/signals";
 import type { CellCode, Memory, Plan, Reason, Seen, Snapshot } from "../../notebook/needs/needs";
@@ -15,35 +15,35 @@ import { ownKey } from "./own-key";
 
 type Analysis = typeof import("../../notebook/needs/needs");
 
-/** What the kernel holds, as far as this browser knows. */
+/** The kernel's variables, as recorded by this browser. */
 interface KernelRecord {
   readonly kernel: string | null;
   readonly values: Memory;
-  /** The runs whose end no tab has noted, in their order, with the code that they began with. */
+  /** The runs that no tab has recorded as ended, in order, with the code that they started with. */
   readonly running: readonly CellCode[];
 }
 
-/** Marks follow this long after the last key, or a result. */
+/** The delay before the out-of-date marks are updated, after a keystroke or a result. */
 const restMs = 200;
 
-/** The same text gives the same. */
+/** A string that identifies the cells' code and control values. */
 const textOf = (cells: readonly CellCode[]): string =>
   cells.map(({ id, source, given }) => `${id}\n${source}\n${given}`).join("\n");
 
 export class Freshness {
   /** Why results are out of date, by their cells. */
   readonly marks: ReadonlySignal<ReadonlyMap<string, Reason>> = computed(() => this.#marks());
-  /** What the runs saw whose results are shown. */
+  /** The inputs of the runs that produced the current outputs, by cell. */
   readonly #seen = signal<ReadonlyMap<string, Seen>>(new Map());
-  /** What a run of each cell would see now. */
+  /** The inputs that each cell would have if it ran now. */
   readonly #right = signal<ReadonlyMap<string, Snapshot>>(new Map());
   readonly #origins: Origins;
   readonly #keptValues: Kept<KernelRecord>;
-  /** What this tab wrote there last. On a site each tab has its own kernel, and writes over the others' records. */
+  /** This tab's last record. On a static site, each tab has its own kernel and overwrites the others' records. */
   #ownValues: KernelRecord | null = null;
   /** The run that this tab waits for. On a server's kernel, another tab may have queued one behind it. */
   #begun: CellCode | null = null;
-  /** Cells that run again while a control moves: no mark comes and goes there meanwhile. */
+  /** Cells that are rerunning for a changed control. Their marks are suppressed to avoid flicker. */
   readonly #redrawn = signal<ReadonlySet<string>>(new Set());
   readonly #stops: (() => void)[] = [];
   #analysis: Analysis | null = null;
@@ -69,7 +69,7 @@ export class Freshness {
   get #held(): KernelRecord {
     const { id: kernel } = this.kernel;
     const known = [this.#keptValues.value, this.#ownValues].find((record) => record?.kernel === kernel);
-    // Earlier versions have kept one run, or null.
+    // Legacy records hold a single run or null instead of a list.
     return { kernel, values: known?.values ?? new Map(), running: [known?.running ?? []].flat() };
   }
 
@@ -78,12 +78,12 @@ export class Freshness {
     this.#keptValues.write(this.#ownValues);
   }
 
-  /** Begins to follow the notebook, which has just been loaded: results without a note belong to its code. */
+  /** Starts watching the freshly loaded notebook. Outputs without a provenance record are assumed to be current. */
   open(): void {
     const loaded = this.document.notebook.peek();
     this.#loaded = loaded;
     this.#text = textOf(this.#cells);
-    // The page is read first.
+    // Defer the analysis until the page is shown.
     if (this.#origins.open(this.#text)) this.#updateSoon();
     const keep = (): void => this.#keep();
     addEventListener("pagehide", keep);
@@ -111,7 +111,7 @@ export class Freshness {
     if (text !== this.#text) {
       this.#text = text;
       this.#origins.follow(text);
-      // Before the new code is saved, or the old results would be taken for its own.
+      // Record provenance before the new code is saved, or the old outputs would be attributed to it.
       if (this.#loaded !== null) void this.load().then(() => this.#keep());
       clearTimeout(this.#timer);
       this.#timer = undefined;
@@ -126,15 +126,15 @@ export class Freshness {
     }, restMs);
   }
 
-  /** Loads the analysis when it is first needed: whoever only reads does without it. */
+  /** Loads the dependency analysis on demand, since reading alone does not need it. */
   async load(): Promise<Analysis> {
     this.#analysis ??= await import("../../notebook/needs/needs");
     return this.#analysis;
   }
 
   /**
-   * What the runs saw that have made a notebook's results. A result without a note gets one: it is the cell's result
-   * from `before`, with a line more or a control moved; or it has just come, and belongs to the code as it is.
+   * The provenance of a notebook's outputs. An output without a record inherits the cell's entry in `before` (it has
+   * gained a line, or a control has changed), or else is assumed to come from the current code.
    */
   #originsIn(notebook: Notebook, before: ReadonlyMap<string, Seen>): ReadonlyMap<string, Seen> {
     const { seenBy } = this.#analysis!;
@@ -152,7 +152,7 @@ export class Freshness {
     return seen;
   }
 
-  /** Finds the notes of the results that are shown. It reads all cells, which a reader's first run must not await. */
+  /** Updates the provenance of the current outputs. This reads all cells, so the first run must not wait for it. */
   #keep(): void {
     if (this.#analysis === null) return;
     const loaded = this.#loaded === null ? [] : this.#originsIn(this.#loaded, new Map());
@@ -168,7 +168,7 @@ export class Freshness {
     });
   }
 
-  /** Results change much more often than code does. */
+  /** The cells' snapshots, memoized because outputs change much more often than code. */
   #snapshotsOf(cells: readonly CellCode[]): ReadonlyMap<string, Snapshot> {
     const code = JSON.stringify(cells);
     if (this.#analysed?.code !== code) this.#analysed = { code, snapshots: this.#analysis!.snapshots(cells) };
@@ -193,15 +193,15 @@ export class Freshness {
   }
 
   /**
-   * What must run so that these cells show what they should. `load` comes first.
-   * @param before the cells that will have run before, in their order
+   * Plans the runs that bring these cells up to date. Call `load` first.
+   * @param before the cells that are already running or queued, in order
    */
   plan(wanted: readonly string[], before: readonly string[]): Plan {
     const { planOf, run, runFailed } = this.#analysis!;
     const cells = this.#cells;
     const held = this.#held;
     const values = new Map(held.values);
-    // It ran when the page was closed, and nobody knows how far it came.
+    // A run that was in progress when its page closed counts as failed.
     for (const cell of held.running) if (!before.includes(cell.id)) runFailed(values, cell);
     for (const id of before) {
       const cell = cells.find((one) => one.id === id);
@@ -219,8 +219,8 @@ export class Freshness {
   }
 
   /**
-   * The cells whose controls have moved, and those whose results are out of date for that reason.
-   * @param pending the cells that run or wait, whose results will be
+   * The cells whose controls have changed, and the dependents that this makes out of date.
+   * @param pending the running and queued cells, whose outputs will also be out of date
    */
   async beginRedraw(moved: readonly string[], pending: readonly string[]): Promise<readonly string[]> {
     const { dependents, outdated } = await this.load();
@@ -243,14 +243,14 @@ export class Freshness {
     return [...moved, ...moved.flatMap((id) => this.#analysis?.dependents(cells, id) ?? [])];
   }
 
-  /** The control has come to rest. */
+  /** Shows the marks again once the control has stopped changing. */
   async endRedraw(): Promise<void> {
     await this.#update();
     this.#redrawn.value = new Set();
   }
 
   /**
-   * Cells have come with results that others have made: these are as good as they were there.
+   * Records that these cells' outputs were produced by the code of another notebook version.
    * @param from the notebook that they come from
    */
   async noteBrought(ids: readonly string[], from: Notebook): Promise<void> {
@@ -267,21 +267,21 @@ export class Freshness {
     return cell !== undefined && (cell.executionCount !== null || cell.outputs.length > 0);
   }
 
-  /** The kernel has been given these imports. */
+  /** Records that the kernel has run these imports. */
   noteImports(imports: string): void {
     const { values, running } = this.#held;
     this.#analysis?.run(values, { id: "", source: imports });
     this.#hold(values, running);
   }
 
-  /** The kernel does not know these names any more. */
+  /** Records that the kernel has undeclared these names. */
   noteForgotten(names: readonly string[]): void {
     const { values, running } = this.#held;
     for (const name of names) values.delete(name);
     this.#hold(values, running);
   }
 
-  /** A cell begins to run, with the code that it has now. */
+  /** Records the start of a cell's run, with its current code. */
   noteBegin(id: string): void {
     void this.load();
     this.#begun = this.#cells.find((cell) => cell.id === id) ?? null;
@@ -290,8 +290,8 @@ export class Freshness {
   }
 
   /**
-   * The run of a cell has ended. What began elsewhere, and was noted there, changes nothing.
-   * @param outputs what the run has put out: its controls have the values that it ran with
+   * Records the end of a cell's run, unless another tab started it and has already recorded it.
+   * @param outputs the run's outputs, whose controls have the values that it ran with
    */
   async noteEnd(id: string, outcome: RunOutcome, outputs: readonly Output[]): Promise<void> {
     const cell = this.document.cell(id);
@@ -302,7 +302,7 @@ export class Freshness {
     if (begun?.id !== id) return;
     const running = { ...begun, given: givenOf(outputs) };
     const at = open.findIndex((one) => textOf([one]) === textOf([begun]));
-    // Runs before it have ended too, and their tabs are gone. It has probably seen their values; no plan counts on that.
+    // Earlier runs from closed tabs have ended too. This run probably saw their values, but plans must not rely on it.
     const probable = new Map(values);
     for (const earlier of open.slice(0, Math.max(0, at))) run(probable, earlier);
     for (const [name, old] of values) {
@@ -310,7 +310,7 @@ export class Freshness {
     }
     const perform = outcome === "ok" ? run : runFailed;
     const seen = seenBy(perform(probable, running));
-    // What the compiler refuses has not run.
+    // A cell that failed to compile has not run.
     if (outputs.find((output) => output.kind === "error")?.name !== "TypeScriptError") perform(values, running);
     this.#hold(outcome === "lost" ? new Map() : values, outcome === "lost" ? [] : open.slice(at + 1));
     const isWhole = outcome === "ok" || outcome === "error";

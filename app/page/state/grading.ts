@@ -1,4 +1,4 @@
-/** What the course's grader says about an exercise that is open in a chapter: points, result, hints, solution, types. */
+/** The grading state of an open exercise: points, result, hints, solution and type errors. */
 import { signal, type Signal } from "@preact/signals";
 import { predictionVerdict } from "../../../lib/grade/feedback/explain";
 import { standing } from "../../../lib/grade/stages";
@@ -11,7 +11,7 @@ export type Phase =
   | { readonly kind: "idle" }
   /** Only the checks of an exercise with stages take long enough to be watched and stopped. */
   | { readonly kind: "checking"; readonly stopper?: AbortController }
-  /** `asked`: the reader did, and looks for the result. */
+  /** `asked`: whether the reader requested the check, and so is waiting for the result. */
   | { readonly kind: "checked"; readonly result: course.ExerciseResult; readonly asked: boolean }
   | { readonly kind: "failed"; readonly reason: string };
 
@@ -24,28 +24,28 @@ export function verdict(result: course.ExerciseResult): string {
   return `${standing(result)}. ${why}`;
 }
 
-/** Lines and columns from 1, as the editor's marks want them. */
+/** Converts a type error's offset to an editor mark, with line and column counted from 1. */
 function markOf(text: string, { from, message }: course.TypeFault): Mark {
   const before = text.slice(0, from).split("\n");
   return { line: before.length, column: before.at(-1)!.length + 1, message };
 }
 
-/** The exercises whose result stands with their answer: there the page need not show what their cell printed. */
+/** The exercises whose result is shown with their answer, so that their check cell's output can be hidden. */
 export const gradedExercises = signal<ReadonlySet<string>>(new Set());
 
-/** What came with the page, by exercise. */
+/** Exercise states from the hydration data, by id. */
 export const knownStates = new Map<string, course.ExerciseState>();
 
 export class ExerciseGrading {
   readonly phase = signal<Phase>({ kind: "idle" });
-  /** Of the check that is under way. */
+  /** The progress of the running check. */
   readonly progress = signal<course.CheckProgress | null>(null);
   /** Null where the server has no grader. */
   readonly state: Signal<course.ExerciseState | null>;
   readonly solution = signal<course.ShownSolution | null>(null);
-  /** What TypeScript objects to, and in which text. */
+  /** The type errors, and the text that was checked. */
   readonly faults = signal<{ readonly text: string; readonly marks: readonly Mark[] }>({ text: "", marks: [] });
-  /** Why a hint or the solution did not come. */
+  /** The error message if a hint or the solution failed to load. */
   readonly trouble = signal<string | null>(null);
 
   constructor(readonly id: string) {

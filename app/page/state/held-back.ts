@@ -1,6 +1,6 @@
 /**
- * The cells of a chapter that wait for a prediction. The keys walk past them; a reader who comes from elsewhere, by a link
- * or an error, is let in. So the selected cell is never one of them.
+ * The cells that are hidden until a prediction is made. Keyboard navigation skips them, but jumping to one from a link
+ * or an error reveals it, so the selected cell is never hidden.
  */
 import { computed, effect, type ReadonlySignal } from "@preact/signals";
 import { questionOf } from "../../notebook/prediction";
@@ -10,7 +10,7 @@ import type { ChapterDocument, Mode } from "./document";
 import { isOpen, passOver, pauses } from "./predictions";
 
 export class HeldBackCells {
-  /** Typing in a cell changes the notebook, and seldom this text. */
+  /** The hidden cells as JSON, so that `holders` does not change on every keystroke. */
   readonly #text = computed(() =>
     JSON.stringify(this.isCourse ? [...heldBack(this.document.notebook.value.cells, isOpen, pauses)] : []),
   );
@@ -24,20 +24,20 @@ export class HeldBackCells {
     readonly isCourse: boolean,
   ) {}
 
-  /** Lets go of what a cell's question holds back. */
+  /** Reveals the cells that this cell's question hides. */
   letGo(holder: string): void {
     const cell = this.document.cell(holder);
     passOver((cell === undefined ? null : questionOf(cell))?.id ?? holder);
   }
 
-  /** Passes over all questions that hold a cell back. */
+  /** Skips all questions that hide a cell. */
   reveal(id: string): void {
     for (let holder = this.holders.peek().get(id); holder !== undefined; holder = this.holders.peek().get(id)) {
       this.letGo(holder);
     }
   }
 
-  /** Reveals whichever cell is selected. Returns how to stop that. */
+  /** Reveals whichever cell is selected. Returns a function that unsubscribes. */
   followSelection(): () => void {
     return effect(() => {
       const id = this.document.selected.value;

@@ -1,4 +1,4 @@
-/** Light or dark, as this browser keeps it. */
+/** Stores the light or dark theme in localStorage, and applies it. */
 export type Theme = "light" | "dark";
 export type ThemeChoice = Theme | "system";
 

@@ -1,4 +1,4 @@
-/** A value that this browser keeps, also for other tabs. Maps and sets in it are allowed. */
+/** A JSON value in localStorage, shared between tabs. It may contain maps and sets. */
 
 const pack = (_: string, value: unknown): unknown => {
   if (value instanceof Map) return { $map: [...value] };
@@ -36,13 +36,13 @@ export class Kept<Value> {
     try {
       localStorage.setItem(this.key, this.#text);
     } catch {
-      // No space left. The value holds for as long as the page is open, and an older one must not come back.
+      // Storage is full. Use the in-memory value, and remove the stale one so that it cannot come back.
       localStorage.removeItem(this.key);
       this.#text = null;
     }
   }
 
-  /** Calls back when another tab has written. Returns how to stop that. */
+  /** Calls back when another tab writes the value. Returns a function that unsubscribes. */
   onOthers(callback: () => void): () => void {
     const listen = ({ key }: StorageEvent): void => {
       if (key === this.key) callback();

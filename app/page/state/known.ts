@@ -1,6 +1,6 @@
 /**
- * A chapter's page comes from the server as it looks (see ../prerender/main.tsx), and with it comes what was known when
- * it was made: the script takes the page over without asking for that again.
+ * Hydration data: the state that a chapter was prerendered with (see ../prerender/main.tsx). It is embedded in the
+ * page, so the script need not request it again.
  */
 import type { KnownChapter } from "../../course/contract";
 import { gradedExercises, knownStates } from "./grading";
@@ -8,7 +8,7 @@ import { knownFiles } from "./exercise";
 import { predictionsMade } from "./predictions";
 import { know } from "./course";
 
-/** Null on a page that came without a chapter. */
+/** Reads the hydration data. Returns null if the page was not prerendered. */
 export function readKnown(): KnownChapter | null {
   const text = document.querySelector("#known")?.textContent ?? "";
   return text === "" ? null : (JSON.parse(text) as KnownChapter);

@@ -1,12 +1,12 @@
-/** Each chapter is a page of its own: before its reader follows a link to another one, the server gets what it lacks. */
+/** Saves pending changes before a link navigates to another page of the course. */
 import { isThisPage, leadsTo, noteFollowed } from "./followed";
 import { notePlaceLeft } from "./place";
 
 const tasks = new Set<() => Promise<void>>();
-/** A server that does not answer keeps nobody: the browser has kept the text. */
+/** The longest that saving may delay navigation. Unsaved text remains as a draft in the browser. */
 const waitAtMostMs = 1500;
 
-/** @returns how to call it off */
+/** @returns a function that unregisters the task */
 export function beforeLeaving(task: () => Promise<void>): () => void {
   tasks.add(task);
   return () => void tasks.delete(task);
@@ -19,13 +19,13 @@ export async function leaveFor(address: string): Promise<void> {
   location.assign(address);
 }
 
-/** A link to another place in the page is a step of the history, and Back returns to where the reader was. */
+/** Records the scroll position before an in-page link is followed, so that Back returns to it. */
 function noteJump({ target, defaultPrevented }: MouseEvent): void {
   const link = target instanceof Element ? target.closest<HTMLAnchorElement>("a[href*='#']") : null;
   if (!defaultPrevented && link !== null && link.target === "" && isThisPage(link.href)) notePlaceLeft();
 }
 
-/** Follows links within the course in this way. */
+/** Intercepts clicks on links within the course, to save before leaving. */
 export function followLinks(): void {
   addEventListener("click", (event) => {
     const address = event.defaultPrevented ? null : leadsTo(event);

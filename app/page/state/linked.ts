@@ -1,6 +1,6 @@
 /**
- * Cells that came with an address. They are no part of the reader's notebook, and run in a kernel of their own, which has
- * neither the reader's files nor her variables.
+ * Cells from a shared link. They are not part of the reader's notebook, and run in a sandboxed kernel without the
+ * reader's files or variables.
  */
 import { signal } from "@preact/signals";
 import type { WhatIfAnswer, WhatIfRequest } from "../../../lib/what-if/messages";
@@ -26,18 +26,18 @@ export class LinkedCode {
   readonly document = new ChapterDocument();
   readonly runner: Runner;
   readonly kernel: ChapterKernel;
-  /** Why the code has not run, though the reader wanted it. */
+  /** The error message if the code could not be run. */
   readonly fault = signal<string | null>(null);
-  /** Of the cell in `document` that is shown. */
+  /** The id of the displayed cell in `document`. */
   readonly id: string;
   /** The cell of the reader's chapter below which it is shown. */
   below: string;
-  /** Hears that the reader wants to send on what she has made of a run. */
+  /** Called when the reader wants to share a changed run. */
   onSend: (run: SentRun) => void = () => undefined;
   readonly #whatIfs = new Map<number, WhatIf>();
   #running: Promise<void> | null = null;
 
-  /** @param chapter null with `course` for a notebook that the course does not have */
+  /** @param chapter null, like `course`, for a notebook that is not part of the course */
   constructor(
     readonly chapter: string | null,
     readonly course: Notebook | null,
@@ -57,12 +57,12 @@ export class LinkedCode {
     });
   }
 
-  /** The cells whose code is not the course's. Without any, all that came is plain data. */
+  /** The cells whose code differs from the course's. If there are none, the link holds only data. */
   get foreign(): Linked["cells"] {
     return this.linked.cells.filter(({ original, source }) => source !== original);
   }
 
-  /** What a link to the same cells holds. */
+  /** The payload for a new link to the same cells. */
   get sent(): Sent {
     const { cells, isAlone, earlierForm, title } = this.linked;
     return {
@@ -73,7 +73,7 @@ export class LinkedCode {
     };
   }
 
-  /** Cells that show the same below the reader's own cell, whatever stands between those that were changed. */
+  /** The cells to copy into the reader's notebook, with the dependencies needed to reproduce the result. */
   get toKeep(): Linked["cells"] {
     const { cells, isWhole, earlierForm } = this.linked;
     return (cells.length === 1 && !earlierForm) || !isWhole
@@ -85,7 +85,7 @@ export class LinkedCode {
     return this.document.notebook.value.cells.find(({ id }) => id === this.id)?.outputs ?? [];
   }
 
-  /** Each run begins anew: with the cells that the code needs. */
+  /** Runs the cell and its dependencies in a fresh kernel. */
   run(): Promise<void> {
     const isAgain = this.#running !== null;
     this.fault.value = null;
@@ -97,7 +97,7 @@ export class LinkedCode {
     return this.#running;
   }
 
-  /** The reader moves the control in an output. */
+  /** Sets the control in output `at`, and reruns the cell. */
   move(at: number, value: Control["value"]): void {
     const outputs = withValue(this.outputs, at, value);
     this.document.change((notebook) => change(notebook, this.id, { outputs }));
@@ -118,7 +118,7 @@ export class LinkedCode {
     return answer ?? { kind: "unknown" };
   }
 
-  /** What the reader makes of the run in an output. */
+  /** The what-if state of the run in output `at`. */
   whatIf(at: number): WhatIf {
     const home = { copyLink: (whatIf: WhatIf) => this.onSend(runToSend(whatIf, this.outputs)) };
     const known = this.#whatIfs.get(at) ?? new WhatIf((request) => this.#ask(at, request), home, undefined, at);
@@ -139,7 +139,7 @@ export class LinkedCode {
 
 /** @throws Error that says why the code cannot be shown */
 export async function openLinked(chapter: string | null, address: LinkAddress): Promise<LinkedCode> {
-  // A file is always a chapter, also one that was saved for a notebook of the sender's own.
+  // A single-file export always has a chapter, even if it was made for the sender's own notebook.
   const today = chapter === null ? null : readNotebook(await courseText(chapter));
   const { linked, course } = await readLinkTo(chapter, today, address);
   const code =

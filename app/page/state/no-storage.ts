@@ -1,11 +1,11 @@
 /**
- * In a frame that belongs to no site a browser refuses all storage, by an exception. Then what the page notes there lasts
- * until it is closed.
+ * An in-memory fallback for Web Storage, which throws in an iframe with an opaque origin. It lasts until the page is
+ * closed.
  */
 
 type Items = { [key: string]: string };
 
-/** What the page uses of a `Storage`; its keys are the object's own. */
+/** The `Storage` methods that the page uses. Items are the object's own properties. */
 const methods = {
   getItem(this: Items, key: string): string | null {
     return Object.hasOwn(this, key) ? this[key]! : null;

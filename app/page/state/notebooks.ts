@@ -12,7 +12,7 @@ import { loadCourse, theCourse } from "./course";
 /** The code of a cell, and the controls that were moved. */
 type Code = Pick<SentCell, "source" | "controls">;
 
-/** A page of one's own: its title, and cells to write in. */
+/** A new notebook with a title cell and these code cells. */
 function notebookWith(title: string, code: readonly Code[]): Notebook {
   const cell = { metadata: {}, outputs: [], executionCount: null };
   return {
@@ -28,7 +28,7 @@ function notebookWith(title: string, code: readonly Code[]): Notebook {
   };
 }
 
-/** On a site, a notebook is opened as another page, which finds only what the browser has kept. */
+/** Throws if a static site has no persistent storage, since the notebook opens in another page. */
 async function mustBeKept(): Promise<void> {
   if (!isSite) return;
   const { keptFor } = await import("../client/site/work");
@@ -44,14 +44,14 @@ export async function makeNotebook(
   await mustBeKept();
   const taken = new Set(theCourse.peek()?.map.chapters.map(({ id }) => id.toLowerCase()));
   const id = unused(fileNameFor(title), taken);
-  // Notebooks of one title are told apart as their files are: "Notes", "Notes 2".
+  // Number duplicate titles like their files: "Notes", "Notes 2".
   const number = id.slice(fileNameFor(title).length + 1);
   await create(`notebooks/${id}.ipynb`, notebookWith(`${title} ${number}`.trim(), code));
   await loadCourse();
   return id;
 }
 
-/** @returns how to bring it back */
+/** @returns a function that undoes the deletion */
 export async function deleteNotebook(path: string): Promise<() => Promise<void>> {
   const { notebook } = await load(path);
   await course.deleteNotebook(path);

@@ -1,6 +1,6 @@
 /**
- * What the runs saw that have made a chapter's results. A note is filed under the result itself, so it fits wherever
- * that result turns up: after a reload, in another tab, or after a merge that has taken one of two results.
+ * The provenance of a chapter's outputs: the inputs of the run that produced each. Records are keyed by a hash of the
+ * output, so they still apply after a reload, in another tab, or after a merge.
  */
 import { fingerprintOf } from "../../notebook/needs/fingerprint";
 import type { Seen } from "../../notebook/needs/needs";
@@ -10,9 +10,9 @@ import { controlsIn } from "../model/control";
 import { Kept } from "./kept";
 import { ownKey } from "./own-key";
 
-/** Tabs that have not heard of each other yet show different results of a cell. */
+/** Each cell has several records, because tabs that have not synchronized yet show different outputs. */
 const notesPerCell = 4;
-/** The file is behind the page by the keys of a few seconds. */
+/** How many code fingerprints to remember. The saved file lags the page by a few seconds of typing. */
 const textsMax = 100;
 
 function wordsOf(output: Output): string {
@@ -22,23 +22,23 @@ function wordsOf(output: Output): string {
 }
 
 /**
- * Made of what is the same after saving and loading, and in a tab that has only listened to the run: not its number, nor
- * the words of a control. Of two results with one key, the later one's note holds.
+ * An output's key. It leaves out the execution count and the text of controls, which can differ after a reload or in
+ * another tab. If two outputs share a key, the later record wins.
  */
 function keyOf({ id, outputs }: Cell): string {
   const words = outputs.map((output) => (controlsIn([output]).length > 0 ? "" : wordsOf(output))).join("");
   return `${id}\n${fingerprintOf(`${givenOf(outputs)}\n${words}`)}`;
 }
 
-/** It is assumed where a tab has found a result without a note. */
+/** A provenance record. `isAssumed` marks a guess for an output that had none. */
 type Note = Seen & { readonly isAssumed?: boolean };
 
 export class Origins {
-  /** With the fingerprint of the code at the last note. Earlier versions have filed notes under the cell's id. */
+  /** The records, and the code's fingerprint at the last write. Legacy records are keyed by cell id. */
   readonly #notes: Kept<{ readonly text: string; readonly seen: ReadonlyMap<string, Note> }>;
   /** Fingerprints of the code that this browser's tabs have had lately. */
   readonly #texts: Kept<readonly string[]>;
-  /** The notes of this tab's last runs, by their cells: another tab may write over them at the same moment. */
+  /** The records of this tab's last runs, by cell, in case another tab overwrites them concurrently. */
   readonly #own = new Map<string, { readonly key: string; readonly origin: Seen }>();
   #text = "";
 
@@ -48,9 +48,9 @@ export class Origins {
   }
 
   /**
-   * The notebook has been loaded with this code. If no tab has had it, another program has written the file, and the
-   * notes are not about its results.
-   * @returns whether there are notes about it
+   * Call this with the loaded notebook's code. If no tab has had that code, another program wrote the file, and the
+   * records are discarded.
+   * @returns whether valid records exist
    */
   open(text: string): boolean {
     this.#text = fingerprintOf(text);
@@ -61,7 +61,7 @@ export class Origins {
     return false;
   }
 
-  /** The notebook's code is this one now. */
+  /** Records a change to the notebook's code. */
   follow(text: string): void {
     const both = [this.#text, fingerprintOf(text)] as const;
     this.#text = both[1];
@@ -69,7 +69,7 @@ export class Origins {
     this.#texts.write([...others, ...both].slice(-textsMax));
   }
 
-  /** What the run saw that has made the cell's result, if that was noted. */
+  /** The provenance of the cell's output, if recorded. */
   of(cell: Cell): Seen | undefined {
     const [seen, key, own] = [this.#notes.value?.seen, keyOf(cell), this.#own.get(cell.id)];
     const note = seen?.get(key) ?? seen?.get(cell.id);
@@ -78,13 +78,13 @@ export class Origins {
     return own.origin;
   }
 
-  /** These runs have made the cells' results. */
+  /** Records the provenance of these cells' outputs. */
   note(results: readonly (readonly [Cell, Seen])[]): void {
     for (const [cell, origin] of results) this.#own.set(cell.id, { key: keyOf(cell), origin });
     this.#write(results);
   }
 
-  /** The same for results without a note, until a tab knows better. */
+  /** Records a guess for outputs without provenance. A real record overrides it. */
   assume(results: readonly (readonly [Cell, Seen])[]): void {
     this.#write(results.map(([cell, origin]) => [cell, { ...origin, isAssumed: true }]));
   }
@@ -101,7 +101,7 @@ export class Origins {
     this.#notes.write({ text: this.#text, seen });
   }
 
-  /** Calls back when another tab has noted something. Returns how to stop that. */
+  /** Calls back when another tab writes a record. Returns a function that unsubscribes. */
   onOthers(callback: () => void): () => void {
     return this.#notes.onOthers(callback);
   }

@@ -1,14 +1,14 @@
-/** Where a reader left a chapter, and how the window gets there. It is asked before the page's script is there. */
+/** Saves and restores the reading position in a chapter. It is used before the main script has loaded. */
 import { ownKey } from "./own-key";
 
 export interface Place {
   readonly cell: string;
-  /** In pixels, negative when the cell's beginning was above the window; left out where nobody knows. */
+  /** The cell's offset below the toolbar in pixels, negative if it starts above. Omitted if unknown. */
   readonly below?: number;
 }
 
 const key = (chapter: string): string => ownKey(`place:${chapter}`);
-/** Of a cell that is left off in its middle, at least this much is in view again. */
+/** At least this many pixels of a partly scrolled cell are visible when the position is restored. */
 export const leastInView = 80;
 
 export function keepPlace(chapter: string, { cell, below = 0 }: Place): void {
@@ -16,8 +16,8 @@ export function keepPlace(chapter: string, { cell, below = 0 }: Place): void {
 }
 
 /**
- * Where this browser left the chapter; else where another one did.
- * @param elsewhere the cell that the server knows of
+ * The reading position stored in this browser, or else the one on the server.
+ * @param elsewhere the cell id that the server has
  */
 export function placeIn(chapter: string, elsewhere: string | null): Place | null {
   const kept = localStorage.getItem(key(chapter)) ?? elsewhere;
@@ -26,7 +26,7 @@ export function placeIn(chapter: string, elsewhere: string | null): Place | null
   return below === undefined ? { cell } : { cell, below: Number(below) };
 }
 
-/** Where the text begins: below the bar that stays at the top. */
+/** The bottom edge of the sticky toolbar. */
 export function headBottom(): number {
   return document.querySelector(".toolbar")?.getBoundingClientRect().bottom ?? 0;
 }
@@ -37,7 +37,7 @@ export const elementOf = (cell: string): HTMLElement | null =>
 export const sectionOf = (slug: string): HTMLElement | null =>
   document.querySelector<HTMLElement>(`main [id="section-${CSS.escape(slug)}"]`);
 
-/** The cell at the top of the window, and how far below the page's head it begins. */
+/** The cell at the top of the window, and its offset below the toolbar. */
 export function topCell(): Required<Place> | null {
   const head = headBottom();
   for (const element of document.querySelectorAll<HTMLElement>("main [data-cell]")) {
@@ -47,7 +47,7 @@ export function topCell(): Required<Place> | null {
   return null;
 }
 
-/** Puts an element's top `below` pixels below the page's head. */
+/** Scrolls an element's top to `below` pixels below the toolbar. */
 export function putInView(element: HTMLElement, below = 12): void {
   const { top, height } = element.getBoundingClientRect();
   const offset = Math.max(below, leastInView - height);
@@ -55,15 +55,15 @@ export function putInView(element: HTMLElement, below = 12): void {
   if (Math.abs(by) >= 1) scrollBy({ top: by, behavior: "instant" });
 }
 
-/** Where the reader was when a link led away: the browser keeps it with that step of its history. */
+/** The `history.state` that holds the reading position from before a link was followed. */
 interface Left {
   readonly left?: Place | null;
 }
 
-/** Notes where the reader is, before a link leads to another place in the page. */
+/** Saves the reading position in the current history entry, before an in-page jump. */
 export const notePlaceLeft = (): void => history.replaceState({ left: topCell() } satisfies Left, "");
 
-/** Where the reader was at this step of the history. Asked once: from then on the page itself remembers the place. */
+/** Reads and clears the reading position of the current history entry. */
 export function takePlaceLeft(): Place | null {
   const { left = null } = (history.state as Left | null) ?? {};
   if (left !== null) history.replaceState(null, "");

@@ -10,20 +10,20 @@ export function notePrediction(prediction: course.Prediction): void {
   predictionsMade.value = new Map(predictionsMade.peek()).set(prediction.id, prediction);
 }
 
-/** Without an answer from the server there are none: the questions can be answered (again). */
+/** Loads the predictions. If that fails, the questions can be answered again. */
 export async function loadPredictions(): Promise<void> {
   const made = await course.predictions().catch(() => []);
   // The reader may have answered meanwhile.
   predictionsMade.value = new Map([...made.map((one) => [one.id, one] as const), ...predictionsMade.peek()]);
 }
 
-/** The questions that this reader passed over, until the page is loaded again. */
+/** The questions that the reader has skipped since the page was loaded. */
 const passedOver = signal<ReadonlySet<string>>(new Set());
 
 const outcomesKey = "distlab:outcomes";
 const allShown = signal(localStorage.getItem(outcomesKey) === "shown");
 
-/** Whether nothing is held back: for whoever teaches or looks something up. The choice is this browser's. */
+/** The setting that shows all results without predictions, for teaching or reference. It is stored in this browser. */
 export const outcomesShown: ReadonlySignal<boolean> = allShown;
 
 export function showOutcomes(shown: boolean): void {
@@ -38,10 +38,10 @@ export function passOver(question: string): void {
 
 /** Whether what comes after the question is to be held back. */
 export function isOpen({ id, mine }: Question): boolean {
-  // The room has not answered yet, whatever the teacher did at home.
+  // In presentation mode, ignore the teacher's own earlier answers.
   if (presenting.value) return !passedOver.value.has(id);
   return !allShown.value && mine === null && !predictionsMade.value.has(id) && !passedOver.value.has(id);
 }
 
-/** In front of a room, a question at the end of a text waits for its answer, too. It is passed over by its cell's id. */
+/** In presentation mode, a text cell that ends with a question also hides what follows. It is skipped by cell id. */
 export const pauses = ({ id }: { readonly id: string }): boolean => presenting.value && !passedOver.value.has(id);

@@ -1,11 +1,11 @@
 /**
- * A chapter on the wall: one section at a time, in large letters. Which section it is stands in the address, so that a
- * teacher's plan can link to a step. A second window of the same browser has the clock and what comes next.
+ * Presentation mode: one section at a time, in large type. The URL names the section, so that a lesson plan can link to
+ * it. A second window shows the presenter's notes, with a clock and the next step.
  */
 import { effect, signal } from "@preact/signals";
 import { addressOf, type PlaceIn } from "./address";
 
-/** The address's word for it, before the `#`. */
+/** The query parameter that turns on presentation mode. */
 const word = "present";
 
 /** Whether the chapter is being presented. */
@@ -21,27 +21,27 @@ export function present(on: boolean): void {
   presenting.value = on;
 }
 
-/** What the presenter's second window is told. */
+/** The presentation's state, as sent to the notes window. */
 export interface Shown {
-  /** Names the tab that is on the wall. */
+  /** The id of the presenting tab. */
   readonly wall: string;
   readonly chapter: string;
   readonly step: number;
   readonly steps: readonly string[];
-  /** The places of the chapter up to the one on the wall, as addresses name them: "section-one-row", "cell-bad-day". */
+  /** The chapter's anchors up to the current one: "section-one-row", "cell-bad-day". */
   readonly reached: readonly string[];
-  /** What the section asks, with the answers, which the room does not see. */
+  /** The section's questions with their answers, which the audience does not see. */
   readonly answers: readonly { readonly question: string; readonly right: string; readonly why: string }[];
 }
 
-/** Between the wall and the notes. */
+/** A message between the presenting tab and the notes window. */
 export type Message =
   | { readonly kind: "shown"; readonly shown: Shown }
-  /** A window with notes has opened: the wall says what it shows, and other such windows close. */
+  /** A notes window has opened: the presenting tab sends its state, and other notes windows close. */
   | { readonly kind: "notes" }
   | { readonly kind: "go"; readonly wall: string; readonly chapter: string; readonly place: PlaceIn };
 
-/** One channel for each browser: whoever opens a second window wants the notes of what is on the wall. */
+/** Opens the browser-wide channel between the presenting tab and the notes window. */
 export function openChannel(hear: (message: Message) => void): { send(message: Message): void; close(): void } {
   const channel = new BroadcastChannel("distlab:presenting");
   channel.addEventListener("message", ({ data }) => hear(data as Message));
@@ -49,6 +49,6 @@ export function openChannel(hear: (message: Message) => void): { send(message: M
   return { send: (message) => channel.postMessage(message), close: () => channel.close() };
 }
 
-/** The address that presents a place. */
+/** The URL that opens a section or cell in presentation mode. */
 export const onTheWall = (chapter: string, place: PlaceIn): string =>
   addressOf(chapter, place).replace("#", `?${word}#`);

@@ -1,6 +1,6 @@
 /**
- * How far the reader is in a chapter: which cells were run and where the page was left. The course server keeps it; this
- * browser keeps the place too, so that it also works with a Jupyter server.
+ * The reader's progress in a chapter: the cells that were run, and the reading position. The course server stores it.
+ * The position is also stored in the browser, so that it works with a Jupyter server.
  */
 import * as course from "../client/course";
 import { chapterOf, noteBegun } from "./course";
@@ -19,13 +19,13 @@ export class Progress {
     readonly isCourse: boolean,
   ) {}
 
-  /** The reader has opened the chapter. */
+  /** Marks the chapter as opened. */
   begin(): void {
     this.#changed = true;
     this.#schedule();
   }
 
-  /** Where this browser left the chapter; else where another one did. */
+  /** The reading position stored in this browser, or else the one on the server. */
   place(): Place | null {
     return placeIn(this.chapter, chapterOf(this.chapter)?.progress?.cell ?? null);
   }
@@ -36,7 +36,7 @@ export class Progress {
     this.#schedule();
   }
 
-  /** The cell at the top of the window, and how far below the page's head it begins. */
+  /** Records the reading position: the top cell, and its offset below the toolbar. */
   notePlace(cell: string, below: number): void {
     keepPlace(this.chapter, { cell, below });
     if (this.#cell === cell) return;
@@ -50,7 +50,7 @@ export class Progress {
     this.#timer ??= setTimeout(() => void this.send(), sendAfterMs);
   }
 
-  /** Tells the server at once. Resolves when it knows, or does not answer. */
+  /** Sends pending progress at once. Resolves even if the request fails. */
   async send(): Promise<void> {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
@@ -62,7 +62,7 @@ export class Progress {
     try {
       noteBegun(this.chapter, await course.changeProgress(this.chapter, change));
     } catch {
-      // Kept for the next time: progress is no reason to disturb the reader.
+      // Retry with the next update: progress is not worth an error message.
       for (const cell of ran) this.#ran.add(cell);
       this.#changed = true;
     }

@@ -1,6 +1,6 @@
 /**
- * What a reloaded page missed: the server remembers the runs of a kernel, so a cell that was running goes on being
- * shown as running, and output that came while nobody looked appears under its cell.
+ * Recovers runs after a reload, from the server's record of the kernel's executions. A running cell is shown as running
+ * again, and missed output appears under its cell.
  */
 import type { ChapterKernel, Said } from "../client/kernel";
 import * as course from "../client/course";
@@ -21,12 +21,12 @@ function parse(message: unknown): Parsed | null {
   return { id: String(id), type: String(type), content: message["content"], date: String(date ?? "") };
 }
 
-/** Of what a kernel says of itself, only that it is idle again matters: the run has ended. */
+/** Whether this is a status message other than idle. Only idle matters, since it ends a run. */
 function saysBusy({ type, content }: Said): boolean {
   return type === "status" && !(isObject(content) && content["execution_state"] === "idle");
 }
 
-/** `lastModified`: when the notebook was saved; what ended before is in it. */
+/** @param lastModified when the notebook was saved; it already has the output of runs that ended earlier */
 export async function recoverRuns(
   kernel: ChapterKernel,
   runner: Runner,
@@ -35,7 +35,7 @@ export async function recoverRuns(
 ): Promise<void> {
   const id = kernel.id;
   if (id === null) return;
-  // Whoever first asks what there was and then begins to listen misses what is said in between.
+  // Subscribe before fetching the history, or messages in between would be lost.
   const heard: Said[] = [];
   let hear = (said: Said): void => void heard.push(said);
   await kernel.listen((said) => hear(said));

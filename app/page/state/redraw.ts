@@ -6,7 +6,7 @@ import { change } from "../model/operations";
 import { controlAt, withValue, type Control } from "../model/control";
 import type { ChapterDocument } from "./document";
 
-/** After this time a run with an old value begins again with the new one: it may wait for something that never comes. */
+/** After this time, a run with an outdated value is restarted with the new one, in case it never ends. */
 const patienceMs = 2000;
 
 export interface Redrawing {
@@ -29,7 +29,7 @@ export class Redraw {
     readonly redrawing: Redrawing,
   ) {}
 
-  /** The control in the output at position `at` of a cell has moved. `isHeld`: the reader has not let go yet. */
+  /** Handles a change of the control in a cell's output `at`. `isHeld` is true while the reader is still dragging. */
   move(id: string, at: number, value: Control["value"], isHeld: boolean): void {
     const before = this.document.cell(id)?.outputs ?? [];
     const outputs = withValue(before, at, value);
@@ -65,7 +65,7 @@ export class Redraw {
       () => {
         this.#patience = null;
         this.#since = performance.now();
-        // Where another cell runs, the turn of a dependent one may still come.
+        // An unrelated cell is running. Check again later, when a dependent one may have started.
         if (!this.redrawing.end([...this.#moved])) this.#hurry(this.#since);
       },
       since + patienceMs - performance.now(),

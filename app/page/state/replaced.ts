@@ -1,13 +1,13 @@
 /**
- * What the page says when a key has taken a cell away or changed it. One letter is enough for that, and not every reader
- * knows the one that takes it back.
+ * The text of the undo notice after a shortcut deletes or changes a cell. A single key can do that, and not every
+ * reader knows the undo key.
  */
 import type { Command } from "../keys";
 import type { Cell } from "../../notebook/notebook";
 
 const wordsMax = 40;
 
-/** “const leader = …”: tells the reader which cell it was. */
+/** The quoted start of a cell, to identify it: “const leader = …”. */
 function beginningOf({ source }: Cell): string {
   const line = source.trim().split("\n", 1)[0]!;
   return `“${line.length > wordsMax ? `${line.slice(0, wordsMax).replace(/\s+\S*$/, "")} …` : line}”`;
@@ -22,7 +22,10 @@ const sentences: { readonly [Name in Command]?: (cell: string) => string } = {
   "merge-below": (cell) => `The cell ${cell} was joined with the next one.`,
 };
 
-/** Null where a command takes nothing away. @param cell as it was before */
+/**
+ * The notice for a destructive command; null for other commands and empty cells.
+ * @param cell the cell before the command
+ */
 export function replacedBy(command: Command, cell: Cell): string | null {
   const isEmpty = cell.source.trim() === "" && cell.outputs.length === 0;
   return isEmpty ? null : (sentences[command]?.(beginningOf(cell)) ?? null);

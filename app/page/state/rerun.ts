@@ -1,4 +1,4 @@
-/** Whether cells whose results a run has outdated run again by themselves; the choice is this browser's. */
+/** The setting that reruns out-of-date cells automatically. It is stored in this browser. */
 import { signal, type ReadonlySignal } from "@preact/signals";
 
 const key = "distlab:rerun";

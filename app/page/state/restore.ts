@@ -1,4 +1,4 @@
-/** Goes back to the course's text, with a way back from there. */
+/** Restores the course's original text, with undo. */
 import * as course from "../client/course";
 import { reasonOf } from "../model/errors";
 import { merge } from "../../notebook/merge";
@@ -6,19 +6,19 @@ import { readNotebook, type Notebook } from "../../notebook/notebook";
 import { restored, type Extent } from "../model/restore";
 import type { ChapterParts } from "./chapter-parts";
 
-/** @param from the notebook whose runs have made the results that come */
+/** @param from the notebook whose code produced the incoming outputs */
 function put(chapter: ChapterParts, notebook: Notebook, from: Notebook): void {
   const before = new Map(chapter.document.cells.map((cell) => [cell.id, cell]));
   chapter.document.change(() => notebook);
-  // How a cell ran says nothing of the text that stands there now.
+  // The run status of a replaced cell no longer applies.
   const changed = notebook.cells.filter((cell) => before.get(cell.id) !== cell).map(({ id }) => id);
   chapter.runner.forget(changed);
   void chapter.freshness.noteBrought(changed, from);
 }
 
 /**
- * Offers to take back what has just been done to a chapter; what is written after it stays.
- * @param before the notebook as it was
+ * Shows a notice with an Undo button for the last change. Undoing preserves later edits.
+ * @param before the notebook before the change
  */
 export function offerUndo(chapter: ChapterParts, text: string, before: Notebook): void {
   const { document } = chapter;

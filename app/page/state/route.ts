@@ -1,4 +1,4 @@
-/** Where the reader is, as the address says it (see address.ts). */
+/** The current route as a signal, and navigation (see address.ts). */
 import { signal } from "@preact/signals";
 import { isThisPage } from "./followed";
 import { leaveFor } from "./leave";
@@ -16,14 +16,14 @@ addEventListener("hashchange", () => {
   else location.replace(other);
 });
 
-/** Names the section in the address without leaving a step in the browser's history. */
+/** Puts the section in the URL without adding a history entry. */
 export function noteSection(chapter: string, section: string | null): void {
-  // The address holds what the reader has not kept anywhere else.
+  // Do not overwrite a shared link, whose code exists only in the URL, or a workbench URL.
   if (linkIn(hashOf()) === null && readRoute(hashOf()).workbench === undefined)
     noteAddress(chapter, section === null ? null : { section });
 }
 
-/** Names a place in the address, as a step of its own: Back returns to where the reader was. */
+/** Puts a section or cell in the URL as a new history entry, so that Back returns to the previous position. */
 export function stepTo(chapter: string, place: PlaceIn): void {
   if (linkIn(hashOf()) !== null) return;
   notePlaceLeft();
@@ -31,17 +31,17 @@ export function stepTo(chapter: string, place: PlaceIn): void {
   noteAddress(chapter, place);
 }
 
-/** Takes the code out of the address: a reload does not bring it back. */
+/** Removes a shared link from the URL, so that a reload does not show it again. */
 export const forgetCode = (chapter: string): void => noteAddress(chapter, null);
 
 function noteAddress(chapter: string, place: PlaceIn | null): void {
   const address = new URL(addressOf(chapter, place), location.href);
-  // Whether it is presented, and which server it is from, stay as they are.
+  // Preserve the `present` and `base` query parameters.
   address.search = location.search;
   history.replaceState(null, "", address);
 }
 
-/** Follows an address, also where it is the present one: the reader may have scrolled away. */
+/** Navigates to a URL, even the current one, since the reader may have scrolled away. */
 export function go(address: string): void {
   const { href } = new URL(address, location.href);
   if (href === location.href) route.value = readRoute(hashOf());

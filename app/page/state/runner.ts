@@ -33,19 +33,19 @@ export interface Ended {
 
 const queued: Run = { kind: "queued" };
 
-/** Messages are gathered this long before the page shows them: a cell that prints much does not stop the page. */
+/** Messages are batched for this long, so that a cell that prints a lot does not freeze the page. */
 const gatherMs = 25;
-/** A cell that is redrawn says that it runs when it takes this long: until then nothing flickers. */
+/** A rerun for a changed control is shown as running only after this delay, to avoid flicker. */
 const quietMs = 300;
 
 /** One run of a cell. It is kept after its end, because a timer of the cell may print late. */
 class Execution {
   readonly stop = new AbortController();
-  /** From the kernel's first word about it until its end: only then does an interrupt strike this run and no other. */
+  /** True from the run's first kernel message until its end. Only then is an interrupt sure to hit this run. */
   isAtKernel = false;
-  /** A control has a newer value, so nothing that it says is shown. */
+  /** Whether a control has a newer value, so that this run's output is discarded. */
   isSuperseded = false;
-  /** What it has said and the page does not show yet. */
+  /** Buffered messages that are not shown yet. */
   readonly unshown: Message[] = [];
 
   /** @param given what the cell showed when it began; null if another page has started it */
@@ -65,15 +65,15 @@ export class Runner {
   readonly #queue = signal(emptyQueue);
   /** Each cell's last run that has begun. */
   readonly #executions = new Map<string, Execution>();
-  /** What the page says of it. */
+  /** The status of each cell's last run. */
   readonly #runs = signal<ReadonlyMap<string, Run>>(new Map());
-  /** The same, unless the reader waits for the cell's next run. */
+  /** Each cell's status for display: its last run, or "queued" if the reader has requested another. */
   readonly runs: ReadonlySignal<ReadonlyMap<string, Run>> = computed(() => {
     const runs = this.#runs.value;
     const asked = this.#queue.value.waiting.filter(({ id, isRedraw }) => !isRedraw && runs.get(id)?.kind !== "running");
     return asked.length === 0 ? runs : new Map([...runs, ...asked.map(({ id }) => [id, queued] as const)]);
   });
-  /** What runs now and what is to follow; null when nothing runs that the reader has asked for. */
+  /** The batch of runs that the reader has requested; null if there is none. */
   readonly batch: ReadonlySignal<Batch | null> = computed(() => batchOf(this.#queue.value));
   #timer: ReturnType<typeof setTimeout> | null = null;
   #working: Promise<void> | null = null;
@@ -81,7 +81,7 @@ export class Runner {
   readonly #adopted = new Set<string>();
   #closed = false;
 
-  /** @param freshness notes what the kernel holds; code from a link begins anew each time, and has none */
+  /** @param freshness tracks the kernel's variables; omitted for code from a link, which starts afresh each time */
   constructor(
     readonly document: ChapterDocument,
     readonly kernel: ChapterKernel,
@@ -115,9 +115,9 @@ export class Runner {
   }
 
   /**
-   * Queues code cells; returns when all have ended or an error has stopped them.
-   * @param beforehand what the kernel is told before the first of them runs
-   * @param isRedraw they run again because a control has moved
+   * Queues code cells, and resolves when all have ended or an error has stopped them.
+   * @param beforehand the preamble to send before the first cell
+   * @param isRedraw whether a changed control triggered the runs
    */
   async run(ids: readonly string[], beforehand = nothing, isRedraw = false): Promise<void> {
     this.#enqueue(ids, beforehand, isRedraw);
@@ -135,11 +135,11 @@ export class Runner {
     this.#apply({ kind: "add", ids: rest.map(({ id }) => id), isRedraw, beforehand });
   }
 
-  /** What waits was planned for a kernel in which the run before it had ended well. */
+  /** Replans the waiting jobs, whose plan assumed that the previous run would succeed. */
   #planAgain(): void {
     const jobs = this.#queue.peek().waiting;
     this.cancelQueued();
-    // The reader's own cells first: each kind is stopped by its own errors only.
+    // Requested runs go before redraws. An error stops only jobs of the same kind.
     for (const isRedraw of [false, true]) {
       const wanted = jobs.filter((job) => job.isRedraw === isRedraw && !this.pending.includes(job.id));
       const cells = [...new Set(wanted.map(({ id }) => id))];
@@ -191,7 +191,7 @@ export class Runner {
     if (this.#closed) return;
     this.#flush();
     if (execution.isSuperseded) {
-      // Nobody has to know of a run that was ended because there is a newer value.
+      // A superseded run is not reported.
       this.#setRun(id, before?.kind === "done" ? before : null);
       await this.#noteEnd(id, outcome === "lost" ? outcome : "aborted");
       return this.#planAgain();
@@ -210,8 +210,8 @@ export class Runner {
   }
 
   /**
-   * A stopped run's interrupt waits for the kernel's first word about that run: before it, the interrupt would be lost,
-   * or strike a cell of another tab. This ends only after the interrupt, which therefore cannot strike the next cell.
+   * Executes a cell. An interrupt is delayed until the run's first kernel message, since earlier it would be lost or
+   * hit another tab's cell. The method awaits the interrupt, so that it cannot hit the next cell either.
    */
   async #execute(id: string, execution: Execution, code: string, given: Given): ReturnType<ChapterKernel["execute"]> {
     const stopped = execution.stop.signal;
@@ -235,12 +235,12 @@ export class Runner {
     return result;
   }
 
-  /** Freshness gets what the run itself has put out: the reader may have moved the cell's controls since. */
+  /** Reports the run's own outputs to `freshness`, since the reader may have changed the cell's controls meanwhile. */
   async #noteEnd(id: string, outcome: RunOutcome): Promise<void> {
     await this.freshness?.noteEnd(id, outcome, this.#executions.get(id)?.state.outputs ?? []);
   }
 
-  /** A run that another page had started has ended. */
+  /** Records the end of a run that another page started. */
   #noteAdopted(id: string): void {
     const hasFailed = this.document.cell(id)?.outputs.some((output) => output.kind === "error") === true;
     void this.#noteEnd(id, hasFailed ? "error" : "ok");
@@ -295,8 +295,8 @@ export class Runner {
   }
 
   /**
-   * Begins the cell that runs again, if it is one of these: it would end with the value that a control had before.
-   * @returns whether it is one of them
+   * Restarts the running cell if it is one of these, since it is using a control's old value.
+   * @returns whether it was restarted
    */
   supersede(ids: readonly string[]): boolean {
     const { running } = this.#queue.peek();
@@ -306,7 +306,7 @@ export class Runner {
     return true;
   }
 
-  /** Whether a cell's number is of this kernel. Saved results come from others: two cells would have the same one. */
+  /** Whether a cell's execution count comes from this kernel. Saved counts could duplicate current ones. */
   isNumbered(id: string): boolean {
     return this.#runs.peek().has(id) || this.#adopted.has(id);
   }
@@ -338,7 +338,7 @@ export class Runner {
     this.#runs.value = new Map([...this.#runs.peek()].filter(([, run]) => run.kind === "running"));
   }
 
-  /** Forgets the outputs of cells: what their old runs may still say is not shown any more. */
+  /** Discards the cells' run state, so that late output of their old runs is not shown. */
   forget(ids: readonly string[]): void {
     for (const id of ids) {
       const execution = this.#executions.get(id);
@@ -379,7 +379,7 @@ export class Runner {
   }
 }
 
-/** The number of a run, which the kernel says when it begins. */
+/** A run's execution count, from its `execute_input` message. */
 function numberOf(messages: readonly Message[]): number | null {
   const begun = messages.find(({ type }) => type === "execute_input")?.content;
   const number = isObject(begun) ? begun["execution_count"] : null;

@@ -5,7 +5,7 @@ import { writeNotebook } from "../../notebook/notebook";
 import type { OpenChapter } from "./chapter";
 import { download } from "./download";
 
-/** With the reader's own text. */
+/** Exports the chapter with the reader's edits. */
 export async function saveChapter(chapter: OpenChapter): Promise<void> {
   const name = `${chapter.id}.html`;
   try {

@@ -1,4 +1,4 @@
-/** A chapter's notebook as a file that is kept saved. Two versions of it are merged cell by cell. */
+/** Autosaves a chapter's notebook. Concurrent versions are merged cell by cell. */
 import type { ReadonlySignal } from "@preact/signals";
 import * as contents from "../client/contents";
 import { withMovesOf } from "../model/control";
@@ -18,7 +18,7 @@ export class Saver {
   constructor(
     readonly path: string,
     readonly document: ChapterDocument,
-    /** Called with a sentence when something was merged or brought back. */
+    /** Notifies the reader of a merge or a restored draft. */
     readonly tell: (sentence: string) => void,
   ) {
     this.#file = new SyncedFile(path, document.notebook, {
@@ -48,15 +48,15 @@ export class Saver {
     });
   }
 
-  /** Whether the notebook is this version of the file, and nothing else. */
+  /** Whether the notebook is this version of the file, without unsaved changes. */
   isAs(hash: string): boolean {
     const stored = this.#file.stored.peek();
     return stored?.version.hash === hash && stored.notebook === this.document.notebook.peek();
   }
 
   /**
-   * Brings in unsaved text that tabs which are gone have left.
-   * @param place "first" puts it in place of what the file has where both changed a cell; "beside" shows it below
+   * Merges in the drafts of closed tabs.
+   * @param place in a conflict, "first" prefers the draft's cell, and "beside" shows it below the current one
    */
   async #bringBack(place: "first" | "beside"): Promise<void> {
     for (const { draft, taken } of await this.#file.leftDrafts(() => void this.#bringBack("beside"))) {
@@ -67,14 +67,14 @@ export class Saver {
         this.document.notebook.value = merge(draft.base, mine, theirs).notebook;
         const from = place === "first" ? "your last visit" : "another tab";
         this.tell(`Unsaved text from ${from} has been restored.`);
-        // It leaves its old place only when it has a new one.
+        // Remove the orphaned draft only once this tab has stored its own.
         if (!this.#file.keepDraft()) continue;
       }
       taken();
     }
   }
 
-  /** Tells what the notebook brings as news. The notebook that is shown no longer has them: the next save notes that. */
+  /** Shows the update notice stored in a notebook, and returns the notebook without it. */
   #toldNews(from: Notebook): Notebook {
     const { notebook, news } = takeNews(from);
     if (news !== null) this.tell(news);

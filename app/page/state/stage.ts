@@ -1,4 +1,4 @@
-/** One run that has the window to itself: a famous failure, or what a link brings. */
+/** The state of the stage, where one run fills the window: a famous failure, or a run from a link. */
 import { signal } from "@preact/signals";
 import { readModel } from "../../../lib/draw/player/model";
 import type { RunChange } from "../../../lib/what-if/intervention";
@@ -20,10 +20,10 @@ import { withClipboard } from "./clipboard";
 export class Stage {
   /** Code that is not the course's is `held` until the reader wants it to run. */
   readonly state = signal<"held" | "running" | "shown">("held");
-  /** Why what is shown is not what was sent. */
+  /** A warning that the run differs from the sender's. */
   readonly doubt = signal<string | null>(null);
   readonly notice = signal<Omit<Notice, "id"> | null>(null);
-  /** Only as the course has it: its story says nothing about other code. */
+  /** The famous failure being shown. Undefined if the code was changed, since its story would not apply. */
   readonly failure: Failure | undefined;
 
   constructor(readonly code: LinkedCode) {
@@ -61,7 +61,7 @@ export class Stage {
   async start(): Promise<void> {
     const { code } = this;
     const { run } = code.linked;
-    // A failure's saved run can be played while its kernel is on the way.
+    // A failure's saved run can be played while the kernel is still loading.
     this.state.value = run === undefined && this.failure !== undefined ? "shown" : "running";
     await code.run();
     if (run !== undefined && code.fault.peek() === null) await this.#showSent();
@@ -92,7 +92,7 @@ export class Stage {
 }
 
 /**
- * @param hash what the address says after "#"
+ * @param hash the URL fragment
  * @throws Error that says why there is nothing to show
  */
 export async function openStage(chapter: string | null, hash: string): Promise<Stage> {

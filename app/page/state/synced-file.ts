@@ -1,7 +1,7 @@
 /**
- * Keeps a file saved that the reader edits: a second after the last change it goes to the server, and until it is there
- * it is kept in this browser. A refused save (another tab, an editor, a git pull was faster) is merged and tried again;
- * a failed one is told and tried again. Nothing typed is lost by any of these.
+ * Autosaves a file a second after the last change, with a draft in the browser until the save succeeds. A save that
+ * conflicts with another tab, an editor or a git pull is merged and retried. A failed save is reported and retried.
+ * None of these cases loses typed text.
  */
 import { batch, computed, signal, type ReadonlySignal, type Signal } from "@preact/signals";
 import { reasonOf } from "../model/errors";
@@ -11,11 +11,11 @@ import { ownKey } from "./own-key";
 /** How files of one kind are read, written and merged. `Stored` is a file as the server has it, with its version. */
 export interface FileKind<Content, Stored, Draft> {
   readonly contentOf: (stored: Stored) => Content;
-  /** The file, if it is no longer the known one. */
+  /** Loads the file if it has changed since `known`; otherwise returns null. */
   readonly loadNewer: (known: Stored) => Promise<Stored | null>;
-  /** Is refused, with the file as it is now, unless that is still `base`. */
+  /** Saves only if the file is still `base`. Otherwise returns the current file, with `isSaved` false. */
   readonly save: (content: Content, base: Stored) => Promise<{ readonly isSaved: boolean; readonly stored: Stored }>;
-  /** Their very content where mine adds nothing to it; null where the reader has to choose. */
+  /** A three-way merge. Returns their content itself if mine adds nothing, and null if the reader must choose. */
   readonly merge: (base: Stored, mine: Content, theirs: Stored) => Content | null;
   readonly draftOf: (base: Stored, content: Content) => Draft;
   readonly readDraft: (text: string | null) => Draft | null;
@@ -31,12 +31,12 @@ const waitMs = 1000;
 const waitAtMostMs = 8000;
 const retryAtMostMs = 20_000;
 const draftEveryMs = 150;
-/** After so many refusals in a row, the others get a second to finish. */
+/** After this many conflicts in a row, back off for a second. */
 const attemptsMax = 5;
 const noRoom = "this browser has no space left for unsaved text";
 
 export class SyncedFile<Content, Stored, Draft> {
-  /** What the content is a change of; null until the file is loaded. */
+  /** The stored version that the content is based on; null until the file is loaded. */
   readonly stored = signal<Stored | null>(null);
   readonly #theirs = signal<Stored | null>(null);
   readonly #isSaving = signal(false);
@@ -55,7 +55,7 @@ export class SyncedFile<Content, Stored, Draft> {
   #channel: BroadcastChannel | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #draftTimer: ReturnType<typeof setTimeout> | undefined;
-  /** When the first change was made that has not been sent. */
+  /** The time of the oldest unsent change. */
   #changedAt: number | null = null;
   #work: Promise<unknown> = Promise.resolve();
   #stop: (() => void) | null = null;
@@ -103,7 +103,7 @@ export class SyncedFile<Content, Stored, Draft> {
     return done;
   }
 
-  /** Goes on from this file: with its content, or with another that is then saved. */
+  /** Makes `stored` the new base. If `content` differs from it, a save is scheduled. */
   accept(stored: Stored, content: Content = this.kind.contentOf(stored)): void {
     const wasChanged = this.#isChanged.peek();
     batch(() => {
@@ -116,18 +116,18 @@ export class SyncedFile<Content, Stored, Draft> {
     if (this.#isChanged.peek()) this.#noteChange();
   }
 
-  /** Takes in a file that was saved elsewhere. */
+  /** Merges a version that was saved elsewhere. */
   mergeWith(theirs: Stored): void {
     const merged = this.kind.merge(this.stored.peek()!, this.content.peek(), theirs);
     if (merged === null) this.#theirs.value = theirs;
     else this.accept(theirs, merged);
   }
 
-  /** Takes in what another tab or program has saved since. */
+  /** Fetches and merges changes that another tab or program has saved. */
   pull(): Promise<void> {
     return this.inTurn(async () => {
       const known = this.stored.peek();
-      // Where it fails, the next save will say what is wrong.
+      // Ignore errors: the next save will report them.
       const theirs = known === null ? null : await this.kind.loadNewer(known).catch(() => null);
       if (theirs !== null) this.mergeWith(theirs);
     });
@@ -144,7 +144,7 @@ export class SyncedFile<Content, Stored, Draft> {
     this.#timer = setTimeout(() => void this.save(), Math.max(0, milliseconds));
   }
 
-  /** Saves what is not saved yet; settles when the file holds it, or when it is known why not. */
+  /** Saves pending changes. Resolves when the save has succeeded or failed. */
   save(): Promise<void> {
     return this.inTurn(async () => {
       try {
@@ -182,7 +182,7 @@ export class SyncedFile<Content, Stored, Draft> {
     return isSaved;
   }
 
-  /** Keeps what is unsaved in this browser, and nothing else. False when there is no room for it. */
+  /** Writes the draft, or clears it if nothing is unsaved. Returns false if storage is full. */
   keepDraft(): boolean {
     clearTimeout(this.#draftTimer);
     this.#draftTimer = undefined;
@@ -194,7 +194,10 @@ export class SyncedFile<Content, Stored, Draft> {
     return true;
   }
 
-  /** Unsaved text that tabs which are gone have left. @param later is called when another tab has gone */
+  /**
+   * The drafts of closed tabs.
+   * @param later called when another tab with a draft closes
+   */
   leftDrafts(later: () => void): Promise<readonly Left<Draft>[]> {
     return this.#drafts.left(later);
   }

@@ -2,7 +2,7 @@
 import { Kept } from "./kept";
 import { ownKey } from "./own-key";
 
-/** From fewer cells nothing is concluded about the others. */
+/** The minimum number of timed cells for an estimate. */
 const knownMin = 3;
 
 export class Times {
@@ -26,7 +26,7 @@ export class Times {
   }
 }
 
-/** "about 5 s", "about 2 min": no more exact than it is. */
+/** Formats an estimate, coarsely rounded: "about 5 s", "about 2 min". */
 export function roughly(milliseconds: number): string {
   const seconds = milliseconds / 1000;
   if (seconds < 2) return "about a second";

@@ -1,4 +1,4 @@
-/** Whether this browser had no space for points, predictions or progress: until there is, the open page holds them. */
+/** Whether points, predictions or progress are held only in memory, because the browser's storage is full. */
 import { signal } from "@preact/signals";
 
 export const hasUnsavedRecords = signal(false);

@@ -1,6 +1,6 @@
 /**
- * What a reader makes of a run that a cell shows: another future, from changes that are plain data. It belongs to the
- * page alone; nothing of it is saved.
+ * The what-if state of a cell's run: the reader's changes, which are plain data, and the changed run that results,
+ * called a future. None of it is saved.
  */
 import { batch, signal, type ReadonlySignal } from "@preact/signals";
 import type { Finds } from "../../../lib/draw/player/find";
@@ -31,11 +31,11 @@ export type Side = "before" | "after";
 /** Where a player is sent: to its end, to a time, or to an event of one of its runs. */
 export type Destination = "end" | number | Difference["where"];
 
-/** How a reader has left a player. */
+/** A player's state, saved so that it can be restored after a remount. */
 export interface Place {
   /** Index of the trace's event that the step began with. */
   readonly event: number;
-  /** Where the time line stands, which may be between two steps. */
+  /** The y coordinate of the time line, which may be between two steps. */
   readonly y: number;
   /** Whether nothing has been played or stepped yet. */
   readonly untouched: boolean;
@@ -54,7 +54,7 @@ export interface Place {
 /** Asks the kernel; runs the cell first where the kernel does not know its run, unless it only `peeks`. */
 export type Ask = (request: WhatIfRequest, peeks?: boolean) => Promise<WhatIfAnswer>;
 
-/** The cell that shows a run: a future can be taken along as a cell like it, or as a link. */
+/** The cell that shows a run, with the actions that export a changed run as a new cell or a link. */
 export interface Home {
   readonly source?: () => string;
   readonly add?: (source: string) => void;
@@ -64,7 +64,7 @@ export interface Home {
 /** A moment of a run or of a future of it. */
 export type Moment = Required<Pick<WhatIfRequest, "player" | "changes" | "event">>;
 
-/** What can be done at the moment that a player shows. */
+/** The choices available at the player's current time. */
 export interface Offer {
   readonly moment: Moment;
   readonly possible: Possibilities | NextStep;
@@ -74,7 +74,7 @@ export interface Offer {
   readonly outlook?: Outlook;
 }
 
-/** A slider has been moved: the player goes on from this time, and the slider stays at this height of the window. */
+/** A change of the load or latency slider. Playback resumes at `at`, and the slider stays at viewport offset `top`. */
 export interface Scaled {
   readonly change: ScaleIntervention;
   /** The change comes after this event. */
@@ -83,9 +83,9 @@ export interface Scaled {
   readonly top: number;
 }
 
-/** What the player's place in the page does once, as soon as it can. */
+/** A one-off command for the player's component, performed as soon as the player is mounted. */
 export type Errand =
-  /** Brings the answer or the choices into the window, and the focus to them. */
+  /** Scrolls the result or the choices into view, and focuses them. */
   | { readonly kind: "answer" | "offer"; readonly playsOn?: boolean }
   | { readonly kind: "go"; readonly to: Destination }
   | ({ readonly kind: "scaled" } & Scaled)
@@ -98,13 +98,13 @@ interface Asked {
   readonly answer: Promise<WhatIfAnswer>;
 }
 
-/** A pointer that leaves a choice sooner has only passed over it. */
+/** How long the pointer must hover over a choice before its result is prefetched. */
 const restsMs = 40;
 
 export class WhatIf {
   readonly #offer = signal<Offer | null>(null);
   readonly offer: ReadonlySignal<Offer | null> = this.#offer;
-  /** The newest is last; null is the run without changes. */
+  /** The undo stack, newest last. Null is the unchanged run. */
   readonly #history = signal<readonly (Future | null)[]>([null]);
   readonly #future = signal<Future | null>(null);
   readonly future: ReadonlySignal<Future | null> = this.#future;
@@ -114,14 +114,14 @@ export class WhatIf {
   readonly problem: ReadonlySignal<string | null> = this.#problem;
   readonly #waiting = signal(0);
   readonly errands = signal<readonly Errand[]>([]);
-  /** Of a still diagram or a verdict that the reader has touched: its run as a player. */
+  /** The player's model for a static diagram or verdict that the reader has clicked. */
   readonly woken = signal<{ readonly player: string; readonly model: PlayerModel } | null>(null);
-  /** Whether the code stands beside the run. */
+  /** Whether the code panel is open. */
   readonly showsCode = signal(false);
-  /** What the player shows. */
+  /** The player's current run, event and time. */
   #shown = { player: "", event: 0, at: 0 };
   #asked = 0;
-  /** The future of the change that the reader has pointed at last. */
+  /** The prefetched result of the last hovered change. */
   #prepared: Asked | undefined;
   #firstLines: Asked | undefined;
   #scaling = Promise.resolve();
@@ -130,7 +130,7 @@ export class WhatIf {
   constructor(
     readonly ask: Ask,
     readonly home?: Home,
-    /** Where the reader has left each player, should its cell be made anew: by its name; the last one also by "". */
+    /** Saved player states by run name, for when the cell is re-rendered. The latest is also under "". */
     readonly places = new Map<string, Place>(),
     readonly output = 0,
   ) {}
@@ -150,23 +150,23 @@ export class WhatIf {
     return this.#shown.at;
   }
 
-  /** An event of the run that is shown; without one, the player's own. */
+  /** The moment at an event of the displayed run. Default: the player's current event. */
   momentAt(event = this.#shown.event, side = this.side.peek()): Moment {
     const changes = side === "after" ? (this.#future.peek()?.changes ?? []) : [];
     return { player: this.#shown.player, changes, event };
   }
 
-  /** The cell shows this run now. Changes to another one mean nothing here. */
+  /** Records which run the cell shows, and discards changes made to another run. */
   noteRun(player: string): void {
     const [before, future] = [this.#shown.player, this.#future.peek()];
     this.#shown = { ...this.#shown, player };
-    // Code that acts differently only after a fault gives a run of the same name.
+    // Always drop the prefetched result: code that differs only after a fault gives a run of the same name.
     clearTimeout(this.#preparing);
     this.#prepared = undefined;
     if (before !== "" && before !== player && future !== null && future.original !== player) this.#become([null]);
   }
 
-  /** The player shows another moment, and the choices follow it. */
+  /** Records the player's position, and updates the open choices for it. */
   noteMoment(event: number, at: number): void {
     this.#shown = { ...this.#shown, event, at };
     const [offered, moment] = [this.#offer.peek()?.moment, this.momentAt()];
@@ -179,7 +179,10 @@ export class WhatIf {
     this.#send({ kind: "go", to });
   }
 
-  /** Makes a player of a still diagram. @param errand what it does first */
+  /**
+   * Turns a static diagram into a player.
+   * @param errand the player's first command
+   */
   async wake(player: string, errand?: Errand): Promise<void> {
     const answer = await this.#request({ player, event: 0, show: true });
     if (answer?.kind !== "part") return;
@@ -197,8 +200,8 @@ export class WhatIf {
   }
 
   /**
-   * Shows the future that comes of changes, without taking the focus.
-   * @param at the moment that it opens with; default: that of the last change
+   * Applies changes and shows the resulting run, without moving the focus.
+   * @param at the initial time; default: that of the last change
    */
   async show(player: string, changes: readonly RunChange[], at?: number): Promise<Future | null> {
     const answer = await this.#request({ player, changes, event: 0, show: true }, true);
@@ -210,7 +213,10 @@ export class WhatIf {
     return answer;
   }
 
-  /** What can be done at a moment, without offering all of it. @param peeks does not run the cell */
+  /**
+   * Fetches the choices at a moment, without opening their panel.
+   * @param peeks true to avoid running the cell
+   */
   async possible(moment: Moment, peeks: boolean): Promise<Possibilities | NextStep | null> {
     const answer = await (peeks ? this.ask(moment, true) : this.#request(moment));
     return answer?.kind === "possible" || answer?.kind === "next" ? answer : null;
@@ -221,7 +227,7 @@ export class WhatIf {
     if (await this.#open(this.momentAt(), link)) this.#send({ kind: "offer" });
   }
 
-  /** The newest question wins. */
+  /** Opens the choices at a moment. The latest request wins. */
   async #open(moment: Moment, link?: Offer["link"]): Promise<boolean> {
     const possible = await this.possible(moment, false);
     // The cell may have been run for this, and its player may have another name now.
@@ -254,7 +260,9 @@ export class WhatIf {
     this.showsCode.value = isShown;
   }
 
-  /** The lines that ran in the run that is shown; of a long one, around an event. Only `showCode` runs the cell for them. */
+  /**
+   * The displayed run's executed lines; in a long run, those around `event`. Unlike `showCode`, never runs the cell.
+   */
   async lines(event: number): Promise<WhatIfAnswer> {
     const [request, first] = [{ ...this.momentAt(event), lines: true } as const, this.#firstLines];
     const answer = await first?.answer;
@@ -270,19 +278,19 @@ export class WhatIf {
     if (answer?.kind === "outlook") this.#offer.value = { ...offer, outlook: answer };
   }
 
-  /** Says why something was not done. */
+  /** Shows an error message. */
   refuse(reason: string): void {
     this.#problem.value = reason;
   }
 
   close(): void {
-    // An answer that is still to come would open the choices again.
+    // Invalidate pending replies, which would reopen the choices.
     this.#asked += 1;
     this.#offer.value = null;
     this.#problem.value = null;
   }
 
-  /** The reader points at a change: the kernel works out its future now, so that the click finds it ready. */
+  /** Prefetches the result of a hovered change, so that it is ready for the click. */
   prepare(change: Intervention, moment = this.#offer.peek()?.moment): void {
     if (moment === undefined) return;
     const wanted = { ...moment, player: this.#shown.player, change };
@@ -303,14 +311,17 @@ export class WhatIf {
     return answer?.kind === "changed" ? answer : this.ask(request);
   }
 
-  /** Takes the run another way. @param moment default: the one that is offered */
+  /**
+   * Applies a change to the run.
+   * @param moment default: that of the open choices
+   */
   async change(change: Intervention | HandMove | GuardRemoval, moment = this.#offer.peek()?.moment): Promise<void> {
     if (moment === undefined) return;
     const answer = await this.#request({ ...moment, player: this.#shown.player, change }, true);
     if (answer?.kind === "changed") this.#become([...this.#history.peek(), answer], true);
   }
 
-  /** Changes the load or the latency. The reader is watching the run, and stays with it. */
+  /** Changes the load or latency, and resumes playback at the same time. */
   scale(scaled: Scaled): Promise<void> {
     // A slider that is moved while the kernel works on the other's change builds on that change.
     const apply = (): Promise<void> => this.#scale(scaled);
@@ -326,17 +337,17 @@ export class WhatIf {
     });
   }
 
-  /** Takes back what was done last. */
+  /** Undoes the last change. */
   undo(): void {
     if (this.undoable > 0) this.#become(this.#history.peek().slice(0, -1), true);
   }
 
-  /** Takes back all changes. */
+  /** Undoes all changes. */
   reset(): void {
     this.#become([null], true);
   }
 
-  /** @param isAsked whether the reader has just done this, and is looking for what came of it */
+  /** @param isAsked whether the reader triggered this, so that the result should get the focus */
   #become(history: readonly (Future | null)[], isAsked = false): void {
     const future = history.at(-1) ?? null;
     const playsOn = history.length > this.#history.peek().length;
@@ -356,7 +367,7 @@ export class WhatIf {
     this.errands.value = [...this.errands.peek(), errand];
   }
 
-  /** @param isWanted whether the answer counts even if the reader has asked something else meanwhile */
+  /** @param isWanted whether to use the reply even if a newer request has been made */
   async #request(request: WhatIfRequest, isWanted = false): Promise<WhatIfAnswer | null> {
     this.#asked += 1;
     const number = this.#asked;
@@ -370,10 +381,10 @@ export class WhatIf {
   }
 }
 
-/** By cell and place among its outputs. They outlive the chapter's own state, which the page may make anew, too. */
+/** Saved player states by cell and output index. Module state, so that they survive when the chapter is reopened. */
 const allPlaces = new Map<string, Map<string, Place>>();
 
-/** The futures of every run of a chapter, by cell and place among its outputs. */
+/** The what-if states of a chapter's runs, by cell and output index. */
 export class WhatIfs {
   readonly #known = new Map<string, WhatIf>();
 

@@ -1,4 +1,4 @@
-/** The reader's work on a site as a file: whether it should be saved, and handing it over. */
+/** Exports the reader's work on a static site as a file, and tracks whether a new export is due. */
 import { signal } from "@preact/signals";
 import { announce } from "../announcer";
 import { reasonOf } from "../model/errors";
@@ -8,7 +8,7 @@ const work = () => import("../client/site/work");
 
 type KeptFor = Awaited<ReturnType<Awaited<ReturnType<typeof work>>["keptFor"]>>;
 
-/** Null until the browser has told. */
+/** How long storage lasts, and whether there is work since the last export. Null until loaded. */
 export const workState = signal<{ readonly keptFor: KeptFor; readonly isUnsaved: boolean } | null>(null);
 
 export async function loadWorkState(): Promise<void> {
@@ -19,13 +19,13 @@ export async function loadWorkState(): Promise<void> {
 /** Some browsers share only files that end in .txt; the course reads that name, too. */
 const sharedFile = (content: BlobPart): File => new File([content], "distlab-work.json.txt", { type: "text/plain" });
 
-/** Phones and tablets hand a file to another device or program. Computers have folders. */
+/** Whether to offer the share sheet, which only touch devices get. */
 export function canShare(): boolean {
   const isTouched = matchMedia("(pointer: coarse)").matches;
   return isTouched && "canShare" in navigator && navigator.canShare({ files: [sharedFile("")] });
 }
 
-/** What came of the last attempt, in words. */
+/** The status message of the last export or import. */
 export const told = signal("");
 
 export function tell(text: string): void {
@@ -47,7 +47,7 @@ export async function saveWork(how: "download" | "share"): Promise<void> {
   }
 }
 
-/** @returns false when the reader has changed their mind */
+/** @returns false if the reader cancelled sharing */
 async function handOver(content: Blob, how: "download" | "share"): Promise<boolean> {
   try {
     if (how === "share") {

@@ -1,4 +1,4 @@
-/** The whole page: side bar, and what the address names. */
+/** The root component: the side bar, and the view for the current route. */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { hasFollowed } from "../state/followed";
@@ -23,12 +23,12 @@ export function App(): JSX.Element {
   const [menuOpen, setMenuOpen] = useState(false);
   const { view, chapter } = route.value;
   const ready = theCourse.value !== null || courseFailed.value !== null;
-  // Until a chapter is there, another element stands in its place.
+  // Until the course has loaded, a chapter's `#main` is a placeholder.
   const shown = ready || chapter === null;
   const first = useRef(true);
   useEffect(() => {
     if (!shown) return;
-    // After going elsewhere the keyboard and the screen reader start at the new page's beginning, not at its side bar.
+    // After navigation, move the focus to the main content rather than the side bar.
     const came = first.current ? hasFollowed() && document.activeElement === document.body : true;
     if (came) document.querySelector<HTMLElement>("#main")?.focus({ preventScroll: true });
     first.current = false;

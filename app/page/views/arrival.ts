@@ -1,4 +1,4 @@
-/** Where one arrives in a chapter, and how the page remembers it: exactly as it was, and never under the page's head. */
+/** Scrolls to the URL's target or the last reading position, clear of the toolbar, and records the position. */
 import { useEffect } from "preact/hooks";
 import type { OpenChapter } from "../state/chapter";
 import { layOutTo } from "../state/far";
@@ -7,7 +7,7 @@ import { elementOf, putInView, sectionOf, takePlaceLeft, topCell } from "../stat
 import { presenting } from "../state/presenting";
 import { route } from "../state/route";
 
-/** Longer than a chapter takes to draw everything above the place. */
+/** How long the scroll position is held: longer than it takes to render everything above it. */
 const settleMs = 4000;
 const lookAfterMs = 120;
 /** How long words that were searched for are marked. */
@@ -16,9 +16,8 @@ const foundMs = 4000;
 let release = (): void => {};
 
 /**
- * Puts an element's top `below` pixels below the page's head, and keeps it there while editors and pictures above it take
- * their room, until the reader does something.
- * @param find gives the element as it is then: its cell may be made anew
+ * Holds an element's top `below` pixels below the toolbar while content above it loads, until the reader interacts.
+ * @param find looks the element up each time, since its cell may be re-rendered
  */
 function holdInView(find: () => HTMLElement | null, below?: number): void {
   release();
@@ -69,7 +68,7 @@ export function usePlace(chapter: OpenChapter, ready: boolean): void {
 
 const lettersOf = (text: string | null): string => (text ?? "").replaceAll(/[^\p{L}\p{N}]/gu, "");
 
-/** The words that stand out in a text cell, or the paragraph that begins with them; else the cell itself. */
+/** Highlights and returns the matching bold words, or the paragraph that begins with them; else returns the cell. */
 function wordsIn(cell: HTMLElement, text: string | null): HTMLElement {
   if (text === null) return cell;
   const all = (selector: string): readonly HTMLElement[] => [
@@ -110,7 +109,7 @@ export function goToSection(slug: string): boolean {
   return true;
 }
 
-/** An address may name a cell or section that the chapter no longer has. */
+/** Jumps to the replacement of a cell or section that the chapter no longer has. */
 async function goToFormerPlace(chapter: OpenChapter, { section, cell }: Route): Promise<void> {
   const { cellInPlaceOf } = await import("../model/earlier-chapters");
   const place = section === null ? `cell-${cell}` : `section-${section}`;
@@ -118,7 +117,7 @@ async function goToFormerPlace(chapter: OpenChapter, { section, cell }: Route): 
   if (id !== null) goToCell(chapter, id, null);
 }
 
-/** What happened before the page's script was there: whether the chapter came into view, and what its reader did then. */
+/** Whether ../arrive.ts has already positioned the chapter, and whether the reader has interacted since. */
 function takeEarlier(): { readonly arrived: boolean; readonly acted: boolean } {
   const { dataset } = document.documentElement;
   const arrived = dataset["arrived"] !== undefined;

@@ -1,4 +1,4 @@
-/** What the reader must know about the kernel, the server and the saving, with what to do about it. */
+/** Banners for problems with the kernel, the server or saving, and for notices, each with its actions. */
 import type { ComponentChildren, JSX } from "preact";
 import type { OpenChapter } from "../state/chapter";
 import { FormerAddress } from "./former-address";
@@ -9,7 +9,7 @@ function Banner({ tone, children }: { tone: "bad" | "warn" | "plain"; children: 
   return <div class={`banner banner-${tone}`}>{children}</div>;
 }
 
-/** In place of something that could not be loaded. */
+/** An error banner with a retry button, for content that failed to load. */
 export function NotLoaded({ what, reason, load }: { what: string; reason: string; load: () => unknown }): JSX.Element {
   return (
     <div class="banner banner-bad" role="alert">

@@ -1,4 +1,6 @@
-/** How often the reader's predictions are right, by how sure she was: a curve once there are enough, and the figures. */
+/**
+ * Calibration: how often the reader's predictions are right at each confidence, as a table and, given enough, a curve.
+ */
 import type { JSX } from "preact";
 import { calibrationInWords, calibrationOf, confidences, type Calibration, type Level } from "../../course/calibration";
 import type { SettledPrediction } from "../client/course";

@@ -1,7 +1,4 @@
-/**
- * What all cells have in common: they can be selected, they have the focus in command mode, and they offer what one
- * can do with a cell to those who do not know the keys.
- */
+/** The wrapper of every cell: selection, focus in command mode, and the menu of cell actions. */
 import { useComputed } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
@@ -129,7 +126,7 @@ export function CellFrame({
   );
 }
 
-/** Between two cells: a thin line that becomes a button when one comes near. */
+/** The buttons that insert a cell between two others. They appear on hover. */
 export function InsertHere({ chapter, above }: { chapter: OpenChapter; above: string }): JSX.Element {
   const insert = (kind: "code" | "markdown"): void => {
     chapter.document.noteFocus(above, "command");

@@ -71,7 +71,9 @@ function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
   );
 }
 
-/** ↓ goes from a cell to each run that it shows, and from the last on to the next cell; ↑ and Esc go back to the cell. */
+/**
+ * ↓ goes from a cell to each run that it shows, and from the last on to the next cell; ↑ and Esc go back to the cell.
+ */
 function walksThroughRun(event: KeyboardEvent, target: HTMLElement, chapter: OpenChapter): boolean {
   const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
   const cell = target.closest<HTMLElement>(".cell");

@@ -1,4 +1,4 @@
-/** A code cell: its editor, what its run costs, and what came out. */
+/** A code cell: its editor, run status and outputs. */
 import { useComputed } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
@@ -59,7 +59,7 @@ function FoldButton({ line, open, onToggle }: { line: string; open: boolean; onT
   );
 }
 
-/** A room looks at results. Code is folded on the wall if it is long, or stands above a drawing that needs the room. */
+/** The fold's label in presentation mode, where code is folded if it is long or has a drawing below it. */
 function lineOnTheWall(cell: Cell): string | null {
   const isLong = cell.source.trim().split("\n").length > 3;
   const draws = cell.outputs.some((output) => "data" in output && "image/svg+xml" in output.data);
@@ -70,7 +70,7 @@ interface BarProperties {
   readonly chapter: OpenChapter;
   readonly cell: Cell;
   readonly run: Run | undefined;
-  /** What the cell is: its language, or the line that stands for its code. */
+  /** The bar's heading: the language, or the summary line of folded code. */
   readonly children: ComponentChildren;
 }
 
@@ -115,7 +115,7 @@ function useFolding(chapter: OpenChapter, cell: Cell, exercise: string | null) {
   const onTheWall = useMemo(() => lineOnTheWall(cell), [presenting.value]);
   const warning = spoilerWarning(cell);
   const line = isCheck ? checkLine(cell) : (warning ?? foldedLine(cell) ?? onTheWall);
-  // A reader who wants to see all code has not asked for the answers.
+  // "Show all code" does not reveal spoilers.
   const isAlwaysOpen = codeShown.value && warning === null;
   const shown = opened || (line !== null && isAlwaysOpen);
   const asks = onlyAsks(cell) && !shown;

@@ -50,10 +50,10 @@ function editKeys(chapter: OpenChapter, id: string): KeyBinding[] {
   ];
 }
 
-/** Does what was requested this cell's editor. */
+/** Handles focus requests for this cell's editor. */
 function useEditorFocus(chapter: OpenChapter, id: string, editor: LazyEditor): void {
   const request = useFocusRequest(chapter, id);
-  // Before the next key can come.
+  // A layout effect, so that the focus moves before the next key press.
   useLayoutEffect(() => {
     const view = request?.target === "editor" ? editor.open() : null;
     if (request === null || view === null) return;
@@ -79,7 +79,7 @@ export function goTo(view: EditorView | null, mark: Mark): void {
 /** Errors are looked for this long after the last key. */
 const lookAfterMs = 700;
 
-/** What the compiler objects to in a cell; null where the kernel cannot say it now. */
+/** A cell's compiler errors; null if the kernel is unavailable or busy. */
 async function objectionsTo({ kernel, freshness }: OpenChapter, { id, source }: Cell): Promise<readonly Mark[] | null> {
   await freshness.load();
   if (!kernel.canAsk) return null;
@@ -96,7 +96,7 @@ function useObjections(chapter: OpenChapter, cell: Cell, editor: LazyEditor): vo
   const written = useRef(cell.source);
   const isIdle = useComputed(() => chapter.kernel.state.value.kind === "idle").value;
   const isRunning = useComputed(() => chapter.runner.runs.value.get(cell.id)?.kind === "running").value;
-  // The text that runs gets the marks of its result.
+  // Do not check text that is being run: the run's result supplies its marks.
   useEffect(() => void (isRunning && (written.current = cell.source)), [isRunning]);
   useEffect(() => {
     if (written.current === cell.source || !isIdle || editor.current?.hasFocus !== true) return;

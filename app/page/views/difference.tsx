@@ -1,9 +1,9 @@
-/** What tells two versions of an answer apart, line by line. */
+/** A line-by-line diff of two versions of an answer. */
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 
 interface Side {
-  /** What the lines are called that only this side has: "your text". */
+  /** This side's name in the legend: "your text". */
   readonly name: string;
   readonly text: string;
 }

@@ -37,7 +37,7 @@ function StepCard({
   );
 }
 
-/** Stands in a chapter where a step ends. */
+/** The card that a chapter shows at the end of a step. */
 export function EndOfStep({ step }: { step: number }): JSX.Element {
   return (
     <nav class="evening-end" aria-label={`${evening.title}: end of step ${step + 1}`}>
@@ -51,7 +51,7 @@ export function EndOfStep({ step }: { step: number }): JSX.Element {
   );
 }
 
-/** In a chapter's bar. */
+/** The route's progress, in a chapter's toolbar. */
 export function EveningBadge(): JSX.Element {
   return (
     <a class="evening-badge" href={eveningAddress} title={evening.title}>

@@ -1,4 +1,4 @@
-/** Below an exercise's editor, in view for as long as one works on it: Check, the points, and the next exercise. */
+/** The sticky bar below an exercise's editor: Check, the points, and the next exercise. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { exerciseOf } from "../../notebook/exercise";
@@ -41,7 +41,7 @@ export function Points({ grading }: { grading: ExerciseGrading }): JSX.Element |
   const state = grading.state.value;
   if (state === null) return null;
   const { best, maxScore, passed, last } = state;
-  // Below stands what the last check found.
+  // Label the score "best" if the last check, shown below, scored less.
   const isEarlier = last?.result.isQuick !== true && (last?.result.score ?? best) < best;
   return (
     <span class={passed ? "points is-full" : "points"} title="Your best score">

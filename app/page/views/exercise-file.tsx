@@ -53,11 +53,11 @@ function Choose({ exercise }: { exercise: OpenExercise }): JSX.Element | null {
   );
 }
 
-/** What the workbench knows about a lab's versions. */
+/** The workbench's labels and shortcut for a lab's earlier versions. */
 interface History {
-  /** Added to a version's date. */
+  /** The suffix for a version's label, after its date. */
   readonly labelOf: (content: string) => string;
-  /** A version that has a button of its own. */
+  /** A version that gets its own button. */
   readonly shortcut?: { readonly label: string; readonly matches: (content: string) => boolean } | undefined;
 }
 
@@ -69,7 +69,7 @@ interface EarlierProperties {
   readonly onClose: () => void;
 }
 
-/** The versions that a reset or a choice has replaced, and in a lab those that were checked. */
+/** A picker for earlier versions: those replaced by a reset or a conflict and, in a lab, those that were checked. */
 function Earlier({ exercise, texts, first, onClose }: EarlierProperties): JSX.Element {
   const [at, setAt] = useState(first);
   const chosen = texts[at];

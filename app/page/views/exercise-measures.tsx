@@ -1,4 +1,4 @@
-/** The figures of an answer in words, and one chart of the learner's attempts. */
+/** An answer's measurements as text, and a chart of the learner's attempts. */
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { measureHistories, measureText } from "../../../lib/grade/feedback/measures";

@@ -1,4 +1,4 @@
-/** Below an exercise's editor: what a check found, the run that shows it, hints, and the way to the solution. */
+/** The panel below an exercise's editor: the check's result, the failing run, hints and the solution. */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import {
@@ -56,7 +56,7 @@ export function Replay({ code, chapter, cellId }: Place & { readonly code: strin
   );
 }
 
-/** A schedule was the learner's choice: it is played as it is, right or wrong. */
+/** The heading of a check's run. A learner's schedule is replayed as it is, without shrinking. */
 const runName = (kind: Check["kind"]): string =>
   kind === "schedule"
     ? "Your schedule, replayed"
@@ -67,7 +67,7 @@ function runTitle(size: number, kind: Check["kind"]): string {
   return `${runName(kind)} · ${size} event${size === 1 ? "" : "s"}`;
 }
 
-/** A case in words. */
+/** A failing case as text. */
 export function Lines({ title, lines }: { readonly title: string; readonly lines: readonly string[] }): JSX.Element {
   return (
     <div class="failing-calls" role="group" aria-label={title}>
@@ -131,7 +131,7 @@ export function Failure({ check, chapter, cellId }: Place & { readonly check: Ch
   );
 }
 
-/** Made when it is opened: the run that it may hold takes a while to draw. */
+/** A collapsed failure. It is rendered only when opened, since its run is slow to draw. */
 function Why(place: Place & { readonly check: Check }): JSX.Element {
   const [opened, setOpened] = useState(false);
   return (
@@ -186,7 +186,7 @@ export function Remarks({ title, lines }: { title: string; lines: readonly strin
   );
 }
 
-/** A complete prediction has all its points. What the reader wants to know is whether it was right. */
+/** A prediction's result: whether it was right. Points are omitted, since any complete prediction earns them all. */
 function Predicted({ result }: { result: ExerciseResult }): JSX.Element {
   const { prediction, difference = "" } = result;
   return (
@@ -234,7 +234,7 @@ function Result({ result, ...place }: Place & { readonly result: ExerciseResult 
   );
 }
 
-/** The code is compared; what the solution says of itself stands above it, as text. */
+/** The solution as a diff against the answer, with its opening comment as prose above. */
 export function Solution({
   exercise,
   grading,
@@ -298,7 +298,7 @@ function Sure({ onNo, onYes }: { onNo: () => void; onYes: () => void }): JSX.Ele
 
 export function Help({ grading, onReport }: { grading: ExerciseGrading; onReport: () => void }): JSX.Element | null {
   const [asking, setAsking] = useState(false);
-  // A room begins without the hints that the teacher has opened at home.
+  // The number of hints opened in presentation mode, which hides those that the teacher opened earlier.
   const [onTheWall, setOnTheWall] = useState(0);
   const state = grading.state.value;
   if (state === null) return null;
@@ -348,7 +348,7 @@ export function Help({ grading, onReport }: { grading: ExerciseGrading; onReport
   );
 }
 
-/** What the last check found, for a reader who comes back. */
+/** The stored result of the last check, for a returning reader. */
 function Last({
   last,
   changed,
@@ -392,7 +392,7 @@ export function ExerciseOutcome({
   const report = (): void => {
     place.chapter.reported.value = { cell: place.cellId, answer: { id: exercise.id, text: exercise.text.peek() } };
   };
-  // A room is not shown what was found before the lesson.
+  // Presentation mode hides results from before the lesson.
   const last = phase.kind === "idle" && !presenting.value ? state?.last : null;
   return (
     <div class="outcome" aria-busy={phase.kind === "checking"} ref={element}>

@@ -1,4 +1,4 @@
-/** An exercise in a chapter: its task, the file with the answer, the check, and what came of it. */
+/** An exercise in a chapter: its task, the answer's editor, the check and its result. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
@@ -29,7 +29,7 @@ function Editor({ onCheck, ...parts }: Parts & { readonly onCheck: () => void })
   return <div class="cell-editor exercise-editor" ref={place} />;
 }
 
-/** In front of a room, in the place of an answer that the teacher wrote beforehand. */
+/** The placeholder that hides the teacher's prepared answer in presentation mode. */
 function Rehearsed({ exercise, onShow }: { exercise: OpenExercise; onShow: () => void }): JSX.Element {
   return (
     <div class="outcome outcome-actions rehearsed">
@@ -44,7 +44,7 @@ function Rehearsed({ exercise, onShow }: { exercise: OpenExercise; onShow: () =>
   );
 }
 
-/** Whether the answer was written before the presentation, and the way to show it all the same. */
+/** Whether the answer is hidden because it predates the presentation, and a function that shows it. */
 function useRehearsed(exercise: OpenExercise): readonly [boolean, () => void] {
   const [, update] = useState({});
   const isShown = useRef(false);
@@ -57,7 +57,7 @@ function useRehearsed(exercise: OpenExercise): readonly [boolean, () => void] {
   return [presenting.value && !isShown.current, show];
 }
 
-/** The task and the place for the answer: an editor, or for a prediction buttons. */
+/** The task and the answer's input: an editor, or buttons for a prediction. */
 function Answer({ cellId, ...parts }: Parts & { readonly cellId: string; readonly onCheck: () => void }): JSX.Element {
   const { exercise, grading, chapter, onCheck } = parts;
   const [asFile, setAsFile] = useState(false);
@@ -123,7 +123,7 @@ export function ExerciseEditor({
     if (asked) played.handIn();
     return session.check(asked);
   };
-  // What the chapter's cell finds counts, too: by itself a kernel cannot note any points.
+  // Running the check cell also triggers a check here, so that the points are recorded.
   const ran = useComputed(() => chapter.runner.runs.value.get(cellId)?.kind === "done").value;
   useEffect(() => {
     const { version, pristine = true } = exercise.file.peek() ?? {};

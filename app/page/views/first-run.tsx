@@ -1,16 +1,16 @@
-/** The run on the first page, as a ring of servers. It moves only while it can be seen, and rests when nobody touches it. */
+/** The home page's demo, a ring of servers. It animates only while visible, and pauses when left alone. */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { firstRun, sentenceFor, servers, type Flight } from "../model/first-run";
 
-/** So many times slower than real servers. */
+/** How many times slower than real time the demo plays. */
 const slowness = 12;
-/** How long it goes on after the reader's last click, in the run's own time. */
+/** How long the demo continues after the last click, in simulated time. */
 const aheadMs = 4000;
-/** After a longer gap between two pictures the tab was hidden, and the run has waited. */
+/** The cap on the time between two frames, so that the run does not jump after the tab was hidden. */
 const gapMostMs = 250;
 
-/** In hundredths of the picture. */
+/** The servers' positions, in per cent of the picture. */
 const places = servers.map((_, place) => {
   const angle = (2 * Math.PI * place) / servers.length;
   return { x: 50 + 37 * Math.sin(angle), y: 50 - 37 * Math.cos(angle) };
@@ -71,7 +71,7 @@ export function FirstRun(): JSX.Element {
   };
   const strike = (place: number): void => {
     const kind = roles[place] === "down" ? "restart" : "crash";
-    // Two clicks may fall into one picture.
+    // Two clicks in the same frame still need distinct times.
     const last = run.faults.at(-1);
     const earliest = last !== undefined && "atMs" in last ? Number(last.atMs) + 0.001 : 0;
     goOn([...run.faults, { kind, node: servers[place]!, atMs: Math.max(atMs + 0.5, earliest) }]);

@@ -1,4 +1,4 @@
-/** Says that unsaved text waits at an address that the course had before, and leads there. */
+/** A banner that links to unsaved drafts at a port that the course used before. */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { waitingElsewhere } from "../state/former-address";

@@ -1,4 +1,4 @@
-/** What the gallery has beside its cells: the list of its failures with their pictures, and a way to send each. */
+/** The gallery's additions to its cells: the list of failures with thumbnails, and a button to share each. */
 import type { JSX } from "preact";
 import { failuresIn, type Failure } from "../../course/failures";
 import { slug } from "../../notebook/outline";
@@ -22,7 +22,7 @@ function FailureList({ failures }: { failures: readonly Failure[] }): JSX.Elemen
   );
 }
 
-/** What stands below a cell of the gallery. */
+/** The list of failures below the first cell, or the share actions below a failure's cell. */
 export function BelowInGallery({ chapter, id }: { chapter: OpenChapter; id: string }): JSX.Element | null {
   const { cells } = chapter.document;
   const failures = failuresIn(cells);

@@ -1,4 +1,4 @@
-/** In the place of what a prediction asks: a line that says so, and the way past it. */
+/** The placeholder for cells that are hidden until a prediction is made, with a Skip link. */
 import type { ComponentChildren, JSX } from "preact";
 import { questionOf } from "../../notebook/prediction";
 import { isPrerendering } from "../state/address";
@@ -9,7 +9,7 @@ interface Properties {
   readonly chapter: OpenChapter;
   /** The cell with the question. */
   readonly holder: string;
-  /** What is held back, for readers without scripts. */
+  /** The hidden cells, prerendered for readers without JavaScript. */
   readonly children: ComponentChildren;
 }
 

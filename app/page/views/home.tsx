@@ -1,4 +1,4 @@
-/** The first page: a run to try, and the course map: what there is, what needs what, how far one is, and where one left off. */
+/** The home page: a demo run, and the course map with prerequisites, progress and a link to continue. */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { numberOf, titleFromId, type Chapter } from "../client/course";
@@ -160,7 +160,7 @@ function CourseMap({ chapters }: { chapters: readonly Chapter[] }): JSX.Element 
   );
 }
 
-/** The failures that people send each other: no chapter, and nothing to complete. */
+/** The link to the gallery of famous failures. */
 function Gallery(): JSX.Element | null {
   const gallery = galleryOf(theCourse.value);
   if (gallery === undefined) return null;
@@ -177,7 +177,7 @@ function Gallery(): JSX.Element | null {
   );
 }
 
-/** For those who come with a question from work. */
+/** The link to the questions and answers page. */
 function ToQuestions(): JSX.Element | null {
   if (shortAnswersOf(theCourse.value).length === 0) return null;
   return (

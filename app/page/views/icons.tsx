@@ -1,4 +1,4 @@
-/** The few signs that the page draws itself: thin strokes in the text's colour, hidden from screen readers. */
+/** The page's icons: thin strokes in the text's colour, hidden from screen readers. */
 import type { JSX } from "preact";
 
 const paths = {

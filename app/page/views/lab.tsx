@@ -28,7 +28,10 @@ export function LabBar({ session: { chapter, cellId, exercise, grading } }: { se
   );
 }
 
-/** The last workbench stays mounted behind the chapter, so that its caret and its undo history survive a look at the text. */
+/**
+ * The last workbench stays mounted behind the chapter, so that its caret and its undo history survive a look at the
+ * text.
+ */
 export function LabWorkbench({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
   const last = useRef<ExerciseSession | null>(null);
   const name = route.value.workbench;

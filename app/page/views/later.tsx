@@ -1,4 +1,4 @@
-/** A part of the page that is not needed at once: its code is loaded when it is first shown. */
+/** Wraps a lazily loaded component, whose code is imported when it is first rendered. */
 import type { FunctionComponent } from "preact";
 import { useEffect, useState } from "preact/hooks";
 

@@ -1,4 +1,4 @@
-/** At a chapter's end: what keeps it from being done, each a click away. */
+/** The list at a chapter's end that links to its unanswered predictions and unfinished exercises. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { standingOf } from "../../course/standing";

@@ -1,4 +1,4 @@
-/** Code that came with the address, below the cell that it belongs to. */
+/** Shows code from a shared link below the cell that it belongs to. */
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { reasonOf } from "../model/errors";
@@ -12,7 +12,7 @@ import { Difference } from "./difference";
 import { Icon } from "./icons";
 import { withClipboard } from "../state/clipboard";
 
-/** The code that the address brings, until the reader closes it or follows another such link. */
+/** The code in the URL, until the reader closes it or follows another link to code. */
 export function useLinkedCode(chapter: OpenChapter): readonly [LinkedCode | null, () => void] {
   const [code, setCode] = useState<LinkedCode | null>(null);
   const place = route.value;
@@ -45,7 +45,7 @@ const noteOf = (code: LinkedCode): string | null => {
   return `${run.outcome === "ok" ? "ran in" : "failed after"} ${duration(run.milliseconds)}`;
 };
 
-/** What differs from the course; of cells that no longer fit, the lines that came. */
+/** A link's code as a diff against the course's, or just its changed lines if the diff no longer applies. */
 export function ForeignCode({ code }: { code: LinkedCode }): JSX.Element {
   const cells = code.foreign.length > 0 ? code.foreign : code.linked.cells.slice(-1);
   return (
@@ -67,7 +67,10 @@ export function ForeignCode({ code }: { code: LinkedCode }): JSX.Element {
   );
 }
 
-/** What the cell shows. Its runs can be changed and its controls moved, as in a notebook. @param only this output */
+/**
+ * A linked cell's outputs, with working what-if changes and controls.
+ * @param only the index of the single output to show
+ */
 export function LinkedOutputs({ code, only }: { code: LinkedCode; only?: number | undefined }): JSX.Element {
   const context = useMemo(
     (): OutputContext => ({

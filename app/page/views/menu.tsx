@@ -7,10 +7,10 @@ export interface MenuItem {
   readonly label: string;
   readonly keys?: string;
   readonly act: () => void;
-  /** The reader points at it. */
+  /** Called on hover or focus, to prefetch the action's result. */
   readonly prepare?: () => void;
   readonly disabled?: boolean;
-  /** A line above it begins a group. */
+  /** Whether a separator is drawn above the item. */
   readonly parted?: boolean;
 }
 
@@ -28,7 +28,7 @@ export function moveWithin(list: HTMLElement, key: string): boolean {
   return true;
 }
 
-/** Closes the list when one presses elsewhere; puts the focus on its first item when it opens. */
+/** Focuses a menu's first item when it opens, and closes the menu on a click outside. */
 export function useOpenList(open: boolean, root: RefObject<HTMLDivElement | null>, close: () => void): void {
   useEffect(() => {
     if (!open) return;

@@ -1,4 +1,4 @@
-/** Below the course: the notebooks that the reader has made, and a way to make one. */
+/** The home page's list of the reader's own notebooks, and the form that creates one. */
 import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { reasonOf } from "../model/errors";
@@ -22,7 +22,7 @@ function NewNotebook(): JSX.Element {
   return (
     <form class="new-notebook">
       <input ref={title} type="text" aria-label="Title of the new notebook" placeholder="Title" maxLength={120} />
-      {/* Enter in the field clicks it, too. In a frame, a browser may refuse to send forms. */}
+      {/* Enter in the field also fires this click. A sandboxed iframe may block form submission. */}
       <button type="submit" onClick={(event) => void make(event)}>
         <Icon name="plus" /> New notebook
       </button>

@@ -1,4 +1,4 @@
-/** The presenter's second window: a clock, the plan, the steps, and the answers to the questions that are on the wall. */
+/** The presenter's notes window: a clock, the lesson plan, the steps, and the answers to the questions on screen. */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { endOf, lesson, minutesLate, partAfter, partAt, type Part } from "../model/lesson";
@@ -6,14 +6,14 @@ import { Words } from "../output/words";
 import { ownKey } from "../state/own-key";
 import { openChannel, type Shown } from "../state/presenting";
 
-/** What is on the wall, and how to bring a part of the plan there. */
+/** The presenting tab's state, and a function that sends it to a part of the plan. */
 function useWall(): readonly [Shown | null, (part: Part) => void] {
   const [shown, setShown] = useState<Shown | null>(null);
   const channel = useRef<ReturnType<typeof openChannel>>(null);
   useEffect(() => {
     const opened = openChannel((message) => {
       if (message.kind === "shown") setShown(message.shown);
-      // The newer window has the same clock.
+      // A newer notes window replaces this one, and continues its clock.
       if (message.kind === "notes") close();
     });
     channel.current = opened;
@@ -29,7 +29,7 @@ function useWall(): readonly [Shown | null, (part: Part) => void] {
 /** A clock that was started longer ago belongs to another lesson. */
 const lessonMsMax = 5 * 60 * 60 * 1000;
 
-/** The seconds since the lesson began, which go on when the window is opened again, and how to begin anew. */
+/** The seconds since the lesson began, which persist when the window is reopened, and a reset function. */
 function useClock(): readonly [number, () => void] {
   const key = ownKey("lesson-began");
   const [now, setNow] = useState(() => Date.now());

@@ -1,4 +1,4 @@
-/** A cell of the chapter, which may have come with the page. */
+/** Renders one cell, as prerendered HTML or as a live component. */
 import type { JSX } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
 import { MadeAtOnce } from "../output/use-near";

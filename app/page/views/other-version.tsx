@@ -1,4 +1,4 @@
-/** Two versions of one cell, after both were changed: the reader decides, and until then nothing is lost. */
+/** Resolves a merge conflict in a cell. Both versions stay until the reader chooses. */
 import type { JSX } from "preact";
 import { otherVersionOf, withoutMark, withRejected } from "../../notebook/merge";
 import type { Cell } from "../../notebook/notebook";
@@ -10,11 +10,11 @@ export function OtherVersion({ chapter, cell }: { chapter: OpenChapter; cell: Ce
   const of = otherVersionOf(cell) ?? "";
   const keepBoth = (): void =>
     document.change((notebook) => change(notebook, cell.id, { metadata: withoutMark(cell).metadata }), true);
-  /** Takes this cell away; the one above keeps the text that was not chosen. */
+  /** Removes this cell, and stores the rejected text in the metadata of the cell above. */
   const choose = (chosen: Partial<Cell>, rejected: string): void =>
     document.change((notebook) => {
       const above = document.cell(of);
-      // The cell above is gone: then this one is all there is.
+      // If the cell above was deleted, this version stays.
       if (above === undefined) return change(notebook, cell.id, { metadata: withoutMark(cell).metadata });
       return remove(change(notebook, of, { ...chosen, metadata: withRejected(above, rejected).metadata }), cell.id);
     }, true);

@@ -4,7 +4,7 @@ import { useEffect } from "preact/hooks";
 import { Icon } from "./icons";
 
 interface Properties {
-  /** Its class in the style sheets. */
+  /** The page's CSS class. */
   readonly name: string;
   readonly title: string;
   readonly isBusy?: boolean;

@@ -1,4 +1,4 @@
-/** The presenter's bar: which step is on the wall, the next one by key or clicker, and a window with notes and a clock. */
+/** The presentation toolbar: the current step, navigation by key or clicker, and a button for the notes window. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
@@ -10,10 +10,10 @@ import { elementOf } from "../state/place";
 import { onTheWall, openChannel, present, type Shown } from "../state/presenting";
 import { go, noteSection, route } from "../state/route";
 
-/** Clickers send the keys that turn pages. */
+/** The navigation keys. Clickers send PageUp and PageDown. */
 const turns: Readonly<Record<string, number>> = { PageDown: 1, ArrowRight: 1, PageUp: -1, ArrowLeft: -1 };
 
-/** Keys belong to what has the focus: an editor, a slider, a player. A clicker's are left to editors only. */
+/** Whether the focused editor, input or player handles this key. Only editors get PageUp and PageDown. */
 const isElsewhere = ({ target, key }: KeyboardEvent): boolean =>
   target instanceof HTMLElement &&
   !(key in turns && target.matches(".hands input")) &&
@@ -23,8 +23,8 @@ const isElsewhere = ({ target, key }: KeyboardEvent): boolean =>
 const topOf = (element: Element): number => element.getBoundingClientRect().top;
 
 /**
- * A section may be higher than the wall. Then its next part comes first: the cell that is cut off below, or what came out
- * of it. Returns false where there is no further part.
+ * Scrolls within a section that is taller than the screen: forwards to the first cell or output that is cut off.
+ * Returns false if there is nothing left to scroll.
  */
 function scrolled(by: number): boolean {
   const height = document.querySelector(".presenter")?.getBoundingClientRect().top ?? innerHeight;
@@ -36,13 +36,15 @@ function scrolled(by: number): boolean {
   const cells = [...document.querySelectorAll(".cells [data-cell]")];
   const cut = cells.find((cell) => cell.getBoundingClientRect().bottom > height);
   if (cut === undefined) return false;
-  // What begins at the top already is higher than the wall itself.
+  // Skip an element that already starts at the top: it is taller than the screen.
   const next = [cut, ...cut.querySelectorAll(".cell-outputs")].map(topOf).find((top) => top > 60);
   scrollBy({ top: next === undefined ? most : Math.min(most, next - 20) });
   return scrollY !== before;
 }
 
-/** Shows what a question held back. A prediction has its result in its own box; the answer to a text comes into view. */
+/**
+ * Shows what a question held back. A prediction has its result in its own box; the answer to a text comes into view.
+ */
 function reveal(chapter: OpenChapter, holder: string): void {
   chapter.heldBack.letGo(holder);
   if (chapter.document.cell(holder)?.kind === "markdown")
@@ -51,7 +53,7 @@ function reveal(chapter: OpenChapter, holder: string): void {
 
 const wall = String(Math.random());
 
-/** The places of the chapter up to the middle of the wall. */
+/** The chapter's anchors up to the middle of the screen. */
 function reachedIn(steps: readonly Step[], at: number): readonly string[] {
   const isReached = (id: string): boolean => {
     const element = elementOf(id);
@@ -81,7 +83,7 @@ function shownOf(chapter: OpenChapter, steps: readonly Step[], at: number): Show
   };
 }
 
-/** Tells the notes' window what is on the wall, for as long as this tab is seen, and goes where that window says. */
+/** Sends this tab's state to the notes window while the tab is visible, and follows that window's navigation. */
 function useNotes(chapter: OpenChapter, steps: readonly Step[], at: number): void {
   useEffect(() => {
     const tell = (): void => {
@@ -101,7 +103,7 @@ function useNotes(chapter: OpenChapter, steps: readonly Step[], at: number): voi
   }, [chapter, steps, at, route.value]);
 }
 
-/** A digit counts hands: for the choice that was clicked last, or for the first one of the question on the wall. */
+/** Directs a typed digit to a hand count: that of the focused choice, or else the first one on screen. */
 function typeHands({ target }: KeyboardEvent): void {
   const isOnTheWall = (row: Element): boolean => topOf(row) > 0 && topOf(row) < innerHeight;
   const clicked = target instanceof Element ? target.closest(".hands li") : null;

@@ -1,4 +1,4 @@
-/** At the end of a chapter, the short answers that build on it; at the end of a short answer, the way to all others. */
+/** Links at the end of a chapter to the short answers that build on it, and to the page of all questions. */
 import type { JSX } from "preact";
 import { isShortAnswer } from "../../course/numbered";
 import type { Chapter } from "../client/course";

@@ -1,4 +1,7 @@
-/** "Something wrong here?": a text about a cell or an exercise, which the reader copies and sends. Nothing is sent from here. */
+/**
+ * "Something wrong here?": a text about a cell or an exercise, which the reader copies and sends. Nothing is sent from
+ * here.
+ */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { fingerprintOf } from "../../notebook/needs/fingerprint";
@@ -29,7 +32,7 @@ function aboutOf(
     facts: {
       Chapter: `${chapter.id} (${chapterOf(chapter.id)?.title ?? "no title"})`,
       ...(answer === undefined ? { Cell: id } : { Exercise: answer.id }),
-      // The address of a reader's own machine is of no use to anybody else.
+      // Give the full URL only for a website: a local one is of no use to the recipient.
       Address: isSite && location.protocol.startsWith("http") ? new URL(address, location.href).href : address,
       Version: `distlab ${courseVersion}${edition}`,
       "Runs in": isSite ? "the browser" : "Node",

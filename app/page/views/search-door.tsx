@@ -1,4 +1,4 @@
-/** The way into the search: a button, "/" and Ctrl+K. The search itself is loaded when it is first opened. */
+/** The search button and its shortcuts, "/" and Ctrl+K. The search dialog is loaded when it is first opened. */
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
@@ -10,7 +10,7 @@ import { later } from "./later";
 const open = signal(false);
 const Search = later(async () => (await import("./search")).Search);
 
-/** Whether a key is part of a text that somebody writes. */
+/** Whether the event's target is an editor or form field. */
 const isWriting = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && (target.isContentEditable || /^(?:INPUT|TEXTAREA|SELECT)$/.test(target.tagName));
 

@@ -1,4 +1,4 @@
-/** The search: one types, arrow keys choose, Enter goes to the very place. */
+/** The search dialog: arrow keys select a result, and Enter opens it. */
 import summaries from "built:protocol-summaries";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
@@ -20,7 +20,7 @@ const protocols = Object.entries(summaries).map(([name, detail]): Findable => ({
 
 let loaded: Promise<readonly Findable[]> | null = null;
 
-/** Without a course server, or when it does not answer, at least the chapters are found. */
+/** Loads the search entries. Falls back to the chapters' titles if the request fails. */
 function entries(): Promise<readonly Findable[]> {
   loaded ??= findables().catch(() => {
     loaded = null;

@@ -1,9 +1,8 @@
 /**
- * A button that starts something often gives its place to the one that stops it. The second click of a hand that clicks
- * twice is meant for what stood there before: it must not undo the first.
+ * Guards against double clicks. A start button is often replaced by a stop button, which the second click would hit.
  */
 
-/** Systems take two clicks within half a second for a double one. */
+/** The usual double-click interval. */
 const doubleMs = 500;
 
 type Kind = "start" | "stop";
@@ -11,8 +10,8 @@ type Kind = "start" | "stop";
 let last: { readonly place: string; readonly kind: Kind; readonly at: number } | null = null;
 
 /**
- * @param place where the button stands: a cell's id, or the name of a bar
- * @returns what a click does, unless it is the second of two
+ * @param place identifies the button's location: a cell's id, or a toolbar's name
+ * @returns a handler that ignores a click right after one of the opposite kind
  */
 export const click = (place: string, kind: Kind, act: () => void) => (): void => {
   const at = performance.now();

@@ -1,4 +1,6 @@
-/** The sections of the chapter that is open: beside it in a wide window, else below its name in the list of chapters. */
+/**
+ * The sections of the chapter that is open: beside it in a wide window, else below its name in the list of chapters.
+ */
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { outline, type Heading } from "../../notebook/outline";
@@ -8,12 +10,12 @@ import { addressOf, route, stepTo } from "../state/route";
 import { goToSection } from "./arrival";
 import { isObject } from "../../notebook/json";
 
-/** The address of the section that is in view. */
+/** The slug of the section in view. */
 export const sectionInView = signal<string | null>(null);
 
 const sections = signal<readonly Heading[]>([]);
 
-/** In the gallery, readers look for a failure and not for its group. */
+/** The headings to list: level 2, or level 3 in the gallery, where those are the failures. */
 export function sectionsOf(notebook: Notebook): readonly Heading[] {
   const { distlab } = notebook.metadata;
   const level = isObject(distlab) && distlab["id"] === galleryId ? 3 : 2;
@@ -46,7 +48,7 @@ export function SectionLink({ chapter, heading: { slug, text }, isHere }: Proper
   );
 }
 
-/** In the list of chapters. */
+/** The open chapter's sections, in the side bar. */
 export function SectionList(): JSX.Element | null {
   const { chapter } = route.value;
   if (chapter === null || sections.value.length < 2) return null;

@@ -1,4 +1,4 @@
-/** The chapters, with how far one is in each. On a narrow screen it opens over the page. */
+/** The side bar: the chapters, with the reader's progress. On a narrow screen it opens over the page. */
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { numberOf, type Chapter } from "../client/course";
@@ -42,7 +42,7 @@ function Earned({ chapter }: { chapter: Chapter }): JSX.Element | null {
   );
 }
 
-/** After the chapters, and without a number: there is nothing to complete. */
+/** The gallery's entry, without a number or progress. */
 function GalleryEntry(): JSX.Element | null {
   const gallery = galleryOf(theCourse.value);
   if (gallery === undefined) return null;
@@ -58,7 +58,7 @@ function GalleryEntry(): JSX.Element | null {
   );
 }
 
-/** A page of the whole course, which a chapter that was saved as one file does not have. */
+/** A link to a course-wide page. Hidden in a single-file export. */
 function PageEntry({ view, href, name }: { view: string; href: string; name: string }): JSX.Element | null {
   if (theCourse.value?.isCourse !== true || aloneWith !== null) return null;
   return (
@@ -71,7 +71,7 @@ function PageEntry({ view, href, name }: { view: string; href: string; name: str
   );
 }
 
-/** What is the reader's own: predictions, and notebooks. */
+/** Links to the reader's predictions and notebooks. */
 function OwnList(): JSX.Element {
   const { view, chapter: here } = route.value;
   return (

@@ -1,4 +1,4 @@
-/** A page for one run, for a reader who may know nothing of the course: a famous failure, or what a link brings. */
+/** The stage: a page for one run, a famous failure or a shared link, for a reader who may be new to the course. */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Failure } from "../../course/failures";
@@ -26,7 +26,7 @@ const Text = ({ paragraphs }: { paragraphs: readonly string[] }): JSX.Element =>
 const titleOf = ({ failure, code: { chapter, linked } }: Stage): string =>
   failure?.title ?? linked.title ?? chapterOf(chapter ?? "")?.title ?? "A run";
 
-/** Where the run comes from. */
+/** A link to the chapter or page that the run comes from. */
 function WayOn({ stage: { code } }: { stage: Stage }): JSX.Element {
   const { chapter, linked } = code;
   if (chapter === null) return <a href={homeAddress}>The course</a>;
@@ -40,10 +40,10 @@ function bringIntoView(): void {
   document.querySelector(".stage-run")?.scrollIntoView({ block: "start" });
 }
 
-/** The two questions that everybody has about a failure. Each answer is a sentence, and the run shows it. */
+/** The buttons "What goes wrong?" and "What prevents it?". Each shows its answer as text and in the run. */
 function Questions({ stage, failure }: { stage: Stage; failure: Failure }): JSX.Element {
   const [answers, setAnswers] = useState<{ readonly wrong?: true; readonly rescue?: true }>({});
-  // What was sent stays in the player.
+  // Do not replace a run that came from a link.
   const isSent = stage.code.linked.run !== undefined;
   const [once = "", ...always] = failure.rescue;
   const showWrong = (): void => {
@@ -85,7 +85,7 @@ function Questions({ stage, failure }: { stage: Stage; failure: Failure }): JSX.
   );
 }
 
-/** Code that the sender wrote. It can be read before it runs, and kept. */
+/** The sender's code, which the reader can inspect before running it, and save as a notebook. */
 function SentCode({ stage }: { stage: Stage }): JSX.Element {
   const { code } = stage;
   const state = stage.state.value;

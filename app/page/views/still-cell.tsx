@@ -1,6 +1,6 @@
 /**
- * A cell as it came with the page: it can be read, and no script has touched it. It is made anew, in place and looking
- * the same, when its reader comes near or the browser is idle. What was clicked meanwhile is clicked then.
+ * A prerendered cell that is not interactive yet. A live cell that looks the same replaces it when it nears the
+ * viewport or the browser is idle, and a click on the old one is replayed.
  */
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
@@ -8,10 +8,10 @@ import { whenNear } from "../near";
 import { clickAgain, counterpart, focusAgain } from "../state/anew";
 import { elementOf } from "../state/place";
 
-/** The cells of which the page has only the looks. */
+/** The ids of the cells that are still prerendered HTML. */
 export const stillCells = new Set<string>();
 
-/** Tells Preact that what is inside an element is not its business. */
+/** A `dangerouslySetInnerHTML` value that makes Preact leave an element's content alone during hydration. */
 export const leftAlone = { __html: "" };
 
 const lookAgainMs = 1000;
@@ -42,7 +42,7 @@ export function StillCell({ id, onWake }: { id: string; onWake: () => void }): J
     let callOff = (): void => {};
     let timer: ReturnType<typeof setTimeout> | null = null;
     const come = (): void => {
-      // Nobody loses what she has just selected.
+      // Replacing the cell would clear the reader's text selection.
       if (isSelectedIn(place)) timer = setTimeout(wait, lookAgainMs);
       else wake();
     };

@@ -1,4 +1,4 @@
-/** Light, dark, or as the system says. */
+/** The theme switch: light, dark or system. */
 import type { JSX } from "preact";
 import { chooseTheme, themeChoice, type ThemeChoice } from "../theme";
 import { Icon, type IconName } from "./icons";

@@ -1,4 +1,4 @@
-/** The quiet bar above a chapter: is it saved, how is the kernel, run it, and a menu for the rest. */
+/** A chapter's toolbar: save status, kernel status, run buttons and menu. */
 import type { JSX } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import type { KernelState } from "../client/kernel";
@@ -35,7 +35,7 @@ const kernelWords: Record<KernelState["kind"], string> = {
 };
 
 function KernelDot({ state }: { state: KernelState }): JSX.Element {
-  // So the page came from its server. What differs when its script takes it over would stay as it was.
+  // Start with the prerendered state, because hydration does not patch differences.
   const [kind, setKind] = useState<KernelState["kind"]>("starting");
   useLayoutEffect(() => setKind(state.kind), [state.kind]);
   const words = kernelWords[kind];

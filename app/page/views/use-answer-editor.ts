@@ -11,7 +11,7 @@ const lookAfterMs = 400;
 
 export type Parts = Pick<ExerciseSession, "exercise" | "grading" | "chapter">;
 
-/** Underlines what TypeScript objects to, a moment after the last key. */
+/** Underlines type errors, shortly after the last keystroke. */
 function useTypeMarks(view: { readonly current: EditorView | null }, { exercise, grading }: Parts): void {
   const text = exercise.text.value;
   useEffect(() => {

@@ -1,6 +1,6 @@
 /**
- * Ties a CodeMirror editor to a component: it is made once, when its reader comes near or the browser is idle, follows
- * the text from outside, and goes with the component. Until then its text stands there as plain lines.
+ * A hook for a CodeMirror editor. The editor is created once, when it nears the viewport or the browser is idle,
+ * follows external text changes, and is destroyed on unmount. Until then, a static placeholder shows the text.
  */
 import type { EditorView } from "@codemirror/view";
 import type { RefObject } from "preact";
@@ -9,7 +9,7 @@ import { createEditor, replaceText, type EditorOptions } from "../editor/editor"
 import { stillCode } from "../editor/still";
 import { whenNear } from "../near";
 
-/** An editor that may not be there yet. The component is rendered again when it is. */
+/** A lazily created editor. Its component re-renders when it is created. */
 export interface LazyEditor {
   /** Null until it is made. */
   readonly current: EditorView | null;
@@ -27,8 +27,8 @@ class Place implements LazyEditor {
 }
 
 /**
- * @param text what was rendered: a change of it is the sign to look
- * @param latest reads the text as it is now; what was rendered may be older than what has been typed since
+ * @param text the rendered text; a change triggers synchronization
+ * @param latest reads the current text, which may be newer than the rendered one
  */
 export function useEditor(
   place: RefObject<HTMLDivElement | null>,
@@ -44,7 +44,7 @@ export function useEditor(
     const parent = place.current;
     if (parent === null) return;
     const callOff = whenNear(parent, () => void editor.open());
-    /** Who clicks into code can type there at once. */
+    /** A click on the placeholder creates the editor and places the caret. */
     const openHere = (event: MouseEvent): void => {
       if (event.button !== 0 || editor.current !== null) return;
       const view = editor.open();

@@ -1,6 +1,6 @@
 /**
- * The browser keeps each key at once, and the file follows a moment later. A word that changed each time would flicker
- * beside the reader's typing, so only a save that takes long is told.
+ * Reports a save only when it is slow. Edits are stored as a draft and saved a moment later, so a status that followed
+ * every save would flicker during typing.
  */
 import { useEffect, useState } from "preact/hooks";
 

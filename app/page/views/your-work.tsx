@@ -1,4 +1,4 @@
-/** On the home page of a site without a server: what the reader has written is in this browser only. */
+/** A static site's "Your work" section: warns that work is stored only in this browser, and exports and imports it. */
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { reasonOf } from "../model/errors";
@@ -14,7 +14,7 @@ const warnings = {
   tab: " They are deleted when you close this tab.",
 };
 
-/** Above the chapters, where the browser deletes the work of a reader who stays away. */
+/** A reminder to export, if the browser will delete the work when the tab closes or after a week. */
 export function SaveReminder(): JSX.Element | null {
   useEffect(() => void loadWorkState().catch(() => undefined), []);
   const { keptFor, isUnsaved } = workState.value ?? {};

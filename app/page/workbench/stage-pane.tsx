@@ -95,7 +95,7 @@ function Specification({
   );
 }
 
-/** What concerns the whole file, whichever stage is chosen. */
+/** Notices about the whole file, whichever stage is selected. */
 function Notices({
   shown,
   checked: { result, source, storedAt },

@@ -1,6 +1,6 @@
 /**
- * The reader's files in this browser, under the paths that they have on a disk. They belong to the course's id, so they
- * are the same ones whatever the site's address and version are.
+ * Stores the reader's files in IndexedDB, under the same paths as on disk. The database is named after the course's id,
+ * so it does not depend on the site's path or version.
  */
 import { MemoryStore, TextStore, type TextFile } from "../../../work/text-store";
 
@@ -12,7 +12,7 @@ const opened = (request: IDBOpenDBRequest): Promise<IDBDatabase> =>
     request.addEventListener("error", () => reject(request.error ?? new Error("the browser's storage failed")));
   });
 
-/** Why a change was taken back, with the word that a disk has for it. */
+/** The error for an aborted transaction, with the matching file system error code. */
 function refusal(error: DOMException | null): Error {
   const isFull = error === null || error.name === "QuotaExceededError";
   const reason = isFull
@@ -26,7 +26,7 @@ class BrowserStore extends TextStore {
     super();
   }
 
-  /** Resolves when the whole transaction has been done: until then the browser may take it back, as for want of space. */
+  /** Resolves when the transaction commits. Until then the browser may abort it, for example for lack of space. */
   private done<Value>(mode: IDBTransactionMode, ask: (files: IDBObjectStore) => IDBRequest<Value>): Promise<Value> {
     return new Promise((resolve, reject) => {
       const transaction = this.database.transaction(storeName, mode);
@@ -53,24 +53,27 @@ class BrowserStore extends TextStore {
     await this.done("readwrite", (files) => files.delete(path));
   }
 
-  /** In all tabs. Without encryption a browser has no locks. */
+  /** Serializes changes across all tabs. Web Locks are available only in a secure context. */
   override inTurn<Result>(change: () => Promise<Result>): Promise<Result> {
     const locks = navigator.locks as LockManager | undefined;
     return super.inTurn(async () => (locks === undefined ? change() : await locks.request("distlab:changes", change)));
   }
 }
 
-/** @param id the course's  @returns a store in memory where the browser keeps nothing: it lasts until the tab is closed */
+/**
+ * @param id the course's id
+ * @returns an in-memory store, which lasts until the tab closes, if IndexedDB is unavailable
+ */
 export async function openStore(id: string): Promise<TextStore> {
   try {
     const opening = indexedDB.open(`distlab:${id}`, 1);
     opening.addEventListener("upgradeneeded", () => opening.result.createObjectStore(storeName));
     const database = await opened(opening);
-    // A newer version of the page in another tab wants to change it.
+    // A newer version of the page in another tab wants to upgrade the database.
     database.addEventListener("versionchange", () => database.close());
     return new BrowserStore(database);
   } catch {
-    // A private window, or a frame that belongs to no site.
+    // A private window, or an iframe with an opaque origin.
     return new MemoryStore();
   }
 }

@@ -12,7 +12,7 @@ async function writeBase(name: string, base: CopyBase): Promise<void> {
   await writeFields(basesPath, { ...(await readFields(basesPath)), [`notebooks/${name}`]: base });
 }
 
-/** A version of a chapter is named by its address. */
+/** The published chapter. Its URL serves as its version. */
 async function chapter(name: string): Promise<ChapterText> {
   const path = `notebooks/${name}`;
   return { text: await siteText(path), version: (await siteList()).files[path] ?? "" };
@@ -35,7 +35,7 @@ const inBrowser: CopyPlace = {
 
 export const renew = (name: string): Promise<void> => renewCopy(name, inBrowser);
 
-/** Notes what a copy begins as that is about to be made. */
+/** Records the merge base of a copy that is about to be made. */
 export const noteBase = async (name: string): Promise<void> =>
   writeBase(name, sideOf(await chapter(name), fingerprintOf).marks);
 

@@ -1,4 +1,4 @@
-/** The compiler of the chapter that is open, for its cells and its exercises. It is loaded when it is asked something. */
+/** The open chapter's compiler, shared by its cells and exercises. It is loaded on demand. */
 import { TabCompiler } from "../compiler";
 import { siteFiles } from "./site";
 

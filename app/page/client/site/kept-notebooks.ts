@@ -1,4 +1,4 @@
-/** Versions of notebooks that were replaced: each becomes a notebook of the reader's own, which the home page lists. */
+/** Backups of replaced notebooks. Each becomes one of the reader's own notebooks, which the home page lists. */
 import { cellMarks, changesSince, type ChapterBase } from "../../../work/chapter-marks";
 import { isFields, type Fields } from "../../../work/fields";
 import type { Notebook as SavedNotebook } from "../../../notebook/nbformat";
@@ -11,10 +11,10 @@ import type { TextFile } from "../../../work/text-store";
 import { readersStore, readFields, siteText } from "./site";
 import { isObject } from "../../../notebook/json";
 
-/** What the reader's copies of chapters began as, by the chapters' paths. */
+/** The file with the merge bases of the reader's chapter copies, by chapter path. */
 export const basesPath = ".distlab/chapter-bases.json";
 
-/** Null for a damaged file. */
+/** Parses a notebook. Returns null for a damaged file. */
 export function notebookIn(text: string): Notebook | null {
   try {
     return readNotebook(JSON.parse(text));
@@ -54,8 +54,8 @@ const isBase = (value: unknown): value is ChapterBase =>
   Object.values(value["cells"]).every((mark) => typeof mark === "string");
 
 /**
- * The texts that the reader has written or changed since the copy was made. An empty cell holds nothing.
- * @param base what the copy began as, if that is known
+ * The sources of the non-empty cells that the reader has added or edited since the copy was made.
+ * @param base the copy's merge base, if known
  */
 function writtenIn(notebook: Notebook, text: string, base: unknown): readonly string[] {
   const began = isBase(base) ? base : { file: "", cells: {} };
@@ -66,10 +66,10 @@ function writtenIn(notebook: Notebook, text: string, base: unknown): readonly st
 }
 
 /**
- * Keeps a version that is about to be replaced, unless the course or another notebook has all that is written in it.
+ * Backs up a version that is about to be replaced, unless the course or another notebook has all its text.
  * @param path "notebooks/05-two-generals.ipynb"
- * @param bases what the copies began as, if they are another browser's
- * @returns where the reader finds it, in words; null where nothing would be lost
+ * @param bases the merge bases, if the copy comes from another browser
+ * @returns a phrase that says where the backup is; null if nothing would be lost
  */
 export async function keepNotebook(path: string, { text, at }: TextFile, bases?: Fields): Promise<string | null> {
   const notebook = notebookIn(text);

@@ -2,10 +2,10 @@
 import type { SiteList } from "../../../site/contents";
 import { listAddress, siteCourse, siteList } from "./site";
 
-/** Large, and needed by few cells or only with a server: they are kept when a cell has asked for them. */
+/** Large files that few cells need, or only a server. They are cached on first use. */
 const rarelyNeeded = /pglite|initdb|own-vega|one-file/;
 
-/** All files of the site, and first those with which the open chapter goes on when the connection ends. */
+/** All files of the site, starting with those that the open chapter needs offline. */
 async function filesInOrder(): Promise<readonly string[]> {
   const { files, page } = await siteList();
   const chapters = (await siteCourse()).map.chapters.map(({ id }) => `${id}.html`);
@@ -14,13 +14,13 @@ async function filesInOrder(): Promise<readonly string[]> {
   const [here, elsewhere] = [false, true].map((wanted) =>
     Object.keys(files).flatMap((name) => (isElsewhere(name) === wanted ? [files[name]!] : [])),
   );
-  // The first page has two addresses: links lead to its file.
+  // The home page has two URLs, and links use index.html.
   return [
     ...new Set([".", "index.html", listAddress ?? ".", "frame.html", ...here!, ...page, ...chapters, ...elsewhere!]),
   ];
 }
 
-/** Resolves when the service worker sees what this page loads. */
+/** Resolves when the service worker controls this page. */
 async function controlled(container: ServiceWorkerContainer): Promise<void> {
   if (container.controller !== null) return;
   await new Promise((resolve) => {
@@ -28,11 +28,11 @@ async function controlled(container: ServiceWorkerContainer): Promise<void> {
   });
 }
 
-/** A tab holds a lock for as long as it lives, which names the list of its version. */
+/** Each open tab holds a lock that is named after its version's file list. */
 const lockPrefix = "distlab:version:";
 const pathOf = (address: string): string => new URL(address, document.baseURI).pathname;
 
-/** The parts of the versions that other tabs still show. */
+/** The files of the site versions that open tabs still use. */
 async function neededElsewhere(cache: Cache): Promise<readonly string[]> {
   const { held = [] } = (await (navigator.locks as LockManager | undefined)?.query()) ?? {};
   const lists = held.flatMap(({ name = "" }) => (name.startsWith(lockPrefix) ? [name.slice(lockPrefix.length)] : []));
@@ -47,7 +47,7 @@ async function neededElsewhere(cache: Cache): Promise<readonly string[]> {
 export async function workOffline(): Promise<void> {
   const locks = navigator.locks as LockManager | undefined;
   void locks?.request(lockPrefix + pathOf(listAddress!), { mode: "shared" }, () => new Promise(() => {}));
-  // There is none in a private window, in some frames, and on a server without encryption.
+  // Service workers are unavailable in a private window, in some iframes, and without HTTPS.
   const container = "serviceWorker" in navigator ? navigator.serviceWorker : null;
   if (container === null) return;
   const { scope } = await container.register(new URL("sw.js", document.baseURI), { updateViaCache: "none" });
@@ -58,15 +58,15 @@ export async function workOffline(): Promise<void> {
     if (rarelyNeeded.test(address)) continue;
     const url = new URL(address, document.baseURI);
     const response = await fetch(url, { priority: "low" });
-    // A class shares one address, and what its readers open now matters more. The next visit goes on.
+    // Rate limited. A class shares one IP address, so leave the quota to its readers; the next visit resumes.
     if (response.status === 429) return;
-    // What the page has loaded ahead, and not used yet, comes without passing the service worker.
+    // Preloaded files that have not been used yet bypass the service worker.
     if (response.status === 200 && (await cache.match(url)) === undefined) await cache.put(url, response);
   }
   await forgetOthers(cache, wanted);
 }
 
-/** Deletes the parts of versions that no tab shows any more: they take the space that the reader's work may need. */
+/** Evicts the cached files of versions that no tab uses, to free space for the reader's work. */
 async function forgetOthers(cache: Cache, wanted: readonly string[]): Promise<void> {
   const index = await (await cache.match(new URL(".", document.baseURI)))?.text();
   // A newer version came out while this page was open: its parts are needed, and the next page tidies up.

@@ -1,11 +1,11 @@
 /** A chapter's cells as they were compiled when the site was made: an unedited cell runs without the compiler. */
 import type { CompiledChapter, PublishedCells } from "../../../site/contents";
 
-/** @param load reads the chapter's file; it is asked once */
+/** @param load reads the chapter's compiled cells; it is called once */
 export function publishedCells(load: () => Promise<CompiledChapter>): PublishedCells {
   const prepared = async () => {
     const { cells } = await load();
-    /** What is declared after each cell; nothing is before the first. */
+    /** The declarations after each cell. Index 0 is the empty state before the first. */
     const declared = [""];
     for (const { declarations } of cells) {
       const before = declared.at(-1)!;
@@ -19,7 +19,7 @@ export function publishedCells(load: () => Promise<CompiledChapter>): PublishedC
     async find(code, declarations) {
       known ??= prepared();
       const { cells, declared, places } = await known;
-      // After an edited cell that declares something else, the compiler has to see what fits together.
+      // If an edited cell has changed the declarations, the cell must be compiled again.
       const before = places.get(declarations);
       const at = cells.findIndex((one) => one.code === code);
       if (before === undefined || at < 0) return undefined;

@@ -1,4 +1,4 @@
-/** The reader's work on a site: kept in this browser, and compared with the site's files. */
+/** `ReadersWork` for a static site, over browser storage and the site's files. */
 import { questionsIn, settledPredictions, withAnswersOf } from "../../../course/questions";
 import type { CheckRequest, CourseMap, ExerciseResult, KnownChapter, TypeFault } from "../../../course/contract";
 import type { SiteCourse, SiteExercise } from "../../../site/contents";
@@ -73,7 +73,7 @@ async function courseMap(): Promise<CourseMap> {
   return { ...known, chapters: [...known.chapters, ...(await listedNotebooks())] };
 }
 
-/** Where the reader's copy of a chapter is; a notebook of the reader's own has its place to itself. */
+/** A notebook's path in the store. Chapter copies are under .distlab/; the reader's own notebooks keep their paths. */
 async function placeOf(path: string): Promise<string> {
   const isChapter = (await siteCourse()).map.chapters.some((chapter) => chapter.path === path);
   return isChapter ? path.replace(/^notebooks\//, ".distlab/notebooks/") : path;
@@ -97,7 +97,7 @@ const modelOf = ({ text, at, version }: StoredFile): NotebookModel => ({
   content: JSON.parse(text) as unknown,
 });
 
-/** The reader's copy of a chapter is first brought to the site's present version. */
+/** Loads a notebook, first updating the reader's copy of a chapter to the site's current version. */
 async function loadNotebook(path: string): Promise<NotebookModel> {
   const [store, place] = [await readersStore(), await placeOf(path)];
   if (place !== path && (await store.read(place)) !== null) {
@@ -117,7 +117,7 @@ async function saveNotebook(
     const before = await notebookAt(path).catch(() => null);
     if (base !== undefined && base !== (before?.version ?? null)) return null;
     if (place !== path && (await store.read(place)) === null) {
-      // Saving matters more: a copy of an unknown version is brought to a newer one, too.
+      // Save even if recording the merge base fails: a copy without one can still be updated.
       await import("./chapters").then(({ noteBase }) => noteBase(nameOf(path))).catch(() => undefined);
     }
     await store.write(place, JSON.stringify(content));
@@ -127,11 +127,11 @@ async function saveNotebook(
 
 const courseText = async (id: string): Promise<unknown> => JSON.parse(await siteText(`notebooks/${id}.ipynb`));
 
-/** The latest text of each exercise that is to be looked at: while one is, others are typed. */
+/** The latest text to type-check for each exercise, so that outdated requests can be skipped. */
 const latest = new Map<string, string>();
 let looked: Promise<unknown> = Promise.resolve();
 
-/** The compiler is there for who has clicked into code; for who only reads, it is not loaded. */
+/** An answer's type errors. Empty until the compiler is loaded, which reading alone does not trigger. */
 async function typeFaults(id: string, content: string): Promise<readonly TypeFault[]> {
   if (!chapterCompiler.isThere || content === (await exercise(id)).stub) return [];
   latest.set(id, content);
@@ -142,7 +142,7 @@ async function typeFaults(id: string, content: string): Promise<readonly TypeFau
   return found;
 }
 
-/** The reader has written something. */
+/** Requests persistent storage after a write, and passes the result through. */
 function written<Result>(result: Promise<Result>): Promise<Result> {
   void askToKeep().catch(() => undefined);
   return result;
@@ -188,7 +188,7 @@ export const siteWork = once(async (): Promise<ReadersWork> => {
   };
 });
 
-/** A chapter's page comes with the stubs. This reader may have written answers. */
+/** Replaces the stubs in a prerendered chapter's data with the reader's answers. */
 export async function withAnswers(known: KnownChapter): Promise<KnownChapter> {
   const [store, { answers }] = await Promise.all([readersStore(), theWork()]);
   const exercises = known.exercises.map(async (one) =>

@@ -1,4 +1,4 @@
-/** The site that this page is part of, where the course is one of static files and has no server. */
+/** Access to a static site's files, and to the reader's files in browser storage. */
 import {
   exercisesFile,
   type CompiledChapter,
@@ -19,7 +19,7 @@ import { isConnected } from "../connected";
 import { isKept, openStore } from "./browser-store";
 import { publishedCells } from "./published";
 
-/** The address of the site's list; null where a server answers. */
+/** The URL of the site's file list; null if the page comes from a server. */
 export const listAddress = document.querySelector<HTMLMetaElement>('meta[name="distlab-site"]')?.content ?? null;
 
 export const isSite: boolean = listAddress !== null;
@@ -36,7 +36,7 @@ async function notLoaded(address: string): Promise<never> {
   );
 }
 
-/** A file that is in the page itself, which was saved as one file. */
+/** Reads a file that is embedded in a single-file export; null if there is none. */
 function carried(name: string): Response | null {
   const letters = document.querySelector(`script[data-file="${name}"]`)?.textContent;
   if (letters === undefined || letters === null) return null;
@@ -45,8 +45,9 @@ function carried(name: string): Response | null {
 }
 
 /**
- * A file's address is new when its content is, so the browser may keep it.
- * @param read takes the content out of the answer  @param priority "low" for what a reader does not wait for
+ * Fetches a file. Its URL changes with its content, so the browser may cache it.
+ * @param read reads the response's body
+ * @param priority "low" for files that the reader is not waiting for
  */
 async function get<Content>(
   address: string,
@@ -83,7 +84,7 @@ async function fileOf<Content>(name: string, read: (response: Response) => Promi
 
 const texts = new Map<string, Promise<string>>();
 
-/** A text is loaded once: another worker gets the same one. */
+/** Loads a text file once, and caches it for later workers. */
 function textOf(name: string): Promise<string> {
   const known = texts.get(name) ?? fileOf(name, asText);
   texts.set(name, known);
@@ -112,12 +113,12 @@ export async function siteExercise(id: string): Promise<SiteExercise | undefined
 
 export const readersStore = once(async (): Promise<TextStore> => {
   const store = await openStore((await siteList()).id);
-  // Where there is no space for it, the next visit tries again.
+  // If the migration fails for lack of space, the next visit tries again.
   await store.inTurn(() => moveKeptAnswers(store)).catch(() => undefined);
   return store;
 });
 
-/** Asks the browser to keep the reader's files when it runs out of space. Some browsers ask the reader. */
+/** Requests persistent storage, so that the reader's files are not evicted. Some browsers prompt the reader. */
 export const askToKeep = once(async (): Promise<void> => {
   if (isKept(await readersStore())) await (navigator.storage as StorageManager | undefined)?.persist();
 });

@@ -1,4 +1,4 @@
-/** The reader's work as one file: to keep it, to take it to another browser, or to the installed course. */
+/** Exports and imports the reader's work as one file: a backup, or a transfer to another browser or installation. */
 import type { Fields } from "../../../work/fields";
 import { keepText, keptFrom, keptPlace } from "../../../work/kept";
 import { moveKeptAnswers } from "../../../work/kept-answers";
@@ -17,7 +17,7 @@ import { askToKeep, readersStore, readFields, siteExercise, writeFields } from "
 
 /** When the reader last saved the work as a file. */
 const savedPath = ".distlab/saved-file.json";
-/** What changes when somebody only reads, or holds nothing that the reader has written. */
+/** Whether a file is only bookkeeping, with nothing that the reader wrote. */
 const isNoWork = (path: string): boolean => [savedPath, progressPath, basesPath].includes(path);
 
 /** Answers that are still drafts, because of a conflict or a full disk, as earlier versions of their files. */
@@ -42,7 +42,10 @@ export async function saveWork(): Promise<Blob> {
   return new Blob([JSON.stringify(work)], { type: "application/json" });
 }
 
-/** To be called when the reader has the file. @param at when it was made */
+/**
+ * Records an export. Call it once the reader has the file.
+ * @param at when the file was made
+ */
 export const noteSaved = async (at = new Date().toISOString()): Promise<void> => writeFields(savedPath, { at });
 
 /** Whether the reader has written something since the work was last saved as a file. */
@@ -54,7 +57,7 @@ export async function isUnsaved(): Promise<boolean> {
   return times.some((at) => at > String(saved));
 }
 
-/** What was brought in. */
+/** The result of an import. */
 export interface BroughtIn {
   /** How many answers and chapters came from the file. */
   readonly count: number;
@@ -63,8 +66,8 @@ export interface BroughtIn {
 }
 
 /**
- * Brings in what was saved. Of two versions of an answer or a notebook the newer counts, and the other one is kept: an
- * answer among the exercise's earlier versions, a notebook among the reader's own.
+ * Imports a work file. Of two versions of an answer or notebook, the newer wins and the older is backed up: an answer
+ * among the exercise's earlier versions, a notebook among the reader's own.
  */
 export async function bringIn(text: string): Promise<BroughtIn> {
   const from = new MemoryStore(readWork(text).files);
@@ -81,7 +84,10 @@ export async function bringIn(text: string): Promise<BroughtIn> {
 /** The exercise whose answer is at this path; null for other files. */
 const exerciseAt = (path: string): string | null => /^exercises\/(.+)\.ts$/.exec(path)?.[1] ?? null;
 
-/** @param bases what the copies of chapters among the files began as  @returns the paths of what counts now */
+/**
+ * @param bases the merge bases of the imported chapter copies
+ * @returns the paths of the files that were imported
+ */
 async function takeFiles(from: Store, store: Store, bases: Fields): Promise<ReadonlySet<string>> {
   const taken = new Set<string>();
   const copies = new Map<string, TextFile>();
@@ -95,7 +101,7 @@ async function takeFiles(from: Store, store: Store, bases: Fields): Promise<Read
       if (present.text !== file.text) await keepText(store, keptFrom(path), file.text, file.at);
       continue;
     }
-    // An exercise that was not begun, or was reset, is nobody's answer.
+    // An unchanged stub does not count as an answer.
     const mine = present?.text === stub ? null : present;
     if (file.text === stub || mine?.text === file.text) continue;
     const isNewer = mine === null || file.at > mine.at;

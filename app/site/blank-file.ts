@@ -1,11 +1,11 @@
-/** The page as one HTML file, still without a chapter: scripts, styles and fonts are in it. */
+/** Builds the template of a single-file export: the page with scripts, styles and fonts inlined, but no chapter. */
 import { readFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { build, type Plugin } from "esbuild";
 import browsers from "./browsers.json";
 import { carrying, places } from "./one-file";
 
-/** Scripts are in the file itself; cells run in a worker that the page starts. Nothing is loaded from anywhere. */
+/** The content security policy: inline scripts and `data:` workers, and no network access. */
 const policy = [
   "default-src 'none'",
   "script-src 'unsafe-inline' 'unsafe-eval'",
@@ -25,7 +25,7 @@ const packed = new Blob([Uint8Array.from(atob(letters), (letter) => letter.codeP
 new Response(packed.stream().pipeThrough(new DecompressionStream("gzip"))).text().then(eval);
 `;
 
-/** What speaks with a server is not needed. */
+/** An esbuild plugin that leaves out the modules needed only with a server. */
 const withoutServer: Plugin = {
   name: "without-server",
   setup({ onLoad, onResolve }) {
@@ -54,8 +54,9 @@ const dataAddress = (type: string, content: Buffer | string): string =>
   `data:${type};base64,${Buffer.from(content).toString("base64")}`;
 
 /**
- * @param page the folder of the built page  @param frame the document in which outputs with scripts run
- * @returns HTML with the places that `oneFile` fills
+ * @param page the folder of the built page
+ * @param frame the document in which outputs with scripts run
+ * @returns HTML with the placeholders that `oneFile` fills
  */
 export async function blankPage(page: string, frame: string): Promise<string> {
   const names = await readdir(page);

@@ -1,11 +1,11 @@
-/** Compiles the chapters of a site on all cores: that is most of the time that a site takes. */
+/** Compiles a site's chapters in worker threads, since compiling takes most of a site's build time. */
 import { once } from "node:events";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import type { SourceCell } from "./compile";
 
-/** Each has a compiler of its own, which takes some 400 MB. */
+/** Each thread has its own compiler, which takes about 400 MB. */
 const threadsMax = 4;
 
 /** @returns for each chapter its `CompiledChapter`, as JSON */

@@ -10,7 +10,7 @@ import type { CompiledChapter, RecordedOutput } from "./contents";
 
 export type Compile = (code: string, declarations: string) => PreparedCell;
 
-/** What a worker's global scope has that the compiler uses. */
+/** The worker globals that the compiler uses. */
 const scope = { atob, btoa, clearTimeout, performance, queueMicrotask, setTimeout, TextDecoder, TextEncoder, URL };
 
 /** Takes cells from the cache, and starts the compiler at the first miss. @param folder the built kernel for tabs */
@@ -30,7 +30,7 @@ export function openCompiler(folder: string): Compile {
 /** Runs the worker's program in a context of its own, where it answers synchronously. */
 function startCompiler(program: string, types: string): Compile {
   let told: FromCompiler | undefined;
-  // An ordinary global object: in one that is made of ours, each use of a global name is slow.
+  // Use an ordinary global object: in a contextified one, every access to a global is slow.
   const context = Object.assign(createContext(constants.DONT_CONTEXTIFY), {
     ...scope,
     console,
@@ -44,12 +44,12 @@ function startCompiler(program: string, types: string): Compile {
     const question: ToCompiler = { number: 0, question: { kind: "prepare", code, declarations, repeats: false } };
     context.onmessage!({ data: question });
     if (told?.failure !== undefined) throw new Error(told.failure);
-    // Made in the other context; JSON is what the browser gets.
+    // Copy the result out of the other context as JSON, which is also how the browser receives it.
     return JSON.parse(JSON.stringify(told?.answer)) as PreparedCell;
   };
 }
 
-/** Of what a browser cannot have: other processes. */
+/** Matches cells that start processes, which a browser cannot do. */
 const needsProcesses = /\b(?:measureCluster|measureEtcd|child_process)\b/;
 
 /** A code cell of a notebook. */
@@ -63,7 +63,7 @@ export function compileChapter(compile: Compile, sources: readonly SourceCell[])
   let before = "";
   const cells = sources.flatMap(({ code, outputs }) => {
     const cell = compile(code, before);
-    // A cell with a mistake in it says so when it is compiled in the browser.
+    // Skip a cell with compile errors. The browser compiles it and reports them.
     if (cell.kind === "diagnostics") return [];
     const after = cell.kind === "code" ? cell.declarations : before;
     const declarations = differenceOf(before, after);

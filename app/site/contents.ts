@@ -1,23 +1,23 @@
-/** What a site of static files consists of: `distlab site` writes it, and the page reads it. */
+/** The data formats of a static site, which `distlab site` writes and the page reads. */
 import type { Stage } from "../../lib/grade/stages";
 import type { ChapterQuestion } from "../course/questions";
 import type { PreparedCell } from "../kernel/prepared";
 import type { CourseMap, ExerciseState, Findable } from "../course/contract";
 
-/** Names the course in readers' browsers: their work is found again under it, at every address of a host and in every version. */
+/** The key of the reader's work in browser storage. It is the same for every path on a host, and every version. */
 export const courseId = "distributed-systems";
 
-/** The first file that the page reads: where all others are, relative to the site's root. */
+/** The site's manifest, which the page reads first: the URLs of all other files, relative to the site's root. */
 export interface SiteList {
-  /** Names the course in the reader's browser, whatever its address and version are. */
+  /** The course's id in browser storage, independent of the site's path and version. */
   readonly id: string;
-  /** By the name that each has in the build: "cells.js", "course.json", "notebooks/05-two-generals.ipynb" … */
+  /** URLs by build name: "cells.js", "course.json", "notebooks/05-two-generals.ipynb" … */
   readonly files: { readonly [name: string]: string };
-  /** Of the page itself, and the pages of famous failures. */
+  /** The URLs of the page's own assets, and of the famous failures' pages. */
   readonly page: readonly string[];
 }
 
-/** An exercise, with what a server would tell only when it is asked. */
+/** An exercise, including the hints and solutions that a server would send only on request. */
 export interface SiteExercise {
   /** Null for an exercise without a file. */
   readonly stub: string | null;
@@ -26,26 +26,26 @@ export interface SiteExercise {
   readonly maxScore: number;
   readonly hints: readonly string[];
   readonly difference: string;
-  /** Of a prediction. */
+  /** The choices of a prediction exercise. */
   readonly choices?: readonly string[] | undefined;
   /** Null where the site was made without solutions. */
   readonly solution: string | null;
   readonly stages?: readonly Stage[] | undefined;
-  /** One for each stage; null where it has none of its own. */
+  /** Each stage's solution; null for a stage without one. */
   readonly stageSolutions?: readonly (string | null)[] | undefined;
 }
 
-/** What every page needs: "course.json". */
+/** The course data that every page needs: "course.json". */
 export interface SiteCourse {
-  /** As somebody sees it who has not begun. */
+  /** The course map, without any progress. */
   readonly map: CourseMap;
   readonly chapters: readonly { readonly id: string; readonly questions: readonly ChapterQuestion[] }[];
 }
 
-/** What one can search for: "findables.json". */
+/** The search entries: "findables.json". */
 export type SiteFindables = readonly Findable[];
 
-/** By their ids. */
+/** Exercises by id. */
 export interface SiteExercises {
   readonly [id: string]: SiteExercise;
 }
@@ -57,20 +57,20 @@ export const exercisesFile = (chapter: string): string => `notebooks/${chapter}.
 export type RecordedOutput = { readonly output_type: string; readonly [field: string]: unknown };
 
 /**
- * A chapter's cells, compiled one after the other. Their declarations grow from cell to cell: of each only that is there
- * which differs from the one before.
+ * A chapter's precompiled cells, in order. Declarations accumulate from cell to cell, so each cell stores only a diff
+ * against the previous cell's.
  */
 export interface CompiledChapter {
   readonly cells: readonly {
     readonly code: string;
     readonly cell: PreparedCell;
-    /** What the notebook shows, where a browser cannot run the cell: it needs processes. */
+    /** The saved outputs of a cell that starts processes, and so cannot run in a browser. */
     readonly recorded?: readonly RecordedOutput[];
     readonly declarations: { readonly head: number; readonly text: string; readonly tail: number };
   }[];
 }
 
-/** What `text` has between its common beginning and end with the text before it. */
+/** A diff of two texts: the lengths of their common prefix and suffix, and the new text in between. */
 export function differenceOf(before: string, text: string): CompiledChapter["cells"][number]["declarations"] {
   const most = Math.min(before.length, text.length);
   let head = 0;
@@ -88,6 +88,6 @@ export interface PublishedCells {
 
 export interface PublishedCell {
   readonly cell: PreparedCell;
-  /** Shown instead of a run. */
+  /** Saved outputs to show instead of running the cell. */
   readonly recorded?: readonly RecordedOutput[] | undefined;
 }

@@ -1,4 +1,4 @@
-/** What a site tells of the course: what the server would answer to somebody who has not begun. */
+/** Collects a site's course data: what the server would return for a new reader. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { grading } from "distlab";
@@ -10,7 +10,7 @@ import { taskOf } from "../course/task";
 import type { Chapter } from "../course/contract";
 import type { SiteCourse, SiteExercise, SiteExercises, SiteFindables } from "./contents";
 
-/** A clone on Windows may have other line ends; a site is the same wherever it is written. */
+/** Normalizes line endings, so that a site built on Windows is identical. */
 const textOf = (path: string): string => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 
 function exerciseFrom(root: string, id: string, withSolutions: boolean): SiteExercise {
@@ -33,7 +33,7 @@ function exerciseFrom(root: string, id: string, withSolutions: boolean): SiteExe
   };
 }
 
-/** Every page carries the map, so it is without what no page reads. */
+/** A chapter's entry in the map. Every page embeds the map, so unused fields are dropped. */
 const chapterFrom = ({ questions, places: _places, ...info }: ChapterInfo, exercises: SiteExercises): Chapter => ({
   ...info,
   description: undefined,
@@ -53,7 +53,7 @@ export interface WholeCourse {
   readonly course: SiteCourse;
   readonly findables: SiteFindables;
   readonly exercises: SiteExercises;
-  /** What search engines are told, by the notebooks' ids. */
+  /** The meta descriptions for search engines, by notebook id. */
   readonly descriptions: ReadonlyMap<string, string | null>;
 }
 

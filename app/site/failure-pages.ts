@@ -1,4 +1,4 @@
-/** A page for each famous failure, with the title, the words and the picture that a chat program shows of its address. */
+/** Writes a page for each famous failure, with a title, description and image for link previews. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { failuresIn, withFailure, type Failure } from "../course/failures";

@@ -1,6 +1,6 @@
-// The document of the frame in which outputs with scripts run.
+// The documents and security policies of the sandboxed iframes: one for outputs with scripts, one for workers.
 
-/** Runs in the frame's own origin: shows what the page posts to it, once, and says how high that is. */
+/** The output iframe's script: shows the HTML that the page posts, once, and reports its height. */
 const frameScript = `
 addEventListener("message", (event) => {
   if (event.source !== parent || event.data === null || event.data.kind !== "show") return;
@@ -16,8 +16,8 @@ addEventListener("message", (event) => {
 `;
 
 /**
- * Starts a worker with the address that comes first, and passes on what the page and the worker say to each other. It
- * answers "ping" itself, however busy the worker is: who gets no answer knows that the browser has ended both.
+ * The worker iframe's script: starts a worker from the URL in the first message, then relays messages both ways. It
+ * answers "ping" itself, however busy the worker is, so a missing reply means that the browser has killed both.
  */
 export const workerScript = `
 let worker = null;
@@ -35,7 +35,7 @@ export const workerFrame = `<!doctype html><html lang="en"><head><meta charset="
 
 export const frameDocument = `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Output</title></head><body><script>${frameScript}</script></body></html>`;
 
-/** For /course/frame: scripts run, in an origin of their own, with no way to the network. */
+/** The content security policy of /course/frame: scripts run in an opaque origin, without network access. */
 export const framePolicy = [
   "sandbox allow-scripts",
   "default-src 'none'",
@@ -49,7 +49,7 @@ export const framePolicy = [
   "frame-ancestors 'self'",
 ].join("; ");
 
-/** For /course/worker-frame: code from links runs there, in a worker of nobody's origin, with no way to the network. */
+/** The policy of /course/worker-frame: code from links runs in a worker with an opaque origin and no network access. */
 export const workerFramePolicy = [
   "sandbox allow-scripts",
   "default-src 'none'",

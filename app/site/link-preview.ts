@@ -1,4 +1,4 @@
-/** What a chat program shows beside a link to a page of the site: Open Graph's tags, and a picture of the size it expects. */
+/** Link previews for chat programs: Open Graph tags, and an image of the standard size. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { initWasm, Resvg } from "@resvg/resvg-wasm";
@@ -13,7 +13,8 @@ export interface Preview {
   readonly image: string;
   readonly imageText: string;
   /**
-   * The page's file. Left out where links carry a cell or a run behind "#": a preview that follows `og:url` would lose it.
+   * The page's file. Left out where links carry a cell or a run behind "#": a preview that follows `og:url` would lose
+   * it.
    */
   readonly file?: string;
 }
@@ -39,7 +40,7 @@ export function withPreview(page: string, preview: Preview, homepage: string | n
     .replace(/(name="description" content=")[^"]*/, (_, start: string) => start + xml(preview.description));
 }
 
-/** So many letters of a title fit beside a diagram. */
+/** The most characters of a title that fit on one line beside a diagram. */
 const titleLettersMax = 15;
 
 function linesOf(title: string): readonly string[] {
@@ -54,7 +55,8 @@ function linesOf(title: string): readonly string[] {
 
 /** Three texts from top to bottom, and beside them a diagram, which may be empty. */
 export function previewSvg(above: string, title: string, below: string, diagram: string): string {
-  // Its style sheet is written with variables, which only browsers know; its attributes have the same colours.
+  // Replace the diagram's style sheet, whose CSS variables resvg does not support. Its attributes have the same
+  // colours.
   const plain = diagram
     .replace(/<style>[^]*?<\/style>/, "<style>.halo{stroke:#fbfaf7;stroke-width:4;paint-order:stroke}</style>")
     .replace(/^<svg[^>]*>/, (start) => {
@@ -71,7 +73,7 @@ export function previewSvg(above: string, title: string, below: string, diagram:
 
 let started: Promise<void> | undefined;
 
-/** @returns what draws an SVG as a PNG, with the page's fonts */
+/** @returns a function that renders an SVG as a PNG, with the page's fonts */
 export async function openPainter(root: string): Promise<(svg: string) => Uint8Array> {
   await (started ??= initWasm(readFile(join(root, "app/dist/resvg.wasm"))));
   const page = join(root, "app/dist/page");
@@ -80,7 +82,7 @@ export async function openPainter(root: string): Promise<(svg: string) => Uint8A
   return (svg) => new Resvg(svg, { font: { fontBuffers, defaultFontFamily: "Inter" } }).render().asPng();
 }
 
-/** The picture of the first page and of all chapters. */
+/** The preview image of the home page and all chapters. */
 export const coursePicture = {
   image: "preview.png",
   imageText: "distlab: a course in distributed systems that you can run",

@@ -1,4 +1,4 @@
-/** Makes a chapter's one file where there is no site: for the command line and for the course's own server. */
+/** Builds a chapter's single-file export without a site, for the command line and the course's server. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { oneFile, type OneFile, type SiteSource } from "./one-file";
@@ -20,7 +20,7 @@ class PartsInMemory implements Parts, SiteSource {
   }
 }
 
-/** @param solutions whether they are in it; default: if the course has them */
+/** @param solutions whether to include the solutions; default: if the course has them */
 export async function makeOneFile(
   root: string,
   options: Omit<OneFile, "source">,

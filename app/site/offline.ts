@@ -1,7 +1,7 @@
 /**
- * The service worker of a site: `sw.js`, at this address for ever. It knows nothing of any version, so a new one of the
- * course needs no new worker. Parts are named by their content: what was loaded once need not be asked for again. Every
- * other file is asked for anew, and taken from the last visit where nobody answers.
+ * The site's service worker, whose URL must stay `sw.js`. It is independent of the course's version. Files in parts/
+ * have content hashes in their names and are served cache-first. All others are network-first, with the cache as the
+ * fallback.
  */
 export const serviceWorker = `// Lets the course be read and run without a connection.
 const cacheName = "distlab:" + new URL(registration.scope).pathname;

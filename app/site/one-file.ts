@@ -8,7 +8,7 @@ import { courseId, exercisesFile, type SiteCourse, type SiteFindables, type Site
 /** The page without a chapter, as `distlab site` writes it. */
 export const blankFile = "one-file.html";
 
-/** Where the chapter's files go in the blank page, and what it says of the chapter. */
+/** The placeholders in the template. */
 export const places = { files: "<!-- files -->", id: "{{chapter}}", opens: "{{opens}}", title: "{{title}}" };
 
 /** The files of a site, by their names in `SiteList`. */
@@ -21,20 +21,20 @@ export interface OneFile {
   readonly source: SiteSource;
   /** The chapter's id. */
   readonly chapter: string;
-  /** What the address would say after "#", such as a cell with its code. */
+  /** The URL fragment to open with, such as a link to a cell's code. */
   readonly opens?: string;
   /** The notebook's text, if it is not the course's own. */
   readonly notebook?: string | undefined;
 }
 
-/** What only some chapters need, by the word in their cells that says so. */
+/** Files that only some chapters need, each with the pattern of code that needs them. */
 const rarelyNeeded: readonly (readonly [word: RegExp, names: readonly string[]])[] = [
   [/\bopenPostgres\b|electric-sql\/pglite/, ["pglite.js", "pglite.wasm", "initdb.wasm", "pglite.data"]],
   [/\bcapstone\s*\(/, ["solutions.json"]],
 ];
 
 const chunk = 0x80_00;
-/** Where gzip names the system that has packed, and Unix's number: a site is the same wherever it is written. */
+/** The offset of gzip's OS header byte, and the value for Unix. It is fixed so that builds are reproducible. */
 const system = { at: 9, unix: 3 } as const;
 
 async function packed(content: string | ArrayBuffer): Promise<string> {
@@ -46,13 +46,13 @@ async function packed(content: string | ArrayBuffer): Promise<string> {
   return btoa(letters);
 }
 
-/** A file as a part of the page, where the page looks for it. */
+/** Embeds a file in a script element, gzipped and base64-encoded. */
 export const carrying = async (name: string, content: string | ArrayBuffer): Promise<string> =>
   `<script type="application/gzip" data-file="${name}">${await packed(content)}</script>\n`;
 
 const escaped = (text: string): string => text.replaceAll(/[&<>"]/g, (letter) => `&#${letter.codePointAt(0)!};`);
 
-/** What a file tells of the course: this chapter alone. */
+/** The course data, reduced to this chapter. */
 async function aloneIn(source: SiteSource, chapter: string): Promise<SiteCourse> {
   const { map, chapters } = JSON.parse(await source.text("course.json")) as SiteCourse;
   const isThis = ({ id }: { readonly id: string }): boolean => id === chapter;
@@ -87,7 +87,7 @@ export async function oneFile({ source, chapter, opens = "", notebook }: OneFile
     `notebooks/${chapter}.cells.json`,
     ...rarelyNeeded.flatMap(([word, wanted]) => (word.test(text) ? wanted : [])),
   ];
-  // A browser may know another file of this chapter: by its address, the page tells one notebook from another.
+  // The page uses a notebook's URL as its version, so different exports of a chapter need different URLs.
   const addressOf = (name: string): string => (name === path ? `${fingerprintOf(text)}.ipynb` : name);
   const all = [...made.keys(), ...names].map((name) => [name, addressOf(name)]);
   const list: SiteList = { id: courseId, files: Object.fromEntries(all), page: [] };

@@ -11,7 +11,7 @@ import type { SiteExercise, SiteList } from "./contents";
 import type { WholeCourse } from "./course";
 import { coursePicture, withPreview } from "./link-preview";
 
-/** An exercise as somebody finds it who has not begun. */
+/** An exercise's initial state, for a new reader. */
 function untouched(
   id: string,
   { stub, task, kind, maxScore, hints, choices, stages }: SiteExercise,
@@ -32,7 +32,7 @@ function untouched(
   return [{ file: { ...file, keptCount: 0 }, state: { ...state, solutionShown: false, last: null } }];
 }
 
-/** What a chapter needs for its first result: the page loads all at once, not each part when it comes to it. */
+/** Preload links for the files that a chapter's first run needs, so that they load in parallel. */
 function firstLinks(path: string, files: SiteList["files"]): string {
   const own = path.replace(/\.ipynb$/, "");
   const wanted = ["list.json", "course.json", path, `${own}.cells.json`, "cells.js", "library-parts.json"];
@@ -55,7 +55,7 @@ const eveningWithoutScripts = (): string =>
     `<ul>${evening.next.map((link) => linkItem(link)).join("\n")}</ul>`,
   ].join("\n");
 
-/** The site's first page, which names the chapters also to readers without scripts and to search engines. */
+/** The site's home page, with a chapter list for search engines and readers without JavaScript. */
 export function withChapters(index: string, { course: { map }, descriptions }: WholeCourse): string {
   const chapters = map.chapters.map(
     ({ id, title }) => `<li><a href="${id}.html">${xml(title)}</a><br />${xml(descriptions.get(id) ?? "")}</li>`,
@@ -90,14 +90,14 @@ export async function writePages(
       const exercises = Object.entries(all).filter(([exercise]) => exercise.startsWith(`${id}/`));
       const known = {
         chapter: id,
-        // As the page finds it when it loads the notebook.
+        // Must match the version that the page computes when it loads the notebook.
         version: fingerprintOf(JSON.stringify(notebook)),
         map: course.map,
         predictions: [],
         exercises: exercises.flatMap(([exercise, about]) => untouched(exercise, about)),
       };
       const own = index.replace("</template>", () => `${firstLinks(path, files)}\n    </template>`);
-      // As the course's server does where a chapter cannot be written beforehand.
+      // If prerendering fails, fall back to rendering in the browser, as the server does.
       const page = await writer.chapterPage(own, known, notebook).catch((error: unknown) => {
         report(`${id}.html shows its text only with JavaScript: ${String(error)}`);
         return withoutChapter(own, id);

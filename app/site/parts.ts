@@ -1,4 +1,4 @@
-/** What a site consists of beside its pages: the kernel for browsers, the course's own data, and the chapters. */
+/** Collects a site's files other than its pages: the browser kernel, the course data and the chapters. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { readPublished, readSummaries } from "../course/summaries";
@@ -12,9 +12,9 @@ import { exercisesFile, type RecordedOutput } from "./contents";
 import { wholeCourse, type WholeCourse } from "./course";
 import { blankFile } from "./one-file";
 
-/** Where the parts go. */
+/** A destination for the site's files. */
 export interface Parts {
-  /** @param name as the page asks for it */
+  /** @param name the name under which the page requests the file */
   add(name: string, content: string | Buffer): Promise<unknown>;
 }
 
@@ -26,15 +26,17 @@ export interface WantedParts {
   readonly paths?: readonly string[] | undefined;
 }
 
-/** The frame for outputs with scripts. Its policy stands in it, as no host sends one; its sandbox is the page's matter. */
+/**
+ * The output iframe's document. Static hosts send no policy header, so it has a meta tag; the page sets the sandbox.
+ */
 export function siteFrame(): string {
-  // What only a header can say would be ignored.
+  // These directives are ignored in a meta tag.
   const policy = framePolicy.replace("sandbox allow-scripts; ", "").replace("; frame-ancestors 'self'", "");
   const meta = `<meta http-equiv="Content-Security-Policy" content="${policy}">`;
   return frameDocument.replace('<meta charset="utf-8">', (charset) => charset + meta);
 }
 
-/** In parts, so that a reader loads only those of the chapter that is open. */
+/** Adds the course data. Exercises are split by chapter, so that a reader loads only the open chapter's. */
 async function addCourse(parts: Parts, { course, findables, exercises }: WholeCourse): Promise<void> {
   await parts.add("course.json", JSON.stringify(course));
   await parts.add("findables.json", JSON.stringify(findables));
@@ -50,7 +52,7 @@ async function addChapters(parts: Parts, root: string, { course, withSolutions }
   const notebooks = await Promise.all(names.map((name) => readPublished(join(root, name), withSolutions)));
   const compiled = await compileAll(root, notebooks.map(codeCellsOf));
   for (const [at, name] of names.entries()) {
-    // Without the spaces that keep differences small in git.
+    // Minify the notebook's JSON.
     await parts.add(name, JSON.stringify(JSON.parse(notebooks[at]!)));
     await parts.add(name.replace(/\.ipynb$/, ".cells.json"), compiled[at]!);
   }
@@ -61,7 +63,7 @@ const codeCellsOf = (notebook: string): readonly SourceCell[] =>
     .cells.filter(({ cell_type: type }) => type === "code")
     .map(({ source, outputs }) => ({ code: text(source), outputs: (outputs ?? []) as RecordedOutput[] }));
 
-/** @returns what the site tells of the course */
+/** @returns the site's course data */
 export async function addParts(parts: Parts, { root, solutions, paths }: WantedParts): Promise<WholeCourse> {
   const kernel = join(root, "app/dist/browser-kernel");
   for (const name of await readdir(kernel)) {

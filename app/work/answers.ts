@@ -1,4 +1,7 @@
-/** The reader's answers to exercises, `exercises/NN-slug/name.ts`: opened, saved, reset. No text is lost by any of these. */
+/**
+ * The reader's answers to exercises, `exercises/NN-slug/name.ts`: opened, saved, reset. No text is lost by any of
+ * these.
+ */
 import { taskOf } from "../course/task";
 import type { ExerciseFile, ExerciseReset, KeptText } from "../course/contract";
 import { keepFile, keepText, keptPlaces, keptTexts } from "./kept";
@@ -6,25 +9,28 @@ import { Missing, type Store } from "./store";
 
 export type ExerciseSave =
   | { readonly kind: "saved"; readonly file: ExerciseFile }
-  /** The file had changed since: nothing was written. */
+  /** A conflict: the file has changed since the base version, so nothing was written. */
   | { readonly kind: "newer"; readonly file: ExerciseFile };
 
 const idPattern = /^[a-z0-9]+(?:-[a-z0-9]+)*\/[a-z0-9]+(?:-[a-z0-9]+)*$/;
 
-/** Where the answer to an exercise is. @throws Missing for what cannot be an exercise's id */
+/**
+ * The path of an exercise's answer.
+ * @throws Missing if the id is malformed
+ */
 export function exercisePath(id: string): string {
   if (!idPattern.test(id)) throw new Missing(`"${id}" is not an exercise's id.`);
   return `exercises/${id}.ts`;
 }
 
-/** The editor of the page knows line feeds only. */
+/** Normalizes line endings, since the page's editor uses only LF. */
 const unixLines = (text: string): string => text.replaceAll("\r\n", "\n");
 
-/** Thrown within a save to end it. */
+/** Thrown to abort a save when the file has changed. */
 class Newer extends Error {}
 
 export class Answers {
-  /** @param stubOf what an answer begins as; null where the exercise has no file */
+  /** @param stubOf returns an exercise's stub; null if the exercise has no file */
   constructor(
     private readonly store: Store,
     private readonly stubOf: (id: string) => Promise<string | null>,
@@ -54,10 +60,13 @@ export class Answers {
     };
   }
 
-  /** Whether the reader has changed the file; null where the exercise has none. @param hasFile where that is known */
+  /**
+   * Whether the reader has changed the file; null if the exercise has none.
+   * @param hasFile whether the exercise has a file, if the caller knows
+   */
   async started(id: string, hasFile?: boolean): Promise<boolean | null> {
     if (hasFile === false) return null;
-    // Then the stub need not be loaded.
+    // Without an answer file, there is no need to load the stub.
     if (hasFile === true && (await this.store.read(exercisePath(id))) === null) return false;
     const file = await this.file(id).catch(() => null);
     return file === null ? null : !file.pristine;
@@ -80,12 +89,15 @@ export class Answers {
     });
   }
 
-  /** Puts the stub back; what was there is kept. */
+  /** Restores the stub, after backing up the answer. */
   reset(id: string): Promise<ExerciseReset> {
     return this.replace(id);
   }
 
-  /** Puts another text in the answer's place; what was there is kept. @param text default: the stub */
+  /**
+   * Replaces the answer, after backing it up.
+   * @param text default: the stub
+   */
   replace(id: string, text?: string): Promise<ExerciseReset> {
     return this.store.inTurn(async () => {
       const { path, pristine } = await this.file(id);
@@ -97,12 +109,12 @@ export class Answers {
     });
   }
 
-  /** Other versions of the answer that a reset or a choice between two replaced, newest first. */
+  /** The answer's backups, newest first. */
   async kept(id: string): Promise<readonly KeptText[]> {
     return keptTexts(this.store, (await this.file(id)).path);
   }
 
-  /** Keeps a text of the answer that is to be replaced. */
+  /** Backs up a text of the answer, and returns all its backups. */
   async keep(id: string, content: string): Promise<readonly KeptText[]> {
     const { path } = await this.file(id);
     await this.store.inTurn(() => keepText(this.store, path, content));

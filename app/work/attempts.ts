@@ -1,4 +1,4 @@
-/** What was earned and opened in each exercise: points, the last result, hints, and whether the solution was shown. */
+/** The record of each exercise: points, the last result, opened hints, and whether the solution was shown. */
 import type { StagedHow } from "../../lib/grade/processes/messages";
 import type { MeasuredAttempt } from "../../lib/grade/result";
 import { continuedFrom, stageReached, type Stage } from "../../lib/grade/stages";
@@ -11,22 +11,22 @@ import { errorCode, Missing, type Store } from "./store";
 
 export const attemptsPath = ".distlab/exercises.json";
 
-/** What is kept of one exercise. */
+/** The stored record of one exercise. */
 export interface AttemptRecord {
   /** The points of the last check, and the most so far. */
   readonly score: number;
   readonly best: number;
-  /** What could be had then. How many points there are today, only the course says. */
+  /** The maximum score at the last check. The course's current maximum may differ. */
   readonly maxScore: number;
   readonly hintsShown: number;
   readonly solutionShown: boolean;
   readonly last?: LastCheck;
-  /** Of an exercise with stages: the one that the last check has reached, and by stage how many hints are open. */
+  /** In a staged exercise, the stage that the last check reached. `stageHints` counts each stage's opened hints. */
   readonly stage?: number;
   readonly stageHints?: { readonly [stage: string]: number };
-  /** By the names of checks, their last failing runs. */
+  /** Each check's last failing run, by check name. */
   readonly kept?: StagedHow["kept"];
-  /** The figures of each version of the answer that had any, oldest first. */
+  /** The measurements of each answer version that had any, oldest first. */
   readonly attempts?: readonly (MeasuredAttempt & { readonly version: string })[];
   readonly checked?: readonly CheckedVersion[];
 }
@@ -35,32 +35,35 @@ const attemptsMost = 50;
 
 const noAttempt: AttemptRecord = { score: 0, best: 0, maxScore: 0, hintsShown: 0, solutionShown: false };
 
-/** What the course knows of an exercise that has checks. */
+/** The metadata of an exercise that has checks. */
 export interface CheckedExercise {
   readonly kind: ExerciseState["kind"];
   readonly maxScore: number;
   readonly hints: readonly string[];
   /** What the solution does that other right answers need not do. */
   readonly difference: string;
-  /** Of a prediction. */
+  /** The choices of a prediction exercise. */
   readonly choices?: readonly string[] | undefined;
   readonly stages?: readonly Stage[] | undefined;
 }
 
-/** The course's side. @typeParam How a check can be asked for */
+/**
+ * Access to the course's exercises, solutions and checks.
+ * @typeParam How the options of a check
+ */
 export interface Checks<How = void> {
   about(id: string): Promise<CheckedExercise>;
   /** Null in a copy of the course without solutions. */
   solution(id: string): Promise<string | null>;
-  /** Null also where this stage has no solution of its own. */
+  /** A stage's solution; null if the stage or the course has none. */
   stageSolution?(id: string, stage: number): Promise<string | null>;
   check(id: string, answer: string, how: How, kept: StagedHow["kept"]): Promise<ExerciseResult>;
 }
 
-/** By the exercises' ids. */
+/** Attempt records by exercise id. */
 export type AllAttempts = { readonly [id: string]: AttemptRecord };
 
-/** For whoever only looks. */
+/** Reads all attempt records, for callers that do not change them. */
 export const attemptsIn = async (store: Store): Promise<AllAttempts> =>
   (fieldsIn((await store.read(attemptsPath))?.text) ?? {}) as AllAttempts;
 
@@ -97,12 +100,12 @@ export class Attempts<How = void> {
     return { id, kind, best, maxScore, passed: best >= maxScore, ...shown, ...more, ...staged };
   }
 
-  /** Checks the answer and notes the result. */
+  /** Checks the answer and records the result. */
   async check(id: string, how: How): Promise<ExerciseResult> {
     const { path, content, version, pristine } = await this.answers.file(id);
     const result = await this.checks.check(id, content, how, (await this.all())[id]?.kept);
     const { score, maxScore, checks, stages, isQuick } = result;
-    // Another check shows the failing runs again.
+    // Failing runs are not stored, since another check reproduces them.
     const told = checks.map(({ run: _run, replay: _replay, stepped: _stepped, keep: _keep, ...rest }) => rest);
     const at = new Date().toISOString();
     if (stages !== undefined && !pristine) await this.keepVersion(path, content);
@@ -122,7 +125,7 @@ export class Attempts<How = void> {
     return { ...result, ...measured };
   }
 
-  /** For a cell. Null for an unedited stub: running a whole chapter is no attempt at its exercises. */
+  /** Checks an answer for a cell. Returns null for an unedited stub, so that running a chapter is not an attempt. */
   async checkIfEdited(id: string, how: How): Promise<ExerciseResult | null> {
     return (await this.answers.file(id)).pristine ? null : this.check(id, how);
   }
@@ -147,7 +150,7 @@ export class Attempts<How = void> {
     return this.state(id);
   }
 
-  /** Null when the exercise has not been passed and it was not `asked` for in so many words. */
+  /** The solution. Returns null unless the exercise is passed or the reader has explicitly `asked` for it. */
   async solution(id: string, asked: boolean): Promise<ShownSolution | null> {
     const { passed, stage } = await this.state(id);
     if (!passed && !asked) return null;
@@ -173,7 +176,7 @@ export class Attempts<How = void> {
   }
 }
 
-/** The hints that fit, and how many of them are open. */
+/** The hints of the exercise or its current stage, and how many of them are open. */
 function helpFor(
   { hints, stages }: CheckedExercise,
   { hintsShown, stage = 1, stageHints = {} }: AttemptRecord,

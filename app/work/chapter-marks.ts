@@ -1,18 +1,18 @@
-// What a chapter was like when a learner's copy of it was made, as digests of its cells: enough to tell, when the
-// chapter changes, which cells the learner has edited or run, without keeping the whole chapter twice.
+// The merge base of a learner's chapter copy, as digests of its cells. When the chapter changes, they show which cells
+// the learner has edited or run, without storing the whole chapter twice.
 import { readNotebook } from "../notebook/notebook";
 import type { Notebook } from "../notebook/nbformat";
 import type { Json } from "../notebook/json";
 import { isObject } from "../notebook/json";
 
 export interface ChapterBase {
-  /** Names the file's content: its SHA-256, or on a site its address. */
+  /** The file's version: its SHA-256, or on a site its URL. */
   readonly file: string;
-  /** For each cell's id the digest of its kind and text; for code also, after a slash, of what it showed. */
+  /** By cell id, the digest of the cell's kind and source. A code cell adds a slash and the digest of its outputs. */
   readonly cells: { readonly [id: string]: string };
 }
 
-/** The two digests of a cell; the second is undefined for text, both are for a cell that is not there. */
+/** A cell's source and output digests. A text cell has no output digest, and an unknown cell has neither. */
 export function marksOf({ cells }: ChapterBase, id: string): { readonly text?: string; readonly output?: string } {
   const [text, output] = cells[id]?.split("/") ?? [];
   return { ...(text === undefined ? {} : { text }), ...(output === undefined ? {} : { output }) };
@@ -20,7 +20,7 @@ export function marksOf({ cells }: ChapterBase, id: string): { readonly text?: s
 
 /** @param digestOf makes a short digest of a text */
 export function cellMarks(saved: Notebook, digestOf: (text: string) => string): ChapterBase["cells"] {
-  // The digests are kept for years, so they are made of what nbformat says, not of how the page holds it.
+  // Digests are stored for years, so hash the nbformat data rather than the page's internal model.
   const cells = readNotebook(saved).cells.map(({ id, kind, source }, index) => {
     const text = digestOf(`${kind}\n${source}`);
     return [id, kind === "code" ? `${text}/${digestOf(sorted(saved.cells[index]?.["outputs"]))}` : text] as const;
@@ -28,9 +28,7 @@ export function cellMarks(saved: Notebook, digestOf: (text: string) => string): 
   return Object.fromEntries(cells);
 }
 
-/**
- * JSON with sorted keys, without the number of the run: that changes whenever the same is shown again.
- */
+/** Canonical JSON: keys are sorted, and `execution_count`, which changes with every run, is left out. */
 function sorted(value: Json | undefined): string {
   if (Array.isArray(value)) return `[${value.map(sorted).join()}]`;
   if (!isObject(value)) return JSON.stringify(value ?? null);
@@ -41,7 +39,7 @@ function sorted(value: Json | undefined): string {
     .join()}}`;
 }
 
-/** Which of a copy's cells differ from the chapter that it began as. Cells that are gone count as edited. */
+/** The cells of a copy that differ from its merge base. Deleted cells count as edited. */
 export function changesSince(
   base: ChapterBase,
   copy: ChapterBase,

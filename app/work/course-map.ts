@@ -1,4 +1,4 @@
-/** The course's map with what a reader has done in it. */
+/** Combines the course map with a reader's progress. */
 import { answeredOf, type ChapterQuestion } from "../course/questions";
 import type { Chapter, CourseMap, Exercise } from "../course/contract";
 import type { Answers } from "./answers";
@@ -7,14 +7,14 @@ import type { Records } from "./records";
 /** A chapter as the course has it; sites also know which exercises have files. */
 export interface MappedChapter extends Omit<Chapter, "exercises" | "predictions" | "progress"> {
   readonly exercises: readonly (Pick<Exercise, "id" | "title" | "points"> & { readonly hasFile?: boolean })[];
-  /** Only which questions there are comes into the map: their right answers do not. */
+  /** The chapter's questions. Their correct answers are not copied into the map. */
   readonly questions: readonly ChapterQuestion[];
 }
 
 interface Work {
   readonly answers: Answers;
   readonly records: Records;
-  /** The most points so far, by exercise. */
+  /** The best score so far, by exercise. */
   readonly earned: { readonly [id: string]: { readonly best: number } | undefined };
 }
 

@@ -1,4 +1,4 @@
-/** A JSON object of which nothing more is known. */
+/** A JSON object with unknown fields. */
 export type Fields = Readonly<Record<string, unknown>>;
 
 export const isFields = (value: unknown): value is Fields =>

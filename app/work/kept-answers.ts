@@ -1,4 +1,4 @@
-/** Browsers once kept the earlier texts of answers in one record; today each is a file, as on a disk. */
+/** Migrates a browser's legacy record of answer backups to one file per backup, as on disk. */
 import type { KeptText } from "../course/contract";
 import { isFields } from "./fields";
 import { keepText } from "./kept";
@@ -10,7 +10,7 @@ const formerPath = ".distlab/kept-answers.json";
 const isKeptText = (value: unknown): value is KeptText =>
   isFields(value) && typeof value["content"] === "string" && !Number.isNaN(Date.parse(String(value["at"])));
 
-/** Makes files of the record, if there is one. What is damaged is left out, and a damaged record stays as it is. */
+/** Converts the legacy record, if any. Invalid entries are skipped, and an unparsable record is left as it is. */
 export async function moveKeptAnswers(store: Store): Promise<void> {
   const record = fieldsIn((await store.read(formerPath))?.text);
   if (record === null) return;

@@ -1,24 +1,27 @@
-/** Texts that are about to be replaced are put aside in `.distlab/kept/`, under their own path and the time. */
+/** Backups of texts that are about to be replaced, in `.distlab/kept/` under the original path and a timestamp. */
 import type { KeptText } from "../course/contract";
 import type { Store } from "./store";
 
-/** "2026-01-31T12-00-00.000Z". */
+/** The length of a timestamp such as "2026-01-31T12-00-00.000Z". */
 const stampLength = 24;
 
 const nameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
 
-/** Where a version of a file goes. @param at the time that it is listed with (ISO 8601) */
+/**
+ * The path of a file's backup.
+ * @param at the backup's timestamp (ISO 8601)
+ */
 export const keptPlace = (path: string, at: string): string =>
   `.distlab/kept/${path.slice(0, -nameOf(path).length)}${at.replaceAll(":", "-")}-${nameOf(path)}`;
 
-/** The file of which a version is kept at this place. */
+/** The original path of a backup. */
 export const keptFrom = (place: string): string =>
   place.slice(".distlab/kept/".length, -nameOf(place).length) + nameOf(place).slice(stampLength + 1);
 
-/** @param name of a file in the folder where versions of this one are */
+/** Whether the file `name` in the backup folder is a backup of `path`. */
 export const isVersionOf = (path: string, name: string): boolean => name.slice(stampLength) === `-${nameOf(path)}`;
 
-/** Where the versions of one file are that were kept aside, newest first. */
+/** The paths of a file's backups, newest first. */
 export async function keptPlaces(store: Store, path: string): Promise<readonly string[]> {
   const places = await store.list(`.distlab/kept/${path.slice(0, path.lastIndexOf("/"))}`);
   return places
@@ -36,7 +39,7 @@ export async function keptTexts(store: Store, path: string): Promise<readonly Ke
   return (await Promise.all(texts)).flat();
 }
 
-/** Where this very content of a file is kept already; null where it is not. */
+/** The path of an existing backup with this content, or null. */
 async function knownPlace(store: Store, path: string, version: string): Promise<string | null> {
   for (const place of await keptPlaces(store, path)) {
     if ((await store.read(place))?.version === version) return place;
@@ -44,7 +47,7 @@ async function knownPlace(store: Store, path: string, version: string): Promise<
   return null;
 }
 
-/** The place for this time, or for the next millisecond that has no version yet. */
+/** An unused backup path for this time, or for the next free millisecond. */
 async function freePlace(store: Store, path: string, at: string): Promise<string> {
   const place = keptPlace(path, at);
   return (await store.read(place)) === null
@@ -52,7 +55,11 @@ async function freePlace(store: Store, path: string, at: string): Promise<string
     : freePlace(store, path, new Date(Date.parse(at) + 1).toISOString());
 }
 
-/** Keeps a text of a file, once. @param at the time that it is listed with @returns where it is */
+/**
+ * Backs up a text of a file, unless an identical backup exists.
+ * @param at the backup's timestamp
+ * @returns the backup's path
+ */
 export async function keepText(store: Store, path: string, text: string, at = new Date().toISOString()) {
   const known = await knownPlace(store, path, store.versionOf(text));
   const place = known ?? (await freePlace(store, path, at));
@@ -60,7 +67,10 @@ export async function keepText(store: Store, path: string, text: string, at = ne
   return place;
 }
 
-/** Keeps the file as it is, once. @returns where it is; null where there is no such file */
+/**
+ * Backs up a file byte for byte, unless an identical backup exists.
+ * @returns the backup's path; null if the file does not exist
+ */
 export async function keepFile(store: Store, path: string): Promise<string | null> {
   const file = await store.read(path);
   if (file === null) return null;

@@ -1,5 +1,5 @@
-// Brings together what two copies of the course know of one learner: progress, predictions, points. What adds up is
-// added; of two answers to one question the newer counts.
+// Merges a learner's progress, predictions and points from two copies of the course. Sets are united and best scores
+// take the maximum. Of two answers to one question, the newer wins.
 import { fingerprintOf } from "../notebook/needs/fingerprint";
 import type { ChapterProgress, Prediction, Progress } from "../course/contract";
 import { exercisePath } from "./answers";
@@ -34,7 +34,7 @@ function mergeProgress(own: Fields, other: Fields): Progress {
   return { chapters: { ...mine.chapters, ...(Object.fromEntries(chapters) as Progress["chapters"]) }, leftOff };
 }
 
-/** @returns also the predictions that do not count, since the other copy had a newer answer */
+/** @returns the merged predictions, and those that lost to a newer, different answer */
 function mergePredictions(own: Fields, other: Fields): { readonly next: Fields; readonly older: Prediction[] } {
   const next: Record<string, unknown> = { ...own };
   const older: Prediction[] = [];
@@ -47,7 +47,7 @@ function mergePredictions(own: Fields, other: Fields): { readonly next: Fields; 
   return { next, older };
 }
 
-/** @param isTheirs whether the other copy's answer to an exercise counts now: then its last points do, too */
+/** @param isTheirs whether the other copy's answer was imported, in which case its last result is used too */
 function mergeAttempts(own: Fields, other: Fields, isTheirs: (id: string) => boolean): Fields {
   const known = Object.entries(other).filter(([, value]) => isFields(value));
   const merged = known.map(([id, value]) => {
@@ -65,15 +65,15 @@ function mergeAttempts(own: Fields, other: Fields, isTheirs: (id: string) => boo
 }
 
 export interface MergedRecords {
-  /** How many cells that were run, predictions and exercises the other copy knows. */
+  /** The numbers of run cells, predictions and exercises in the other copy's records. */
   readonly known: { readonly ran: number; readonly predictions: number; readonly exercises: number };
-  /** Predictions that do not count, since the other copy had a newer answer, and where they are. */
+  /** How many predictions lost to a newer answer, and the path of their backup. */
   readonly older: { readonly count: number; readonly kept: string } | null;
   /** Records of the other copy that cannot be read. */
   readonly damaged: readonly string[];
 }
 
-/** @param taken the paths of the other copy's answers that count now: their last results do, too */
+/** @param taken the paths of the imported answers, whose last results are imported too */
 export async function mergeRecords(from: Store, to: Store, taken: ReadonlySet<string>): Promise<MergedRecords> {
   const damaged: string[] = [];
   const theirs = async (path: string): Promise<Fields> => {
@@ -106,7 +106,7 @@ export async function mergeRecords(from: Store, to: Store, taken: ReadonlySet<st
   };
 }
 
-/** Stores name versions in ways of their own. A result of the present answer must be known as that here, too. */
+/** Converts each last result's version to the target store's hash, so that it still matches the current answer. */
 async function withVersionsOf(to: Store, from: Store, attempts: Fields): Promise<Fields> {
   const renamed = Object.entries(attempts).map(async ([id, value]) => {
     const last = (value as AttemptRecord | null)?.last;

@@ -1,4 +1,4 @@
-/** How far a learner is in the chapters, as it is stored: plain data, for the learner's folder and for a browser. */
+/** Parses and updates a learner's stored progress: plain data, the same on disk and in a browser. */
 import { isShortAnswer } from "../course/numbered";
 import type { ChapterProgress, Prediction, Progress, ProgressChange } from "../course/contract";
 import { isFields } from "./fields";
@@ -35,7 +35,7 @@ export function progressFrom(value: Fields): Progress {
   };
 }
 
-/** What is stored when the learner is in a chapter at this moment, and something has changed there. */
+/** The progress after a change in a chapter at time `at`. */
 export function progressAfter(old: Progress, chapter: string, change: ProgressChange, at: string): Progress {
   const before = old.chapters[chapter];
   const result: ChapterProgress = {

@@ -1,6 +1,6 @@
 /**
- * What the page asks for and changes of the reader's work. On a site the page does so itself, in this browser
- * (page/client/site/readers-work.ts); else the course's server does it (page/client/server-work.ts).
+ * The interface through which the page reads and changes the reader's work. A static site implements it in the browser
+ * (page/client/site/readers-work.ts); otherwise the server does (page/client/server-work.ts).
  */
 import type {
   ChapterProgress,
@@ -41,9 +41,9 @@ export interface ReadersWork {
   changeProgress(chapter: string, change: ProgressChange): Promise<ChapterProgress>;
 
   predictions(): Promise<readonly Prediction[]>;
-  /** What was answered, beside what was right. */
+  /** The reader's predictions, with the correct answers. */
   settledPredictions(): Promise<readonly SettledPrediction[]>;
-  /** The first answer stands. */
+  /** Records a prediction. Only the first answer to a question counts. */
   predict(id: string, prediction: NewPrediction): Promise<Prediction>;
 
   loadExercise(id: string): Promise<ExerciseFile>;
@@ -52,21 +52,21 @@ export interface ReadersWork {
   resetExercise(id: string): Promise<ExerciseReset>;
   /** Versions of the answer that were replaced, newest first. */
   keptTexts(id: string): Promise<readonly KeptText[]>;
-  /** Keeps one more. @returns all of them */
+  /** Backs up a text of the answer, and returns all its backups. */
   keepText(id: string, content: string): Promise<readonly KeptText[]>;
 
-  /** These five are null where the server has no grader. */
+  /** This method and the next four return null if the server has no grader. */
   exerciseState(id: string): Promise<ExerciseState | null>;
   checkExercise(id: string, request?: CheckRequest): Promise<ExerciseResult | null>;
-  /** One hint more than were open. */
+  /** Opens the next hint. */
   openHint(id: string): Promise<ExerciseState | null>;
-  /** The reference; the reader has passed or asked for it all the same. */
+  /** The reference solution, for a reader who has passed or explicitly asked for it. */
   showSolution(id: string): Promise<ShownSolution | null>;
   typeFaults(id: string, content: string): Promise<readonly TypeFault[] | null>;
 
-  /** The course's own text of a chapter. The reader's is put aside at this moment. */
+  /** A chapter's original text. Also backs up the reader's version. */
   originalChapter(id: string): Promise<OriginalChapter>;
-  /** The course's own text of a chapter; nothing changes by it. */
+  /** A chapter's original text, without side effects. */
   courseText(id: string): Promise<unknown>;
   /** The reader's copy of a chapter, or the chapter; or a notebook of the reader's own. */
   loadNotebook(path: string, withContent: boolean): Promise<NotebookModel>;
@@ -80,6 +80,6 @@ export interface ReadersWork {
     base: string | null | undefined,
     options?: { readonly keepalive?: boolean },
   ): Promise<NotebookModel | null>;
-  /** Deletes a notebook of the reader's own. A copy is put aside in `.distlab/kept/`. */
+  /** Deletes one of the reader's own notebooks, after backing it up in `.distlab/kept/`. */
   deleteNotebook(path: string): Promise<void>;
 }

@@ -1,11 +1,11 @@
 /**
- * A JSON object in a file of the reader's: progress, predictions, points. Where it cannot be written, it is kept for as
- * long as the program runs, and whoever made the record is told: a result counts all the same.
+ * A JSON object in one of the reader's files: progress, predictions or points. If writing fails, the value stays in
+ * memory and a callback is notified, so a result still counts.
  */
 import { isFields, type Fields } from "./fields";
 import { errorCode, type Store } from "./store";
 
-/** Hears that something was not saved, and why: the file and the system's word for the reason. */
+/** Called when a record could not be saved, with its path and the system's error code. */
 export type Unsaved = (path: string, code: string) => void;
 
 export class WorkRecord {
@@ -21,7 +21,7 @@ export class WorkRecord {
     return this.unwritten ?? fieldsIn((await this.store.read(this.path))?.text) ?? {};
   }
 
-  /** Reads, changes and writes as one step. A damaged file is put aside, never lost. */
+  /** An atomic read-modify-write. A damaged file is backed up first. */
   change<Result>(task: (old: Fields) => { readonly next: object; readonly result: Result }): Promise<Result> {
     return this.store.inTurn(async () => {
       const text = (await this.store.read(this.path))?.text;
@@ -44,7 +44,7 @@ export class WorkRecord {
   }
 }
 
-/** Null for what is no JSON object: it was edited by hand, or a disk failed. */
+/** Parses a JSON object. Returns null for anything else, such as a damaged file. */
 export function fieldsIn(text: string | undefined): Fields | null {
   try {
     const value: unknown = JSON.parse(text ?? "");

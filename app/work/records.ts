@@ -1,4 +1,4 @@
-/** How far the reader is in the chapters, and the predictions that were made there. */
+/** Stores the reader's chapter progress and predictions. */
 import type { ChapterProgress, NewPrediction, Prediction, Progress, ProgressChange } from "../course/contract";
 import { isPrediction, progressAfter, progressFrom } from "./progress";
 import { WorkRecord, type Unsaved } from "./record";
@@ -44,7 +44,10 @@ export class Records {
     });
   }
 
-  /** Takes out the predictions that `which` names, so that their questions can be answered again. @returns those taken out */
+  /**
+   * Deletes the predictions that match `which`, so that their questions can be answered again.
+   * @returns the deleted predictions
+   */
   forgetPredictions(which: (prediction: Prediction) => boolean): Promise<readonly Prediction[]> {
     return this.predictionRecord.change((old) => {
       const forgotten = Object.values(old).filter(isPrediction).filter(which);

@@ -1,4 +1,4 @@
-/** Brings a reader's copy of a chapter to the course's newer version. On a disk and in a browser this is one thing. */
+/** Updates a reader's chapter copy to the course's newer version, on disk or in a browser. */
 import { cellMarks, changesSince, type ChapterBase } from "./chapter-marks";
 import { parseNotebook } from "../notebook/nbformat";
 import { newsOf, renewChapter, textOf, type ChapterSide } from "./renew-chapter";
@@ -6,28 +6,31 @@ import { withNews } from "../notebook/news";
 import { readNotebook } from "../notebook/notebook";
 
 export interface CopyBase extends ChapterBase {
-  /** The versions before it: a tab or a server that still shows one does not bring it back. */
+  /** The chapter's earlier versions, so that an outdated tab or server cannot downgrade the copy. */
   readonly earlier?: readonly string[];
 }
 
-/** A chapter's text, and what names this version of it. */
+/** A chapter's text and version id. */
 export interface ChapterText {
   readonly text: string;
   readonly version: string;
 }
 
-/** Where copies of chapters are kept. Chapters are named "05-two-generals.ipynb". */
+/** Storage for chapter copies. Chapters are named like "05-two-generals.ipynb". */
 export interface CopyPlace {
-  /** The course's chapter; null where it has none such. */
+  /** The course's chapter; null if it does not exist. */
   chapter(name: string): Promise<ChapterText | null>;
   copy(name: string): Promise<string | null>;
-  /** What the copy began as; null where that is not known. */
+  /** The copy's merge base; null if unknown. */
   base(name: string): Promise<CopyBase | null>;
-  /** The base is written last: an update that was cut off is done again. */
+  /** Writes the copy and its base. The base must not be written first, so that an interrupted update is repeated. */
   write(name: string, copy: string, base: CopyBase): Promise<void>;
-  /** Keeps the copy as it is. @returns where the reader finds it; null where nothing would be lost */
+  /**
+   * Backs up the copy.
+   * @returns the backup's location, for the reader; null if nothing would be lost
+   */
   keep(name: string): Promise<string | null>;
-  /** A short digest. Those of one place are compared for years. */
+  /** A short digest. It must stay stable, because stored digests are compared for years. */
   mark(text: string): string;
 }
 

@@ -1,21 +1,21 @@
 /**
- * Where the reader's files are kept: in a folder on the disk (disk-store.ts) or in a browser (page/client/site). Both have
- * them under the same paths, "exercises/05-two-generals/find-disagreement.ts", so whatever is written once works in both.
+ * The storage interface for the reader's files: on disk (disk/disk-store.ts) or in a browser (page/client/site). Both
+ * use the same paths, such as "exercises/05-two-generals/find-disagreement.ts", so the same code works with both.
  */
 export interface StoredFile {
   readonly text: string;
   /** When it was written (ISO 8601). */
   readonly at: string;
-  /** Names the content: another text has another version. */
+  /** A hash of the content. */
   readonly version: string;
 }
 
 export interface Store {
   read(path: string): Promise<StoredFile | null>;
   /**
-   * Resolves when the text is safe; until then the old one is.
-   * @param at when it was written, if that was not now
-   * @param verify runs just before the old text goes; if it throws, that stays
+   * Replaces a file atomically, and resolves when the new text is stored.
+   * @param at the modification time; default: now
+   * @param verify runs just before the replacement; if it throws, the old text stays
    */
   write(path: string, text: string, at?: string, verify?: () => Promise<void>): Promise<void>;
   /** Copies a file as it is, whatever its encoding. */
@@ -23,13 +23,13 @@ export interface Store {
   remove(path: string): Promise<void>;
   /** The paths of all files below a folder, in order. */
   list(folder: string): Promise<readonly string[]>;
-  /** One change after the other: each reads, and then writes. Work that waits for its turn must not have one already. */
+  /** Serializes read-modify-write operations. Not reentrant: a nested call deadlocks. */
   inTurn<Result>(change: () => Promise<Result>): Promise<Result>;
   /** The version that a file with this text would have. */
   versionOf(text: string): string;
 }
 
-/** What was asked for does not exist; the message says what. */
+/** Thrown when a requested exercise, file or solution does not exist. */
 export class Missing extends Error {
   override readonly name = "Missing";
 }

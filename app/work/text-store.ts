@@ -1,4 +1,4 @@
-/** What the stores without a disk have in common: they hold texts, and versions are fingerprints. */
+/** The base class of the browser and in-memory stores, which hold texts and use fingerprints as versions. */
 import { fingerprintOf } from "../notebook/needs/fingerprint";
 import type { Store, StoredFile } from "./store";
 
@@ -43,7 +43,7 @@ export abstract class TextStore implements Store {
   }
 }
 
-/** For as long as the program runs: a browser that keeps nothing, or a file of saved work. */
+/** An in-memory store, for a browser without storage or for an imported work file. */
 export class MemoryStore extends TextStore {
   private readonly files: Map<string, TextFile>;
 

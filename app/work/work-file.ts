@@ -1,17 +1,17 @@
 /**
- * What a reader has written in a browser, as one file: the files of the learner's folder, under the names that they have
- * there. The page of a site saves and reads it, and so does `distlab import`.
+ * The work file: an export of a reader's work in a browser, with the same paths as in a learner's folder. A static
+ * site's page writes and reads it, and `distlab import` reads it.
  */
 import { isFields } from "./fields";
 
 export interface WorkFile {
-  /** The version of this form; readers of later versions still read it. */
+  /** The format's version. Later releases must still read it. */
   readonly distlabWork: 1;
   /** By path: "exercises/05-two-generals/find-disagreement.ts". `at` says when it was written (ISO 8601). */
   readonly files: { readonly [path: string]: { readonly text: string; readonly at: string } };
 }
 
-/** Only files that a learner's folder has, and none beside it. */
+/** Accepts only paths inside the learner's folders, which prevents path traversal. */
 const isPath = (path: string): boolean =>
   /^(?:exercises|notebooks|\.distlab)\/[^\\:]+$/.test(path) &&
   !path.split("/").some((part) => part === ".." || part === "");
@@ -22,7 +22,7 @@ export function readWork(text: string): WorkFile {
   try {
     value = JSON.parse(text);
   } catch {
-    // Told below.
+    // Reported below.
   }
   if (!isFields(value) || value["distlabWork"] === undefined) throw new Error("this is no file of saved work");
   if (value["distlabWork"] !== 1) throw new Error("a newer version of the course has saved this file; use that one");

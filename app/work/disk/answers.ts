@@ -1,6 +1,5 @@
-// The learner's answers, `exercises/NN-slug/name.ts` in the learner's folder. In a checkout the stubs lie there already
-// and git renews them. Elsewhere they are made from the course's stubs, and those that were never edited are renewed
-// when the course has newer ones.
+// The learner's answers, `exercises/NN-slug/name.ts` in the learner's folder. In a checkout, git provides and updates
+// the stubs. Elsewhere they are copied from the course, and unedited ones are updated when the course's change.
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { digest, errorCode, exclusively, makeFolder, readIfPresent, writeAtomically } from "./files";
@@ -8,22 +7,25 @@ import type { Places } from "../../course/places";
 import { DiskStore } from "./disk-store";
 import { WorkRecord, type Unsaved } from "../record";
 
-/** Where the learner's file of an exercise is, whether it is there or not. @param id `NN-slug/name` */
+/**
+ * The path of the learner's answer, whether or not it exists.
+ * @param id `NN-slug/name`
+ */
 export const answerPath = ({ learner }: Places, id: string): string => join(learner, "exercises", `${id}.ts`);
 
-/** What the learner's file begins as. Somebody may have put answers into a course that we can only read: then those. */
+/** The path of an answer's initial text: the file in the course's exercises/ if there is one, or else the stub. */
 function beginning({ course }: Places, id: string): string {
   const path = join(course, "exercises", `${id}.ts`);
   return existsSync(path) ? path : join(course, "test", "exercises", `${id}.ts`);
 }
 
-/** What is to be judged: the learner's file, or what it would begin as. */
+/** The file to grade: the learner's answer if it exists, or else its initial text. */
 export function answerOrStub(places: Places, id: string): string {
   const path = answerPath(places, id);
   return existsSync(path) ? path : beginning(places, id);
 }
 
-/** The text that an exercise's file begins as; null when the course has no such exercise. */
+/** Reads an exercise's stub; null if the course has no such exercise. */
 export const stubOf =
   ({ course }: Pick<Places, "course">) =>
   async (id: string): Promise<string | null> =>

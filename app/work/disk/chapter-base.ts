@@ -1,4 +1,4 @@
-// Chapters as files: what they are known by, and whether one is a chapter.
+// Parses, recognizes and hashes chapter files.
 import { createHash } from "node:crypto";
 import { readNotebook } from "../../notebook/notebook";
 import type { Notebook } from "../../notebook/notebook";
@@ -11,7 +11,10 @@ import { isObject } from "../../notebook/json";
 /** A short digest of a cell's text. */
 export const markOf = (text: string): string => createHash("sha256").update(text).digest("hex").slice(0, 8);
 
-/** A notebook's file as the page holds it. @throws Error that says what is wrong with it */
+/**
+ * Parses a notebook file into the page's model.
+ * @throws Error that says what is wrong with it
+ */
 export const parseChapter = (file: Uint8Array): Notebook => readNotebook(parseNotebook(Buffer.from(file).toString()));
 
 /**

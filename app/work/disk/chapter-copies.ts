@@ -1,5 +1,5 @@
-// The learner's copies of chapters, in `.distlab/notebooks/`: made when a chapter is first saved, and brought to the
-// course's newer chapter when that has changed. The course's own files are never written.
+// The learner's copies of chapters, in `.distlab/notebooks/`. A copy is made when a chapter is first saved, and merged
+// with the course's chapter when that changes. The course's own files are never written.
 import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -13,7 +13,10 @@ import { isObject } from "../../notebook/json";
 export class ChapterCopies implements CopyPlace {
   constructor(private readonly places: Places) {}
 
-  /** Where the copy of a chapter is, whether there is one or not. @param name "05-two-generals.ipynb" */
+  /**
+   * The path of a chapter's copy, whether or not it exists.
+   * @param name "05-two-generals.ipynb"
+   */
   pathOf(name: string): string {
     return join(this.places.learner, copiesFolder, name);
   }
@@ -27,7 +30,7 @@ export class ChapterCopies implements CopyPlace {
     return join(this.places.course, "notebooks", name);
   }
 
-  /** The learner's copy, brought to the course's present chapter; null where there is none. */
+  /** Updates the learner's copy to the current chapter, and returns its path; null if there is no copy. */
   async find(name: string): Promise<string | null> {
     const path = this.pathOf(name);
     if (!existsSync(path)) return null;
@@ -78,7 +81,7 @@ export class ChapterCopies implements CopyPlace {
     return this.pathOf(name);
   }
 
-  /** Writes a copy and what it began as. The copy comes last: a base alone means nothing. */
+  /** Writes a copy and its merge base. The base goes first, since a base without a copy is harmless. */
   async put(name: string, copy: Uint8Array, base: ChapterBase): Promise<void> {
     await makeFolder(join(this.places.learner, copiesFolder));
     await exclusively(this.places.learner, async () => {

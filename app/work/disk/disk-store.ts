@@ -1,4 +1,4 @@
-/** The reader's files in a folder on the disk. A file that somebody has put elsewhere with a link stays there. */
+/** A `Store` in a folder on disk. Symbolic links are followed, not replaced. */
 import { existsSync } from "node:fs";
 import { realpath, stat, unlink, utimes } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -10,7 +10,7 @@ import type { Store, StoredFile } from "../store";
 export class DiskStore implements Store {
   constructor(protected readonly places: Places) {}
 
-  /** Where a file is. Somebody may have put answers into a course that we can only read: then those are read. */
+  /** Resolves a file's real path. Reading a missing answer falls back to the course's exercises/. */
   protected async place(path: string, access: "read" | "write"): Promise<string> {
     const { course, learner } = this.places;
     const [own, theirs] = [learner, course].map((folder) => join(folder, ...path.split("/"))) as [string, string];
@@ -25,12 +25,12 @@ export class DiskStore implements Store {
     return { text: bytes.toString("utf8"), at: (await stat(place)).mtime.toISOString(), version: digest(bytes) };
   }
 
-  /** A file with Windows' line ends keeps them. */
+  /** Writes atomically, preserving a file's Windows line endings. */
   async write(path: string, text: string, at?: string, verify?: () => Promise<void>): Promise<void> {
     const place = await this.place(path, "write");
     await makeFolder(dirname(place));
     await writeAtomically(place, withLineEndsOf(await readIfPresent(place), Buffer.from(text)), verify);
-    // Which of two is newer must still be known later.
+    // Preserve the modification time, which later decides which of two versions is newer.
     if (at !== undefined) await utimes(place, new Date(at), new Date(at));
   }
 

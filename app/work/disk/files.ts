@@ -1,5 +1,5 @@
-// Writing files so that a reader, a crash or a full disk never meets half of one: the new text goes to a temporary
-// file in the same folder, is forced to the disk, and takes the old one's place in one step.
+// File helpers, above all atomic writes. The new text goes to a temporary file in the same folder, is fsynced, and is
+// renamed over the old one, so that a concurrent read, a crash or a full disk never yields a partial file.
 import { createHash, randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, open, readdir, readFile, stat, unlink } from "node:fs/promises";
@@ -12,7 +12,7 @@ export { errorCode };
 
 const temporary = /^\.distlab-[0-9a-f]{12}\.tmp$/;
 
-/** SHA-256 in hexadecimal: what a version of a file is known by. */
+/** SHA-256 in hexadecimal, used as a file's version. */
 export function digest(content: string | Uint8Array): string {
   return createHash("sha256").update(content).digest("hex");
 }
@@ -27,14 +27,11 @@ export async function readIfPresent(path: string): Promise<Buffer | null> {
   }
 }
 
-/** Line ends are git's business on Windows: they are not the learner's changes. */
+/** Converts CRLF to LF. On Windows git changes line endings, which must not count as the learner's edits. */
 export const unixLines = (content: Buffer): Buffer =>
   content.includes("\r\n") ? Buffer.from(content.toString("latin1").replaceAll("\r\n", "\n"), "latin1") : content;
 
-/**
- * A text for a file that has Windows line ends throughout: those stay, or every line of it would count as changed.
- * @param text with any line ends
- */
+/** Converts `text` to CRLF if the old file uses CRLF throughout, so that not every line counts as changed. */
 export function withLineEndsOf(old: Buffer | null, text: Buffer): Buffer {
   if (old === null || !old.includes("\r\n") || text.includes("\r\n")) return text;
   if (/(?<!\r)\n/.test(old.toString("latin1"))) return text;
@@ -56,13 +53,13 @@ export async function exclusively<Result>(path: string, task: () => Promise<Resu
   }
 }
 
-/** Makes a folder and those that it lies in. */
+/** Creates a folder and its parents. */
 export async function makeFolder(folder: string): Promise<void> {
   try {
     await mkdir(folder, { recursive: true });
   } catch (error) {
     if (errorCode(error) !== "ENOENT") throw error;
-    // So Node says on a read-only disk. The first folder that is missing tells the reason.
+    // A recursive mkdir reports ENOENT on a read-only disk. Creating the first missing folder gives the real error.
     let missing = folder;
     while (!existsSync(dirname(missing))) missing = dirname(missing);
     await mkdir(missing);
@@ -76,16 +73,16 @@ async function syncFolder(folder: string): Promise<void> {
   try {
     await handle.sync();
   } catch {
-    // Some file systems cannot; the rename has still happened.
+    // Some file systems cannot fsync a folder. The rename has still happened.
   } finally {
     await handle.close();
   }
 }
 
 /**
- * Replaces or creates `path`.
- * @param verify runs when the new text is safely on the disk and only the last step is left; if it throws, the old
- *   file stays. Comparing versions here leaves other programs the shortest time to slip in between.
+ * Replaces or creates `path` atomically.
+ * @param verify runs just before the rename; if it throws, the old file stays. Comparing versions here minimizes the
+ * window for a race with other programs.
  */
 export async function writeAtomically(
   path: string,
@@ -124,9 +121,9 @@ export async function sweepTemporaries(folder: string, depth = 1): Promise<void>
 }
 
 /**
- * Puts a copy of `content` into the learner's `.distlab/kept/`, under the file's own path and the time, unless the same
- * text of this file is there already.
- * @returns where it is, relative to the learner's folder, with `/`
+ * Backs up `content` in the learner's `.distlab/kept/`, under the file's path and a timestamp, unless an identical
+ * backup exists.
+ * @returns the backup's path, relative to the learner's folder, with forward slashes
  */
 export async function keepAside(learner: string, apiPath: string, content: Uint8Array, now: Date): Promise<string> {
   const place = keptPlace(apiPath, now.toISOString());
@@ -140,7 +137,7 @@ export async function keepAside(learner: string, apiPath: string, content: Uint8
   return place;
 }
 
-/** The files below a folder, with `/`; hidden ones and installed packages left out. Links to folders are not followed. */
+/** Lists a folder's files recursively, with forward slashes. Skips hidden files, packages and links to folders. */
 export async function filesBelow(root: string, folder: string): Promise<string[]> {
   const entries = await readdir(join(root, folder), { withFileTypes: true }).catch(() => []);
   const found = entries

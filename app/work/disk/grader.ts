@@ -1,6 +1,6 @@
 /**
- * The learner's work on exercises, with the library that judges it. The page's server and the terminal both use this, so
- * what is earned or opened in one is known in the other.
+ * Connects the learner's work on disk to the library's grader. The server and the command line both use it, so they
+ * share points and opened hints.
  */
 import { grading } from "distlab";
 import type { Grader } from "../../course/contract";
@@ -13,7 +13,7 @@ import { answerOrStub, answerPath, stubOf } from "./answers";
 import { readIfPresent } from "./files";
 import type { Places } from "../../course/places";
 
-/** How a check in the terminal can be asked for. */
+/** The options of a check. */
 export type How = Pick<
   grading.CheckFileOptions,
   "seedOffset" | "types" | "timeMsMax" | "lines" | "isQuick" | "stage" | "onProgress" | "signal"
@@ -32,7 +32,7 @@ const checksOf = (places: Places): Checks<How> => ({
     grading.checkFile({ root: places.course, id, path: answerOrStub(places, id), kept, ...how }),
 });
 
-/** All that a learner does in the course. */
+/** A learner's answers, attempts, progress and predictions. */
 export interface LearnersWork {
   readonly answers: Answers;
   readonly attempts: Attempts<How>;
@@ -46,7 +46,10 @@ export function learnersWork(places: Places, unsaved?: Unsaved): LearnersWork {
   return { answers, attempts, records: new Records(store, unsaved) };
 }
 
-/** What the page asks about an exercise beyond its file. @param where the two folders; one path is both */
+/**
+ * The grader behind the server's exercise API.
+ * @param where the course's and the learner's folders, or one path for both
+ */
 export function courseGrader(where: Places | string): Grader {
   const places = typeof where === "string" ? { course: where, learner: where } : where;
   const { attempts } = learnersWork(places);

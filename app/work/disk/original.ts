@@ -1,4 +1,4 @@
-// The course's own text of a chapter, to go back to. What the reader has there is put aside first.
+// Reads and restores a chapter's original text. The reader's version is backed up first.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isChapter } from "./chapter-base";
@@ -8,8 +8,9 @@ import { Checkout } from "../../course/git";
 import type { Places } from "../../course/places";
 
 /**
- * The chapter as the course has it; null where that has none such. In a checkout Jupyter saves into the course's own
- * file, so git is asked for it. @param name "05-two-generals.ipynb"
+ * A chapter's current file and its original; null if there is no such chapter. In a checkout, Jupyter saves into the
+ * course's own file, so the original comes from git.
+ * @param name "05-two-generals.ipynb"
  */
 async function courseFile({ course }: Places, name: string): Promise<{ present: Buffer; original: Buffer } | null> {
   const present = await readIfPresent(join(course, "notebooks", name));
@@ -19,20 +20,20 @@ async function courseFile({ course }: Places, name: string): Promise<{ present: 
   return { present, original: committed ?? present };
 }
 
-/** Whether a file has this text: a clone on Windows may have other line ends than git. */
+/** Compares contents, ignoring line endings, which git may convert on Windows. */
 const hasText = (file: Buffer, text: Buffer): boolean => unixLines(file).equals(unixLines(text));
 
-/** The course's text as it stands there, without changing anything. Null for a notebook that is no chapter. */
+/** A chapter's original text, without side effects. Null for a notebook that is not a chapter. */
 export const courseTextOf = async (places: Places, name: string): Promise<string | null> =>
   (await courseFile(places, name))?.original.toString("utf8") ?? null;
 
 export interface Original {
   readonly content: Buffer;
-  /** Where the reader's version is kept, relative to the learner's folder; null where there was none. */
+  /** The path of the reader's backup, relative to the learner's folder; null if none was needed. */
   readonly kept: string | null;
 }
 
-/** The course's text, for somebody who is about to replace the reader's. Null for a notebook that is no chapter. */
+/** A chapter's original text, after backing up the reader's version. Null for a notebook that is not a chapter. */
 export async function originalOf(places: Places, name: string, now: Date): Promise<Original | null> {
   const file = await courseFile(places, name);
   if (file === null) return null;
@@ -49,7 +50,7 @@ export async function resetChapter(places: Places, name: string, now: Date): Pro
   const { original, present } = file;
   const aside = (mine: Uint8Array): Promise<string> => keepAside(places.learner, `notebooks/${name}`, mine, now);
   const copies = new ChapterCopies(places);
-  // Brings the copy to the present chapter, so that only what the reader has changed counts.
+  // Update the copy first, so that only the reader's own changes count as differences.
   await copies.find(name);
   const kept = await exclusively(places.learner, async () => {
     const copy = await readIfPresent(copies.pathOf(name));

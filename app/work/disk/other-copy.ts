@@ -1,6 +1,6 @@
-// Finds what a learner has written in another copy of the course: a checkout, a copy without its history, or a learner's
-// folder. In copies of the first edition the page saved into notebooks/ itself, so what was edited there is found by
-// comparing with the chapters as they were.
+// Finds what a learner has written in another copy of the course: a checkout, a copy without its history, or a
+// learner's folder. In copies of the first edition the page saved into notebooks/ itself, so what was edited there is
+// found by comparing with the chapters as they were.
 import { createHash } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
@@ -15,13 +15,13 @@ import type { Places } from "../../course/places";
 
 /** A file that the learner has written. */
 export interface Written {
-  /** With `/`, as it is to be in the learner's folder: "exercises/05-two-generals/find-disagreement.ts". */
+  /** The target path in the learner's folder: "exercises/05-two-generals/find-disagreement.ts". */
   readonly path: string;
   readonly content: Buffer;
   readonly changedAt: Date;
 }
 
-/** A chapter that was edited or run, and what it was before. */
+/** A chapter that was edited or run, with its merge base. */
 export interface WrittenChapter extends Written {
   readonly base: ChapterBase;
 }
@@ -50,7 +50,7 @@ export async function isStub(roots: readonly string[], path: string, content: Bu
   return stubs.some((stub) => stub !== null && unixLines(stub).equals(text));
 }
 
-/** What is known of a version of a chapter: nothing where there is none, or a damaged one. */
+/** A chapter version's digests, as a list of one. Empty if the file is missing or damaged. */
 function marks(file: Buffer | null): ChapterBase[] {
   try {
     return file === null ? [] : [baseOf(unixLines(file))];
@@ -59,15 +59,15 @@ function marks(file: Buffer | null): ChapterBase[] {
   }
 }
 
-/** git's own name for a file's content. */
+/** The git blob id of a file's content. */
 const blobOf = (file: Buffer): string => createHash("sha1").update(`blob ${file.length}\0`).update(file).digest("hex");
 
 /** More versions than any chapter had between two updates of a learner. */
 const versionsMax = 40;
 
 /**
- * The chapters of a copy as its course had them. Of a file that the learner has committed, the copy's own history cannot
- * tell whose it is; this course's history can, since it has every version that there was.
+ * Finds the originals of another copy's chapters. That copy's history cannot distinguish the learner's commits from the
+ * course's, but this course's history has every published version.
  */
 class Originals {
   private readonly there: Promise<Checkout | null>;
@@ -84,15 +84,15 @@ class Originals {
     });
   }
 
-  /** Every version that the course had of a file, as git names it, the newest first; null without its history. */
+  /** The blob ids of all the course's versions of a file, newest first; null without the git history. */
   private async versions(path: string): Promise<readonly string[] | null> {
     const log = await (await this.here)?.ask("log", "--format=", "--raw", "--no-abbrev", "--no-renames", "--", path);
     return log === null || log === undefined ? null : log.split("\n").flatMap((line) => line.split(" ")[3] ?? []);
   }
 
   /**
-   * The version that the copy last got from its course: what its branch has fetched. In a fork that may be the learner's
-   * own work, so what the learner has committed is passed over.
+   * The version that the copy last got from upstream. The learner's own commits are skipped, since a fork's upstream
+   * may contain them.
    */
   private async fetched(path: string): Promise<Buffer | null> {
     const there = await this.there;
@@ -104,7 +104,7 @@ class Originals {
     return there.fileAt(others?.split(" ")[0] ?? fetched, path);
   }
 
-  /** What an edited chapter began as: the version that shares most cells with it. Null when it is not edited. */
+  /** An edited chapter's merge base: the version that shares the most cells with it. Null if it is not edited. */
   async of(name: string, content: Buffer): Promise<ChapterBase | null> {
     const path = `notebooks/${name}`;
     const notebook = baseOf(content);

@@ -1,5 +1,5 @@
-// Brings what a learner has written in another copy of the course into this one. The other copy is only read. Where both
-// have something of their own, the newer counts and the other is kept aside. Doing it again changes nothing.
+// Imports a learner's work from another copy of the course, which is only read. In a conflict, the newer version wins
+// and the other is backed up. Importing is idempotent.
 import { existsSync } from "node:fs";
 import { readFile, stat, utimes } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -14,11 +14,11 @@ import type { Places } from "../../course/places";
 import { DiskStore } from "./disk-store";
 
 export interface TakenOver {
-  /** Answers and other files that came from the other copy and count now. */
+  /** The imported answers and other files. */
   readonly files: string[];
-  /** The same of chapters, with how many cells the learner has edited. */
+  /** The imported chapters, with the number of edited cells. */
   readonly chapters: { readonly path: string; readonly edited: number }[];
-  /** What both copies had: whose counts, and where the other one is. */
+  /** The conflicts: which copy won, and the path of the other version's backup. */
   readonly both: { readonly path: string; readonly counts: "this" | "other"; readonly kept: string }[];
   readonly known: MergedRecords["known"];
   /** Records of the other copy that are damaged. */
@@ -46,13 +46,13 @@ export async function takeOver(from: string, places: Places): Promise<TakenOver>
 async function write(at: string, content: Buffer, changedAt: Date): Promise<void> {
   await makeFolder(dirname(at));
   await writeAtomically(at, content);
-  // Which of two is newer must still be known after the next import.
+  // Preserve the modification time, which decides conflicts in the next import.
   await utimes(at, changedAt, changedAt);
 }
 
 /**
- * Whether the other copy's version is to be written here. Of two that differ, the one that does not count is kept aside.
- * @param mine what is at `at` now; null where that is nothing of the learner's
+ * Whether to write the other copy's version here. In a conflict, backs up the older version.
+ * @param mine the current content of `at`; null if it holds none of the learner's work
  */
 async function counts(theirs: Written, at: string, mine: Buffer | null, { learner }: Places, { both }: Told) {
   if (mine === null) return true;
@@ -77,7 +77,7 @@ async function takeChapter(theirs: WrittenChapter, places: Places, told: Told): 
   const name = theirs.path.slice("notebooks/".length);
   const at = copies.pathOf(name);
   const [present, base] = await Promise.all([readIfPresent(at), copies.base(name)]);
-  // A copy that is still the chapter as it was.
+  // An unchanged copy holds none of the learner's work.
   const mine = present !== null && base !== null && baseOf(present).file === base.file ? null : present;
   if (!(await counts(theirs, at, mine, places, told))) return;
   await copies.put(name, theirs.content, theirs.base);

@@ -1,6 +1,6 @@
-// What `distlab update` has moved out of git's way, and how it comes back. Answers are moved, not copied: each is in one
-// place at any moment, and neither way needs room on the disk. A journal is written before anything moves; whoever finds
-// one whose process is gone ends the update, whether git had finished or not.
+// Moves files out of git's way for `distlab update`, and restores them, even after a crash. Answers are renamed, not
+// copied, so each exists exactly once and no free disk space is needed. A journal is written first. A command that
+// finds the journal of a dead process completes or rolls back the update.
 import { existsSync } from "node:fs";
 import { readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
@@ -12,27 +12,27 @@ const folder = ".distlab/update";
 const journalPath = `${folder}/journal.json`;
 
 export interface Journal {
-  /** The process that updates. */
+  /** The id of the updating process. */
   readonly pid: number;
-  /** Commits: what is there, and what is to be there. */
+  /** The commits before and after the update. */
   readonly from: string;
   readonly to: string;
-  /** What is moved away, with `/`. */
+  /** The paths of the files that are moved aside, with forward slashes. */
   readonly moved: readonly string[];
   /** Other files that the learner has changed or made: they stay where they are. */
   readonly changed: readonly string[];
 }
 
-/** What became of a file that had been moved away. */
+/** The outcome of restoring a file that was moved aside. */
 export interface Returned {
   readonly path: string;
-  /** Where it is kept, when it is not back in its place. */
+  /** The path of the file's backup; null if the file was restored. */
   readonly kept: string | null;
 }
 
 const savedPath = (course: string, path: string): string => join(course, folder, "files", ...path.split("/"));
 
-/** Notes what is going to happen, then moves the files away. */
+/** Writes the journal, then moves the files aside. */
 export async function moveAway(course: string, journal: Journal): Promise<void> {
   await makeFolder(join(course, folder));
   await writeAtomically(join(course, journalPath), `${JSON.stringify(journal, null, 2)}\n`);
@@ -43,7 +43,7 @@ export async function moveAway(course: string, journal: Journal): Promise<void> 
   }
 }
 
-/** No update takes longer: then the number of its process belongs to another. */
+/** An older journal is stale even if its process id is in use, since ids are reused. */
 const updateMsMax = 10 * 60_000;
 
 function isRunning(pid: number): boolean {
@@ -56,9 +56,9 @@ function isRunning(pid: number): boolean {
 }
 
 /**
- * Ends an update: puts back what was moved away, and what git had half done as it was. Does nothing where there is no
- * journal, or where the update still goes on in another process.
- * @returns null where there was nothing to end
+ * Ends an update: restores the moved files, and rolls back an unfinished git merge. Does nothing if there is no
+ * journal, or another process is still updating.
+ * @returns null if there was nothing to do
  */
 export async function endUpdate(course: string): Promise<readonly Returned[] | null> {
   const text = await readIfPresent(join(course, journalPath));
@@ -80,7 +80,7 @@ export async function endUpdate(course: string): Promise<readonly Returned[] | n
   return returned;
 }
 
-/** Ends an update that was cut off, and says what became of it. Never rejects: the command that was typed goes on. */
+/** Recovers from an interrupted update and prints the outcome. Never rejects, so the user's command still runs. */
 export async function repair(course: string): Promise<void> {
   try {
     const returned = await endUpdate(course);
@@ -94,7 +94,7 @@ export async function repair(course: string): Promise<void> {
   }
 }
 
-/** A git that was killed leaves its lock; one that outlived us is about to remove it. */
+/** Waits up to five seconds for a running git to release index.lock, then removes the lock as stale. */
 async function awaitLock(git: Checkout): Promise<void> {
   const lock = resolve(git.folder, await git.text("rev-parse", "--git-path", "index.lock"));
   for (let waited = 0; existsSync(lock) && waited < 50; waited += 1) await delay(100);
@@ -105,7 +105,7 @@ async function putBack(path: string, journal: Journal, isDone: boolean, git: Che
   const saved = savedPath(git.folder, path);
   const place = join(git.folder, path);
   if (!existsSync(saved)) return null;
-  // What was edited in a chapter is in the learner's copy; a list of packages that npm has changed is of no use.
+  // Only answers are restored: chapter edits are in the learner's copy, and a changed package-lock.json is obsolete.
   if (isDone && !path.startsWith("exercises/")) return null;
   const versions = await Promise.all([journal.from, journal.to].map((commit) => git.fileAt(commit, path)));
   const present = await readIfPresent(place);
@@ -124,7 +124,7 @@ function isCourses(file: Buffer, versions: readonly (Buffer | null)[]): boolean 
   return versions.some((version) => version !== null && unixLines(version).subarray(0, text.length).equals(text));
 }
 
-/** Takes back what git had written before it was cut off. */
+/** Rolls back the files that an interrupted git merge wrote. */
 async function undo({ from, to, moved, changed }: Journal, git: Checkout): Promise<void> {
   if ((await git.text("rev-parse", "HEAD")) !== from) return;
   await git.text("reset", "--quiet");

@@ -1,4 +1,4 @@
-// Makes a folder of a file of saved work, as another copy of the course has one, for as long as it is read.
+// Unpacks a work file into a temporary folder, laid out like another copy of the course.
 import { mkdir, mkdtemp, readFile, rm, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -6,13 +6,13 @@ import { DiskStore } from "./disk-store";
 import { moveKeptAnswers } from "../kept-answers";
 import { readWork } from "../work-file";
 
-/** @throws Error when the file is no saved work, or is damaged */
+/** @throws Error if the file is not a work file, or is damaged */
 export async function unpackWork(path: string, use: (folder: string) => Promise<void>): Promise<void> {
   const { files } = readWork(await readFile(path, "utf8"));
   const folder = await mkdtemp(join(tmpdir(), "distlab-work-"));
   try {
     for (const [name, { text, at }] of Object.entries(files)) {
-      // A browser notes in its own way which version of a chapter was edited: it is found out as for a copy of old.
+      // A browser's merge bases have another format. Chapters go to notebooks/, where the import infers their base.
       const place = join(folder, ...name.replace(/^\.distlab\/notebooks\//, "notebooks/").split("/"));
       await mkdir(dirname(place), { recursive: true });
       await writeFile(place, text);

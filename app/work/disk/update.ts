@@ -1,5 +1,5 @@
-// Brings a checkout to the newest course. Only what stands in git's way is touched: answers whose stubs have changed are
-// moved aside and put back, edited chapters become the learner's copies.
+// Brings a checkout to the newest course. Only what stands in git's way is touched: answers whose stubs have changed
+// are moved aside and put back, edited chapters become the learner's copies.
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -22,7 +22,7 @@ export class UpdateError extends Error {
 }
 
 export interface Updated {
-  /** How many commits came; 0 where the course was the newest. */
+  /** The number of new commits; 0 if the course was up to date. */
   readonly commits: number;
   /** Answers whose stubs have changed. */
   readonly answers: readonly Returned[];
@@ -63,9 +63,9 @@ export async function updateCourse(course: string): Promise<Updated> {
 }
 
 /**
- * Makes the learner's own commits changes that are not committed, so that the course can follow the newest. The commits
- * stay on a branch. No file changes.
- * @throws UpdateError when they are about more than answers and notebooks
+ * Saves the learner's commits on a branch and turns them into uncommitted changes, so that git can fast-forward. No
+ * file changes.
+ * @throws UpdateError if the commits touch more than answers and notebooks
  */
 async function setCommitsAside(
   git: Checkout,
@@ -91,7 +91,7 @@ async function setCommitsAside(
   return { base, branch };
 }
 
-/** Brings a checkout whose commits are all the course's from one of them to a later one. */
+/** Fast-forwards a checkout that has no commits of its own. */
 async function follow(git: Checkout, from: string, to: string): Promise<Omit<Updated, "branch">> {
   const course = git.folder;
   const { moved, changed, staged } = await inTheWay(git, from, to);
@@ -114,7 +114,7 @@ async function follow(git: Checkout, from: string, to: string): Promise<Omit<Upd
   return { commits, answers, chapters };
 }
 
-/** Fetches; the commits that the checkout is at and that the course is at. */
+/** Fetches, and returns the commits of HEAD and its upstream. */
 async function newest(git: Checkout): Promise<{ readonly from: string; readonly to: string }> {
   if (!(await git.isTop())) {
     throw new UpdateError(
@@ -141,7 +141,7 @@ interface Changes {
   readonly moved: readonly string[];
   /** The learner's other files. */
   readonly changed: readonly string[];
-  /** What git may have been told of the first, deleted ones among them. */
+  /** The changed tracked files that the update touches, including deleted ones. They may need unstaging. */
   readonly staged: readonly string[];
 }
 
@@ -168,7 +168,7 @@ async function inTheWay(git: Checkout, from: string, to: string): Promise<Change
   };
 }
 
-/** Makes what was edited in a chapter's own file part of the learner's copy. */
+/** Moves edits made in the course's chapter file into the learner's copy. */
 async function setAside(path: string, from: string, git: Checkout): Promise<void> {
   const content = await readFile(join(git.folder, path));
   const name = path.slice("notebooks/".length);
@@ -178,7 +178,7 @@ async function setAside(path: string, from: string, git: Checkout): Promise<void
     return;
   }
   const copies = new ChapterCopies({ course: git.folder, learner: git.folder });
-  // A copy that there is already takes the edits in as it takes in a newer chapter.
+  // `find` merges the edits into an existing copy, as it would a newer chapter.
   if ((await copies.find(name)) === null) await copies.put(name, content, baseOf(before));
   else if ((await copies.base(name))?.file === digest(content)) await copies.writeBase(name, baseOf(before));
   else await keepAside(git.folder, path, content, new Date());

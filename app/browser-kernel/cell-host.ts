@@ -1,4 +1,4 @@
-/** Runs cells one at a time in this worker, and says what Jupyter's kernels say. */
+/** Runs cells one at a time in this worker, and publishes their output as Jupyter messages. */
 import { Cell } from "../kernel/cell";
 import { CellRunner } from "../kernel/cell-runner";
 import type { Outcome } from "../kernel/cell-runner";
@@ -13,7 +13,7 @@ import { CellModules } from "./modules";
 import { courseRoot, scope } from "./scope";
 
 const printedBytesMax = 1_000_000;
-// Cells get other timers.
+// The native `setTimeout`, saved before the timers are wrapped for cells.
 const later = setTimeout;
 
 function headerOf(run: string): Header {
@@ -23,9 +23,9 @@ function headerOf(run: string): Header {
 export class CellHost {
   readonly #tell: (message: FromCells) => void;
   readonly #runner: CellRunner;
-  /** The newest cell; what belongs to no other is told there. */
+  /** The latest cell. It receives output that belongs to no other cell. */
   #newest: Cell | undefined;
-  /** By their counts, of which a run that a moved control repeats has the same one. Those that left nothing are forgotten. */
+  /** Runs by execution count, which a rerun for a changed control reuses. Weak, so that ended runs can be collected. */
   readonly #runs = new Map<number, WeakRef<Cell>>();
   #running: { readonly cell: Cell; settle(outcome: () => Outcome): void } | undefined;
 
@@ -61,7 +61,7 @@ export class CellHost {
       if (settled) return;
       settled = true;
       const ended = outcome();
-      // One turn later, so that a rejection which the cell left behind is told while the cell still listens.
+      // Wait one turn of the event loop, so that an unhandled rejection is reported before the cell ends.
       later(() => this.#finish(run, cell, ended), 0);
     };
     this.#running = { cell, settle };
@@ -75,7 +75,7 @@ export class CellHost {
     });
   }
 
-  /** Ends the timers that the run before has left, when a control that moves repeats a cell. */
+  /** Stops the previous run's timers when a changed control reruns a cell. */
   #replace(executionCount: number, cell: Cell): void {
     this.#runs.get(executionCount)?.deref()?.stop();
     this.#runs.set(executionCount, new WeakRef(cell));
@@ -91,7 +91,7 @@ export class CellHost {
     this.#tell({ kind: "ended", run, ok: outcome.kind === "done" });
   }
 
-  /** An exception ends the cell that it belongs to if that still runs; anything else is told as text. */
+  /** An uncaught exception fails its cell if that is still running. Other uncaught errors are printed to stderr. */
   #uncaught(error: unknown, kind: "exception" | "rejection", event: { preventDefault(): void }): void {
     event.preventDefault();
     const cell = currentCell() ?? this.#newest;

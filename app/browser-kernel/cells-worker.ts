@@ -13,13 +13,13 @@ import { takeReply } from "./page";
 import { postgresInMemory, type PGliteModule } from "./postgres";
 import { hasWebAssembly, hear, tell } from "./scope";
 
-/** Some browsers have no WebAssembly when their reader wants more security. */
+/** Some browsers disable WebAssembly in their high-security mode. */
 function refusePostgres(): never {
   const words = "This browser does not allow WebAssembly, which PostgreSQL needs.";
   throw Object.assign(new Error(words), { code: "NO_WEBASSEMBLY" });
 }
 
-/** What is sent only when a cell needs it: charts as pictures, PostgreSQL, the exercises, and most of the library. */
+/** Installs a part that is loaded on demand: Vega, PostgreSQL, the exercises, or a part of the library. */
 function addPart({ name, script, files }: PartMessage): void {
   if (name === "exercises") return addExercises(JSON.parse(script) as PublishedExercises);
   if (name !== "pglite" && name !== "vega") return addLibraryPart(name, script);
@@ -47,7 +47,7 @@ function answered({ number, target, question }: AskMessage): FromCells {
     loadLibrary();
     answer = answerTo(target, question) ?? null;
   } catch {
-    // Whoever asks is told as if nobody knew.
+    // Reply with null, as for an unknown target.
   }
   return { kind: "answered", number, answer };
 }

@@ -1,4 +1,4 @@
-/** The worker that compiles cells and answers what an editor asks. Its first message holds the types that cells see. */
+/** The worker that compiles cells and serves the editor's requests. Its first message holds the type declarations. */
 import { answerText } from "../../lib/grade/compiler/answer-text";
 import type { BundleOptions } from "../../lib/grade/check-answer";
 import { compileAnswer } from "../../lib/grade/compiler/compile";
@@ -16,8 +16,8 @@ let loaded: Compiler | undefined;
 let asked = false;
 
 /**
- * Editors have a newer compiler, which sees in more cases that a value is not null, or one of several types. The word of
- * this one counts where there are no alternatives.
+ * Matches type errors about unions, null or unknown. They are dropped, because the newer compiler in editors narrows
+ * types better than this one.
  */
 const alternatives = /\||\b(?:null|undefined|unknown)\b/;
 
@@ -36,7 +36,7 @@ function answerTo(compiler: Compiler, question: Question): unknown {
   return reply(compiler, declarations, content);
 }
 
-/** An exercise's answer as a script that counts its steps. */
+/** Compiles an exercise's answer to a script that counts its steps. */
 function compiled(compiler: Compiler, answer: BundleOptions, library: string | null): Bundled {
   const source = answerText(answer);
   if (typeof source !== "string") return source;
@@ -45,7 +45,7 @@ function compiled(compiler: Compiler, answer: BundleOptions, library: string | n
   return compileAnswer(compiler.tslab.typescript, options);
 }
 
-/** Whoever begins to edit will soon ask; then the library's types have been read. */
+/** Loads the library's types ahead of the first request. */
 function warmUp(): void {
   if (!asked) loaded?.prepare('import * as distlab from "distlab";\ndistlab;', "");
 }

@@ -1,4 +1,4 @@
-/** What TypeScript asks an operating system for, answered from files in memory. */
+/** TypeScript's `System` interface, implemented over in-memory files. */
 import { fingerprintOf } from "../notebook/needs/fingerprint";
 
 let files: ReadonlyMap<string, string> = new Map();

@@ -1,4 +1,4 @@
-/** `console` as cells know it from Node, printing below the cell. */
+/** A Node-style `console` that prints to the cell's output. */
 import { format, inspect } from "node:util";
 
 export interface Printer {

@@ -1,2 +1,2 @@
-// In place of tslab's module that talks to Jupyter, of which its `display` needs one property.
+// A stub for tslab's Jupyter module, with the one property that `display` needs.
 exports.lastWriteDisplayData = undefined;

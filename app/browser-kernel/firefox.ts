@@ -1,4 +1,4 @@
-/** A tab of Firefox without a window, driven by WebDriver BiDi: the standard protocol that Firefox itself speaks. */
+/** A tab of headless Firefox, driven by WebDriver BiDi, which Firefox supports natively. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
@@ -18,7 +18,7 @@ interface Reply {
 
 type Send = (method: string, params: object) => Promise<NonNullable<Reply["result"]>>;
 
-/** Firefox says on which address it listens. */
+/** Reads the WebDriver URL from Firefox's stderr. */
 async function addressOf(firefox: ChildProcess): Promise<string> {
   for await (const line of createInterface({ input: firefox.stderr! })) {
     const address = /WebDriver BiDi listening on (ws:\S+)/.exec(line)?.[1];

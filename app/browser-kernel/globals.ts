@@ -1,4 +1,4 @@
-/** What code that is written for Node finds in its global scope. Has to be there first. */
+/** Polyfills for Node's globals. They must be installed before other code runs. */
 import { Buffer } from "node:buffer";
 import { requireModule } from "./node/require";
 
@@ -8,7 +8,7 @@ const silent = { isTTY: false, write: () => true };
 
 const standIn = {
   browser: true,
-  // By this, programs that Emscripten made know a browser that also has a `process`.
+  // Makes Emscripten programs detect a browser although `process` exists.
   type: "renderer",
   version: "v20.19.0",
   versions: { node: "20.19.0", v8: "11.3" },
@@ -29,7 +29,7 @@ const standIn = {
     },
     { bigint: () => BigInt(Math.round(performance.now() * 1e6)) },
   ),
-  // A tab cannot ask how much it uses.
+  // A tab cannot measure its memory use.
   memoryUsage: () => ({ heapUsed: 0, heapTotal: 0, rss: 0, external: 0, arrayBuffers: 0 }),
   on: () => standIn,
   once: () => standIn,

@@ -1,4 +1,4 @@
-/** What the library's grader is handed in a tab, which has no threads, realms or bundler: the page compiles and judges. */
+/** The grader's platform functions in a tab, which has no threads, realms or bundler: the page compiles and judges. */
 import type { TypeFault } from "../../lib/grade/check-answer";
 import type { Bundled, Program } from "../../lib/grade/compiler/compile";
 import type { Confinement } from "../../lib/grade/processes/judge";
@@ -15,7 +15,7 @@ import type { FromCells, PublishedExercises } from "./messages";
 const library = requireFrom("/course/lib/dist/grade/check.js");
 const loader = () => library("./loader") as typeof import("../../lib/grade/loader");
 
-/** The modules with checks, as the build has bundled them, by the checks' paths. */
+/** The bundled source of each checks module, by path. */
 const checks = new Map<string, string>();
 
 const textOf = (path: string): string => String(readFileSync(path, "utf8"));
@@ -32,7 +32,7 @@ const partsInTab: GraderParts = {
     const made = await partsInTab.compile({ root, source: textOf(path), name: `${id}.ts`, exports, imports });
     if (made.kind === "refused") throw new Error(made.problems.join("\n"));
     const program = evaluate(`(${made.script}\n)`, path) as Program;
-    // Who loops for ever is stopped by an interrupt, as in a cell.
+    // No step budget: an infinite loop is stopped by an interrupt, as in a cell.
     program.grant(Infinity);
     return program.run();
   },
@@ -52,14 +52,14 @@ const partsInTab: GraderParts = {
 const recordedCheck = (_root: string, id: string, _path: string, isQuick: boolean): Promise<unknown> =>
   askPage({ recordedCheck: id, isQuick });
 
-/** To be called as soon as the grader's files are there. */
+/** Call this as soon as the grader's files are loaded. */
 export function prepareGrader(): void {
   for (const path of ["/course/notebooks", "/course/test/exercises"]) mkdirSync(path, { recursive: true });
   (library("./parts") as typeof import("../../lib/grade/parts")).setGraderParts(partsInTab);
   Reflect.set(globalThis, Symbol.for("distlab.recordedCheck"), recordedCheck);
 }
 
-/** Makes exercises known to `check`, `hint` and `replay`. */
+/** Registers exercises for `check`, `hint` and `replay`. */
 export function addExercises(exercises: PublishedExercises): void {
   for (const [id, { checks: text, stub }] of Object.entries(exercises)) {
     const path = `/course/test/exercises/${id}`;
@@ -77,7 +77,7 @@ export function writeAnswer(path: string, content: string): void {
   writeFileSync(name, content);
 }
 
-/** Judges an answer. This worker was started for it, and the page ends it when the time is over. */
+/** Judges an answer in a dedicated worker, which the page terminates on timeout. */
 export function judge({ checks: module, judgement }: Task): void {
   const { judgeScript } = library("./processes/judge") as typeof import("../../lib/grade/processes/judge");
   const { compiledAnswer } = library("./realm/direct") as typeof import("../../lib/grade/realm/direct");

@@ -1,4 +1,4 @@
-/** Runs cells in a tab of a browser without a window, from Node. */
+/** Runs cells in a headless browser, from Node. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -10,10 +10,7 @@ import type { CellResult, CellRunner, ExecuteLimits } from "../notebook/run";
 import { openFirefox } from "./firefox";
 import type { Tab } from "./tab";
 
-/**
- * Nothing listens there: what the page asks for is answered from the folder of the build. Browsers have encryption only
- * for pages that came encrypted.
- */
+/** A fake origin: requests are intercepted and served from the build folder. Web Crypto requires HTTPS. */
 const address = "https://course.invalid/";
 
 const flags = [
@@ -30,13 +27,13 @@ interface Said {
   readonly content: Message["content"];
 }
 
-/** How long a cell may speak after the last one has ended. */
+/** How long to wait for late output after the last cell has ended. */
 const settleMs = 200;
 
 export interface HeadlessOptions {
-  /** The browser's program. */
+  /** The path of the browser's executable. */
   readonly browser: string;
-  /** Whether it is Firefox; otherwise it is Chromium, or one of its kind. */
+  /** Whether the browser is Firefox; otherwise it is based on Chromium. */
   readonly isFirefox?: boolean;
   /** The folder of the built kernel. */
   readonly files: string;
@@ -50,7 +47,7 @@ async function openChromium(executablePath: string, files: string): Promise<Tab>
   const page = await browser.newPage();
   await page.route("**/*", (route) => answer(route, files));
   await page.goto(address);
-  // Playwright gives a page up when a frame in it has ended, as an answer's frame may. The page itself goes on.
+  // Use DevTools directly: Playwright abandons a page when one of its frames crashes, as an answer's frame may.
   const devTools = await page.context().newCDPSession(page);
   return {
     async evaluate(expression) {

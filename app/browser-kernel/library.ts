@@ -7,11 +7,11 @@ import { prepareGrader } from "./grade";
 import type { LibraryPart } from "./messages";
 import { provide, provideFiles, requireFrom, type ProvidedFiles } from "./node/require";
 
-/** The build puts these before the program. */
+/** The library's core files, which the build prepends to the worker's script. */
 declare const distlabLibrary: ProvidedFiles;
 /** The player's view as one script. */
 declare const PLAYER_VIEW: string;
-/** Only in a program that begins with the part "library". */
+/** The remaining files. Defined only if the part "library" was prepended to the worker's script. */
 declare const distlabLaterFiles: ProvidedFiles | undefined;
 
 const load = requireFrom("/course/lib/dist/index.js");
@@ -30,7 +30,7 @@ export function addLibraryPart(name: LibraryPart, script: string): void {
   if (name === "library") prepareGrader();
 }
 
-/** Loads every file: some leave a function in the global scope for questions that belong to no cell. */
+/** Loads every file of the library, since some register global handlers for requests made outside cells. */
 export function loadLibrary(): void {
   load("./whole");
 }

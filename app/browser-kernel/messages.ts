@@ -1,4 +1,4 @@
-/** What the page and its two workers say to each other: one worker compiles cells, the other runs them. */
+/** The messages between the page and its two workers: one worker compiles cells, the other runs them. */
 import type { ExerciseResult } from "../course/contract";
 import type { BundleOptions, TypedFile, TypeFault } from "../../lib/grade/check-answer";
 import type { Bundled } from "../../lib/grade/compiler/compile";
@@ -7,7 +7,7 @@ import type { Found, JudgeLimits, Task, Told } from "../../lib/grade/processes/m
 import type { Draft } from "../kernel/asked";
 import type { PreparedCell } from "../kernel/prepared";
 
-/** Files of the library that come later: all of them, or the protocols of one subject. */
+/** A lazily loaded part of the library: all of it, the figures, or the protocols of one subject. */
 export type LibraryPart = "library" | "figures" | `protocols-${string}`;
 
 /** A part that is large and rarely needed, and therefore sent when a cell asks for it. */
@@ -16,7 +16,7 @@ export type PartName = LibraryPart | "vega" | "pglite" | "exercises";
 /** A run of a cell. */
 export interface RunMessage {
   readonly kind: "run";
-  /** Names the run in what is said of it. */
+  /** The run's id, which the worker's replies carry. */
   readonly run: string;
   readonly code: string;
   readonly executionCount: number;
@@ -36,7 +36,7 @@ export interface PartMessage {
   readonly files: { readonly [name: string]: ArrayBuffer };
 }
 
-/** A question to the library that belongs to no cell. */
+/** A request to the library, made outside any cell. */
 export interface AskMessage {
   readonly kind: "ask";
   readonly number: number;
@@ -46,7 +46,7 @@ export interface AskMessage {
 
 /** An exercise as the build has prepared it for browsers. */
 export interface PublishedExercise {
-  /** The module with its checks, with everything that it imports but the library. */
+  /** The checks module, bundled with all its imports except the library. */
   readonly checks: string;
   readonly stub: string;
   readonly outline: Outline;
@@ -54,7 +54,7 @@ export interface PublishedExercise {
   readonly values: string | null;
 }
 
-/** By their ids. */
+/** Exercises by id. */
 export type PublishedExercises = { readonly [id: string]: PublishedExercise };
 
 export type ToCells =
@@ -65,10 +65,10 @@ export type ToCells =
   | { readonly kind: "file"; readonly path: string; readonly content: string }
   | { readonly kind: "judge"; readonly task: Task }
   | { readonly kind: "reply"; readonly number: number; readonly reply: PageReply }
-  /** The page could not do what it was asked for. */
+  /** The page failed to handle the request. */
   | { readonly kind: "reply"; readonly number: number; readonly failure: string };
 
-/** What only the page can do: it has the compiler, and starts workers. */
+/** A worker's request to the page, which owns the compiler and starts workers. */
 export type PageRequest =
   | { readonly compile: BundleOptions }
   | { readonly types: TypedFile }
@@ -83,12 +83,12 @@ export type FromCells =
   | { readonly kind: "ended"; readonly run: string; readonly ok: boolean }
   | ({ readonly kind: "request"; readonly number: number } & PageRequest)
   | { readonly kind: "told"; readonly told: Told }
-  /** An answer runs, and may take so long; null when it has ended. */
+  /** Starts the time limit of a running answer; null cancels it. */
   | { readonly kind: "limit"; readonly limitMs: number | null }
-  /** The answer is null where nobody knows one. */
+  /** The reply to an `AskMessage`; `answer` is null if no handler replied. */
   | { readonly kind: "answered"; readonly number: number; readonly answer: unknown };
 
-/** What the compiler is asked; each question has a number, and so has its answer. */
+/** A request to the compiler. `ToCompiler` adds a number, which the reply repeats. */
 export type Question =
   | { readonly kind: "answer"; readonly answer: BundleOptions; readonly library: string | null }
   | ({ readonly kind: "types" } & Omit<TypedFile, "root">)
@@ -99,7 +99,7 @@ export type Question =
       readonly kind: "complete" | "inspect";
       readonly code: string;
       readonly declarations: string;
-      /** In Unicode characters. */
+      /** The cursor's offset, in Unicode characters. */
       readonly position: number;
     };
 
@@ -111,6 +111,6 @@ export interface ToCompiler {
 export interface FromCompiler {
   readonly number: number;
   readonly answer?: unknown;
-  /** Why there is no answer. */
+  /** The error message, if the request failed. */
   readonly failure?: string;
 }

@@ -1,4 +1,6 @@
-/** What `require` gives a cell in a browser: the library, tslab's display, a small part of Node, and cells' own files. */
+/**
+ * What `require` gives a cell in a browser: the library, tslab's display, a small part of Node, and cells' own files.
+ */
 import type { Modules } from "../kernel/cell-runner";
 import type { DisplayContent, SideOutput } from "../kernel/tslab";
 import { evaluate } from "./evaluate";
@@ -34,7 +36,7 @@ export class CellModules implements Modules {
     const known = this.#loaded.get(path);
     if (known !== undefined) return known.exports;
     const module = { exports: {} };
-    // Known before it is complete, so that files may import each other.
+    // Cache the module before running it, to allow circular imports.
     this.#loaded.set(path, module);
     const make = evaluate(`(function (exports, require, module) {${this.#sources.get(path)!}\n})`, path);
     (make as ModuleFunction)(module.exports, this.require, module);
@@ -44,11 +46,11 @@ export class CellModules implements Modules {
 
 type Write = (content: DisplayContent, update: boolean) => void;
 
-/** How cells display things: through tslab's own module, and the function with which the library's `show` writes. */
+/** Connects tslab's `display` and the library's `show` to the cell's output. */
 function displayThrough(write: Write): void {
   const jupyter = require("tslab/dist/jupyter.js") as { lastWriteDisplayData: Write };
   jupyter.lastWriteDisplayData = write;
-  // Where the library looks for the kernel that it runs in.
+  // The library looks for its kernel under this path in the module cache.
   loaded["/tslab/dist/jupyter.js"] = { exports: jupyter };
   provide("tslab", () => require("tslab/dist/public.js") as unknown);
 }

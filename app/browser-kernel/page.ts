@@ -1,4 +1,4 @@
-/** What a worker asks the page for. */
+/** Sends a worker's requests to the page, and matches the replies to them. */
 import type { FromCells, PageRequest, ToCells } from "./messages";
 import { tell } from "./scope";
 

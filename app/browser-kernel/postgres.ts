@@ -16,10 +16,10 @@ export interface PGliteModule {
   readonly PGlite: { create(options: Options): Promise<Database> };
 }
 
-/** Of databases with a folder that have been closed, by folder. */
+/** Dumps of closed databases, by data folder. */
 const closedDatabases = new Map<string, Blob>();
 
-/** @param files the parts that PGlite is made of, by name */
+/** @param files PGlite's WebAssembly and data files, by name */
 export function postgresInMemory(
   { PGlite }: PGliteModule,
   files: { readonly [name: string]: ArrayBuffer },
@@ -34,7 +34,7 @@ export function postgresInMemory(
       ...others,
       pgliteWasmModule,
       initdbWasmModule,
-      // Not a Blob: WebKit cannot read one in a worker that belongs to no site.
+      // Not a Blob: WebKit cannot read one in a worker with an opaque origin.
       fsBundle: { arrayBuffer: async () => files["pglite.data"] },
       ...(kept === undefined ? {} : { loadDataDir: kept }),
     });

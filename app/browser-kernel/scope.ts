@@ -5,7 +5,7 @@ interface WorkerScope {
   addEventListener(type: string, listener: (event: ScopeEvent) => void): void;
 }
 
-/** Of an error that nobody caught. */
+/** An `error` or `unhandledrejection` event. */
 interface ScopeEvent {
   readonly error?: unknown;
   readonly reason?: unknown;
@@ -14,10 +14,10 @@ interface ScopeEvent {
 
 export const scope = globalThis as unknown as WorkerScope;
 
-/** Tells the page something. */
+/** Posts a message to the page. */
 export const tell = (message: unknown): void => scope.postMessage(message, []);
 
-/** Takes what the page says, from now on and nobody else: what began this worker would run it as a program. */
+/** Sets the handler for the page's messages. It replaces the bootstrap handler, which would evaluate them as code. */
 export function hear(take: (message: unknown) => void): void {
   Reflect.set(globalThis, "onmessage", ({ data }: { readonly data: unknown }) => take(data));
 }
@@ -30,5 +30,5 @@ export const compileWebAssembly = (bytes: ArrayBuffer): Promise<object> =>
     bytes,
   );
 
-/** Where the course is, in a small tree of files that exists only in memory. */
+/** The course's folder in the in-memory file system. */
 export const courseRoot = "/course";

@@ -1,8 +1,8 @@
-/** A tab of a browser without a window, whichever browser it is. */
+/** The common interface of headless Chromium and Firefox tabs. */
 
 /** A page with the kernel in it. */
 export interface Tab {
-  /** The value of an expression, or what its promise gives, as JSON can have it. */
+  /** Evaluates an expression and awaits its value, which must be serializable as JSON. */
   evaluate(expression: string): Promise<unknown>;
   close(): Promise<void>;
 }

@@ -1,4 +1,4 @@
-/** The parts of tslab that the kernel is built on, in a browser: the same converter over files that were sent to it. */
+/** Loads tslab's converter in a browser, over in-memory files. */
 import type { CompilerParts, Tslab } from "../kernel/tslab";
 import { withOverrides } from "../kernel/overrides";
 import type { Overrides, TypeScript } from "../kernel/overrides";
@@ -12,7 +12,7 @@ function loadTslab(overrides: Overrides): Tslab {
   const typescript = require("@tslab/typescript-for-tslab") as TypeScript & { setSys(system: unknown): void };
   typescript.setSys(compilerSystem());
   const seen = require("./seen-compiler.cjs") as object;
-  // tslab copies what it sees when it is loaded.
+  // tslab copies the compiler's exports when it is loaded, so set them first.
   Object.defineProperties(seen, Object.getOwnPropertyDescriptors(withOverrides(typescript, overrides)));
   const converter = require("tslab/dist/converter.js") as Pick<Tslab, "createConverter" | "isCompleteCode">;
   const metadata = require("tslab/dist/metadata.js") as Pick<Tslab, "getCodeMetadata">;

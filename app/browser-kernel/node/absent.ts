@@ -1,6 +1,6 @@
-/** In place of a part of Node that a tab cannot have: whoever calls it is told why. */
+/** Stubs for Node modules that a browser lacks. Calling any member throws. */
 
-/** Something needs a machine of one's own. */
+/** Thrown when an unavailable Node API is called in a browser. */
 export class NotInBrowser extends Error {
   override readonly name = "NotInBrowser";
 }

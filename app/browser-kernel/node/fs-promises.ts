@@ -1,13 +1,13 @@
-/** `node:fs/promises` in a tab, over the same files. */
+/** `node:fs/promises` in a tab, over the in-memory files of fs.ts. */
 import * as fs from "./fs";
 
-/** The same, answered later. */
+/** Wraps a synchronous function in an async one. */
 const promised =
   <Given extends readonly unknown[], Result>(work: (...given: Given) => Result) =>
   async (...given: Given): Promise<Result> =>
     work(...given);
 
-/** A database's folder has its files elsewhere: removing it is no error. */
+/** Ignores a missing path, because a database's folder is not stored in this file system. */
 export const rm = async (path: unknown, options: Parameters<typeof fs.rmSync>[1] = {}): Promise<void> =>
   fs.rmSync(path, { ...options, force: true });
 export const readFile = promised(fs.readFileSync);

@@ -1,4 +1,4 @@
-/** `node:fs` in a tab: files that last as long as the kernel does. */
+/** `node:fs` in a tab: an in-memory file system that lasts as long as the kernel. */
 
 interface Entry {
   /** Undefined for a folder. */

@@ -9,7 +9,7 @@ interface Payload {
   readonly sources: readonly string[];
 }
 
-/** Finds what a position in generated code came from. Lines and columns count from 0. */
+/** Maps a position in generated code to its source. Lines and columns count from 0. */
 export class SourceMap {
   readonly #lines: ReturnType<typeof decode>;
   readonly #sources: readonly string[];
@@ -20,7 +20,7 @@ export class SourceMap {
   }
 
   findEntry(line: number, column: number): object {
-    // Where a line has nothing before the column, the last entry of the lines above counts.
+    // If the line has no mapping before the column, use the last mapping of an earlier line.
     for (let at = line; at >= 0; at--) {
       const entry = this.#lines[at]?.findLast(([start]) => at < line || start <= column);
       if (entry === undefined) continue;

@@ -5,5 +5,5 @@ export const homedir = (): string => "/home";
 export const platform = (): string => "browser";
 export const cpus = (): readonly object[] => [{}];
 export const availableParallelism = (): number => 1;
-/** A tab gets about this much, whatever the machine has. */
+/** A tab's approximate memory limit, regardless of the machine. */
 export const totalmem = (): number => 4e9;

@@ -18,7 +18,7 @@ import { provide } from "./require";
 const absentModules =
   "assert async_hooks child_process cluster crypto dgram dns events http http2 https inspector net readline repl stream tls tty worker_threads zlib";
 
-/** Makes them known to `require`. */
+/** Registers the Node modules with `require`. */
 export function provideNode(): void {
   const provided: { readonly [name: string]: object } = {
     buffer,
@@ -28,7 +28,7 @@ export function provideNode(): void {
     os,
     path,
     "path/posix": path,
-    // Copies: cells get timers that know whose they are.
+    // Copies, because the timers are later wrapped to track which cell set them.
     timers: { ...timers },
     "timers/promises": { ...timersPromises },
     url,

@@ -1,6 +1,6 @@
-/** `require` in a tab: modules that were made known by name, and files of the library. */
+/** `require` in a tab: resolves modules registered by name, and the library's files. */
 
-/** A file as CommonJS has it. */
+/** A CommonJS module wrapper. */
 type FileFunction = (
   exports: object,
   require: Require,
@@ -22,7 +22,7 @@ const files = new Map<string, FileFunction>();
 
 export const loaded: Require["cache"] = {};
 
-/** Makes a module known. It is made when it is first asked for. */
+/** Registers a module. `make` runs when the module is first required. */
 export function provide(name: string, make: () => unknown): void {
   makers.set(name, make);
   made.delete(name);
@@ -32,7 +32,7 @@ export interface ProvidedFiles {
   readonly [path: string]: FileFunction;
 }
 
-/** Makes files known, by absolute path. */
+/** Registers files by absolute path. */
 export function provideFiles(given: ProvidedFiles): void {
   for (const [path, file] of Object.entries(given)) files.set(path, file);
 }
@@ -42,7 +42,7 @@ function notFound(id: string): never {
   throw Object.assign(new Error(text), { code: "MODULE_NOT_FOUND" });
 }
 
-/** @throws Error with the code MODULE_NOT_FOUND where there is none */
+/** @throws Error with the code MODULE_NOT_FOUND for an unknown module */
 export function requireModule(id: string): unknown {
   const name = id.replace(/^node:/, "");
   if (!made.has(name)) made.set(name, (makers.get(name) ?? notFound(id))());
@@ -53,7 +53,7 @@ function load(path: string): unknown {
   const known = loaded[path];
   if (known !== undefined) return known.exports;
   const module = { exports: {} };
-  // Known before it is complete, so that files may need each other.
+  // Cache the module before running it, to allow circular imports.
   loaded[path] = module;
   files.get(path)!(module.exports, requireFrom(path), module, path, path.slice(0, path.lastIndexOf("/")));
   return module.exports;

@@ -1,4 +1,4 @@
-/** `node:timers` in a tab: as they were before cells got theirs. */
+/** `node:timers` in a tab: the native timers, saved before they are wrapped for cells. */
 const own =
   <Given extends readonly unknown[], Result>(timer: (...given: Given) => Result) =>
   (...given: Given): Result =>

@@ -1,4 +1,4 @@
-/** `node:util` in a tab: Node's own `inspect`, taken out of Node. */
+/** `node:util` in a tab, with a standalone copy of Node's `inspect`. */
 import { inspect } from "node-inspect-extracted";
 
 export { format, formatWithOptions, inspect, stripVTControlCharacters } from "node-inspect-extracted";

@@ -1,3 +1,3 @@
-/** `node:v8` in a tab, where nothing of it can be asked. */
+/** A stub of `node:v8` for a tab, which has no access to the engine. */
 export const getHeapStatistics = (): object => ({ heap_size_limit: 4e9, used_heap_size: 0 });
 export const promiseHooks = { createHook: () => undefined };

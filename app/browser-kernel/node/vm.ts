@@ -1,4 +1,4 @@
-/** `node:vm` in a tab, as far as there is only one realm. */
+/** `node:vm` in a tab: only `runInThisContext`, since there is one realm. */
 import { evaluate } from "../evaluate";
 
 export const runInThisContext = (code: string, { filename = "script" }: { readonly filename?: string } = {}): unknown =>

@@ -10,7 +10,7 @@ import { effectTimes, operationText, rowsOf } from "./timeline/rows";
 import { timelineText } from "./timeline/text";
 import { count, list } from "./words";
 
-/** Options of `timeline`. The result of `checkLinearizable` can be given as it is. */
+/** Options of `timeline`. `wrong`, `origins`, `why` and `linearization` can come from `checkLinearizable`. */
 export interface TimelineOptions {
   /** Indices of operations that do not fit together; they are red, the others fade. */
   readonly wrong?: readonly number[];

@@ -1,6 +1,6 @@
 /**
- * A list that only grows, as frozen plain data. It is a shallow tree, so that a longer list shares nearly everything with
- * the shorter one, and appending to it or copying it takes about the same time at any length.
+ * A list that only grows, as frozen plain data. It is a shallow tree, so that a longer list shares nearly everything
+ * with the shorter one, and appending to it or copying it takes about the same time at any length.
  */
 import { frozenCopy } from "../model/data";
 import type { Data } from "../protocol";

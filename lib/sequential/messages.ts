@@ -106,7 +106,10 @@ function store(tree: Answered, [key, ...rest]: readonly string[], receipt: Recei
 const gapBetween = (low: Position, high: Position): string =>
   isBefore([low[0], low[1] + 1], high) ? ` ${low[0]}.${low[1]}<${high[0]}.${high[1]}` : "";
 
-/** The gaps without this position; undefined if it is in none. Late requests are mostly recent, so it searches backwards. */
+/**
+ * The gaps without this position; undefined if it is in none. Late requests are mostly recent, so it searches
+ * backwards.
+ */
 function withoutPosition(gaps: string, position: Position): string | undefined {
   for (let end = gaps.length; end > 0;) {
     const start = gaps.lastIndexOf(" ", end - 1);

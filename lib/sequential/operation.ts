@@ -10,8 +10,9 @@ import type { CallRequest } from "./messages";
 export type LocalOut = Omit<Out<Data, string, Data>, "setTimer" | "cancelTimer">;
 
 /**
- * A command to the node that runs the code. A `call` or a `sleep` is given a ticket at once. A `wait` ends with the ticket
- * that is done first, and its result. A `refuse` fails the step from outside the code, where no `catch` can hide it.
+ * A command to the node that runs the code. A `call` or a `sleep` is given a ticket at once. A `wait` ends with the
+ * ticket that is done first, and its result. A `refuse` fails the step from outside the code, where no `catch` can hide
+ * it.
  */
 export type StepWish =
   | { readonly kind: "call"; readonly to: NodeId; readonly request: CallRequest }

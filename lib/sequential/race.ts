@@ -41,8 +41,8 @@ function remarkOnLost(error: unknown): void {
 export type Finished = readonly [place: number, result: unknown];
 
 /**
- * Runs all branches until `count` have finished, one throws, or the race itself is abandoned. It then unwinds the others,
- * and ends when their `finally` blocks have.
+ * Runs all branches until `count` have finished, one throws, or the race itself is abandoned. It then unwinds the
+ * others, and ends when their `finally` blocks have.
  * @param resultOf is given the branches that finished, in that order
  */
 export function* race<Result>(

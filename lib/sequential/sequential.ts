@@ -33,7 +33,10 @@ export interface SequentialOptions<State, Requests> {
   readonly main?: (node: SequentialNode<State>) => Steps<unknown>;
   /** Requests are served at the same time: while one waits, others go on. A repeat of an unfinished one is ignored. */
   readonly requests?: Requests & SequentialRequests<State>;
-  /** Whether a repeat of a finished request gets the earlier reply, and does not run again. A crash forgets them. Default false. */
+  /**
+   * Whether a repeat of a finished request gets the earlier reply, and does not run again. A crash forgets them.
+   * Default false.
+   */
   readonly once?: boolean;
   /** How long a call waits before it is sent again. Default 1000 ms. */
   readonly retryMs?: Millis;
@@ -67,8 +70,9 @@ const known = optionNames<SequentialOptions<{}, {}>>({
 });
 
 /**
- * Makes a protocol of a generator: read `yield*` as `await`. Each call is retried until its reply arrives, and after a crash
- * the code starts again from the top. Given the same replies, the code must do the same. See docs/sequential-code.md.
+ * Makes a protocol of a generator: read `yield*` as `await`. Each call is retried until its reply arrives, and after a
+ * crash the code starts again from the top. Given the same replies, the code must do the same. See
+ * docs/sequential-code.md.
  * @throws OptionError where an option is not allowed
  * @example
  * const db = rowStore({ count: 0 }).at("db");

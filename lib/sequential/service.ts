@@ -12,7 +12,9 @@ import type { InferredFields, StateFields } from "./steps";
 import { callsTo } from "./typed-calls";
 import type { Callable, TypedCall } from "./typed-calls";
 
-/** What a service's handler returns, having changed nothing, to hold a request until a later one has changed the state. */
+/**
+ * What a service's handler returns, having changed nothing, to hold a request until a later one has changed the state.
+ */
 export const notYet: unique symbol = Symbol("not yet");
 
 /** Options of `service`. */

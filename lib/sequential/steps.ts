@@ -13,7 +13,9 @@ export type { LocalOut, Steps, StepWish } from "./operation";
 /** The fields of a node's state. */
 export type StateFields = { [field: string]: Data };
 
-/** Plain data that does not name `boolean`, so that TypeScript infers `boolean` from `{ done: false }`, and not `false`. */
+/**
+ * Plain data that does not name `boolean`, so that TypeScript infers `boolean` from `{ done: false }`, and not `false`.
+ */
 type Widening = null | { valueOf(): boolean } | number | string | readonly Widening[] | InferredFields;
 
 /** The fields of a state whose type is inferred from its first value. */
@@ -31,7 +33,10 @@ export interface SequentialNode<State = {}> {
   send(to: NodeId, message: CallRequest): Steps;
   /** Waits for this time, or for a random time in this range. */
   sleep(ms: Millis | readonly [min: Millis, max: Millis]): Steps;
-  /** Runs all at the same time, and gives their results in the order of the list. If one throws, the others are abandoned. */
+  /**
+   * Runs all at the same time, and gives their results in the order of the list. If one throws, the others are
+   * abandoned.
+   */
   all<List extends readonly [Steps<unknown>, ...Steps<unknown>[]]>(
     list: List,
   ): Steps<{ -readonly [Place in keyof List]: ResultOf<List[Place]> }>;

@@ -212,7 +212,10 @@ const replayDiffers =
 const isWakeup = (entry: Data | undefined, tickets: readonly number[]): boolean =>
   Array.isArray(entry) && entry.length === 2 && tickets.includes(entry[0]);
 
-/** Steps that return nothing give undefined, also in the lists of `node.all` and `node.first`; a message has null for that. */
+/**
+ * Steps that return nothing give undefined, also in the lists of `node.all` and `node.first`; a message has null for
+ * that.
+ */
 function nothingAsNull(result: unknown, depth = 0): Data {
   // A list that contains itself is left for `frozenCopy` to refuse.
   const isList = Array.isArray(result) && depth < 4;

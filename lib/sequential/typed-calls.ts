@@ -18,7 +18,9 @@ export type TypedCall<Fields, Result> = [Fields] extends [never]
 
 /** A node that sequential code can call. */
 export interface Callable<Calls> {
-  /** The calls to the node that has this name: `const db = rowStore({ count: 0 }).at("db")`, then `yield* db.load()`. */
+  /**
+   * The calls to the node that has this name: `const db = rowStore({ count: 0 }).at("db")`, then `yield* db.load()`.
+   */
   at(node: NodeId): Calls;
 }
 

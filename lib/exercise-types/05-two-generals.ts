@@ -34,7 +34,9 @@ export interface Night {
 export interface Plan {
   /** How many messengers there are at most. */
   readonly messengers: number;
-  /** Plays a night on which these messengers are caught, if they are sent. The same losses always give the same night. */
+  /**
+   * Plays a night on which these messengers are caught, if they are sent. The same losses always give the same night.
+   */
   play(lost: readonly number[]): Night;
 }
 

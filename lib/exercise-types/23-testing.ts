@@ -8,7 +8,9 @@ export interface Shrink {
   shrink(steps: string[], fails: (steps: string[]) => boolean): string[];
 }
 
-/** From a client: it wants the lock for the turn with this number, or gives it back. Each client counts its own turns. */
+/**
+ * From a client: it wants the lock for the turn with this number, or gives it back. Each client counts its own turns.
+ */
 export type LockRequest = { kind: "Acquire" | "Release"; turn: number };
 /** From the server: you have the lock for this turn. */
 export type LockGrant = { kind: "Granted"; turn: number };

@@ -12,7 +12,9 @@ import type { ProcessTrace } from "./trace-file";
 
 /** Options of `mergeTraces`. */
 export interface MergeOptions {
-  /** The nodes in the order in which they are drawn; those that are not named come after them. Default: as they come. */
+  /**
+   * The nodes in the order in which they are drawn; those that are not named come after them. Default: as they come.
+   */
   readonly nodes?: readonly NodeId[];
   /** The trace's origin, shown in captions. Default `real processes`. */
   readonly origin?: string;

@@ -32,8 +32,8 @@ const calmMs = 1000;
 const patienceMs = 3000;
 
 /**
- * The same Raft with the same timeouts and the same load as `measureCluster`'s, in the simulator: in each run the leader
- * crashes once, at a moment that has nothing to do with its heartbeats.
+ * The same Raft with the same timeouts and the same load as `measureCluster`'s, in the simulator: in each run the
+ * leader crashes once, at a moment that has nothing to do with its heartbeats.
  * @throws OptionError where an option is not allowed
  * @example
  * const { failOvers } = predictCluster({ runs: 2 });

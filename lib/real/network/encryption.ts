@@ -1,6 +1,6 @@
 /**
- * Encryption with a shared key: without the key, a message looks like random bytes. This is AES-256-GCM, as the platform
- * offers it (Web Crypto, in Node and in browsers). It also notices when a message was changed on its way.
+ * Encryption with a shared key: without the key, a message looks like random bytes. This is AES-256-GCM, as the
+ * platform offers it (Web Crypto, in Node and in browsers). It also notices when a message was changed on its way.
  *
  * Source: NIST SP 800-38D (2007). Simplified: the key is the hash of a text. A real program takes random bytes as its
  * key, and usually leaves all of this to TLS.

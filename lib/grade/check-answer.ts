@@ -88,7 +88,9 @@ export interface HowToCheck extends StagedHow, Watching {
   readonly memoryMbMax?: number;
   /** Whether TypeScript's errors are looked for too. Default true. */
   readonly types?: boolean;
-  /** Whether failing cases come with the answer's lines that ran in each step, for a person to look at. Default false. */
+  /**
+   * Whether failing cases come with the answer's lines that ran in each step, for a person to look at. Default false.
+   */
   readonly lines?: boolean;
 }
 

@@ -29,7 +29,10 @@ export async function check<Id extends ExerciseId>(
   present((await recorded?.(root, id, path, how.isQuick)) ?? (await checkFile({ root, id, path, ...how })));
 }
 
-/** The course's kernel has a check that also records the learner's points. It returns null if there is nothing to record. */
+/**
+ * The course's kernel has a check that also records the learner's points. It returns null if there is nothing to
+ * record.
+ */
 type RecordedCheck = (root: string, id: string, path: string, isQuick: boolean) => Promise<ExerciseResult | null>;
 
 function present(result: ExerciseResult): void {

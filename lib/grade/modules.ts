@@ -1,4 +1,6 @@
-/** Makes modules of a course's files, such as an exercise's checks, and runs them with the library that is loaded here. */
+/**
+ * Makes modules of a course's files, such as an exercise's checks, and runs them with the library that is loaded here.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";

@@ -36,7 +36,8 @@ export interface GeneratedOptions<Args extends readonly Argument[]> extends Chec
   readonly describe?: (args: Args) => string;
   /**
    * For an input that begins with a list of steps, any of which may be left out: a line for each step, with the state
-   * after it. A failing input is then cut down to the steps that it needs, and these lines are shown instead of the calls.
+   * after it. A failing input is then cut down to the steps that it needs, and these lines are shown instead of the
+   * calls.
    */
   readonly steps?: (answer: Answer, args: Args) => readonly string[];
 }

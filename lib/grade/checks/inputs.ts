@@ -27,7 +27,8 @@ const names: readonly NodeId[] = ["A", "B", "C", "A1", "A10", "a", "node-2", "no
 export const kindsOfNames = ["plain", "odd", "odd"] as const;
 
 /**
- * These odd names, or as many plain ones: A, B, C and so on. A failure is shown with the odd names only if it needs them.
+ * These odd names, or as many plain ones: A, B, C and so on. A failure is shown with the odd names only if it needs
+ * them.
  * @param odd at most 26
  */
 export function plainNamesOr(random: Random, odd: readonly NodeId[]): readonly NodeId[] {

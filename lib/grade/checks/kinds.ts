@@ -162,7 +162,8 @@ function failingSeed(
 ): FailingRun | undefined {
   if (smallest) return shown(smallest);
   if (!fewestFaults) return undefined;
-  // With fewer faults it may fail with other figures than the first run did; the sentence is about the run that is shown.
+  // With fewer faults it may fail with other figures than the first run did; the sentence is about the run that is
+  // shown.
   const verdict = check?.(fewestFaults);
   const sentence = typeof verdict === "string" ? verdict : firstSentence;
   const endMs = wrongAtMs?.(fewestFaults);

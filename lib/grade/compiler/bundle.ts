@@ -83,7 +83,10 @@ export const onlyWhatIsUsed = (root: string): Plugin => ({
   },
 });
 
-/** Whether an import names a package, and not a file: `seedrandom`, but neither `./ring` nor `C:\\course\\lib\\index.ts`. */
+/**
+ * Whether an import names a package, and not a file: `seedrandom`, but neither `./ring` nor
+ * `C:\\course\\lib\\index.ts`.
+ */
 export const isPackage = (path: string): boolean => !path.startsWith(".") && !win32.isAbsolute(path);
 
 /** Answers may import small functions of the library, which need no packages. */

@@ -38,8 +38,8 @@ const everything = /^export (?:type )?\* from "([^"]+)"/gm;
 export const wholeLibrary = 'export * from "./index";';
 
 /**
- * The text of a module beside the library's declarations that exports these names. With one that is not found it exports
- * everything, so that TypeScript can say which names are like it.
+ * The text of a module beside the library's declarations that exports these names. With one that is not found it
+ * exports everything, so that TypeScript can say which names are like it.
  * @param index the library's `index.d.ts`
  */
 export function importedTypes(files: Files, index: string, names: ReadonlySet<string>): string {

@@ -1,4 +1,7 @@
-/** Rewrites TypeScript's errors about ordinary code that an answer cannot use: what to write instead, at the line to change. */
+/**
+ * Rewrites TypeScript's errors about ordinary code that an answer cannot use: what to write instead, at the line to
+ * change.
+ */
 import type ts from "@tslab/typescript-for-tslab";
 import { reasons, timerFunctions } from "../realm/clocks";
 import type { Compiler } from "./types";

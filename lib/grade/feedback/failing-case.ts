@@ -67,7 +67,9 @@ const toldCase = (calls: readonly Call[], mark: Mark | undefined): ToldCase => (
   case: { calls, mark },
 });
 
-/** Whether the calls behind a check's own lines give other results in a fresh copy. The check's code may keep a count. */
+/**
+ * Whether the calls behind a check's own lines give other results in a fresh copy. The check's code may keep a count.
+ */
 function dependsOnOthers(log: CallLog): boolean {
   const calls = failingCalls(log, 4 * callsMost);
   if (calls.length === 0 || calls.some(({ asked }) => asked.includes('"$defined"'))) return false;

@@ -1,4 +1,7 @@
-/** A learner's schedule in words, for following it by hand: what each move does, and which one is impossible or needless. */
+/**
+ * A learner's schedule in words, for following it by hand: what each move does, and which one is impossible or
+ * needless.
+ */
 import { playSchedule } from "../../seeds";
 import type { Move } from "../../seeds";
 import { ScheduleReplayer } from "../../seeds/replayer";

@@ -18,7 +18,8 @@ export interface Answer {
   /** As `call`, for a function that must not mutate its arguments. @throws AnswerError also if it does */
   callPure(name: string, ...args: readonly Argument[]): Data;
   /**
-   * Calls an exported function that returns an object (or class instance) with methods, or a function. @throws AnswerError
+   * Calls an exported function that returns an object (or class instance) with methods, or a function. @throws
+   * AnswerError
    */
   create(name: string, ...args: readonly Argument[]): Handle;
   /**
@@ -72,7 +73,9 @@ export function code<Given extends Data>(make: (given: Given) => unknown, given:
   return { $code: `(${make.toString()})(${JSON.stringify(given)})` };
 }
 
-/** A seeded generator as an argument, in the place of `random: () => number`. The same seed draws the same everywhere. */
+/**
+ * A seeded generator as an argument, in the place of `random: () => number`. The same seed draws the same everywhere.
+ */
 export function randomFrom(seed: number): Code {
   return code(mulberry, seed);
 }

@@ -24,7 +24,8 @@ export function directAnswer(implementation: object, callsMax: number = callsMax
 }
 
 /**
- * An answer that was compiled, with its steps counted: for a thread of its own that can have no realms, as in a browser.
+ * An answer that was compiled, with its steps counted: for a thread of its own that can have no realms, as in a
+ * browser.
  * @param steps how many it may take in one check
  */
 export function compiledAnswer(program: Program, steps?: number): JudgedAnswer {

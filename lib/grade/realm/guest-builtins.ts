@@ -1,7 +1,7 @@
 /**
- * Notices when an answer keeps data on JavaScript's own objects, where all of its nodes would share it and no crash would
- * lose it. To freeze these objects instead would slow down every list, and refuse keys such as "constructor". Like the rest
- * of the guest, this is set up from its source text, before the answer runs.
+ * Notices when an answer keeps data on JavaScript's own objects, where all of its nodes would share it and no crash
+ * would lose it. To freeze these objects instead would slow down every list, and refuse keys such as "constructor".
+ * Like the rest of the guest, this is set up from its source text, before the answer runs.
  */
 
 type Pair = readonly [name: string, value: unknown];

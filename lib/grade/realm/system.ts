@@ -36,8 +36,8 @@ export interface SystemOptions {
   /** The exported function that says what a judge may see of a state. Default: none, and every view is null. */
   readonly view?: string;
   /**
-   * The nodes that run the answer. If they are named, a judge can read only the `kind` of what they send each other under
-   * `protocol`, and runs are faster. Default: none.
+   * The nodes that run the answer. If they are named, a judge can read only the `kind` of what they send each other
+   * under `protocol`, and runs are faster. Default: none.
    */
   readonly peers?: readonly NodeId[];
 }

@@ -70,7 +70,9 @@ export interface StoryAction {
   readonly line?: number;
   /** If `line` is in a short helper function: the line that called it. */
   readonly calledFrom?: number;
-  /** How the grader finds the line: a step's event, and `effect 2`, `state.log`, `view.leads` or `error` in that step. */
+  /**
+   * How the grader finds the line: a step's event, and `effect 2`, `state.log`, `view.leads` or `error` in that step.
+   */
   readonly origin?: readonly [event: number, what: string];
 }
 

@@ -70,7 +70,10 @@ function spreadingTimes(history: readonly Operation[]): readonly number[] {
   return times.toSorted((one, other) => one - other);
 }
 
-/** The setting, and the pars for messages and times, are those of the two efficiency parts of Gossip Glomers' broadcast challenge. */
+/**
+ * The setting, and the pars for messages and times, are those of the two efficiency parts of Gossip Glomers' broadcast
+ * challenge.
+ */
 const measured = (messages: number, medianMs: number, longestMs: number, characters?: number): Trial => ({
   title: "25 servers, 100 ms apart, get 100 requests a second for 20 s",
   servers: 25,

@@ -1,4 +1,6 @@
-/** A challenge's client. It asks one server, one request at a time, and gives up on a request instead of repeating it. */
+/**
+ * A challenge's client. It asks one server, one request at a time, and gives up on a request instead of repeating it.
+ */
 import type { AnyProtocol, Data, Millis, Protocol } from "../../protocol";
 import type { CallRequest } from "../../sequential";
 import type { Cast, Challenge, Trial, Turn } from "./challenge";

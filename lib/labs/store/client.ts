@@ -45,8 +45,8 @@ type Message = StoreRequest | StoreReply;
 type Timer = "next" | "retry" | "redirected";
 
 /**
- * A client for a store that speaks `Request`, `Reply` and `Redirect`. Each command is one operation of the run's history,
- * however often it is sent.
+ * A client for a store that speaks `Request`, `Reply` and `Redirect`. Each command is one operation of the run's
+ * history, however often it is sent.
  * @throws OptionError
  * @example
  * const ann = storeClient({ servers: ["A"], operations: [{ kind: "get", key: "x" }] });

@@ -1,4 +1,7 @@
-/** Finds what a store's failure is about: a position of the log, and the commands that compete for it or got a wrong answer. */
+/**
+ * Finds what a store's failure is about: a position of the log, and the commands that compete for it or got a wrong
+ * answer.
+ */
 import type { NodeId } from "../../protocol";
 import { fieldsOf } from "../story/story";
 import type { LabStep } from "../story/story";
@@ -83,7 +86,9 @@ function wrongAnswer(
   return { commands: [...disputed, last.command], servers: [last.from] };
 }
 
-/** The server that has committed least in the end, if another has committed more, and the first position that it lacks. */
+/**
+ * The server that has committed least in the end, if another has committed more, and the first position that it lacks.
+ */
 function laggard(last: LabStep, connected: readonly NodeId[]): Omit<Dispute, "commands"> | undefined {
   const tops = connected.map((server) => topOf(asView(last.viewOf(server))));
   const least = Math.min(...tops);

@@ -20,7 +20,9 @@ export type StoreCommand = { readonly client: NodeId; readonly seq: number; read
 /** From a client to a server. */
 export type StoreRequest = { readonly kind: "Request"; readonly command: StoreCommand };
 
-/** From a server to a client: the result (null except for a `get` of a key that has a value), or "ask another server". */
+/**
+ * From a server to a client: the result (null except for a `get` of a key that has a value), or "ask another server".
+ */
 export type StoreReply =
   | { readonly kind: "Reply"; readonly seq: number; readonly value: string | null }
   | { readonly kind: "Redirect"; readonly seq: number; readonly leader: NodeId | null };
@@ -33,7 +35,10 @@ export type StoreView = {
   readonly compacted: number;
   /** The committed commands from position `compacted + 1` up to the first gap. A no-op is null. */
   readonly committed: readonly (StoreCommand | null)[];
-  /** The entries after `committed`, with null for a gap. No rule reads them: they are only drawn in a failure's storyboard. */
+  /**
+   * The entries after `committed`, with null for a gap. No rule reads them: they are only drawn in a failure's
+   * storyboard.
+   */
   readonly uncommitted?: readonly ({ readonly epoch: number; readonly command: StoreCommand | null } | null)[];
 };
 

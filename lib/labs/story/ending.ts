@@ -80,7 +80,9 @@ export function endingOf(
   return { repeats, states: states.slice(0, statesMax) };
 }
 
-/** Steps of one shape take and send the same kinds of messages. Flags count, so a refusal differs from an acceptance. */
+/**
+ * Steps of one shape take and send the same kinds of messages. Flags count, so a refusal differs from an acceptance.
+ */
 function shapeOf({ first, message, sent }: RunStep): string {
   const shape = (data: Data): string =>
     `${kindOf(data)} ${Object.values(fieldsOf(data))

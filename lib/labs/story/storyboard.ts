@@ -1,4 +1,6 @@
-/** Chooses the steps of a storyboard: those that change the subject, then what led to them, as far as a screen has room. */
+/**
+ * Chooses the steps of a storyboard: those that change the subject, then what led to them, as far as a screen has room.
+ */
 import type { Data, NodeId } from "../../protocol";
 import { kindOf } from "../../step";
 import type { LabEvidence, Storyboard, StoryFrame } from "../evidence";
@@ -101,7 +103,9 @@ const withAnyLines = (frame: StoryFrame): StoryFrame => ({
 
 type Notes = ReadonlyMap<RunStep, readonly LabNote[]>;
 
-/** The last step with a note that its node has not had before; without notes, the last change that involves the subject. */
+/**
+ * The last step with a note that its node has not had before; without notes, the last change that involves the subject.
+ */
 function lastProgressOf(source: StorySource, notes: Notes): number | undefined {
   const seen = new Set<string>();
   const isProgress = (step: RunStep): boolean => {

@@ -26,7 +26,9 @@ export function* blackout(director: Director): Steps {
   yield* calm(director, away);
 }
 
-/** A write takes effect, but its reply is lost. The client's retries arrive after more commands and a change of server. */
+/**
+ * A write takes effect, but its reply is lost. The client's retries arrive after more commands and a change of server.
+ */
 export function* lostReply(director: Director): Steps {
   const { random, servers, clients, scene } = director;
   const client = [clients[0]!];

@@ -20,8 +20,8 @@ export function* lateCopies(director: Director): Steps {
 }
 
 /**
- * Figure 8 of the Raft paper. A leader that is cut off collects commands, and its successor is cut off at once. The first
- * one leads again, and is lost in the step in which it commits. Then the second one returns.
+ * Figure 8 of the Raft paper. A leader that is cut off collects commands, and its successor is cut off at once. The
+ * first one leads again, and is lost in the step in which it commits. Then the second one returns.
  */
 export function* figure8(director: Director): Steps {
   const { random } = director;
@@ -98,8 +98,8 @@ export function serverAway(commands: number): (director: Director) => Steps {
 }
 
 /**
- * A server returns with a log that is too short, or that ends in entries of a lost epoch. It is disturbed in the moment in
- * which it catches up, and then the cluster depends on it.
+ * A server returns with a log that is too short, or that ends in entries of a lost epoch. It is disturbed in the moment
+ * in which it catches up, and then the cluster depends on it.
  */
 export function* troubledReturn(director: Director): Steps {
   const { random, servers, scene } = director;
@@ -130,8 +130,8 @@ export function* troubledReturn(director: Director): Steps {
 }
 
 /**
- * A leader's backlog reaches its followers, but their answers are lost. It adds more entries alone, and returns when the
- * others have committed different ones there. The repair of its log may then begin far before the first conflict.
+ * A leader's backlog reaches its followers, but their answers are lost. It adds more entries alone, and returns when
+ * the others have committed different ones there. The repair of its log may then begin far before the first conflict.
  */
 export function* sharedBacklog(director: Director): Steps {
   const { servers, clients, random, ledger } = director;

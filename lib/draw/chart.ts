@@ -24,7 +24,8 @@ function draw(kind: ChartKind, rows: readonly object[], options: ChartOptions): 
 }
 
 /**
- * Charts of rows: each takes a list of objects, and the names of the fields to draw. All throw where a field or an option is not allowed.
+ * Charts of rows: each takes a list of objects, and the names of the fields to draw. All throw where a field or an
+ * option is not allowed.
  * @example
  * chart.bar([{ acks: 0, sent: 1 }, { acks: 1, sent: 2 }], { x: "acks", y: "sent" }).toString().includes("acks"); // → true
  */

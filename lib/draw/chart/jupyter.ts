@@ -1,4 +1,6 @@
-/** The output metadata with which JupyterLab draws a chart in the colours of its theme, also after the theme changes. */
+/**
+ * The output metadata with which JupyterLab draws a chart in the colours of its theme, also after the theme changes.
+ */
 import type { MimeBundle } from "../drawing";
 
 const vegaLite = "application/vnd.vegalite.v5+json";

@@ -40,7 +40,10 @@ export interface ChartOptions {
   readonly y?: string | AxisOptions;
   /** The field that groups rows into series, each with its own colour and name. */
   readonly series?: string;
-  /** Values to show beside the measured ones: rows with the fields of x, y and series, and `label` (default `published`). */
+  /**
+   * Values to show beside the measured ones: rows with the fields of x, y and series, and `label` (default
+   * `published`).
+   */
   readonly published?: readonly PublishedRow[];
   /**
    * The error bars or band around each value. `true`: a 95% interval of the mean or median of the rows with the same x;

@@ -1,4 +1,6 @@
-/** Gives a chart's specification a theme's colours. It needs nothing but the specification, so a page can use it too. */
+/**
+ * Gives a chart's specification a theme's colours. It needs nothing but the specification, so a page can use it too.
+ */
 import type { Colour } from "../theme";
 import { neutralColour, nodeColour, nodeColours, seriesColour } from "../theme";
 import type { Json, Spec } from "./channels";

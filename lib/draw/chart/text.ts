@@ -1,4 +1,7 @@
-/** A chart for a terminal: a plot of characters where there are lines or points, bars where there are bars, and the numbers. */
+/**
+ * A chart for a terminal: a plot of characters where there are lines or points, bars where there are bars, and the
+ * numbers.
+ */
 import { padEnd, padStart } from "../measure";
 import { number } from "../words";
 import { positionOf, valueAt } from "./domain";

@@ -26,7 +26,10 @@ export function direction(a: Point, b: Point): Point {
   return length === 0 ? point(1, 0) : point((b.x - a.x) / length, (b.y - a.y) / length);
 }
 
-/** The unit vector at a fraction of a turn, clockwise from the top. It is rounded, since engines differ in a sine's last digit. */
+/**
+ * The unit vector at a fraction of a turn, clockwise from the top. It is rounded, since engines differ in a sine's last
+ * digit.
+ */
 export function compass(turn: number): Point {
   const angle = 2 * Math.PI * turn;
   return point(Math.round(Math.sin(angle) * 1e5) / 1e5, Math.round(-Math.cos(angle) * 1e5) / 1e5);

@@ -1,4 +1,6 @@
-/** The curves of a graph's arrows: each is as straight as it can be without crossing a box or lying on another arrow. */
+/**
+ * The curves of a graph's arrows: each is as straight as it can be without crossing a box or lying on another arrow.
+ */
 import type { Box } from "../space/labels";
 import { touches } from "../space/labels";
 import type { Curve, Point } from "./geometry";

@@ -237,7 +237,9 @@ class IntervalsPainter {
     return Math.max(height, name.height) + Math.max(0, laneEnds.length - 1) * (height + 4);
   }
 
-  /** Writes a label above, below or beside a box. @param further a second distance to try, which clears the row's bars */
+  /**
+   * Writes a label above, below or beside a box. @param further a second distance to try, which clears the row's bars
+   */
   private labelNear(text: TextBlock, box: Box, further = 2): void {
     const centre = centreOf(box);
     const heights = [2, further].flatMap((gap) => [box.y - gap - text.height, box.y + box.height + gap]);

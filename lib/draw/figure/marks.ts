@@ -99,7 +99,10 @@ function placesAlong(curve: Curve, text: TextBlock, gap: number, centre: Point):
   return [...[inner, ends].flatMap((along) => signs.flatMap((sign) => along.map((t) => place(t, sign)))), ...onLine];
 }
 
-/** Draws an arrow. @returns a function that writes its label: call it when all lines are drawn, so that it can avoid them */
+/**
+ * Draws an arrow. @returns a function that writes its label: call it when all lines are drawn, so that it can avoid
+ * them
+ */
 export function drawArrow(sheet: Sheet, whole: Curve, arrow: Arrow, plain: Colour): (labelWidth: number) => void {
   const { tone, lost = false, dashed, heads = 1, weight = tone === "focus" ? 2.2 : 1.5 } = arrow;
   const colour = colourOf(tone, plain);

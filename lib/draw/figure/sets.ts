@@ -80,8 +80,8 @@ function roundedPath(corners: readonly Point[]): string {
 const setColours: readonly Colour[] = ["accent", "n2", "n4", "n7"];
 
 /**
- * A set is a comb: a band with its name, alternately below and above the row, and a tooth around each run of neighbouring
- * members. The row's middle is at y = 0.
+ * A set is a comb: a band with its name, alternately below and above the row, and a tooth around each run of
+ * neighbouring members. The row's middle is at y = 0.
  * @returns functions that write the names
  */
 function drawOutlines(sheet: Sheet, spec: Sets, cards: readonly Box[], gap: number): readonly (() => void)[] {

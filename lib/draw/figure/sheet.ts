@@ -1,4 +1,7 @@
-/** The sheet on which a figure is drawn. It knows what room is taken, so that it can place labels where they cover nothing. */
+/**
+ * The sheet on which a figure is drawn. It knows what room is taken, so that it can place labels where they cover
+ * nothing.
+ */
 import type { Shape } from "../element";
 import { element } from "../element";
 import { tenth } from "../round";
@@ -107,8 +110,8 @@ export class Sheet {
   }
 
   /**
-   * Writes a label at the best of some places, of which earlier ones are preferred. If all of them are taken, it goes to
-   * the nearest free place, with a thin line to its subject.
+   * Writes a label at the best of some places, of which earlier ones are preferred. If all of them are taken, it goes
+   * to the nearest free place, with a thin line to its subject.
    */
   label(text: TextBlock, subject: Point, places: readonly Box[]): void {
     if (text.lines.length === 0) return;

@@ -1,4 +1,6 @@
-/** Finds moments of a run by what a reader types: a node (`B`), a value (`term=3`), a time (`120–200 ms`), or any words. */
+/**
+ * Finds moments of a run by what a reader types: a node (`B`), a value (`term=3`), a time (`120–200 ms`), or any words.
+ */
 import type { PlayerModel, Step } from "./model";
 
 /** The steps to search: a model, or all steps of a run of which a model has only a part. */

@@ -8,7 +8,9 @@ import type { Layout } from "../space/layout";
 /** The MIME type of a model. */
 export const playerMimeType = "application/vnd.distlab.player+json";
 
-/** The MIME type of `{ name }` beside a still diagram: by that name a kernel knows its run, and can make a player of it. */
+/**
+ * The MIME type of `{ name }` beside a still diagram: by that name a kernel knows its run, and can make a player of it.
+ */
 export const runMimeType = "application/vnd.distlab.run+json";
 /** The MIME type of a table whose verdicts have runs. */
 export const tableMimeType = "application/vnd.distlab.table+json";

@@ -24,11 +24,14 @@ export interface SpaceTimeOptions {
   /** A message's label; an empty string omits it. Default: its kind, with its value if that is one word. */
   readonly label?: (message: Data) => string;
   /**
-   * Fields of the nodes' views to write beside their lines whenever they change: `["count", "broker.committed"]`, or true
-   * for all. Messages are then labelled with all their values; `[]` does only that. Default: none.
+   * Fields of the nodes' views to write beside their lines whenever they change: `["count", "broker.committed"]`, or
+   * true for all. Messages are then labelled with all their values; `[]` does only that. Default: none.
    */
   readonly values?: boolean | readonly string[];
-  /** What to leave out: fields of messages, kinds of messages, and timers. Default: `["id"]` with `values`, else nothing. */
+  /**
+   * What to leave out: fields of messages, kinds of messages, and timers. Default: `["id"]` with `values`, else
+   * nothing.
+   */
   readonly hide?: readonly string[];
   /** Whether to cut quiet stretches of time short: `cut` (default) or `keep` the scale even throughout. */
   readonly quiet?: "cut" | "keep";

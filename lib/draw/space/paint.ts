@@ -1,4 +1,7 @@
-/** Draws a layout: plain shapes without markers, patterns or references, so that any number of drawings can share a page. */
+/**
+ * Draws a layout: plain shapes without markers, patterns or references, so that any number of drawings can share a
+ * page.
+ */
 import { asMessages, canvas, letters, onLines } from "../canvas";
 import type { Shape } from "../element";
 import { element, written } from "../element";

@@ -16,8 +16,9 @@ interface Gap {
 }
 
 /**
- * A partition is a wall wherever one group ends and another begins; a thin one where other messages pass. Other cuts are a wall where nothing at all gets
- * through, one way or both; where there is no such place, a thin one where most of the cut links pass.
+ * A partition is a wall wherever one group ends and another begins; a thin one where other messages pass. Other cuts
+ * are a wall where nothing at all gets through, one way or both; where there is no such place, a thin one where most of
+ * the cut links pass.
  */
 export function wallsOf(shown: Omit<Shown, "walls">): readonly PlacedWall[] {
   const { story, lanes, scale, from, to } = shown;

@@ -1,4 +1,4 @@
-/** What a command may know and touch; tests give it another terminal, another folder, another kernel. */
+/** The dependencies of a command. Tests substitute the terminal, the folders and the kernel. */
 import { join } from "node:path";
 import { homeVariable } from "../course/places";
 import type { Places } from "../course/places";
@@ -24,23 +24,23 @@ export interface Context {
   readonly root: string;
   /** The learner's folder, absolute; it need not exist yet. */
   readonly learner: string;
-  /** Where the person is: paths that they type are relative to it. */
+  /** The working directory, against which typed paths are resolved. */
   readonly cwd: string;
   readonly environment: Environment;
   readonly out: Writer;
   readonly error: Writer;
   startKernel(wanted: KernelWanted): Promise<Kernel>;
-  /** Calls `stop` at the first Ctrl-C or request to end; returns what takes this back. */
+  /** Calls `stop` at the first Ctrl-C or termination signal. Returns a function that removes the handler. */
   onInterrupt(stop: () => void): () => void;
 }
 
-/** A file of the learner's folder as it is told: where that is the course or the current folder, relative to it. */
+/** A learner's file for display: relative if the learner's folder is the course or the cwd, otherwise absolute. */
 export const shownPath = ({ root, learner, cwd }: Context, path: string): string =>
   learner === root || learner === cwd ? path : join(learner, path);
 
 export const placesOf = ({ root, learner }: Context): Places => ({ course: root, learner });
 
-/** Says that something was not saved. The result of the command counts all the same. */
+/** Makes a callback that warns of a failed save. The command still succeeds. */
 export const tellUnsaved =
   ({ error, learner }: Context): Unsaved =>
   (_path, code) =>

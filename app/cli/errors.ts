@@ -1,9 +1,9 @@
-/** Errors that are told to the person in one line, without a stack. */
+/** Errors that are shown to the user in one line, without a stack trace. */
 
 /** Exit codes of every command. */
 export const exitCodes = { done: 0, failed: 1, usage: 2, interrupted: 130 } as const;
 
-/** Something that the person who typed the command can mend; `message` says what, `remedy` how. */
+/** An error that the user can fix: `message` says what is wrong, and `remedy` how to fix it. */
 export class CommandError extends Error {
   override readonly name: string = "CommandError";
   readonly exitCode: number = exitCodes.failed;

@@ -9,7 +9,7 @@ import { Writer } from "./terminal";
 function onInterrupt(stop: () => void): () => void {
   let asked = false;
   const handler = (): void => {
-    // Whoever asks twice does not want to wait.
+    // A second signal exits immediately.
     if (asked) process.exit(exitCodes.interrupted);
     asked = true;
     stop();

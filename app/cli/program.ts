@@ -1,4 +1,4 @@
-/** The command `distlab`: finds the command that is meant, loads it, runs it, and tells what went wrong in one line. */
+/** The `distlab` program: loads and runs the named command, and reports errors in one line. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Command, CommanderError } from "commander";
@@ -74,7 +74,7 @@ const refusals: Readonly<Record<string, string>> = {
   EDQUOT: "not saved, because your share of the disk is full",
 };
 
-/** What the system's refusal of a file means; null for other errors. */
+/** A readable message for a permission or disk error; null for other errors. */
 function refusal(error: unknown): string | null {
   const why = refusals[errorCode(error) ?? ""];
   if (why === undefined) return null;

@@ -1,4 +1,4 @@
-/** A thread of `distlab seeds`: loads the person's file, and tries the seeds that it is given. */
+/** A thread of `distlab seeds`: loads the user's file, and tries the seeds that it is given. */
 import { parentPort, workerData } from "node:worker_threads";
 import { checkSeeds, SeedsReport, spaceTime } from "distlab";
 import { attacked } from "./own/attacked";
@@ -6,16 +6,16 @@ import { load, toSimulate, withLine } from "./own/file";
 import type { OwnFile } from "./own/file";
 import { answerLooks } from "./own/watchdog";
 
-/** What a thread is started with. */
+/** The thread's `workerData`. */
 export interface Task {
-  /** Of the module that was made of the person's file. */
+  /** The URL of the bundle of the user's file. */
   readonly url: string;
   readonly isAttacked: boolean;
 }
 
 const task = workerData as Task;
 
-/** What a thread is asked: to try seeds, or to tell what was found and shrink the first failing runs. */
+/** A request to a thread: `try` checks seeds; `tell` shrinks the first failing runs and formats the report. */
 export type Asked =
   | { readonly kind: "try"; readonly seeds: readonly number[] }
   | { readonly kind: "tell"; readonly found: Tried; readonly alike: readonly number[] };
@@ -45,7 +45,7 @@ function answer(asked: Asked, file: OwnFile): Answer {
   const small = asked.alike.length === 0 ? { replay: "" } : checkSeeds({ ...options, seeds: asked.alike });
   const report = new SeedsReport({ ...small, ...asked.found });
   const drawn = report.smallest && file.setup ? [spaceTime(report.smallest)] : [];
-  // The cell is written for a file with a function `run`.
+  // The replay cell assumes a function `run`, so it is adapted for a file without one.
   const replay = file.runIn
     ? report.replay
     : report.replay.replace(/\.\.\.run\(\d+\)(.*), properties/, "...toSimulation(setup)$1");

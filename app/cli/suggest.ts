@@ -1,2 +1,2 @@
-/** "Did you mean …?": the library asks the same of its options. */
+/** Re-exports the library's "Did you mean …?" suggestions. */
 export { nearest } from "../../lib/options/nearest";

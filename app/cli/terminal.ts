@@ -1,6 +1,6 @@
 /**
- * Where the command line writes: results on standard output, everything about how it goes on standard error. Colours
- * and the progress line appear on terminals only.
+ * Where the command line writes: results on standard output, progress and errors on standard error. Colours and the
+ * progress line appear on terminals only.
  */
 import { stripVTControlCharacters } from "node:util";
 
@@ -48,7 +48,7 @@ export class Writer {
     return this.#sink.isTTY === true;
   }
 
-  /** Columns of the terminal; 100 where it is none, or does not say (some say 0). */
+  /** The terminal's width in columns; 100 without a terminal, or if it reports none or 0. */
   get width(): number {
     const told = this.#sink.columns ?? 0;
     return told > 0 ? Math.max(told, widthMin) : widthDefault;
@@ -68,7 +68,7 @@ export class Writer {
   }
 }
 
-/** A line at the bottom of the terminal that is written over; nothing at all elsewhere. */
+/** A status line that is redrawn in place. Prints nothing if the output is not a terminal. */
 export class StatusLine {
   readonly #writer: Writer;
   #shown = "";
@@ -92,7 +92,7 @@ export class StatusLine {
   }
 }
 
-/** A text without colours cut to so many columns. */
+/** Truncates a text to `width` columns. A truncated text loses its colours. */
 export function truncate(text: string, width: number): string {
   const plain = [...stripVTControlCharacters(text)];
   return plain.length <= width ? text : `${plain.slice(0, Math.max(0, width - 1)).join("")}…`;
@@ -115,7 +115,7 @@ export function duration(milliseconds: number): string {
   return whole < 120 ? `${whole} s` : `${Math.floor(whole / 60)} min ${whole % 60} s`;
 }
 
-/** Columns of a table, padded by what is seen of them; the last is not padded. */
+/** Aligns a table's columns by visible width, ignoring colour codes. The last column is not padded. */
 export function columns(rows: readonly (readonly string[])[], gap = 2): string[] {
   const widths: number[] = [];
   for (const row of rows) row.forEach((cell, at) => (widths[at] = Math.max(widths[at] ?? 0, seenLength(cell))));

@@ -1,4 +1,4 @@
-/** `distlab cluster` with a person's own file. */
+/** Runs `distlab cluster` on a user's file. */
 import { basename, extname } from "node:path";
 import { simulate } from "distlab";
 import { loadOwn } from "../../cluster/own";
@@ -9,7 +9,7 @@ import { runCluster } from "./run";
 import type { ClusterFlags } from "./run";
 import { unheard } from "./unheard";
 
-/** The module stays until the end, so that a process which starts again runs the same code. @returns the exit code */
+/** The bundle exists until the end, so that a restarted process runs the same code. @returns the exit code */
 export function runOwnCluster(file: string, flags: ClusterFlags, context: Context, entry: string): Promise<number> {
   return withModule(file, context, async (url) => {
     const protocol = await blaming(file, async () => {

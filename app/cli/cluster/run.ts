@@ -1,4 +1,4 @@
-/** Runs `distlab cluster`: a cluster from its start to its end, with whatever is typed or read in between. */
+/** Runs `distlab cluster`: starts the processes, executes typed or scripted commands, and checks the result. */
 import { readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { resolve } from "node:path";
@@ -27,7 +27,7 @@ export interface ClusterFlags {
 /** Longer runs are drawn only in part: every step of a player carries the states that it changed. */
 const drawnEventsMax = 20_000;
 
-/** So many of them are in the diagram. */
+/** The most events that the space-time diagram shows. */
 const diagramEventsMax = 1000;
 
 /** @param entry the program that each process runs */
@@ -74,7 +74,7 @@ export async function runCluster(
   }
 }
 
-/** The lines of the script; undefined where a person types. */
+/** The lines of the script; undefined in an interactive session. */
 async function scriptOf({ script }: ClusterFlags, context: Context): Promise<readonly string[] | undefined> {
   if (script === undefined && process.stdin.isTTY === true && context.out.isTerminal) return undefined;
   if (script === undefined || script === "-") {

@@ -1,4 +1,4 @@
-/** Carries out what is typed at a cluster, one command after the other. */
+/** Executes the commands of `distlab cluster`, one at a time. */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Data, KeyValueOperation } from "distlab";
 import type { Cluster } from "../../cluster/cluster";
@@ -11,10 +11,10 @@ import type { Context } from "../context";
 import { CommandError, UsageError } from "../errors";
 import { columns } from "../terminal";
 
-/** How long a wait may take before it is an error, and how long the last reads may, in milliseconds. */
+/** The timeout for `wait for …` and for the final reads. */
 const patienceMs = 60_000;
 
-/** How long a request that was typed waits for its answer, and a message for a reply, which it may never get. */
+/** The timeouts for a typed request's answer, and for a reply to `send`, which may never come. */
 const answerMs = 5000;
 const replyMs = 2000;
 
@@ -22,9 +22,9 @@ const replyMs = 2000;
 const operationsMax = 20_000;
 
 export class Session {
-  /** Where sentences go: to the terminal's view, or to standard error. */
+  /** Receives status messages in an interactive session. Without it, they go to stderr. */
   onTell: ((text: string) => void) | undefined;
-  /** What was typed and what came back, for `--json`. An operation without an answer has no result. */
+  /** The typed requests and their results, for `--json`. An operation without an answer has no result. */
   readonly answers: { readonly asked: Data; readonly result?: Data }[] = [];
   /** Whether `check` healed every fault and still got no answer. */
   isMute = false;
@@ -54,7 +54,7 @@ export class Session {
     else if (!this.quiet) this.context.error.line(text);
   }
 
-  /** @throws CommandError that names the line which cannot be carried out */
+  /** @throws CommandError that names the line that failed */
   async runAll(script: readonly ScriptLine[]): Promise<void> {
     for (const { number, text, command } of script) {
       if (this.over) return;
@@ -122,7 +122,7 @@ export class Session {
     if (replies.length === 0) this.answer(`no reply within ${replyMs / 1000} s`);
   }
 
-  /** What a script has asked for goes to standard output. */
+  /** Prints a command's result: in the interactive view, or on stdout for a script. */
   private answer(text: string): void {
     if (this.over) return;
     if (this.onTell !== undefined) this.onTell(`  ${text}`);
@@ -130,7 +130,7 @@ export class Session {
   }
 
   private async wait(milliseconds: number): Promise<void> {
-    // An interruption ends the wait, and is told by whoever interrupted.
+    // An interrupt aborts the sleep, and is handled elsewhere.
     await sleep(milliseconds, undefined, { signal: this.interruption.signal }).catch(() => undefined);
   }
 
@@ -176,7 +176,7 @@ export class Session {
     }
   }
 
-  /** Mends everything, reads every key, and ends. */
+  /** Heals all faults, reads every key, and ends the session. */
   private async check(): Promise<void> {
     const { cluster } = this;
     await cluster.stopLoad();
@@ -198,7 +198,7 @@ export class Session {
     this.over = true;
   }
 
-  /** Asks everybody, and lays what they say out in lines. */
+  /** Fetches every process's status, and formats it as a table. */
   async look(): Promise<readonly string[]> {
     const { cluster } = this;
     await cluster.look();
@@ -221,7 +221,7 @@ export class Session {
   }
 }
 
-/** One line of a script that does something. */
+/** A parsed command of a script. */
 export interface ScriptLine {
   readonly number: number;
   readonly text: string;
@@ -229,8 +229,8 @@ export interface ScriptLine {
 }
 
 /**
- * Reads a whole script, before anything of it is done.
- * @throws UsageError that names the line which is no command
+ * Parses a whole script before any of it runs.
+ * @throws UsageError that names the invalid line
  */
 export function parseScript(lines: readonly string[]): readonly ScriptLine[] {
   return lines.flatMap((line, index) => {

@@ -1,4 +1,4 @@
-/** A cluster in a terminal: its state above, what happened below it, and a line to type on. */
+/** The interactive view of a cluster: a status table, a log and a prompt. */
 import { createInterface } from "node:readline";
 import type { Interface } from "node:readline";
 import { parseCommand } from "../../cluster/commands";
@@ -34,7 +34,8 @@ class TypedSession {
     const { lines, session, context } = this;
     const ended = new Promise<void>((resolve) => lines.once("close", resolve));
     lines.on("line", (line) => this.take(line));
-    // In a terminal that readline reads from, Ctrl-C is a key, not a signal. Windows would end us for a real one.
+    // In a terminal that readline reads from, Ctrl-C is a key, not a signal. On Windows, a real SIGINT would kill the
+    // process.
     lines.on("SIGINT", () => process.emit("SIGINT"));
     context.out.write("\u001B[2J");
     const drawing = setInterval(() => void this.draw(), redrawMs);
@@ -46,7 +47,7 @@ class TypedSession {
     context.out.line();
   }
 
-  /** Commands are carried out in the order in which they were typed. */
+  /** Queues a command, so that commands run in the order typed. */
   private take(line: string): void {
     this.busy = this.carryOut(line, this.busy);
   }
@@ -72,7 +73,7 @@ class TypedSession {
     const width = context.out.width;
     const shown = [...table, "", ...this.news].map((line) => `${truncate(line, width - 1)}\u001B[K\n`);
     context.out.write(`\u001B[H${shown.join("")}\u001B[J`);
-    // What has been typed of the next line stays.
+    // Redraw the prompt with the partly typed line.
     lines.prompt(true);
   }
 }

@@ -1,4 +1,4 @@
-/** Runs handlers again in this process without what they print: their own processes have printed that already. */
+/** Mutes the console while handlers are rerun in this process: their own processes print their output. */
 
 const ways = ["log", "info", "debug", "warn", "error", "table"] as const;
 

@@ -220,7 +220,7 @@ async function watching(ids: readonly string[], flags: Flags, context: Context):
       .then(() => checkAgain(id, ids, flags, context, signal))
       .catch((error: unknown) => context.error.line(String(error)));
   };
-  /** Some editors write a file in several steps. */
+  /** Debounce: some editors write a file in several steps. */
   const soon = (id: string): void => {
     clearTimeout(waiting.get(id));
     waiting.set(id, setTimeout(queue, 60, id));

@@ -1,4 +1,4 @@
-/** What the commands of the learner's loop share. */
+/** Helpers of the exercise commands: resolving ids, seed offsets, colours and `--stage`. */
 import { createHash } from "node:crypto";
 import { InvalidArgumentError, Option } from "commander";
 import { grading } from "distlab";
@@ -11,7 +11,7 @@ import { UsageError } from "../errors";
 import { nearest } from "../suggest";
 import type { Writer } from "../terminal";
 
-/** The exercises that are meant by what was typed: ids, names, or chapters. Nothing typed: those begun, or all. */
+/** Resolves typed ids, names or chapters to exercise ids. With none typed: the started exercises, or `all`. */
 export async function idsFrom(context: Context, typed: readonly string[], all: boolean): Promise<readonly string[]> {
   const known = inReadingOrder(grading.exerciseIds(context.root));
   if (typed.length > 0) return [...new Set(typed.flatMap((word) => meant(word, known)))];
@@ -20,7 +20,7 @@ export async function idsFrom(context: Context, typed: readonly string[], all: b
   return known.filter((_, index) => begun[index]);
 }
 
-/** A chapter is meant by its name or its number, which may be typed without its zero. */
+/** Whether a word matches a chapter's name or number. The leading zero is optional. */
 export function isChapterMeant(word: string, chapter: string): boolean {
   const number = /^\d+$/.test(word) ? word.padStart(2, "0") : word;
   return chapter === word || chapter.startsWith(`${number}-`);
@@ -42,7 +42,7 @@ function meant(word: string, known: readonly string[]): readonly string[] {
   throw new UsageError(`there is no exercise or chapter with exercises "${word}"; ${hint}`);
 }
 
-/** One exercise, where several make no sense. */
+/** Resolves a word to exactly one exercise id, or throws. */
 export async function oneId(context: Context, typed: string): Promise<string> {
   const ids = await idsFrom(context, [typed], false);
   if (ids.length === 1) return ids[0]!;
@@ -57,7 +57,7 @@ export async function isBegun(context: Context, id: string): Promise<boolean> {
   return mine !== null && mine !== undefined && !(theirs && unixLines(mine).equals(unixLines(theirs)));
 }
 
-/** A number from a text, by which all seeds are moved: the same for the same text, and seldom that of another. */
+/** Hashes the text of `--seed-from` to an offset for all seeds. */
 export function seedOffset(text: string | undefined): number {
   if (text === undefined) return 0;
   return createHash("sha256").update(text).digest().readUInt32BE(0) % 1_000_000_000;

@@ -137,7 +137,7 @@ async function run(
         context.error.line("scores.csv is written. Comparing wrong answers with known mistakes, for the summary …");
       },
     });
-    // The teacher may have written into it in the meantime.
+    // Reread the manual marks: the teacher may have edited them during grading.
     const { marks, remarks: ofMarks } = await marksNow(out, known.marks);
     const withMarks = withKnown(graded, { ...known, marks });
     const unclear = unclearIn(withMarks);

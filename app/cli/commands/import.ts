@@ -1,4 +1,4 @@
-/** `distlab import`: what the learner has written in another copy of the course, in this one. */
+/** `distlab import`: imports the learner's work from another copy of the course. */
 import { realpathSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { Command } from "commander";
@@ -40,7 +40,7 @@ export function define(command: Command, context: Context): void {
 const isCopy = (folder: string): boolean =>
   ["exercises", ".distlab"].some((name) => statSync(join(folder, name), { throwIfNoEntry: false })?.isDirectory());
 
-/** @throws UsageError that says why nothing can be brought over from this folder */
+/** @throws UsageError if the folder is not another copy of the course */
 function requireCopy(folder: string, { learner }: Context): string {
   const info = statSync(folder, { throwIfNoEntry: false });
   if (info === undefined) throw new UsageError(`there is no folder ${folder}`);

@@ -1,6 +1,6 @@
 /**
- * The commands: one file each. Only the one that is called is loaded, so that `distlab --help` is quick; what the
- * overview says of a command therefore stands here.
+ * The commands: one file each. Only the one that is called is loaded, so that `distlab --help` is quick; each command's
+ * summary is therefore listed here.
  */
 import type { Command } from "commander";
 import type { Context } from "../context";

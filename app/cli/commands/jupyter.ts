@@ -1,4 +1,4 @@
-/** `distlab jupyter`: makes the course's kernel known to Jupyter, and takes that back. */
+/** `distlab jupyter`: installs or removes the course's Jupyter kernelspec. */
 import type { Command } from "commander";
 import type { KernelspecOptions, KernelspecResult } from "../../kernel/kernelspec";
 import type { Context } from "../context";

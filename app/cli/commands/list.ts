@@ -1,4 +1,4 @@
-/** `distlab list`: the chapters, their exercises, and how far one is. */
+/** `distlab list`: the chapters, their exercises, and the learner's progress. */
 import type { Command } from "commander";
 import { CourseReader } from "../../course/map";
 import type { ChapterInfo } from "../../course/map";
@@ -49,7 +49,7 @@ async function list(json: boolean, context: Context): Promise<void> {
   }
 }
 
-/** An exercise as the other commands know it, with its points. */
+/** Formats an exercise's line: its id and points. */
 function exercise(id: string, points: number | null, earned: AllAttempts, { out }: Context): string {
   const best = earned[id]?.best ?? 0;
   const told = points === null ? "" : `  ${best > 0 ? `${best} of ` : ""}${counted(points, "point")}`;

@@ -17,7 +17,7 @@ The folder gets protocol.ts, an election that you can change or replace, a test
 and a notebook. Its package.json links to this copy of the course, so nothing is
 downloaded. See docs/tutorial.md.`;
 
-/** What git and file managers put into a folder that looks empty. */
+/** Hidden files of git and file managers. A folder with only these counts as empty. */
 const unseen = [".git", ".DS_Store", ".localized", ".directory", "Thumbs.db", "desktop.ini"];
 
 export function define(command: Command, context: Context): void {
@@ -48,7 +48,7 @@ async function begin(typed: string, context: Context): Promise<void> {
   for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text);
   const { writeNotebook } = await import("../own/notebook");
   await writeNotebook(join(folder, "protocol.ts"), { explores: true, simulates: true, runIn: undefined });
-  // A disk without links, such as a USB stick, leaves it to the package manager.
+  // On a disk without symlinks, such as a USB stick, the user has to run the package manager.
   const isLinked = await linkPackages(folder, context).then(
     () => true,
     () => false,
@@ -56,9 +56,9 @@ async function begin(typed: string, context: Context): Promise<void> {
   tell(typed, isPnpm, isLinked, context);
 }
 
-/** What a project uses of the course: each package's folder, and its command with the script for it. */
+/** The packages that a new project links to, each with its folder, command and script. */
 function packagesOf({ root, learner }: Context) {
-  // By way of the installed course where there is one: a package manager may keep each version in another folder.
+  // Prefer the path through node_modules: a package manager may keep each version in another folder.
   const installed = installedCourse(learner);
   const course = installed !== undefined && isSamePlace(installed, root) ? installed : root;
   const compiler = dirname(createRequire(join(root, "package.json")).resolve("typescript/package.json"));

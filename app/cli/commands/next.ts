@@ -1,4 +1,4 @@
-/** `distlab next`: the first exercise that has not all its points, and how to begin. */
+/** `distlab next`: shows the first exercise without full points, and how to start it. */
 import type { Command } from "commander";
 import { grading } from "distlab";
 import { prepareAnswers } from "../../work/disk/answers";
@@ -20,7 +20,7 @@ async function next(context: Context): Promise<void> {
     attemptsIn(new DiskStore(places)),
     new CourseReader(places, "overview").chapters(),
   ]);
-  // The points that there are today, as the list has them.
+  // The current maximum points, as in `distlab list`. A stored maximum may be outdated.
   const points = new Map(chapters.flatMap(({ exercises }) => exercises.map((one) => [one.id, one.points])));
   const ids = inReadingOrder(grading.exerciseIds(root));
   const id = ids.find((one) => (records[one]?.best ?? 0) < (points.get(one) ?? (records[one]?.maxScore || 1)));

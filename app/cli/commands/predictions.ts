@@ -1,4 +1,4 @@
-/** `distlab predictions`: what was predicted, what was right and why, and how often one is right when one is sure. */
+/** `distlab predictions`: lists the learner's predictions, the correct answers, and the calibration. */
 import type { Command } from "commander";
 import { calibrationInWords, calibrationOf } from "../../course/calibration";
 import { CourseReader } from "../../course/map";

@@ -14,7 +14,7 @@ export function define(command: Command, context: Context): void {
     .action((typed: string | undefined) => read(typed, context));
 }
 
-/** `raftElection`, as cells write it, is `raft-election`. */
+/** Converts a typed name to kebab case: `raftElection` becomes `raft-election`. */
 const asName = (typed: string): string =>
   typed
     .replace(/\.ts$/, "")

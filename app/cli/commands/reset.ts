@@ -1,4 +1,4 @@
-/** `distlab reset`: chapters, exercises or predictions back to what they began as. What was there is kept aside. */
+/** `distlab reset`: resets chapters, exercises or predictions, and backs up the learner's version. */
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
 import { answerPath, stubOf } from "../../work/disk/answers";

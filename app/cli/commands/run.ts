@@ -1,4 +1,4 @@
-/** `distlab run`: notebooks without a browser, or a file of one's own. */
+/** `distlab run`: runs notebooks without a browser, or a user's file. */
 import { InvalidArgumentError, Option } from "commander";
 import type { Command } from "commander";
 import type { Context } from "../context";

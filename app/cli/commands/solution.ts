@@ -1,4 +1,4 @@
-/** `distlab solution`: show the course's solution, to those who have passed or ask for it in so many words. */
+/** `distlab solution`: shows the course's solution after a pass, or on explicit request. */
 import type { Command } from "commander";
 import { learnersWork } from "../../work/disk/grader";
 import { Missing } from "../../work/store";

@@ -39,7 +39,7 @@ async function start({ open, origin = [], ...where }: Flags, context: Context): 
   await serve({ ...where, origins: origin, openBrowser: open }, context);
 }
 
-/** The server goes on after the command has returned; it ends the process itself. */
+/** Starts the server, which keeps running after the command returns and exits the process itself. */
 export async function serve(options: Partial<StartServerOptions>, context: Context): Promise<void> {
   const { startServer, StartError } = await import("../../server/main");
   const { courseGrader } = await import("../../work/disk/grader");

@@ -1,4 +1,4 @@
-/** The files and options in which a teacher says what `distlab grade` cannot know: the class, groups, a deadline, points. */
+/** Reads the teacher's inputs to `distlab grade`: roster, groups, deadline, manual marks and corrections. */
 import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { Known } from "../../grade/roster/class";
@@ -13,7 +13,7 @@ export interface TeachersFlags {
   readonly deadline?: string;
 }
 
-/** Read before anything runs: a mistake in a file of the teacher's shows at once. */
+/** Reads all inputs before grading starts, so that a mistake in one is reported at once. */
 export async function knownFrom(flags: TeachersFlags, { cwd, root }: Context): Promise<Known> {
   const { deadline, out } = flags;
   const { allMarks } = await import("../../grade/roster/by-hand");
@@ -38,7 +38,7 @@ export async function knownFrom(flags: TeachersFlags, { cwd, root }: Context): P
 
 const wordsOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-/** Groups are those of the roster where no other file names them. */
+/** Reads the roster. Groups come from `--groups` if given, otherwise from the roster. */
 async function rosterFrom({ roster, groups }: TeachersFlags, cwd: string): Promise<Roster | undefined> {
   const { readRoster, withGroups } = await import("../../grade/roster/people");
   const read = async (flag: string, file: string): Promise<Roster> => {

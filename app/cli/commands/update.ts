@@ -1,4 +1,4 @@
-/** `distlab update`: the newest course, with everything that the learner has written left in its place. */
+/** `distlab update`: updates the course and preserves the learner's work. */
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -38,7 +38,7 @@ async function update(context: Context): Promise<void> {
   if (updated.commits > 0) prepare(root);
 }
 
-/** What installs the course again, as the learner's project names it. */
+/** The command that reinstalls the course, from the dependency in the learner's package.json. */
 function installation(learner: string): string {
   const path = join(learner, "package.json");
   const about = (existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : {}) as Partial<
@@ -66,7 +66,7 @@ function tell({ commits, answers, chapters, branch }: Updated, { out }: Context)
   out.line(`Your own commits are on the branch ${branch}. Your answers are here as uncommitted changes.`);
 }
 
-/** Installs and builds what is new while there is a network; a failure is told by the program itself. */
+/** Runs the updated program once, so that it installs and builds while online. It reports failures itself. */
 function prepare(root: string): void {
   const program = join(root, "app/bin/distlab.mjs");
   if (existsSync(program))

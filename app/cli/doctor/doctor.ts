@@ -1,4 +1,4 @@
-/** `distlab doctor`: looks at everything, and tells it in a table. */
+/** `distlab doctor`: runs all checks of the machine, and prints a table. */
 import { defaultPort } from "../../server/options";
 import { workingFolder } from "../../course/places";
 import { placesOf } from "../context";

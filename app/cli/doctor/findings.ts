@@ -1,6 +1,6 @@
-/** What `distlab doctor` finds out, one thing at a time. */
+/** The result of one check of `distlab doctor`. */
 
-/** `optional` is missing too, but only something named in `detail` needs it. */
+/** `optional` means missing, but needed only for the feature named in `detail`. */
 export type Status = "ok" | "missing" | "optional";
 
 export interface Finding {

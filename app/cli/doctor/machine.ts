@@ -1,4 +1,4 @@
-/** The parts of the machine that the doctor looks at; tests look at another machine. */
+/** The system access that `distlab doctor` needs, as an interface that tests can fake. */
 import { spawnSync } from "node:child_process";
 import { accessSync, constants, existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
@@ -10,7 +10,7 @@ export interface Machine {
   readonly platform: string;
   /** The path of a program on PATH; undefined when there is none. */
   find(program: string): string | undefined;
-  /** What a program prints, trimmed; undefined when it fails or takes more than ten seconds. */
+  /** Runs a program and returns its trimmed stdout; undefined when it fails or takes more than ten seconds. */
   ask(program: string, args: readonly string[]): string | undefined;
   exists(path: string): boolean;
   /** The file's text; undefined when it cannot be read. */
@@ -70,7 +70,7 @@ function isExecutable(path: string): boolean {
   }
 }
 
-/** By trying: what permissions say is not always what happens. */
+/** Tries a real write, since permission checks can be wrong. */
 function whyUnwritable(folder: string): string | undefined {
   const probe = join(folder, `.distlab-doctor-${process.pid}`);
   try {

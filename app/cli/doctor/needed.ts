@@ -1,4 +1,4 @@
-/** What the course cannot do without. */
+/** The doctor's checks of required things: Node, packages, the build, folders, a port and the kernel. */
 import { join } from "node:path";
 import type { Kernel } from "../context";
 import { duration } from "../terminal";
@@ -29,10 +29,10 @@ interface Lock {
   };
 }
 
-/** The files in which other package managers note what they have installed. */
+/** Marker files that other package managers leave in node_modules. */
 const notes = { pnpm: ".modules.yaml", yarn: ".yarn-integrity" } as const;
 
-/** Compares what npm has noted of its last install with what the lock file asks for. */
+/** Compares npm's record of installed packages with the lock file. */
 export function checkPackages(root: string, machine: Machine): Finding {
   const wanted = readLock(machine.read(join(root, "package-lock.json")));
   const found = readLock(machine.read(join(root, "node_modules/.package-lock.json")));

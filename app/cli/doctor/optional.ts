@@ -1,4 +1,4 @@
-/** What only some things need: each says which. */
+/** The doctor's checks of optional tools. Each finding names the feature that needs the tool. */
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { isKnownEtcd } from "../../etcd/servers";
@@ -10,7 +10,7 @@ import { fine, optional } from "./findings";
 import type { Finding } from "./findings";
 import type { Machine } from "./machine";
 
-/** What gets a program on each system. Where nothing is said of macOS or Windows, it needs Linux. */
+/** How to install a program on each system. Without `brew` or `windows`, it is not available there. */
 interface Source {
   /** Debian's packages. */
   readonly debian: string;
@@ -36,7 +36,7 @@ export function checkJupyter(machine: Machine): Finding {
   return fine("Jupyter", found);
 }
 
-/** Which kernel the name `tslab` stands for: ours of this clone, or another. */
+/** Checks whether the kernelspec `tslab` belongs to this copy of the course. */
 export function checkKernelspec(root: string, machine: Machine, environment: Environment): Finding {
   const platform = machine.platform as NodeJS.Platform;
   const data = jupyterDataFolder({ platform, env: environment, home: homedir() });
@@ -65,7 +65,7 @@ export function checkNbclient(machine: Machine): Finding {
 
 const browsers = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 
-/** Where they are when they are not on PATH. Every Windows has Edge. */
+/** Default locations of browsers that are not on PATH. Every Windows has Edge. */
 const browserPlaces: { readonly [platform: string]: readonly string[] } = {
   darwin: ["/Applications/Google Chrome.app/Contents/MacOS/Google Chrome"],
   win32: ["Google\\Chrome\\Application\\chrome.exe", "Microsoft\\Edge\\Application\\msedge.exe"].flatMap((path) =>
@@ -73,7 +73,7 @@ const browserPlaces: { readonly [platform: string]: readonly string[] } = {
   ),
 };
 
-/** Chromium, or one of its kind; undefined where there is none. */
+/** The path of a Chromium-based browser, if there is one. */
 export function findChromium(machine: Machine): string | undefined {
   const onPath = browsers.map((name) => machine.find(name)).find(Boolean);
   return onPath ?? browserPlaces[machine.platform]?.find((path) => machine.exists(path));

@@ -1,4 +1,6 @@
-/** What an installed course needs: it ships built, and nothing is written into its folder. */
+/**
+ * The doctor's checks for a course installed as a package, which ships built, and nothing is written into its folder.
+ */
 import { dirname, join } from "node:path";
 import { fine, missing } from "./findings";
 import type { Finding } from "./findings";
@@ -6,10 +8,10 @@ import type { Machine } from "./machine";
 
 export const installAgain = "install the course again, as you did before";
 
-/** False for a course that is installed as a package, which has no build in it. */
+/** False for a course that is installed as a package, which has no build scripts. */
 export const isCheckout = (root: string, machine: Machine): boolean => machine.exists(join(root, "app/bin/build.mjs"));
 
-/** Looks for what the package depends on where Node does: in `node_modules` here and in every folder above. */
+/** Looks for the package's dependencies where Node does: in `node_modules` here and in every folder above. */
 export function checkDependencies(root: string, machine: Machine): Finding {
   const text = machine.read(join(root, "package.json")) ?? "{}";
   const { dependencies = {} } = JSON.parse(text) as { readonly dependencies?: { readonly [name: string]: string } };
@@ -20,7 +22,7 @@ export function checkDependencies(root: string, machine: Machine): Finding {
   return missing("packages", `not found: ${absent.join(", ")}`, installAgain);
 }
 
-/** The learner's folder, or the one that it will be made in. */
+/** Checks that the learner's folder, or its nearest existing ancestor, is writable. */
 export function checkLearnersFolder(learner: string, machine: Machine): Finding {
   const folder = upwards(learner).find((path) => machine.exists(path)) ?? learner;
   const why = machine.whyUnwritable(folder);

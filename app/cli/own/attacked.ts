@@ -1,4 +1,4 @@
-/** `distlab seeds --adversary`: a person's system with the adversary in place of its own faults. */
+/** `distlab seeds --adversary`: a user's system with the adversary in place of its own faults. */
 import { adversary } from "distlab";
 import type { AdversaryOptions, CheckSeedsOptions, ExploreOptions, SimulateOptions } from "distlab";
 import { toSimulate } from "./file";

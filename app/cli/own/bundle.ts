@@ -1,4 +1,4 @@
-/** Makes a module that Node can load of a person's file, with all that it imports. */
+/** Bundles a user's file and its imports into a module that Node can load. */
 import { rmSync, statSync } from "node:fs";
 import { mkdtemp, readFile, realpath } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -9,11 +9,11 @@ import type { BuildFailure, BuildOptions, Plugin } from "esbuild";
 import type { Context } from "../context";
 import { CommandError, UsageError } from "../errors";
 
-/** Packages that are CommonJS call `require`, which a module does not have by itself. */
+/** CommonJS packages call `require`, which an ES module lacks. */
 const requireFor = (path: string): string =>
   `import { createRequire as requireFrom } from "node:module"; var require = requireFrom(${JSON.stringify(path)});`;
 
-/** `distlab` and its two parts are the library at this address, for `import` and for `require`. */
+/** Resolves `distlab`, `distlab/core` and `distlab/protocols` to this URL, for `import` and `require`. */
 const libraryAt = (url: string): Plugin => ({
   name: "library",
   setup({ onResolve, onLoad }) {
@@ -26,7 +26,7 @@ const libraryAt = (url: string): Plugin => ({
   },
 });
 
-/** Each file still knows where it lies, and so finds what is beside it. */
+/** Preserves each source file's `import.meta.url`, `__dirname` and the like in the bundle. */
 const ownPlaces: Plugin = {
   name: "own-places",
   setup({ onLoad }) {
@@ -63,8 +63,8 @@ const buildWithAliases = (options: BuildOptions): Promise<unknown> =>
   });
 
 /**
- * Gives the module's address to `use`, and removes it afterwards. By `distlab` the file means this course's library,
- * wherever it lies.
+ * Bundles the file, passes the bundle's URL to `use`, and deletes it afterwards. `distlab` always resolves to this
+ * course's library.
  * @param file as it was typed
  */
 export async function withModule<Result>(

@@ -1,19 +1,19 @@
-/** What a person's file exports, as `distlab run`, `explore` and `seeds` read it, and how its errors are told. */
+/** Reads the exports of a user's file for `distlab run`, `explore` and `seeds`, and formats its errors. */
 import { basename } from "node:path";
 import { toSimulation } from "distlab";
 import type { AnyProtocol, CheckSeedsOptions, ExploreOptions, Property } from "distlab";
 import { CommandError } from "../errors";
 
 export interface OwnFile {
-  /** Its default export, where that is what `explore` takes. */
+  /** The default export, if it holds options for `explore`. */
   readonly setup: ExploreOptions | undefined;
-  /** What `checkSeeds` takes: what the file says, or what follows from `setup`. */
+  /** The options for `checkSeeds`: exported by the file, or derived from `setup`. */
   readonly seeds: CheckSeedsOptions | undefined;
   /** Where the file has its own function `run`, if it has one. */
   readonly runIn: "default export" | "named export" | undefined;
   /** Whether it seems to be meant for these commands. If not, it is a program. */
   readonly isMeant: boolean;
-  /** What it exports in vain. */
+  /** Warnings about exports that no command reads. */
   readonly remarks: readonly string[];
 }
 
@@ -23,7 +23,7 @@ type Module = Exports & { readonly default?: Exports };
 
 const isProperty = (value: unknown): boolean => typeof (value as Partial<Property> | null)?.holds === "function";
 
-/** Runs the file. @param url of its module */
+/** Imports the file, which runs it. @param url the bundle's URL */
 export async function load(url: string): Promise<OwnFile> {
   process.setSourceMapsEnabled(true);
   const named = (await import(url)) as Module;
@@ -51,9 +51,9 @@ function read(named: Module): Omit<OwnFile, "remarks"> {
 
 const optionNames = ["faults", "within", "firings", "network", "time", "clients", "knockedOut", "check"];
 
-/** Options and properties that stand beside the default export, where no command reads them. */
+/** Warns about options and properties that are exported outside the default export, where no command reads them. */
 function remarksOn(named: Module, { setup, runIn }: Omit<OwnFile, "remarks">): readonly string[] {
-  // A function `run` may hand them on.
+  // The file's own `run` function may use them.
   if (setup === undefined || runIn !== undefined) return [];
   const used: { readonly [option: string]: unknown } = { ...setup };
   const protocols = [setup.protocol, ...Object.values(setup.protocol ?? {})] as readonly (
@@ -92,21 +92,21 @@ export function toSimulate({ setup, seeds }: OwnFile): CheckSeedsOptions {
   throw new Error(`its default export has no protocol and no function run; write ${example}`);
 }
 
-/** An error's message, with the line of the person's own code in which it began, if it began there. */
+/** An error's message, with the line in the user's code if the stack has one. */
 export function withLine(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const missing = /does not provide an export named '(.+)'|Named export '(.+?)' not found/.exec(error.message);
   if (missing) return `distlab has no function or value ${missing[1] ?? missing[2]}`;
   const { stack = "" } = error.cause instanceof Error ? error.cause : error;
-  // Only what is loaded after `load` has begun is named by its sources: the person's own files.
+  // Source maps are enabled in `load`, so only the user's files appear as .ts frames.
   const own = /^ +at (?:.*? \()?(.+\.[cm]?ts):(\d+):\d+\)?$/m.exec(stack);
   return own ? error.message.replace(/$/m, () => ` (line ${own[2]} of ${basename(own[1]!)})`) : error.message;
 }
 
-/** Remarks as lines of what a command prints. */
+/** Formats warnings as output lines. */
 export const remarkLines = (remarks: readonly string[]): readonly string[] => remarks.map((remark) => `! ${remark}`);
 
-/** Does something with the file, and tells what goes wrong as a fault of that file. */
+/** Runs `work`, and rethrows errors as a `CommandError` that names the file. */
 export async function blaming<Result>(file: string, work: () => Promise<Result>): Promise<Result> {
   try {
     return await work();

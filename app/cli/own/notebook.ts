@@ -1,4 +1,4 @@
-/** The notebook of a person's file, and `--open`, which shows it in the page. */
+/** Generates a notebook for a user's file, and opens it in the page for `--open`. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { basename, dirname, extname, join, resolve } from "node:path";
 import { isNumbered } from "../../course/numbered";
@@ -12,7 +12,7 @@ import { withModule } from "./bundle";
 import { blaming, load, toExplore } from "./file";
 import type { OwnFile } from "./file";
 
-/** What a file offers to its notebook. */
+/** The features that a file supports, which decide its notebook's cells. */
 export interface Offered {
   readonly explores: boolean;
   readonly simulates: boolean;
@@ -79,7 +79,7 @@ ${imports(basename(name, extname(name)), offered)}
   return [beginning, simulates ? simulated : "", explores ? explored : "", simulates ? many : ""].join("");
 }
 
-/** Writes a file that is not there yet. What is there belongs to the person, and stays. */
+/** Writes a file unless it exists, so that the user's version is never overwritten. */
 async function writeOnce(path: string, text: string): Promise<void> {
   await mkdir(dirname(path), { recursive: true });
   await writeFile(path, text, { flag: "wx" }).catch((error: unknown) => {

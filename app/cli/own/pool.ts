@@ -1,4 +1,4 @@
-/** Threads that check seeds: each takes the next few as soon as it is done with the last. */
+/** A pool of worker threads that check seeds, one chunk at a time. */
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { CommandError } from "../errors";
@@ -21,7 +21,7 @@ class Thread {
     this.worker.on("exit", () => this.settle.resolve(undefined));
   }
 
-  /** Undefined where the thread was ended before it could answer. */
+  /** Sends a request. Resolves to undefined if the thread exits before it replies. */
   ask(asked: Asked): Promise<Answer | undefined> {
     return new Promise((resolve, reject) => {
       this.settle = { resolve, reject };
@@ -44,7 +44,7 @@ export class Pool {
     this.threads = Array.from({ length: count }, () => new Thread(program, task, file));
   }
 
-  /** Tries all chunks; `onTried` is told of each. Ends early, with what there is, after `end`. */
+  /** Checks all chunks, and calls `onTried` with each result. Stops early after `end`. */
   async tryAll(chunks: readonly (readonly number[])[], onTried: (tried: Tried) => void): Promise<void> {
     let next = 0;
     const work = async (thread: Thread): Promise<void> => {
@@ -52,7 +52,7 @@ export class Pool {
         const answer = await thread.ask({ kind: "try", seeds: chunks[next++]! });
         if (answer?.kind !== "tried") continue;
         onTried(answer);
-        // Each further seed would take another million events to say the same.
+        // Simulated time has stopped. Each further seed would take a million events to show the same.
         if (answer.failing.at(-1)?.property === "time passes") next = chunks.length;
       }
     };

@@ -1,4 +1,4 @@
-/** Runs `distlab run` and `distlab explore` on a person's file. */
+/** Runs `distlab run` and `distlab explore` on a user's file. */
 import { resolve } from "node:path";
 import { explore, safetyOf, simulate, spaceTime } from "distlab";
 import type { Counterexample, Exploration, HandlerError, Progress } from "distlab";
@@ -42,7 +42,7 @@ export async function runFile(
     const isWrong = run.violation !== undefined || run.failure !== undefined || run.timeStopped !== undefined;
     const drawing =
       run.timeStopped === undefined ? `${spaceTime(run, { part: isWrong ? "end" : "beginning" })}\n\n` : "";
-    // Bounds allow faults, and do not ask for them: that one did not happen is worth no note.
+    // Bounds allow faults but do not require them, so notes about faults that never began are dropped.
     const notes = Array.isArray(options.faults) ? [] : run.notes.filter((note) => note.includes(" never began: "));
     const lines = String(run)
       .split("\n")
@@ -86,7 +86,7 @@ export function exploreFile(file: string, { json }: ExploreFlags, context: Conte
 const firstLineMs = 5000;
 const lineEveryMs = 15_000;
 
-/** Where no terminal can redraw one line, a long search writes a line now and then. */
+/** Reports progress as occasional lines, for output that is not a terminal. */
 export function progressInLines({ error }: Pick<Context, "error">): (progress: Progress) => void {
   let nextMs = firstLineMs;
   return ({ distinct, waiting, depth, milliseconds }) => {
@@ -103,7 +103,7 @@ export function progressInLines({ error }: Pick<Context, "error">): (progress: P
 const shownRun = ({ counterexample, verdicts }: Exploration): Counterexample | undefined =>
   counterexample ?? verdicts.find(({ instead }) => instead)?.instead;
 
-/** Adds the line in which a handler has failed to the text that tells of it. */
+/** Adds the failed handler's line number to its error message in `text`. */
 function located(text: string, failure: HandlerError | undefined): string {
   return failure === undefined ? text : text.replace(failure.message, () => withLine(failure));
 }

@@ -11,14 +11,14 @@ export interface SeedsFlags {
   /** The first seed and how many. */
   readonly from: number;
   readonly seeds: number;
-  /** Processes' worth of work at a time. */
+  /** The number of worker threads. */
   readonly jobs: number;
   readonly adversary?: true;
   readonly json?: true;
   readonly open?: true;
 }
 
-/** So many seeds a thread takes at a time: few enough that the line moves. */
+/** The most seeds per chunk: few enough that the progress bar keeps moving. */
 const chunkMax = 50;
 /** As many failing runs are shrunk as `checkSeeds` would. */
 const shrunkMax = 5;
@@ -81,7 +81,7 @@ async function tryAll(
   return found;
 }
 
-/** What never held in one part and never in the other has never held. */
+/** Merges the results of two chunks. A property never held only if it never held in both. */
 function together(one: Tried, other: Tried): Tried {
   return {
     total: one.total + other.total,
@@ -93,7 +93,7 @@ function together(one: Tried, other: Tried): Tried {
   };
 }
 
-/** The first seeds that fail as the first does. */
+/** The first few seeds that violate the same property as the first failure. */
 function alikeOf({ failing }: Tried): readonly number[] {
   const alike = failing.filter(({ property }) => property === failing[0]!.property);
   return alike.slice(0, shrunkMax).map(({ seed }) => seed);

@@ -1,6 +1,6 @@
 /**
- * Names a handler that never returns. Its thread can do nothing else, so another one interrupts it once a second by
- * way of the inspector. That costs a step nothing, and shows the line at which the handler is.
+ * Detects a handler that never returns. Its thread is blocked, so another thread polls it once a second through the
+ * inspector. That adds no cost per step, and finds the handler's current line.
  */
 import { closeSync, writeSync } from "node:fs";
 import { Worker } from "node:worker_threads";
@@ -10,18 +10,18 @@ import { exitCodes } from "../errors";
 import { withLine } from "./file";
 
 const lookEveryMs = 1000;
-/** Looks are counted, not seconds, so that a machine that was asleep blames no handler. */
+/** The limit counts polls, not seconds, so that a suspended machine causes no false alarm. */
 const looksMax = 10;
 const lookName = "distlab.look";
 const look = { expression: `globalThis[Symbol.for("${lookName}")]?.()` };
 
-/** Undefined where Node was built without it, and where a debugger may hold a handler for as long as it likes. */
+/** Node's inspector. Undefined if Node lacks it, or if a debugger may be pausing a handler. */
 function inspector(): typeof import("node:inspector") | undefined {
   const found = process.features.inspector ? process.getBuiltinModule("node:inspector") : undefined;
   return found?.url() === undefined ? found : undefined;
 }
 
-/** In the thread that runs handlers. `onEndless` is called in the middle of the handler. */
+/** Installs the poll hook in the thread that runs handlers. `onEndless` is called inside the stuck handler. */
 export function answerLooks(onEndless: (message: string) => void): void {
   Reflect.set(globalThis, Symbol.for(lookName), () => {
     const { name, looks } = runningHandler() ?? {};
@@ -52,7 +52,7 @@ export function watchThisThread(file: string, { error }: Context): void {
   new Worker(program, { eval: true }).on("error", () => undefined).unref();
 }
 
-/** Looks into all workers, each of which has called `answerLooks`. @returns what ends it */
+/** Polls all workers, each of which has called `answerLooks`. @returns a function that stops polling */
 export function watchWorkers(): () => void {
   const found = inspector();
   if (found === undefined) return () => undefined;

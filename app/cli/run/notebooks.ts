@@ -1,4 +1,4 @@
-/** Which notebooks are meant, and reading and writing them. */
+/** Finds, reads and writes the notebooks of `distlab run`. */
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { basename, isAbsolute, join, relative, resolve, sep } from "node:path";
@@ -16,7 +16,7 @@ export interface NotebookFile {
   /** How reports name it: relative to the course if it lies in it, with forward slashes. */
   readonly name: string;
   readonly notebook: Notebook;
-  /** Of the bytes that were read. */
+  /** The hash of the file as it was read. */
   readonly digest: string;
   /** Why the file cannot be read; the notebook is then an empty one. */
   readonly fault?: string;
@@ -34,7 +34,7 @@ export function allNotebooks(root: string): string[] {
   return inReadingOrder(notebooks).map((name) => join(folder, name));
 }
 
-/** The file that a word means: a path, a chapter's name or its number. @throws UsageError */
+/** Resolves a path, a chapter's name or its number to a file. @throws UsageError */
 export function findNotebook(typed: string, { root, learner, cwd }: Context): string {
   const path = resolve(cwd, typed);
   if (statSync(path, { throwIfNoEntry: false })?.isFile() === true) return path;
@@ -66,7 +66,7 @@ export async function readNotebook(path: string, root: string, copy: string | nu
   }
 }
 
-/** Writes the notebook unless someone else has meanwhile. @returns whether its bytes have changed */
+/** Writes the notebook, unless the file has changed since it was read. @returns whether its bytes changed */
 export async function writeNotebook(file: NotebookFile, notebook: Notebook): Promise<boolean> {
   if (digest(await readFile(file.path, "utf8")) !== file.digest) {
     throw new CommandError(`${file.name} has changed while it ran; nothing was written`, "Run the command again.");

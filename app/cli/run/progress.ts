@@ -1,4 +1,4 @@
-/** One line that tells how far all notebooks are: on a terminal only. */
+/** The progress bar of `distlab run`, shown only on a terminal. */
 import { bar, counted, StatusLine } from "../terminal";
 import type { Writer } from "../terminal";
 
@@ -10,7 +10,7 @@ interface Running {
 
 export class Progress {
   readonly #line: StatusLine;
-  /** Cells by notebook. */
+  /** The number of code cells in each notebook. */
   readonly #cells: readonly number[];
   readonly #running = new Map<number, Running>();
   readonly #finished = new Set<number>();
@@ -24,7 +24,7 @@ export class Progress {
     if (writer.isTerminal) this.#clock = setInterval(() => this.#draw(), 1000).unref();
   }
 
-  /** Notebook `index` has so many cells behind it and runs cell `id` now. */
+  /** Records that notebook `index` has finished `done` cells and is running cell `id`. */
   note(index: number, name: string, done: number, id: string): void {
     this.#running.set(index, { name, done, id });
     this.#draw();

@@ -1,4 +1,4 @@
-/** What `distlab run` says about a notebook: a line when all is well, and what a person needs when it is not. */
+/** Formats the report of `distlab run`: one line for a notebook that passed, and details for one that failed. */
 import { stripVTControlCharacters } from "node:util";
 import { text } from "../../notebook/canonical";
 import { describeDifference } from "../../notebook/compare";
@@ -15,7 +15,7 @@ const sourceLinesMax = 30;
 const errorLinesMax = 20;
 const shownLinesMax = 10;
 
-/** One notebook's lines. */
+/** Formats one notebook's result. */
 export function describeResult(result: RunResult, writer: Writer): string {
   const { file, report, fault, written } = result;
   const ok = isOk(result);
@@ -92,7 +92,7 @@ const last = (lines: readonly string[], count: number): string[] =>
 
 const indent = (line: string): string => (line === "" ? "" : `    ${line}`);
 
-/** The line below several notebooks. */
+/** The summary line after several notebooks. */
 export function summary(results: readonly RunResult[], writer: Writer): string {
   const good = results.filter(isOk).length;
   const bad = results.length - good;

@@ -1,4 +1,4 @@
-/** What came of running one notebook. */
+/** The result of running one notebook. */
 import type { Notebook } from "../../notebook/nbformat";
 import type { NotebookReport } from "../../notebook/run";
 import type { NotebookFile } from "./notebooks";
@@ -15,7 +15,7 @@ export interface RunResult {
   readonly milliseconds: number;
 }
 
-/** What `--json` prints of a notebook. */
+/** A notebook's entry in the output of `--json`. */
 export interface JsonRow {
   readonly notebook: string;
   readonly ok: boolean;

@@ -148,7 +148,7 @@ class Session {
     }
   }
 
-  /** Unchanged tslab finds the library only where it is installed. */
+  /** The cells' working directory. Stock tslab finds the library only where it is installed. */
   #folderOf({ path }: NotebookFile): string {
     const places = placesOf(this.context);
     return this.flags.kernel === "stock" ? workingFolder(places) : cellsFolder(places, dirname(path));

@@ -14,9 +14,9 @@ import { serviceWorker } from "../../site/offline";
 import { withChapters, writePages } from "../../site/pages";
 import { addParts, siteFrame, type Parts } from "../../site/parts";
 
-/** Everything but the few files with fixed names; each is named by its content, so a browser may keep it for ever. */
+/** The folder of all files without a fixed name. Their names have a content hash, so they can be cached for ever. */
 const partsFolder = "parts";
-/** By this, a site is known again. */
+/** The marker in index.html that identifies a distlab site. */
 const mark = 'name="distlab-site"';
 
 export interface SiteOptions {
@@ -34,7 +34,7 @@ class FolderParts implements Parts {
 
   async add(name: string, content: string | Buffer): Promise<string> {
     const digest = createHash("sha256").update(content).digest("hex").slice(0, 10);
-    // Every host knows what a .json file is.
+    // Notebooks become .json files, whose MIME type every host knows.
     const extension = extname(name).replace("ipynb", "json");
     const file = `${basename(name, extname(name)).replaceAll(".", "-")}-${digest}${extension}`;
     await writeFile(join(this.folder, partsFolder, file), content);
@@ -44,8 +44,8 @@ class FolderParts implements Parts {
 }
 
 /**
- * Finds the course from an address that does not exist: in one of the folders that the address names. It opens the chapter
- * of `/course/05-two-generals/`. Mail programs write "%23" for the "#" in a link: then the page is there after all.
+ * The script of the 404 page. It searches the URL's parent folders for the course, and redirects
+ * `/course/05-two-generals/` to its chapter. It also repairs links in which a mail program has encoded "#" as "%23".
  */
 const findCourse = `
 async function find() {
@@ -65,7 +65,7 @@ if (location.pathname.includes("%23")) location.replace(location.href.replace("%
 else find();
 `;
 
-/** Many hosts show it in the place of a page that they do not have, whatever folder that would be in. */
+/** The site's 404.html, which many hosts serve for a missing page in any folder. */
 const notFoundPage = (home: string): string => `<!doctype html>
 <html lang="en">
   <head>
@@ -80,7 +80,7 @@ const notFoundPage = (home: string): string => `<!doctype html>
 </html>
 `;
 
-/** @throws CommandError where the folder has something in it that is no site */
+/** @throws CommandError if the folder is neither empty nor an earlier site */
 async function prepareFolder(folder: string): Promise<void> {
   const names = await readdir(folder).catch(() => []);
   const index = await readFile(join(folder, "index.html"), "utf8").catch(() => "");
@@ -94,7 +94,7 @@ async function prepareFolder(folder: string): Promise<void> {
 }
 
 /**
- * Removes what earlier versions of a site told of the exercises: the solutions may be in it.
+ * Removes the files of earlier versions of a site that may contain solutions.
  * @param present the files that stay, relative to the site
  */
 export async function removeSolutions(folder: string, present: readonly string[]): Promise<void> {
@@ -112,8 +112,8 @@ export async function removeSolutions(folder: string, present: readonly string[]
 }
 
 /**
- * The page's first script tells of a lost connection (app/page/missing-part.ts), unless it is lost itself. This one comes
- * within the page: it asks for that script again until it arrives, and then loads the page anew.
+ * An inline script that retries loading the page's first script, and then reloads the page. That first script reports
+ * lost connections (app/page/missing-part.ts), but cannot report its own.
  */
 const awaitFirstScript = `{
   const root = document.documentElement, note = document.createElement("p");
@@ -128,14 +128,14 @@ const awaitFirstScript = `{
   }, true);
 }`;
 
-/** The page's policy allows these two scripts that have no address. The other is that of the frame that judges answers. */
+/** Content-Security-Policy hashes of the two inline scripts. The second belongs to the frame that checks answers. */
 const inlineHashes = [awaitFirstScript, workerScript]
   .map((script) => `'sha256-${createHash("sha256").update(script).digest("base64")}'`)
   .join(" ");
 
 /**
- * The page's index for a site: its parts lie in their folder, cells run in a worker that the page may start, and nothing
- * is loaded that speaks with a server.
+ * Adapts index.html for a static site: points assets to `parts/`, allows the worker that runs cells, and drops the
+ * server's client code.
  */
 export function siteIndex(index: string, list: string, name: string | undefined): string {
   const own = name === undefined ? "" : ` data-name="${name}"`;
@@ -175,7 +175,7 @@ export async function writeSite(
   await writeFile(join(folder, "404.html"), notFoundPage(whole.course.map.homepage ?? "./"));
   const paint = await openPainter(root);
   await writeFile(join(folder, coursePicture.image), paint(courseSvg(failures[0]?.picture ?? "")));
-  // Last: until now an earlier site was whole.
+  // The pages are written last, so that an earlier site keeps working until now.
   const index = siteIndex(await readFile(join(page, "index.html"), "utf8"), listFile, ownName);
   await writePages(folder, root, index, whole, parts.files, (words) => writer.line(words));
   if (failures.length > 0) await writeFailurePages(folder, root, index, whole.course.map.homepage ?? null);

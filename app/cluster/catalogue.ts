@@ -28,16 +28,16 @@ export interface ClusterProtocol {
     operations: readonly KeyValueOperation[],
     pauseMs: readonly [number, number],
   ): AnyProtocol;
-  /** Of a person's own file: its module, and how many nodes were asked for. Each process loads it for itself. */
+  /** For a user's file: the bundle that each process loads, and the requested number of nodes. */
   readonly module?: { readonly url: string; readonly nodes: number | undefined };
-  /** What is judged on the merged trace, and whose states it sees. */
+  /** The properties to check on the merged trace, and the nodes whose states they see. */
   readonly judged?: { readonly properties: readonly Property[]; readonly nodes: readonly NodeId[] };
 }
 
-/** Longer than in a simulation: processes share two cores, and an fsync may take tens of milliseconds. */
+/** Longer timeouts than in a simulation: processes share two cores, and an fsync may take tens of milliseconds. */
 const raftOptions = { electionTimeoutMs: [400, 800], heartbeatMs: 100, preVote: true, snapshotAfter: 1000 } as const;
 
-/** Commits what the leader alone has saved, as soon as anybody at all has answered: wrong, and quick. */
+/** A deliberately broken Raft: after any reply, it commits entries that only the leader has saved. */
 const commitsEarly = raftWith({
   advanceCommit: (state, out, config) => {
     const { members } = state;

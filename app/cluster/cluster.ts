@@ -1,4 +1,4 @@
-/** A cluster of real processes: starts them, does to them what faults do, and gathers what they told. */
+/** A cluster of real processes: starts them, injects faults, and merges their traces. */
 import { randomUUID } from "node:crypto";
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -28,15 +28,15 @@ export interface ClusterOptions {
   readonly protocol: string | ClusterProtocol;
   /** How many servers. */
   readonly nodes: number;
-  /** Where their files are; made, and removed at the end unless `keep`. */
+  /** The folder for the processes' files. It is created if needed; the caller removes it. */
   readonly folder: string;
   /** The program that each process runs. */
   readonly entry: string;
   readonly trace?: TraceLevel;
   readonly groupCommit?: boolean;
-  /** Told in a sentence when a process ends by itself. */
+  /** Called with a message when a process fails. */
   readonly onNews?: (news: string) => void;
-  /** Told what is no failure: a line that a process prints, or that one was killed from outside. */
+  /** Called with other messages: a line that a process printed, or that it was killed from outside. */
   readonly onRemark?: (remark: string) => void;
 }
 
@@ -57,7 +57,7 @@ export class Cluster {
   private readonly members = new Map<string, Member>();
   private readonly lives = new Map<string, number>();
   private readonly processOf: { [node: NodeId]: string } = {};
-  /** What happened to the processes: told by nobody but the one that did it. */
+  /** Fault events, which only this controlling process can record. */
   private readonly events: TraceEvent[] = [];
   private readonly id: string = randomUUID();
   private readonly epochMs = machineClock();
@@ -83,7 +83,7 @@ export class Cluster {
     try {
       await Promise.all(cluster.servers.map((node) => cluster.open(node, { kind: "server", node }, [node])));
       cluster.routeAll();
-      // Each must know the others before the first message reaches it.
+      // A status round trip ensures that every process has its routes before the first message.
       await cluster.look();
       for (const node of cluster.servers) cluster.members.get(node)!.tell({ kind: "start" });
     } catch (error) {
@@ -98,7 +98,7 @@ export class Cluster {
     return Math.round((machineClock() - this.epochMs) * 1000) / 1000;
   }
 
-  /** Aborted as soon as the cluster begins to end: whoever waits for it need not any more. */
+  /** A signal that is aborted when shutdown begins, to cancel waits. */
   get ended(): AbortSignal {
     return this.ending.signal;
   }
@@ -113,12 +113,12 @@ export class Cluster {
     return names.flatMap((name) => this.members.get(name) ?? []);
   }
 
-  /** Asks all that can answer how they do. */
+  /** Refreshes the status of every running process. */
   async look(): Promise<void> {
     await Promise.all(this.all.map((member) => member.look()));
   }
 
-  /** The node itself, or the first server that has that role, as far as is known. */
+  /** Resolves a node's name or a role to a server, using the last known statuses. */
   resolve(name: string): NodeId {
     if (this.servers.includes(name)) return name;
     const found = this.servers.find((node) => {
@@ -180,7 +180,7 @@ export class Cluster {
     this.cuts = [];
   }
 
-  /** Makes messages from one server to another leave so much later; 0 undoes it. */
+  /** Delays messages from one server to another; 0 removes the delay. */
   slow(from: NodeId, to: NodeId, delayMs: number): void {
     this.members.get(from)!.tell({ kind: "slow", node: to, delayMs });
     this.events.push({ kind: "condition", at: this.nowMs, node: from, what: `sends to ${to} ${delayMs} ms later` });
@@ -241,7 +241,7 @@ export class Cluster {
     return (status?.nodes[node]?.view.fields?.["replies"] ?? []) as Replies;
   }
 
-  /** Runs a visitor until it is done or its time is up. @returns how it did at the end */
+  /** Runs a short-lived client until it is done or times out. @returns its last status */
   private async visit(
     node: NodeId,
     errand: Errand,
@@ -254,7 +254,7 @@ export class Cluster {
     // The cluster has ended meanwhile.
     if (member === undefined) return undefined;
     this.routeAll();
-    // A server must know the newcomer before it can answer.
+    // A server needs the new client's address before it can reply.
     await this.look();
     member.tell({ kind: "start" });
     const deadline = this.nowMs + withinMs;
@@ -266,13 +266,13 @@ export class Cluster {
     return member.status;
   }
 
-  /** Ends every process, in good order where it still can. */
+  /** Ends every process: gracefully if `orderly`, otherwise with SIGKILL. */
   async end(orderly: boolean): Promise<void> {
     this.ending.abort();
     await Promise.all(this.all.map((member) => (orderly ? member.stop() : member.kill())));
   }
 
-  /** One trace of all that the processes told. To be called after `end`. */
+  /** Merges the traces of all processes. Call it after `end`. */
   async merged(): Promise<Traced> {
     const traces: ProcessTrace[] = [{ format: "distlab trace 1", process: "cluster", nodes: [], events: this.events }];
     for (const name of await this.traceFiles()) {
@@ -282,7 +282,7 @@ export class Cluster {
     return { trace, protocols: this.protocols };
   }
 
-  /** Each life of a process has its own file; they are read in the order in which they were written. */
+  /** Each start of a process writes a new trace file; they are read in the order in which they were written. */
   private async traceFiles(): Promise<readonly string[]> {
     const there = new Set(await readdir(this.options.folder));
     const names = [...this.lives].flatMap(([process, lives]) =>
@@ -321,7 +321,7 @@ export class Cluster {
       },
       onPrint: (line) => onRemark?.(`${process}: ${line}`),
     });
-    // Whoever was asked to end meanwhile must not leave a process behind.
+    // The cluster may have been shut down while this process was starting.
     if (this.ending.signal.aborted) return member.kill();
     this.members.set(process, member);
     if (this.cuts.length > 0) member.tell({ kind: "cut", links: this.cuts });

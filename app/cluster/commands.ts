@@ -1,4 +1,4 @@
-/** What can be typed at a cluster, and how it reads. Pure. */
+/** Parses the commands of `distlab cluster`. No side effects. */
 import type { Data, KeyValueOperation } from "distlab";
 
 export type ClusterCommand =
@@ -14,7 +14,7 @@ export type ClusterCommand =
   | { readonly kind: "wait for operations"; readonly operations: number }
   | { readonly kind: "heal" | "stop load" | "status" | "check" | "help" | "quit" };
 
-/** What was typed is no command. */
+/** Thrown for input that is not a valid command. */
 export class CommandTypo extends Error {
   override readonly name = "CommandTypo";
 }
@@ -40,7 +40,7 @@ A node is a name, or a role such as leader, which means the node that has it now
 
 const clientsDefault = 8;
 
-/** One line; undefined where it is empty or a comment. @throws CommandTypo that says what is allowed */
+/** Parses one line; undefined where it is empty or a comment. @throws CommandTypo that says what is allowed */
 export function parseCommand(line: string): ClusterCommand | undefined {
   const text = line.replace(/^((?:"(?:\\.|[^"\\])*"|[^#"])*)#.*$/, "$1").trim();
   if (text === "") return undefined;

@@ -1,16 +1,16 @@
-/** What the process that a person started and the processes of the cluster say to each other, through their own channel. */
+/** IPC messages between the controlling process and the cluster's processes. */
 import type { Address, Directory, HostStatus, NodeId } from "distlab";
 import type { ClusterProtocol } from "./catalogue";
 import type { LoadOptions } from "./operations";
 import type { Errand } from "./visitors";
 
-/** What runs in a process: one server, the clients of a load, or one visitor. */
+/** A process's job: one server, the clients of a load, or one short-lived client ("visitor"). */
 export type Part =
   | { readonly kind: "server"; readonly node: NodeId }
   | { readonly kind: "load"; readonly load: LoadOptions }
   | { readonly kind: "visitor"; readonly node: NodeId; readonly errand: Errand };
 
-/** How much is told: see `RealHostOptions`. */
+/** Which events are traced: see `RealHostOptions`. */
 export type TraceLevel = "all" | "history" | "none";
 
 export interface ProcessSpec {
@@ -34,7 +34,7 @@ export type ToProcess =
   | { readonly kind: "cut"; readonly links: readonly (readonly [NodeId, NodeId])[] }
   | { readonly kind: "slow"; readonly node: NodeId; readonly delayMs: number }
   | { readonly kind: "status" }
-  /** Where no signal does this: do nothing at all while a file exists. */
+  /** Blocks the process while a file exists. Replaces SIGSTOP on Windows. */
   | { readonly kind: "stand still"; readonly while: string }
   | { readonly kind: "stop" };
 

@@ -1,4 +1,4 @@
-/** The program that cells start: measures what it is asked for with processes of its own, answers, and ends with who asked. */
+/** The helper process that cells start to measure a real cluster. It replies over IPC, and exits with its parent. */
 import { fileURLToPath } from "node:url";
 import type { ProgramAnswer, ProgramRequest } from "distlab";
 import { etcdFigures } from "../etcd/main";
@@ -28,6 +28,6 @@ process.on("message", (request: ProgramRequest) => {
     }))
     .then((answer) => process.send!(answer));
 });
-// Ctrl-C in a terminal goes to all its processes; whether this one ends is decided by who asked.
+// Ctrl-C reaches all processes of a terminal. The parent decides whether this one exits.
 process.on("SIGINT", () => undefined);
 process.on("disconnect", () => process.exit());

@@ -1,4 +1,4 @@
-/** Raft as processes, its leader killed again and again: what the merged trace of it shows. */
+/** Measures Raft's failover on real processes: kills the leader repeatedly, and analyses the merged trace. */
 import { mkdtempSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -21,11 +21,11 @@ export interface MeasureOptions {
 
 /** Load without a fault, before the first kill. */
 const calmMs = 1500;
-/** After the new leader has shown itself, and after the old one is back: long enough for everybody to have caught up. */
+/** The pause after an election and after a restart: long enough for all servers to catch up. */
 const settleMs = 200;
 const electionMsMax = 10_000;
 
-/** @throws Error where a process ends by itself, or nobody leads */
+/** @throws Error if a process fails, or no leader is elected */
 export async function measure(options: MeasureOptions, entry: string): Promise<MeasuredCluster> {
   const { nodes, clients, seed, seconds } = options;
   const folder = mkdtempSync(join(tmpdir(), "distlab-cluster-"));
@@ -58,7 +58,7 @@ export async function measure(options: MeasureOptions, entry: string): Promise<M
   }
 }
 
-/** What the clients were told, and what of it is there in the end. */
+/** Checks the clients' history for linearizability and lost writes. */
 function judged(trace: Trace): Omit<MeasuredCluster, keyof ClusterFigures> {
   const { verdict, acknowledged, open, journal, lost } = judge(trace);
   return {
@@ -85,7 +85,7 @@ async function killLeaders(cluster: Cluster, { failOvers, seconds, seed }: Measu
   }
 }
 
-/** Waits until somebody other than `old` leads. */
+/** Waits for a leader other than `old`. */
 async function leader(cluster: Cluster, old: NodeId | undefined): Promise<NodeId> {
   const deadline = cluster.nowMs + electionMsMax;
   while (cluster.nowMs < deadline) {

@@ -7,18 +7,18 @@ import type { Address, HostStatus } from "distlab";
 import type { FromProcess, ProcessSpec, ToProcess } from "./control";
 import { Pause } from "./pause";
 
-/** How long a process may take to start or to stop before that is an error, in milliseconds. */
+/** The timeout for a process to start or stop. */
 const patienceMs = 60_000;
 
-/** What cannot be cleared away when this program ends in whatever way: none of its processes may stay. */
+/** The running child processes, which are killed when this program exits. */
 const running = new Set<ChildProcess>();
 process.on("exit", () => {
   for (const child of running) child.kill("SIGKILL");
 });
 
-/** What happens to a process without being asked for. */
+/** Callbacks for a process's unexpected exit and its output. */
 export interface Listeners {
-  /** It has ended by itself, which `failure` then explains, or has been killed from outside. */
+  /** Called when the process fails (see `failure`) or is killed from outside. */
   readonly onEnd: (member: Member, how: string) => void;
   readonly onPrint: (line: string) => void;
 }
@@ -27,13 +27,15 @@ export class Member {
   address: Address | undefined;
   status: HostStatus | undefined;
   paused = false;
-  /** Why it ended by itself. */
+  /** The error message, if the process has failed. */
   failure: string | undefined;
   refusals = 0;
   private readonly child: ChildProcess;
   private readonly standstill: Pause;
   private readonly exited: Promise<void>;
-  /** Who waits for which answer. The terminal and a command may both wait for a status. */
+  /**
+   * Pending callbacks, with the kind of reply that each awaits. The terminal and a command may both wait for a status.
+   */
   private readonly waiting = new Map<(message: FromProcess) => void, FromProcess["kind"]>();
   private isUp = true;
   private isAskedToEnd = false;
@@ -43,7 +45,7 @@ export class Member {
     entry: string,
     { onEnd, onPrint }: Listeners,
   ) {
-    // Standard output would mix with what the person sees; errors of Node itself are worth seeing.
+    // stdout is captured, so that it does not garble the terminal. stderr is inherited, for Node's own errors.
     this.child = fork(entry, [], { stdio: ["ignore", "pipe", "inherit", "ipc"], execArgv: ["--enable-source-maps"] });
     createInterface({ input: this.child.stdout! }).on("line", onPrint);
     this.standstill = new Pause(this.child, join(spec.folder, `${spec.process}.paused`));
@@ -87,16 +89,16 @@ export class Member {
   }
 
   tell(message: ToProcess): void {
-    // A process that has just ended hears nothing; that it has is told elsewhere.
+    // Send errors are ignored: the exit handler reports a process that has ended.
     if (this.isUp && this.child.connected) this.child.send(message, () => undefined);
   }
 
-  /** Asks how it does, and waits; one that is paused or gone does not answer, and the last status stands. */
+  /** Refreshes `status`. A paused or dead process keeps its last status. */
   async look(): Promise<void> {
     if (!this.paused && this.isUp) await this.ask({ kind: "status" }, "status", 1000);
   }
 
-  /** SIGKILL: what is not on the disk is gone. Works on one that is paused too. */
+  /** Sends SIGKILL, so unsaved state is lost. Also works on a paused process. */
   async kill(): Promise<void> {
     this.isAskedToEnd = true;
     this.child.kill("SIGKILL");
@@ -112,7 +114,7 @@ export class Member {
     this.paused = false;
   }
 
-  /** Ends it in good order, so that its trace is whole; kills it where that takes too long. */
+  /** Stops the process gracefully, so that its trace is complete. Kills it after a timeout. */
   async stop(): Promise<void> {
     if (!this.isUp) return;
     this.isAskedToEnd = true;

@@ -1,4 +1,4 @@
-/** The command `npm run nemesis`: one run or several, with what came of each. */
+/** `npm run nemesis`: performs one or more fault injection runs, and reports each result. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -83,7 +83,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   return new Runs(wanted, root).all();
 }
 
-/** What came of a run. It `failed` where the program did, whatever was asked of the protocol. */
+/** A run's outcome. `failed` means a process error or an unfinished check, not a violation by the protocol. */
 type Outcome = "holds" | "violated" | "failed";
 type Count = { readonly passed: number; readonly failed: number };
 
@@ -103,7 +103,7 @@ class Runs {
     const { passed, failed } = await (this.wanted["until-caught"] ? this.untilCaught() : this.every());
     if (json) console.log(JSON.stringify(this.results.map(asJson), null, 2));
     else if (runs > 1) console.log(`${passed} passed, ${failed} failed (seeds ${seed} to ${seed + runs - 1})`);
-    // A report of a set that was broken off would look like one of a whole set.
+    // Write no report after an interrupt: a partial one would look complete.
     if (this.interrupted) return 130;
     const report = process.env["DISTLAB_TEST_REPORT"];
     if (report !== undefined) {
@@ -112,7 +112,7 @@ class Runs {
     return failed === 0 ? 0 : 1;
   }
 
-  /** Each run counts. */
+  /** Runs every seed, and counts each as one test. */
   private async every(): Promise<Count> {
     const { seed, runs } = this.wanted;
     const count = { passed: 0, failed: 0 };
@@ -122,7 +122,7 @@ class Runs {
     return count;
   }
 
-  /** One mistake counts once: found out by any of the runs. A run that did not come to its end has found nothing. */
+  /** Counts as one test, which passes as soon as a run finds a violation. A failed run does not count as one. */
   private async untilCaught(): Promise<Count> {
     const { seed, runs, protocol } = this.wanted;
     for (let run = 0; run < runs && !this.interrupted; run++) {
@@ -173,7 +173,7 @@ function outcomeOf({ judgement, failures }: NemesisResult): Outcome {
   const { verdict, lost, holds } = judgement;
   if (failures.length > 0) return "failed";
   if (holds) return "holds";
-  // A check that came to no end within its time has not shown a violation.
+  // A check that timed out has not shown a violation.
   return verdict.verdict === "violation" || lost.length > 0 ? "violated" : "failed";
 }
 

@@ -1,4 +1,4 @@
-/** A nemesis run: a load on a replicated store, and everything that can happen to processes happening to its servers. */
+/** A nemesis run: injects random crashes, pauses and partitions into a replicated store under load. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { createRandom } from "distlab";
 import type { NodeId } from "distlab";
@@ -18,25 +18,25 @@ export interface NemesisOptions {
   readonly folder: string;
   readonly entry: string;
   readonly trace: TraceLevel;
-  /** Told what is done, a sentence at a time. */
+  /** Called with a message for each fault and each process failure. */
   readonly onNews: (news: string) => void;
-  /** Given the cluster as soon as it is there, so that an interruption can end it. */
+  /** Called once the cluster has started, so that an interrupt can stop it. */
   readonly onCluster?: (cluster: Cluster) => void;
 }
 
 export interface NemesisResult {
   readonly judgement: Judgement;
   readonly blows: { readonly [kind in Blow["kind"]]: number };
-  /** Processes that ended by themselves: each is a fault of the program. */
+  /** Messages of processes that failed. Each indicates a bug. */
   readonly failures: readonly string[];
 }
 
-/** How long the cluster may take to answer once everything is mended, in milliseconds: much more than it needs. */
+/** A generous timeout for the final reads, after all faults are healed. */
 const recoveryMsMax = 60_000;
 
 /**
- * One run. Everything is mended at its end, every key is read once more, and the history is judged.
- * @throws Error where the mended cluster answers nobody
+ * Performs one run, then heals all faults, reads every key and checks the history.
+ * @throws Error if the healed cluster does not answer
  */
 export async function nemesis(options: NemesisOptions): Promise<NemesisResult> {
   const { protocol, nodes, folder, entry, trace, onNews } = options;
@@ -69,10 +69,10 @@ function loadOf({ clients, seed, seconds }: NemesisOptions): LoadOptions {
 
 class Nemesis {
   private readonly blows = { crash: 0, pause: 0, partition: 0, isolate: 0 };
-  /** Who is down or stands still because of a blow. */
+  /** The servers that are currently crashed or paused. */
   private readonly struck = new Set<NodeId>();
   private cutBy: Blow | undefined;
-  /** What went wrong with blows. After an interruption they all do. */
+  /** Errors from injecting faults. After an interrupt, all pending injections fail. */
   private readonly errors: unknown[] = [];
 
   constructor(
@@ -117,7 +117,7 @@ class Nemesis {
 
   private async stop(kind: "crash" | "pause", name: string, forMs: number): Promise<void> {
     const node = await this.named(name);
-    // More than a minority at once would only mean that nothing happens.
+    // Stop at most a minority, or the cluster would make no progress.
     if (this.struck.has(node) || this.struck.size >= Math.floor((this.cluster.servers.length - 1) / 2)) return;
     this.struck.add(node);
     this.blows[kind] += 1;
@@ -140,7 +140,7 @@ class Nemesis {
     if (this.cutBy === blow) this.cluster.heal();
   }
 
-  /** A node, or whoever has the role now; the first where nobody has. */
+  /** Resolves a name or role to a server; the first server if none has the role. */
   private async named(name: string): Promise<NodeId> {
     await this.cluster.look();
     try {
@@ -151,17 +151,17 @@ class Nemesis {
   }
 }
 
-// What a nemesis does to a cluster, and when: drawn from a seed, pure, so that a run can be asked for again.
+// The fault schedule. It depends only on the seed and the options, so that it can be repeated.
 
-/** One blow, and how long it lasts. `node` may be a role: who that is shows when it is done. */
+/** A fault and its duration. `node` may be a role, which is resolved when the fault is injected. */
 type Blow =
   | { readonly kind: "crash" | "pause"; readonly node: string; readonly forMs: number }
   | { readonly kind: "partition"; readonly groups: readonly (readonly NodeId[])[]; readonly forMs: number }
-  /** Whoever leads is in the minority, with so many others and its clients. */
+  /** Partitions `node` and `companions` other servers into a minority. Clients still reach them. */
   | { readonly kind: "isolate"; readonly node: string; readonly companions: number; readonly forMs: number };
 
 interface PlannedBlow {
-  /** After the load has begun. */
+  /** The time since the load started. */
   readonly atMs: number;
   readonly blow: Blow;
 }

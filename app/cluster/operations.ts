@@ -1,4 +1,4 @@
-/** What a load asks of a key-value store: few keys, so that clients meet; values that nobody else writes. */
+/** Generates a key-value workload: few keys, so that clients contend, and unique values. */
 import { createRandom } from "distlab";
 import type { KeyValueOperation } from "distlab";
 
@@ -6,7 +6,7 @@ export interface LoadOptions {
   /** How many clients. */
   readonly clients: number;
   readonly seed: number;
-  /** How many operations each client would ask for, if it were given the time. */
+  /** The maximum number of operations per client. */
   readonly operations: number;
   /** The pause between two of a client's operations, in milliseconds. */
   readonly pauseMs: readonly [min: number, max: number];
@@ -24,7 +24,7 @@ export function journalOf(client: string): string {
   return `journal of ${client}`;
 }
 
-/** Short, because a diagram has a column for each. */
+/** Client names are short, because a diagram has a column for each. */
 export function clientNames(clients: number): readonly string[] {
   return Array.from({ length: clients }, (_, index) => `c${index + 1}`);
 }
@@ -34,7 +34,7 @@ export function readerName(number: number): string {
   return `r${number}`;
 }
 
-/** The name of a client that does one thing that was typed. */
+/** The name of a client that executes one typed command. */
 export function typistName(number: number): string {
   return `you${number}`;
 }
@@ -49,7 +49,7 @@ export function keysOf({ clients, kind }: LoadOptions): readonly string[] {
   return kind === "writes" ? shared : [...shared, ...clientNames(clients).map(journalOf)];
 }
 
-/** What one client asks for, one after the other. */
+/** One client's sequence of operations. */
 export function operationsOf(client: string, { seed, operations, kind }: LoadOptions): readonly KeyValueOperation[] {
   const random = createRandom(seed, `load of ${client}`);
   const written: string[] = [];
@@ -66,13 +66,13 @@ export function operationsOf(client: string, { seed, operations, kind }: LoadOpt
       const expected = written[random.index(Math.max(1, written.length))] ?? null;
       return { kind: "compareAndSet", key, expected, value: remember(written, value) };
     }
-    // Every fiftieth or so, so that journals stay short.
+    // About one operation in 25, so that journals stay short.
     if (index % 5 === 0) return intoJournal;
     return { kind: "get", key };
   });
 }
 
-/** The last few values: those that may still be there. */
+/** Records a written value. Only the last four are retained, as likely matches for compare-and-set. */
 function remember(written: string[], value: string): string {
   written.push(value);
   if (written.length > 4) written.shift();

@@ -1,4 +1,4 @@
-/** A person's own file as a protocol for real processes: a store as chapter 24 has it, or what `explore` takes. */
+/** Loads a user's file as a protocol for real processes: a store as in chapter 24, or options for `explore`. */
 import { nodeNames, scriptedClient, storeClient, toSimulation } from "distlab";
 import type { AnyProtocol, ExploreOptions, KeyValueOperation, NodeId, Store, StoreOperation } from "distlab";
 import type { ClusterProtocol } from "./catalogue";

@@ -1,6 +1,6 @@
 /**
- * Pauses a process of a cluster: it stands still and does not know. Where there are no signals for this (on Windows), the
- * process itself does nothing for as long as a file exists.
+ * Pauses a cluster's process with SIGSTOP. On Windows, which lacks that signal, the process blocks itself for as long
+ * as a marker file exists.
  */
 import type { ChildProcess } from "node:child_process";
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
@@ -12,7 +12,7 @@ const lookMs = 20;
 export class Pause {
   constructor(
     private readonly child: ChildProcess,
-    /** The file, in a folder of the cluster's own. */
+    /** The marker file, in the cluster's folder. */
     private readonly file: string,
   ) {}
 
@@ -40,7 +40,7 @@ function isAlive(pid: number): boolean {
   }
 }
 
-/** In the process that is paused: nothing else happens in it while the file exists, and the parent lives. */
+/** Blocks the calling process while the marker file exists and its parent is alive. */
 export function standStill(file: string): void {
   const parent = process.ppid;
   const never = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));

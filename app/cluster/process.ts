@@ -1,4 +1,4 @@
-/** One process of a cluster: opens a host as it is told, and ends when whoever started it is gone. */
+/** The entry point of a cluster's process: runs a `RealHost` under its parent's control, and exits with the parent. */
 import { RealHost } from "distlab";
 import type { AnyProtocol, NodeId } from "distlab";
 import { protocolNamed } from "./catalogue";
@@ -41,7 +41,7 @@ async function open(spec: ProcessSpec): Promise<void> {
   tell({ kind: "listens", address: await host.listen() });
 }
 
-/** Where a handler threw. Of all frames, only those of a person's own file and of this program name a source. */
+/** The line at which a handler threw. Only frames of the user's file and of this program are source-mapped. */
 function lineOf(cause: unknown): string {
   const frame = cause instanceof Error ? /^ +at .*?([^\\/]+\.[cm]?ts):(\d+):\d+\)?$/m.exec(cause.stack ?? "") : null;
   return frame === null || frame[1] === "process.ts" ? "" : ` (line ${frame[2]} of ${frame[1]})`;
@@ -50,7 +50,7 @@ function lineOf(cause: unknown): string {
 function fail(error: unknown): void {
   process.exitCode = 1;
   tell({ kind: "failed", message: error instanceof Error ? error.message + lineOf(error.cause) : String(error) });
-  // The channel is emptied first.
+  // `disconnect` sends pending messages first.
   if (process.connected) process.disconnect();
 }
 

@@ -1,4 +1,4 @@
-/** How many writes a second a replicated store acknowledges, as real processes on real disks. */
+/** Measures a replicated store's write throughput, with real processes and disks. */
 import { closeSync, fdatasyncSync, mkdirSync, openSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -24,7 +24,7 @@ export interface Throughput {
   readonly fsyncsPerWrite: number;
 }
 
-/** So many writes are acknowledged before anything is counted: the processes' code is compiled by then. */
+/** Warm-up writes before the measurement, so that the JIT has compiled the code. */
 const warmUpWrites = 2000;
 const warmUpMsMax = 30_000;
 

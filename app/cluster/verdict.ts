@@ -1,4 +1,4 @@
-/** Judges what a cluster's clients were told. */
+/** Checks the history of a cluster's clients for linearizability and lost writes. */
 import { checkLinearizable, historyOf, models } from "distlab";
 import type { LinearizabilityVerdict, NodeId, Operation, Property, Trace, TraceJudgement } from "distlab";
 import { isReader, journalOf } from "./operations";
@@ -18,8 +18,8 @@ export interface Judgement {
 const checkMsMax = 60_000;
 
 /**
- * Whether the history is linearizable, and whether every journal entry that was acknowledged is in what the readers
- * read last. The second follows from the first; it is counted all the same, because it needs no search to be believed.
+ * Whether the history is linearizable, and whether every journal entry that was acknowledged is in the final reads. The
+ * second follows from the first; it is counted all the same, because it needs no search to be believed.
  */
 export function judge(trace: Trace): Judgement {
   const history = historyOf(trace);
@@ -55,7 +55,7 @@ function journalEntry({
   return kind === "append" && key === journalOf(client) ? [{ client, entry: value!.trim() }] : [];
 }
 
-/** What readers were answered last, by key: a journal is a text of numbers. */
+/** The result of the final read of each key, split into journal entries. */
 function lastReads(acknowledged: readonly Operation[]): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, readonly string[]>();
   for (const { client, operation, result } of acknowledged) {
@@ -78,7 +78,7 @@ export function judgementText({ verdict, acknowledged, open, journal, lost }: Ju
   return lines.join("\n");
 }
 
-/** What one run has shown of a file's own properties, a line for each. */
+/** Formats the verdicts on a user's properties, one per line. */
 export function propertiesText(properties: readonly Property[], found: TraceJudgement): string {
   const { looks, violation, neverHeld } = found;
   if (properties.length === 0) return "! No property was checked. Write export default { protocol, properties }.";

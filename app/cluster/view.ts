@@ -1,8 +1,8 @@
-/** How a cluster looks in a terminal: a row for each process. Pure. */
+/** Formats a cluster's status table, with a row per process. No side effects. */
 import { dataText } from "distlab";
 import type { HostStatus, NodeId } from "distlab";
 
-/** What is known of one process. */
+/** A snapshot of one process. */
 export interface ProcessLook {
   readonly process: string;
   readonly pid: number;
@@ -10,7 +10,7 @@ export interface ProcessLook {
   readonly status: HostStatus | undefined;
 }
 
-/** One look at all processes. */
+/** A snapshot of all processes. */
 export interface ClusterLook {
   readonly atMs: number;
   readonly processes: readonly ProcessLook[];
@@ -18,7 +18,7 @@ export interface ClusterLook {
 
 const headings = ["process", "pid", "", "role", "state", "messages/s", "saves/s", "fsyncs/s"] as const;
 
-/** The rows of a table, the headings first. Rates are since the look before. */
+/** The rows of a table, the headings first. Rates are since the previous snapshot. */
 export function lookRows(now: ClusterLook, before: ClusterLook | undefined): readonly (readonly string[])[] {
   const seconds = before === undefined ? 0 : (now.atMs - before.atMs) / 1000;
   const rows = now.processes.map((look) => {
@@ -43,7 +43,7 @@ export function lookRows(now: ClusterLook, before: ClusterLook | undefined): rea
   return [headings, ...rows];
 }
 
-/** The role and the fields of the node; of several, how many there are and what they have done together. */
+/** The role and view fields of a process's node; for several clients, their number and operation counts. */
 function described(status: HostStatus | undefined): readonly [role: string, state: string] {
   const nodes = Object.entries(status?.nodes ?? {});
   if (status === undefined || nodes.length === 0) return ["", ""];

@@ -1,4 +1,4 @@
-/** Clients that come for a moment, each as a process of its own: to read every key, or to do one thing that was typed. */
+/** Short-lived clients ("visitors"), each in its own process, that read every key or execute one typed command. */
 import type { AnyProtocol, Data, KeyValueOperation, NodeId } from "distlab";
 import type { ClusterProtocol } from "./catalogue";
 
@@ -6,7 +6,7 @@ export type Errand =
   | { readonly kind: "operations"; readonly operations: readonly KeyValueOperation[] }
   | { readonly kind: "message"; readonly to: NodeId; readonly message: Data };
 
-/** What a visitor that has sent a message shows in its view. */
+/** The replies to a visitor's message, which it exposes in its view. */
 export type Replies = readonly { readonly from: NodeId; readonly message: Data }[];
 
 const repliesMax = 20;

@@ -1,10 +1,10 @@
 /**
- * etcd's HTTP gateway, as far as a key-value store needs it: keys and values in base64. A server's address ends with where
- * its version has the gateway: `http://127.0.0.1:2379/v3`.
+ * A minimal client for etcd's HTTP gateway, which takes keys and values in base64. A server's address includes the API
+ * prefix of its version: `http://127.0.0.1:2379/v3`.
  */
 import type { Data, KeyValueOperation } from "distlab";
 
-/** `linearizable`: asked of the leader's majority, etcd's default. `serializable`: whatever this server holds, quick and perhaps stale. */
+/** `linearizable`: confirmed by a majority, etcd's default. `serializable`: a local read, fast but possibly stale. */
 export type Reads = "linearizable" | "serializable";
 
 export interface Status {
@@ -18,7 +18,7 @@ type Answer = { readonly [field: string]: unknown };
 const encode = (text: string): string => Buffer.from(text, "utf8").toString("base64");
 const decode = (text: string): string => Buffer.from(text, "base64").toString("utf8");
 
-/** The call was never sent: nobody listens there. So it has certainly not taken place. */
+/** Thrown when the connection is refused, so the operation has certainly not taken effect. */
 export class NobodyListens extends Error {
   override readonly name = "NobodyListens";
 }
@@ -42,9 +42,9 @@ async function post(address: string, path: string, body: object, withinMs: numbe
 }
 
 /**
- * Carries out one operation at one server.
- * @returns what the history's key-value model calls its result
- * @throws NobodyListens where it has certainly not taken place; Error where that is unknown
+ * Executes one operation on one server.
+ * @returns the result, as the key-value model defines it
+ * @throws NobodyListens if the operation certainly had no effect; Error if that is unknown
  */
 export async function carryOut(
   address: string,
@@ -71,7 +71,7 @@ export async function carryOut(
   }
 }
 
-/** A key that does not exist has the version 0. */
+/** Compare-and-set as an etcd transaction. A missing key has version 0. */
 function transaction({ key, expected, value }: Extract<KeyValueOperation, { kind: "compareAndSet" }>): object {
   const at = encode(key);
   const condition =
@@ -81,7 +81,7 @@ function transaction({ key, expected, value }: Extract<KeyValueOperation, { kind
   return { compare: [condition], success: [{ requestPut: { key: at, value: encode(String(value)) } }] };
 }
 
-/** How a server does; undefined where it does not answer. */
+/** A server's status; undefined if it does not answer. */
 export async function statusOf(address: string): Promise<Status | undefined> {
   try {
     const { version, leader, header } = await post(address, "/maintenance/status", {}, 500);

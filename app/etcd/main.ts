@@ -1,4 +1,4 @@
-/** etcd, where it is installed: a run for the command `npm run etcd` and for chapters. */
+/** Runs the etcd experiment, if etcd is installed, for `npm run etcd` and for chapters. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,7 +16,7 @@ export async function etcdFigures(
   if (version === undefined) return undefined;
   const folder = mkdtempSync(join(tmpdir(), "distlab-etcd-"));
   const remove = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-  // An interruption ends this process at once.
+  // An interrupt exits at once, without running `finally`.
   process.once("exit", remove);
   try {
     return await runEtcd({ ...options, folder, version });
@@ -68,7 +68,7 @@ export async function main(args: readonly string[]): Promise<number> {
     console.log(help);
     return 0;
   }
-  // What is still running is killed as this process exits.
+  // Exit handlers kill the remaining servers.
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.once(signal, () => process.exit(130));
   try {
     const figures = await etcdFigures(wanted.run);
@@ -88,7 +88,7 @@ export async function main(args: readonly string[]): Promise<number> {
   }
 }
 
-/** As the tests write theirs, where DISTLAB_TEST_REPORT names a file. */
+/** Writes a report in the test runner's format, if DISTLAB_TEST_REPORT names a file. */
 function report(numPassedTests: number, numFailedTests: number, skipped: readonly string[] = []): void {
   const path = process.env["DISTLAB_TEST_REPORT"];
   if (path !== undefined)

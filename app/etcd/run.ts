@@ -1,4 +1,4 @@
-/** A load on etcd while its leader is killed, and what its clients were told, judged. */
+/** Runs a workload on etcd while killing its leader, and checks the history for linearizability. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkLinearizable, createRandom, models } from "distlab";
 import type { EtcdFigures, KeyValueOperation, Operation } from "distlab";
@@ -85,7 +85,7 @@ class Load {
     return Math.round((performance.now() - this.beganMs) * 1000) / 1000;
   }
 
-  /** Who has heard nothing of an operation does not know about it for ever: another name goes on. */
+  /** Runs one client. An unanswered operation stays pending for ever, so the client continues under a new name. */
   async client(index: number): Promise<void> {
     const random = createRandom(this.options.seed, `etcd client ${index}`);
     let lives = 1;
@@ -104,7 +104,7 @@ class Load {
     }
   }
 
-  /** How long it took until a write was acknowledged that was asked for after this moment: it needed a new leader. */
+  /** The failover time: from `atMs` to the first acknowledgement of a write invoked after it. */
   silenceAfter(atMs: number): number | null {
     const answers = this.history.flatMap(({ invoked, returned, operation }) => {
       const isWrite = (operation as { kind: string }).kind === "put";
@@ -113,7 +113,7 @@ class Load {
     return answers.length === 0 ? null : Math.round(Math.min(...answers) - atMs);
   }
 
-  /** False where nobody knows what came of it. */
+  /** Executes and records an operation. Returns false if its outcome is unknown. */
   private async ask(client: string, address: string, operation: KeyValueOperation): Promise<boolean> {
     const entry: OpenOperation = { client, operation, invoked: this.nowMs };
     this.history.push(entry);
@@ -123,7 +123,7 @@ class Load {
       return true;
     } catch (error) {
       if (!(error instanceof NobodyListens)) return false;
-      // It has not taken place, and nobody was told that it had.
+      // The operation was never sent, so it is not part of the history.
       this.history.splice(this.history.lastIndexOf(entry), 1);
       return true;
     }

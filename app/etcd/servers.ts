@@ -1,4 +1,4 @@
-/** Three etcd servers on loopback, with their data below one folder. Nothing of them stays when this program ends. */
+/** Three etcd servers on loopback, with their data below one folder. They are killed when this program ends. */
 import { spawn, spawnSync } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { closeSync, mkdirSync, openSync, readFileSync } from "node:fs";
@@ -8,13 +8,13 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { statusOf } from "./gateway";
 
-/** What is to be said where the program is missing. */
+/** The message for a machine without etcd. */
 export const etcdMissing =
   "etcd is not installed here: on Debian or Ubuntu, apt-get install etcd-server brings it. The rest goes on without.";
 
 /**
- * The environment that etcd is started with. Settings of the person's own etcd must not lead this one astray; and on
- * arm64, etcd 3.4 starts only where its name is given here.
+ * etcd's environment, without the user's own ETCD_ settings. On arm64, etcd 3.4 starts only if ETCD_UNSUPPORTED_ARCH
+ * names the architecture.
  */
 export function etcdEnvironment(
   environment: NodeJS.ProcessEnv = process.env,
@@ -31,7 +31,7 @@ export function etcdVersion(): string | undefined {
 }
 
 /**
- * Where a version has its HTTP gateway. Source: etcd, "Why gRPC gateway", Notes.
+ * The path prefix of a version's HTTP gateway. Source: etcd, "Why gRPC gateway", Notes.
  * @throws Error where it is too old to have what is needed
  */
 export function apiOf(version: string): string {
@@ -56,7 +56,7 @@ process.on("exit", () => {
 
 interface Server {
   readonly name: string;
-  /** Where clients call: the address with the path of the gateway. */
+  /** The client URL, including the gateway's path prefix. */
   readonly gateway: string;
   readonly address: string;
   readonly peer: string;
@@ -72,8 +72,8 @@ export class EtcdServers {
   ) {}
 
   /**
-   * Starts them and waits until one leads.
-   * @throws Error that says what the servers printed last, where they do not
+   * Starts the servers and waits for a leader.
+   * @throws Error with the end of the first server's log, if none is elected
    */
   static async start(folder: string, version: string, count = 3): Promise<EtcdServers> {
     const api = apiOf(version);
@@ -98,7 +98,7 @@ export class EtcdServers {
     return servers;
   }
 
-  /** Where clients call, whether it is up or not. */
+  /** The client URLs of all servers, running or not. */
   get addresses(): readonly string[] {
     return this.all.map(({ gateway }) => gateway);
   }
@@ -123,7 +123,7 @@ export class EtcdServers {
     await ended(child);
   }
 
-  /** On the data that it had. */
+  /** Restarts a server with its existing data. */
   restart(name: string): void {
     if (!this.ended) this.spawn(this.named(name));
   }

@@ -1,4 +1,4 @@
-/** Grades many submissions, a few at a time. One that is bad is graded like any other and stops nothing. */
+/** Grades many submissions in parallel. A malformed submission does not stop the batch. */
 import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
 import { existsSync } from "node:fs";
 import { createHash } from "node:crypto";
@@ -30,25 +30,25 @@ export interface BatchOptions extends Pick<Course, "isLearner" | "exerciseOf"> {
   readonly root: string;
   /** Files, folders, archives, notebooks; or folders of these. */
   readonly paths: readonly string[];
-  /** Where results are kept. */
+  /** The output folder. */
   readonly out: string;
   /** Which exercises count. Default: those that anybody handed in. */
   readonly exercises?: readonly string[];
-  /** How many are judged at a time. At least 1. */
+  /** The number of submissions judged in parallel. At least 1. */
   readonly jobs: number;
-  /** Leaves out what has been judged before, by the same checks and from the same files. Default false. */
+  /** Reuses earlier results whose checks and files are unchanged. Default false. */
   readonly resume?: boolean;
-  /** All of it is from one learner, whatever it looks like. Default: that is found out. */
+  /** Treats all paths as one learner's submission. Default: detected from the layout. */
   readonly oneLearner?: boolean;
   readonly allowWeakSandbox?: boolean;
-  /** Tries only this level. */
+  /** Tries only this sandbox level. */
   readonly level?: SandboxLevel;
   /** Gives every learner seeds of their own, made of this text and their name. Default: the same for all. */
   readonly seedFrom?: string;
   readonly limits?: Limits;
   /** Milliseconds after which a check is given up, and the answer judged once more by itself. Default 40,000. */
   readonly checkMs?: number;
-  /** Of exercises with stages, the last one that counts. Default: all. */
+  /** For exercises with stages, the last stage that counts. Default: all. */
   readonly stage?: number | undefined;
   /** Where the checks of an exercise are. Default: the course's own. */
   readonly checksOf?: (id: string) => string;
@@ -66,17 +66,17 @@ export interface Batch {
   readonly results: readonly SubmissionResult[];
   /** For each exercise, the known mistakes that a failing answer resembles: the same checks fail. */
   readonly resemblance: Resemblance;
-  /** What was given and is nobody's, or was left out for all. */
+  /** Remarks about the whole class, such as unassigned or skipped files. */
   readonly remarks: readonly string[];
   /** How many submissions were not graded, because the batch was interrupted. */
   readonly missing: number;
-  /** Whose they are. */
+  /** The learners whose submissions were not graded. */
   readonly ungraded: readonly string[];
   /** Files that may answer an exercise, if the teacher says which. Default: none. */
   readonly unclear?: readonly UnclearFile[];
-  /** What was judged, by learner. */
+  /** The judged answers, by learner. */
   readonly answers: ReadonlyMap<string, readonly AnswerFile[]>;
-  /** The text that an exercise's answer began as. */
+  /** Returns an exercise's stub. */
   readonly stubOf: (id: string) => string;
   readonly milliseconds: number;
 }
@@ -95,11 +95,11 @@ export interface KnownMistake {
   /** In one sentence. */
   readonly mistake: string;
   readonly failing: string;
-  /** The failing checks with what they found. */
+  /** The failing checks with their messages. */
   readonly found: string;
 }
 
-/** A weak sandbox was found, and nobody has said that it will do. */
+/** Thrown when only a weak sandbox is available and `allowWeakSandbox` is not set. */
 export class WeakSandbox extends Error {
   override readonly name = "WeakSandbox";
 }
@@ -109,15 +109,15 @@ interface Work {
   readonly sandbox: Sandbox;
   readonly scratch: string;
   readonly judges: ReadonlyMap<string, Judge>;
-  /** By exercise, text and seeds: learners who hand in the same, such as the stub, are judged once. */
+  /** A cache of verdicts by exercise, source and seeds, so that identical answers are judged once. */
   readonly judged: Map<string, Promise<Verdict>>;
   readonly fileOf: (learner: string) => string;
   readonly turns: Turns;
 }
 
 /**
- * Grades all.
- * @throws WeakSandbox when bubblewrap does not work here and nothing allows less
+ * Grades all submissions.
+ * @throws WeakSandbox if bubblewrap does not work here and a weaker sandbox is not allowed
  */
 export async function gradeBatch(options: BatchOptions): Promise<Batch> {
   const begin = performance.now();
@@ -156,7 +156,7 @@ export async function gradeBatch(options: BatchOptions): Promise<Batch> {
   }
 }
 
-/** Said in the reports, too: they look complete. */
+/** The remark about an interrupted batch, whose reports would otherwise look complete. */
 function interruption(left: readonly string[]): string {
   const some = left.slice(0, 5).join(", ");
   const names = left.length > 5 ? `${some} and ${left.length - 5} more` : some;
@@ -231,10 +231,7 @@ async function gradedOnce(submission: Submission, work: Work): Promise<Submissio
   return result;
 }
 
-/**
- * Adds which exercises have no answer, or only the file as it was handed out, and when the others were handed in: results
- * of earlier versions lack it.
- */
+/** Marks missing and unchanged answers, and adds the submission time. Results stored by earlier versions lack these. */
 export function described(given: SubmissionResult, submission: Submission): SubmissionResult {
   const { answers, unchanged, handedIn, isLate } = submission;
   const { handedIn: _earlier, late: _before, ...result } = given;
@@ -246,11 +243,11 @@ export function described(given: SubmissionResult, submission: Submission): Subm
   return { ...result, exercises, ...late, ...(handedIn === undefined ? {} : { handedIn }) };
 }
 
-/** What is kept of a learner's work. */
+/** A learner's stored result, for `--resume`. */
 interface Kept {
   readonly version: string;
   readonly result: SubmissionResult;
-  /** Those of its remarks that are about the judging. The others are about the files, which are read anew. */
+  /** The remarks about judging. Remarks about files are regenerated in each run. */
   readonly judging?: readonly string[];
 }
 
@@ -262,7 +259,7 @@ async function earlier<Stored extends { readonly version: string }>(
     const kept = JSON.parse(await readFile(path, "utf8")) as Stored;
     return kept.version === version ? kept : null;
   } catch {
-    // There is none, or what was being written when the machine stopped.
+    // The file is missing or truncated.
     return null;
   }
 }
@@ -303,8 +300,8 @@ async function graded({ learner, answers, problems, ...more }: Submission, work:
 }
 
 /**
- * The verdicts on one learner's answers, by exercise. An answer that somebody else has given, too, is judged once; but a
- * file that is no program is told by its name, so its result is nobody else's.
+ * The verdicts on one learner's answers, by exercise. Identical answers share a verdict, unless it reports a problem
+ * such as a syntax error, whose message names the learner's own file.
  */
 async function verdictsOn(
   given: readonly Given[],
@@ -334,7 +331,7 @@ async function verdictsOn(
   return verdicts;
 }
 
-/** The grader's own fault, or the machine's, is told, and the rest goes on. */
+/** Turns an error of the grader or the machine into an unjudged result, so that the batch continues. */
 async function verdictOr({ judge }: Given, verdict: Promise<Verdict>): Promise<Verdict> {
   try {
     return await verdict;
@@ -357,7 +354,7 @@ export function seedOffsetOf(seedFrom: string, learner: string): number {
   return createHash("sha256").update(`${seedFrom}\n${learner}`).digest().readUInt32BE(0) >>> 2;
 }
 
-/** A file's name for a learner's, whatever characters are in it. */
+/** A safe file name for a learner's name. */
 export function fileName(learner: string): string {
   const plain = learner
     .replaceAll(/[^\p{L}\p{N} ._()-]/gu, "_")
@@ -366,7 +363,7 @@ export function fileName(learner: string): string {
   return plain === learner ? plain : `${plain}-${digest(learner).slice(0, 8)}`;
 }
 
-/** The same for a class: names that some file systems take for one get different files. */
+/** File names for a whole class, distinct even on file systems that ignore case or Unicode normalisation. */
 export function fileNames(learners: readonly string[]): (learner: string) => string {
   const names = new Map<string, string>();
   const taken = new Set<string>();
@@ -386,24 +383,24 @@ export const failingChecks = ({ checks }: ExerciseResult): string =>
     .map(({ name }) => name)
     .join("\n");
 
-/** The same, with what was found: of two mistakes that fail the same checks this tells which it is. */
+/** The failing checks with their messages, which distinguish two mistakes that fail the same checks. */
 export const failingWords = ({ checks }: ExerciseResult): string =>
   checks
     .filter(({ passed }) => !passed)
     .map(({ name, message }) => `${name}: ${message}`)
     .join("\n");
 
-/** Known mistakes are judged only where somebody has failed a check and passed another. */
+/** The exercises for which some answer has partial points. Known mistakes are judged only for these. */
 function partlyFailed(results: readonly SubmissionResult[], { judges }: Work): readonly (readonly [string, Judge])[] {
   const answers = results.flatMap(({ exercises }) => exercises);
   const ids = new Set(
     answers.filter(({ score, passed, unjudged }) => score > 0 && !passed && !unjudged).map(({ id }) => id),
   );
-  // To judge the known mistakes of a whole system would take longer than a small class does.
+  // With stages, judging the known mistakes would take longer than grading a small class.
   return [...judges].filter(([id, { exercise }]) => ids.has(id) && exercise.stages === undefined);
 }
 
-/** For `--resume`: judging them takes longer than judging a late answer. */
+/** Cached results of the known mistakes, for `--resume`: judging them takes longer than a late answer. */
 interface KeptMistakes {
   readonly version: string;
   readonly known: readonly KnownMistake[];
@@ -413,7 +410,7 @@ async function mistakes(id: string, judge: Judge, work: Work): Promise<readonly 
   const { root, mutantsOf } = work.options;
   const known: KnownMistake[] = [];
   const same = { ...settings(work, ""), seedOffset: 0, drawings: "none" } as const;
-  // One that cannot be read is told by `npm run mutants`; here it only resembles nobody.
+  // Unreadable mutants are skipped here; `npm run mutants` reports them.
   const { mutants } = readMutants(root, id, mutantsOf?.(id));
   const path = join(work.options.out, ".known-mistakes", `${fileName(id)}.json`);
   const version = digest(JSON.stringify([judge.version, mutants.map(({ mistake, source }) => [mistake, source])]));

@@ -1,6 +1,6 @@
 /**
- * Makes one program of exercises' checks, the library and the judge: it needs no file besides itself, so that a
- * sandbox can be empty. The checks are also loaded here, because what is expected must be known outside.
+ * Bundles the exercises' checks, the library and the judge into one self-contained program, so that the sandbox needs
+ * no other files. The checks are also loaded here, because scores are computed outside the sandbox.
  */
 import { createRequire } from "node:module";
 import { writeFileSync } from "node:fs";
@@ -17,7 +17,7 @@ export interface Judge {
   readonly exercise: Exercise;
   /** The program, an absolute path. It judges the answers to all exercises that it was made for. */
   readonly entry: string;
-  /** Changes with the checks, the library and the judge: an older result is none of this judge's. */
+  /** A hash of the checks, the library and the judge. A change invalidates stored results. */
   readonly version: string;
 }
 
@@ -28,11 +28,11 @@ export async function makeJudge(root: string, checks: string, scratch: string): 
 }
 
 /**
- * One program for several exercises: whoever answers them all is judged in one process.
+ * One program for several exercises, so that a learner's answers are judged in one process.
  * @param root the course's folder
  * @param checks the files with the exercises' checks
  * @param scratch where the program is put
- * @throws Error when checks do not compile or are of no exercise
+ * @throws Error when checks do not compile or export no exercise
  */
 export async function makeJudges(root: string, checks: readonly string[], scratch: string): Promise<readonly Judge[]> {
   const names = checks.map((_, index) => `exercise${index}`);
@@ -63,7 +63,7 @@ export async function makeJudges(root: string, checks: readonly string[], scratc
   });
 }
 
-/** `exercise0`, `exercise1`, … are the exercises of these checks. */
+/** Provides the virtual modules `exercise0`, `exercise1`, …, one per file of checks. */
 const exerciseModules = (root: string, checks: readonly string[]): Plugin => ({
   name: "exercises",
   setup({ onResolve, onLoad }) {
@@ -76,16 +76,16 @@ const exerciseModules = (root: string, checks: readonly string[]): Plugin => ({
   },
 });
 
-/** Charts need packages of several megabytes, which no check draws with. */
+/** Packages of several megabytes that no check uses. */
 const neverUsed = /^(vega|vega-lite|esbuild|typescript)(\/|$)/;
 
-/** Each judge reads its program anew, so it has only what the checks use. */
+/** Leaves out unused packages, since every judge process parses the whole bundle. */
 const withoutCharts = (root: string): Plugin => ({
   name: "without-charts",
   setup({ onResolve, onLoad }) {
     const leftOut = { namespace: "left-out", sideEffects: false };
     onResolve({ filter: neverUsed }, ({ path }) => ({ path, ...leftOut }));
-    // Where seedrandom looks for chance, which no check may have.
+    // seedrandom's source of entropy. Checks must be deterministic.
     onResolve({ filter: /^crypto$/ }, ({ path, importer }) =>
       importer.includes("seedrandom") ? { path, ...leftOut } : undefined,
     );

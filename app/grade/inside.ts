@@ -1,6 +1,6 @@
 /**
- * The judge: the program that runs in the sandbox. It reads its task, judges one person's answers, and reports each result on a
- * channel of its own, signed with a word that the answer never sees.
+ * The judge: the program that runs in the sandbox. It reads a task, checks one learner's answers, and reports each
+ * result on file descriptor 3, authenticated with a secret nonce that the answer never sees.
  */
 import { readFileSync, writeSync } from "node:fs";
 import { performance } from "node:perf_hooks";
@@ -9,9 +9,9 @@ import type { Exercise } from "../../lib/grade/exercise";
 import { judgeScript } from "../../lib/grade/processes/judge";
 import type { Judgement, Told } from "../../lib/grade/processes/judge";
 
-/** What a judge is told to do. */
+/** The judge's input, read from stdin. */
 export interface Task extends Omit<Judgement, "script"> {
-  /** Made anew for each run; every line of the report begins with it. */
+  /** A secret that is new for each run. Every line of the report begins with it. */
   readonly nonce: string;
   /** One person's answers. */
   readonly answers: readonly Answered[];
@@ -27,7 +27,7 @@ export interface Answered {
 /** A line of the report. */
 export type ReportLine = Told & {
   readonly nonce: string;
-  /** To which exercise the answer is. */
+  /** The exercise's id. */
   readonly id: string;
   /** Milliseconds since its judging began. */
   readonly after: number;
@@ -36,17 +36,17 @@ export type ReportLine = Told & {
 const channel = 3;
 
 /**
- * Most judges end within a second, so only what runs long is worth optimising: by default this takes a third of their
- * time. Others run meanwhile on the other processors, so a judge does not wait for threads of its own either.
+ * V8 flags. Most judges end within a second, and by default spend a third of it on JIT optimisation, so its threshold
+ * is raised. Garbage collection uses no helper threads, since other judges occupy the other cores.
  */
 const engineFlags = ["--interrupt-budget=1000000", "--no-parallel-scavenge"];
 
-/** Does what standard input says, then ends the process. */
+/** Runs the task from stdin, then exits. */
 export function serve(exercises: readonly Exercise[]): void {
   engineFlags.forEach((flag) => setFlagsFromString(flag));
-  // A promise of an answer that nobody waits for must not be looked at: looking would run its code here.
+  // Ignore an answer's unhandled rejections: inspecting the value could run its code here.
   process.on("unhandledRejection", () => undefined);
-  // A sandbox without /proc cannot say how large the process is; explorations ask, to say how near its limit they are.
+  // `process.memoryUsage` fails without /proc, and explorations call it to watch their memory limit.
   Object.defineProperty(process, "memoryUsage", { value: memoryUsage });
   const { nonce, answers, ...judgement } = JSON.parse(readFileSync(0, "utf8")) as Task;
   for (const { id, script } of answers) {
@@ -74,7 +74,7 @@ function write(text: string): void {
     try {
       at += writeSync(channel, bytes, at);
     } catch (error) {
-      // A full pipe: whoever reads it is slower than this.
+      // EAGAIN: the pipe is full, so retry.
       if ((error as NodeJS.ErrnoException).code !== "EAGAIN") throw error;
     }
   }

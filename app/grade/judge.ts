@@ -1,4 +1,4 @@
-/** Judges answers: bundles them, runs their judge in the sandbox, and reckons the scores out here. */
+/** Judges answers: bundles them, runs their judge in the sandbox, and computes the scores outside it. */
 import { randomBytes } from "node:crypto";
 import { performance } from "node:perf_hooks";
 import { isDeepStrictEqual } from "node:util";
@@ -19,14 +19,14 @@ import { Turns } from "./turns";
 export interface AnswerFile {
   /** `NN-slug/name`. */
   readonly id: string;
-  /** How it is called in messages. */
+  /** The file's name in messages. */
   readonly name: string;
   readonly source: Uint8Array;
-  /** When the file was last changed or downloaded, in milliseconds since 1970. 0 where nothing tells. */
+  /** When the file was last changed or downloaded, in milliseconds since 1970. 0 if unknown. */
   readonly modified?: number;
-  /** When what it was handed in with was downloaded, where a platform does not say when it was handed in. */
+  /** The submission's download time, if the platform gives no submission time. */
   readonly downloaded?: number;
-  /** Who handed it in together, where a platform says that a group did. */
+  /** The members, if the platform marks it as a group submission. */
   readonly group?: readonly string[];
 }
 
@@ -36,24 +36,24 @@ export interface JudgeSettings {
   readonly sandbox: Sandbox;
   readonly limits: Limits;
   readonly seedOffset: number;
-  /** After so many milliseconds a check is given up. */
+  /** The timeout of one check. */
   readonly checkMs: number;
-  /** The same two for an exercise with stages. Default: as for others. */
+  /** Overrides `limits` and `checkMs` for an exercise with stages. */
   readonly withStages?: Pick<JudgeSettings, "limits" | "checkMs">;
-  /** Of exercises with stages, the last one that counts. Default: all. */
+  /** For exercises with stages, the last stage that counts. Default: all. */
   readonly stage?: number | undefined;
   readonly drawings: "none" | "smallest";
-  /** Who else is judged meanwhile. Default: nobody. */
+  /** The lock shared with concurrent judges. Default: a new one. */
   readonly turns?: Turns;
 }
 
-/** An answer and who judges it. */
+/** An answer with its exercise's judge. */
 export interface Given {
   readonly answer: AnswerFile;
   readonly judge: Judge;
 }
 
-/** What came of an answer, and what the teacher should know of how it was judged. */
+/** An answer's result, with remarks for the teacher about how it was judged. */
 export interface Verdict {
   readonly result: ExerciseResult;
   readonly remarks: readonly string[];
@@ -66,10 +66,9 @@ export async function judgeAnswer(answer: AnswerFile, judge: Judge, settings: Ju
 }
 
 /**
- * The verdicts on one person's answers, whose judges have one program: they are judged in one process, which halves the
- * time. Never rejects for anything that an answer is or does. If the process does not come to its end, each is judged in
- * its own. Where this machine's limits on time and memory end that, it is judged once more, with nothing else running.
- * If the time runs out again, the answer is unjudged.
+ * Judges one learner's answers in a single process, which halves the time; their judges must share one program. Never
+ * rejects because of an answer. If the process ends early, each answer is judged in its own. One that hits the time or
+ * memory limit is retried with nothing else running. After a second timeout, it is marked as unjudged.
  */
 export async function judgeAnswers(given: readonly Given[], settings: JudgeSettings): Promise<readonly Verdict[]> {
   const begin = performance.now();
@@ -126,7 +125,7 @@ function verdictOf(exercise: Exercise, { source }: AnswerFile, report: Report, b
   return { result, remarks };
 }
 
-/** The reports on several answers, by exercise; null if the process did not come to its end. */
+/** Judges several answers in one process. Returns the reports by exercise, or null if it ended early. */
 async function judgedTogether(
   entry: string,
   answers: readonly Answered[],
@@ -158,16 +157,16 @@ interface Report {
   readonly results: readonly CheckResult[];
   readonly problems: string[];
   readonly printed: readonly string[];
-  /** What this machine's limits ended. */
+  /** Messages about checks that hit the time or memory limit. */
   readonly unfinished: string[];
   readonly isDone: boolean;
-  /** From the beginning of its judging to the last that was heard of it. */
+  /** The time from the start of judging to the answer's last report line. */
   readonly milliseconds: number;
 }
 
 /**
- * Lines without the word of this run are nobody's. Of two results for a check the first counts; a second one that says
- * the same may only add a drawing.
+ * Parses a judge's report, ignoring lines without this run's nonce. A check's first result counts; an otherwise
+ * identical second one may only add a drawing.
  */
 function readReport(text: string, nonce: string, id: string): Report {
   const results = new Map<string, CheckResult>();
@@ -206,12 +205,12 @@ function lineOf(text: string, nonce: string): ReportLine | null {
   try {
     return JSON.parse(text) as ReportLine;
   } catch {
-    // The last line of a judge that was ended in the middle of it.
+    // A truncated line from a judge that was killed.
     return null;
   }
 }
 
-/** Notes why the judge did not come to its own end. */
+/** Records why the judge ended early. */
 function noteEnding({ ending, complaint }: Judged, limits: Limits, { problems, unfinished }: Report): void {
   if (outOfMemory(ending, complaint)) unfinished.push(`the answer ${tookMemory(limits.memoryMb)}`);
   else if (ending.kind === "stopped" && ending.why === "time")

@@ -105,7 +105,7 @@ function told(examined: Examined): string {
   return [...lines, `${id}: ${wrong.length} wrong answers, ${right.length} right ones`].join("\n");
 }
 
-/** What learners read who make each mistake. */
+/** Formats the feedback that a learner would get for each mistake. */
 function shown(examined: Examined): string {
   const parts = examined.wrong.map(({ mutant, result }) => {
     const first = result.checks.find(({ passed }) => !passed);
@@ -134,7 +134,7 @@ function totals(examined: readonly Examined[]) {
   };
 }
 
-/** Written as the tests write theirs: each answer that is judged as it should be has passed. @returns the faults */
+/** Writes a test report in which each correctly judged answer is a pass. @returns the number of faults */
 function report(examined: readonly Examined[]): number {
   const numFailedTests = examined.flatMap(faultsOf).length;
   const judged = examined.flatMap(answers).map(({ fault }) => fault);

@@ -1,6 +1,6 @@
 /**
- * What a machine lacks for the strongest sandbox, bubblewrap, and how to get it. Many systems have the program, but do not
- * let it make namespaces.
+ * Diagnoses why bubblewrap, the strongest sandbox, does not work, and how to fix that. Many systems have the program,
+ * but do not let it make namespaces.
  *
  * Sources: Ubuntu, "Restricted unprivileged user namespaces"; Debian, README of bubblewrap; Linux, user_namespaces(7).
  */
@@ -12,7 +12,7 @@ export interface Obstacle {
   readonly remedy: string;
 }
 
-/** In one line, so that it can be copied from a terminal. */
+/** The command that installs an AppArmor profile. One line, so that it can be copied from a terminal. */
 const allowByProfile = (bwrap: string): string =>
   `printf 'abi <abi/4.0>,\\nprofile bwrap ${bwrap} flags=(unconfined) {\\n  userns,\\n}\\n' | ` +
   "sudo tee /etc/apparmor.d/bwrap && sudo apparmor_parser -r /etc/apparmor.d/bwrap";
@@ -39,7 +39,7 @@ export function obstacleTo(read: (path: string) => string | undefined, bwrap = "
   return { why, remedy: "allow unprivileged user namespaces; if this is a container, grade outside of it" };
 }
 
-/** The same in whole sentences, wherever bubblewrap does not work. @param bwrap undefined where it is not installed */
+/** Advice on making bubblewrap work on this platform. @param bwrap undefined if it is not installed */
 export function howToGetBubblewrap(
   platform: string,
   bwrap: string | undefined,

@@ -11,13 +11,13 @@ import type { JsonObject } from "../notebook/json";
 
 export { exerciseFiles } from "../../lib/grade/loader";
 
-/** An exercise with the text that its answer begins as. */
+/** An exercise with the initial text of its answer cell. */
 export interface Assignable {
   readonly exercise: Pick<Exercise, "id" | "title" | "exports" | "checks">;
   readonly answer: string;
 }
 
-/** The file of the notebook. @param exercises at least one, of one chapter */
+/** The assignment's .ipynb text. @param exercises at least one, of one chapter */
 export function assignmentNotebook(chapter: string, exercises: readonly Assignable[]): string {
   const cells = exercises.flatMap(({ exercise, answer }) => exerciseCells(exercise, answer));
   const intro = cell(
@@ -74,7 +74,7 @@ function cell(
   return kind === "code" ? { ...common, execution_count: null, outputs: [] } : common;
 }
 
-/** The comment that a stub opens with is the task; what it exports, a cell declares. */
+/** Splits a stub into its task (the opening comment) and its code without `export`. */
 function parted(answer: string): { readonly task: string; readonly code: string } {
   const comment = /^\s*\/\*\*([\s\S]*?)\*\/\s*/.exec(answer);
   const task = (comment?.[1] ?? "").split("\n").map((line) => line.replace(/^\s*\* ?/, "").trimEnd());
@@ -88,7 +88,7 @@ function parted(answer: string): { readonly task: string; readonly code: string 
   return { task: told, code: code.trimEnd() };
 }
 
-/** Without it nbgrader would replace the stubs by a comment, which it does not know for TypeScript. */
+/** nbgrader_config.py. Without it, nbgrader would replace the stubs with a placeholder, and has none for TypeScript. */
 export const nbgraderConfiguration = `# Settings for nbgrader, beside its folder "source".
 c = get_config()  # noqa: F821
 # The notebooks hold stubs and no solutions: nothing is to be cleared.

@@ -1,6 +1,6 @@
 /**
- * Runs a judge in a sandbox: hands it its task, reads what it reports, and ends it, with all that it has started, when
- * it takes too long, too much memory, or says too much.
+ * Runs a judge in a sandbox: sends its task, reads its report, and kills its process group if it exceeds the limit on
+ * time, memory or report size.
  */
 import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
@@ -16,9 +16,9 @@ export type Ending =
 
 export interface Judged {
   readonly ending: Ending;
-  /** What came over the channel of its own. */
+  /** The output on file descriptor 3. */
   readonly report: string;
-  /** The beginning of what it wrote on standard error: for whoever runs the grader, never for the score. */
+  /** The beginning of the judge's stderr. For diagnosis only, never for the score. */
   readonly complaint: string;
 }
 
@@ -27,9 +27,9 @@ export interface JudgeOptions {
   readonly limits: Limits;
   /** The program that judges. */
   readonly entry: string;
-  /** What it reads first. */
+  /** The judge's stdin. */
   readonly task: string;
-  /** Where it stands on this machine; in a stronger sandbox it sees another folder. */
+  /** The working directory on the host. A stronger sandbox uses its own. */
   readonly folder: string;
 }
 
@@ -38,7 +38,7 @@ export async function runJudge(options: JudgeOptions): Promise<Judged> {
   const { sandbox, limits, entry, task, folder } = options;
   const { file, args, inherited } = sandbox.command(entry, limits);
   const handles = inherited.map((path) => openSync(path, "r"));
-  // A process group of its own: what it starts ends with it. Windows has none, and would open a window instead.
+  // In its own process group, so that its children are killed too. On Windows, `detached` would open a window.
   const child = spawn(file, args, {
     cwd: folder,
     env: {},
@@ -85,14 +85,14 @@ function watched(child: ChildProcess, limits: Limits): Promise<Judged> {
   });
 }
 
-/** Kills all of its group; that it may be gone already is no error. */
+/** Kills the child's process group, if it still exists. */
 function endGroup(child: ChildProcess): void {
   if (child.pid === undefined) return;
   try {
     if (process.platform === "win32") child.kill("SIGKILL");
     else process.kill(-child.pid, "SIGKILL");
   } catch {
-    // There is nobody left in it.
+    // The group is already empty.
   }
 }
 
@@ -108,7 +108,7 @@ function collected(stream: Readable, most: number, tooMuch: () => void): () => s
   return () => Buffer.concat(parts).subarray(0, most).toString("utf8");
 }
 
-/** What a process and all below it hold in memory. 0 where this cannot be known. */
+/** The resident memory (RSS) of a process and its descendants; 0 if unknown. */
 function residentMb(pid: number | undefined, depth = 0): number {
   if (process.platform !== "linux" || pid === undefined || depth > 8) return 0;
   try {

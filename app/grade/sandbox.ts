@@ -1,6 +1,6 @@
 /**
- * How strongly a submission is kept from the machine that judges it. Three levels are known, and the strongest that
- * works here is found by trying: Linux containers often forbid what the first two need.
+ * Sandboxes that isolate a submission from the grading machine. The strongest level that works is found by trial, since
+ * Linux containers often forbid the namespaces that the first two need.
  */
 import { spawnSync } from "node:child_process";
 import {
@@ -19,15 +19,15 @@ import type { SandboxLevel } from "../../lib/grade/result";
 import { howToGetBubblewrap } from "./namespaces";
 import { seccompFilter } from "./seccomp";
 
-/** What a judging process may use at most. */
+/** The resource limits of a judge's process. */
 export interface Limits {
-  /** From its start to its end, in milliseconds. */
+  /** Wall-clock time, in milliseconds. */
   readonly wallMs: number;
   /** Heap, buffers and stacks together, in megabytes. */
   readonly memoryMb: number;
   /** A file in its scratch folder, and that folder as a whole, in megabytes. */
   readonly fileMb: number;
-  /** What it reports, in megabytes. */
+  /** The size of the report, in megabytes. */
   readonly reportMb: number;
 }
 
@@ -44,9 +44,9 @@ export interface Command {
 /** A level that works here. */
 export interface Sandbox {
   readonly level: SandboxLevel;
-  /** What it does, and what it does not, in a sentence. */
+  /** One sentence on what this level does and does not isolate. */
   readonly description: string;
-  /** How Node runs the program `entry` inside. */
+  /** The command that runs `entry` with Node inside the sandbox. */
   command(entry: string, limits: Limits): Command;
 }
 
@@ -80,7 +80,7 @@ export const strongerSandbox = (): string =>
     existsSync(path) ? readFileSync(path, "utf8") : undefined,
   );
 
-/** Tried in earnest: with a program that reports as a judge does. */
+/** Tests a sandbox by running a probe that reports like a judge. */
 export function works(sandbox: Sandbox, scratch: string): boolean {
   const entry = join(scratch, "probe.cjs");
   writeFileSync(entry, `require("node:fs").writeSync(3, "here")`);
@@ -95,7 +95,7 @@ export function works(sandbox: Sandbox, scratch: string): boolean {
   }
 }
 
-/** Node itself inside of it: few words, no code from text, nothing but the program may be read, nothing started. */
+/** Node's flags: a heap limit, no warnings, no eval and, with `permissions`, no subprocesses or other files. */
 function nodeArguments(entry: string, { memoryMb }: Limits, permissions: boolean): string[] {
   const flag = process.allowedNodeEnvironmentFlags.has("--permission") ? "--permission" : "--experimental-permission";
   return [
@@ -112,12 +112,12 @@ const findProgram = (name: string): string | undefined =>
   ["/usr/bin", "/bin", "/usr/local/bin"].map((folder) => join(folder, name)).find((path) => existsSync(path));
 
 /**
- * What Node needs before it does anything, since stacks of its own threads and what V8 sets aside count as data too.
- * Measured: Node 20 and 22 start with less than 200 MB, Node 24 with 576 and not with 500.
+ * Node's baseline under the data limit, since its threads' stacks and V8's reservations count as data too. Measured:
+ * Node 20 and 22 start with less than 200 MB, Node 24 with 576 and not with 500.
  */
 const nodeOverheadMb = Number.parseInt(process.versions.node, 10) >= 24 ? 704 : 320;
 
-/** Buffers are not heap: the limit on data is what holds them. Address space cannot be limited, V8 reserves a lot. */
+/** Wraps a command in prlimit. The data limit also covers buffers; V8 reserves too much to limit address space. */
 function limited(command: readonly string[], { memoryMb, fileMb }: Limits): string[] {
   const prlimit = findProgram("prlimit");
   if (prlimit === undefined) return [...command];
@@ -131,14 +131,14 @@ function limited(command: readonly string[], { memoryMb, fileMb }: Limits): stri
   return [prlimit, ...limits, "--", ...command];
 }
 
-/** `--size` came with bubblewrap 0.7. Where it is missing, there is no scratch: an empty folder that stays so. */
+/** Whether bubblewrap has `--size` (since 0.7). Without it, /tmp is an empty, read-only folder. */
 function knowsSize(bwrap: string): boolean {
   return spawnSync(bwrap, ["--help"], { encoding: "utf8", timeout: 10_000 }).stdout.includes("--size");
 }
 
 const systemFolders = ["/bin", "/sbin", "/lib", "/lib32", "/lib64", "/libx32"];
 
-/** What Node needs of the system: its libraries, and itself. Neither /etc nor anybody's home. */
+/** Read-only mounts for Node and the system's libraries. Neither /etc nor home folders are mounted. */
 function systemMounts(node: string): string[] {
   const mounts = ["--ro-bind", "/usr", "/usr"];
   for (const folder of systemFolders) {
@@ -151,7 +151,7 @@ function systemMounts(node: string): string[] {
   return mounts;
 }
 
-/** What keeps a program from everything else on this machine. `distlab doctor` tries the same. */
+/** bubblewrap's isolation flags. `distlab doctor` tests the same ones. */
 export const isolation: readonly string[] = (
   "--unshare-all --unshare-user --uid 65534 --gid 65534 --hostname sandbox " +
   "--die-with-parent --new-session --cap-drop ALL"
@@ -170,11 +170,11 @@ export function bubblewrap(scratch: string, bwrap = findProgram("bwrap")): Sandb
     level: "bubblewrap",
     description: descriptions.bubblewrap,
     command(entry, limits) {
-      // The scratch comes first: a Node that lies below /tmp would be hidden by it.
+      // /tmp is mounted first, or it would hide a Node binary below /tmp.
       const size = String(limits.fileMb * 1024 * 1024);
       const tmp = hasScratch ? ["--size", size, "--tmpfs", "/tmp"] : ["--dir", "/tmp"];
       const mounts = [...systemMounts(node), "--dir", "/judge", "--ro-bind", entry, inside, "--dev", "/dev"];
-      // Whoever runs this command gives it an empty environment: `--clearenv` came with bubblewrap 0.5.
+      // The caller must pass an empty environment: `--clearenv` needs bubblewrap 0.5.
       const environment = ["--setenv", "HOME", "/tmp", "--setenv", "LANG", "C.UTF-8", "--chdir", "/tmp"];
       const seccomp = filter === null ? [] : ["--seccomp", "4"];
       const run = limited([node, ...nodeArguments(inside, limits, true)], limits);
@@ -212,7 +212,7 @@ function permitted(): Sandbox {
   };
 }
 
-/** Root can give the submission to a user who owns nothing and may write nowhere that matters. */
+/** When grading as root, runs the submission as the unprivileged user `nobody`. */
 function asNobody(scratch: string): Sandbox | null {
   const setpriv = findProgram("setpriv");
   if (process.platform !== "linux" || process.getuid?.() !== 0 || setpriv === undefined) return null;
@@ -221,7 +221,7 @@ function asNobody(scratch: string): Sandbox | null {
     level: inner.level,
     description: `${inner.description}; it runs as an unprivileged user`,
     command(entry, limits) {
-      // It has to reach the program; it cannot list the folder.
+      // That user must be able to open the program, but not to list the folder.
       chmodSync(scratch, 0o711);
       const { file, args, inherited } = inner.command(entry, limits);
       const user = ["--reuid=65534", "--regid=65534", "--clear-groups", "--no-new-privs"];

@@ -45,7 +45,7 @@ export function seccompFilter(architecture: string = process.arch): Buffer | nul
     [isEqual, 1, 0, machine.audit],
     [give, 0, 0, kill],
     [load, 0, 0, 0],
-    // The numbers of the x32 calls begin at 2^30: a second way to everything.
+    // Deny x32 system calls, numbered from 2^30, which would bypass the filter.
     [0x35, 0, 1, 0x40000000],
     [give, 0, 0, refuseWith(noSuchCall)],
   ];

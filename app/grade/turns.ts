@@ -1,10 +1,10 @@
-/** Who judges at the same time as others, and who has the machine to itself. */
+/** A shared/exclusive lock: judges normally run concurrently, but a retry gets the machine to itself. */
 export class Turns {
   private running = 0;
   private isTaken = false;
   private waiting: (() => void)[] = [];
 
-  /** Runs `work` beside others. */
+  /** Runs `work` under the shared lock. */
   async beside<Result>(work: () => Promise<Result>): Promise<Result> {
     while (this.isTaken) await this.change();
     this.running += 1;
@@ -16,7 +16,7 @@ export class Turns {
     }
   }
 
-  /** Runs `work` when all others have ended, and lets none begin before it has ended too. */
+  /** Runs `work` under the exclusive lock. */
   async alone<Result>(work: () => Promise<Result>): Promise<Result> {
     while (this.isTaken) await this.change();
     this.isTaken = true;

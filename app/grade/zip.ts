@@ -3,18 +3,18 @@ import { zipSync } from "fflate";
 import type { Zippable } from "fflate";
 
 export interface Packed {
-  /** With `/`. */
+  /** The path, separated by `/`. */
   readonly name: string;
   readonly bytes: Uint8Array | string;
   readonly isProgram?: boolean;
 }
 
-/** The earliest time that an archive can tell. It is written as a local time. */
+/** The earliest timestamp that zip can store. It is written as a local time. */
 const mtime = new Date(1980, 0, 1);
 /** A file's mode counts only in an archive that was made on Unix. */
 const unix = 3;
 
-/** The same files give the same bytes: no times are kept. */
+/** Builds a reproducible archive: all timestamps are fixed. */
 export function zipOf(files: readonly Packed[]): Buffer {
   const entries = files.map(({ name, bytes, isProgram = false }) => {
     const attrs = (isProgram ? 0o100755 : 0o100644) << 16;

@@ -1,16 +1,16 @@
-/** Applies a change as `git diff` prints it, found by its text alone: line numbers would be wrong after every edit. */
+/** Applies a unified diff, matching hunks by text alone: line numbers would be wrong after every edit. */
 
-/** The lines that a change is about, without the indentation that all of them have. */
+/** A hunk of a diff, without its common indentation. */
 interface Place {
-  /** As they stand in the text that is changed. */
+  /** The lines before the change. */
   readonly old: readonly string[];
-  /** What stands there afterwards. */
+  /** The lines after the change. */
   readonly new: readonly string[];
 }
 
 /**
- * The text with the change made. Lines begin with `-` (taken away), `+` (added) or a space (kept); `@@` begins another
- * place. The old lines of each place must stand in the text exactly once, at any indentation.
+ * Applies a diff. Lines begin with `-` (removed), `+` (added) or a space (context); `@@` begins a hunk. Each hunk's old
+ * lines must occur in the text exactly once, at any indentation.
  * @throws Error that quotes the lines which are not found, or found more than once
  */
 export function changed(text: string, diff: string): string {
@@ -24,7 +24,7 @@ export function changed(text: string, diff: string): string {
   return lines.join("\n");
 }
 
-/** What git writes above the first `@@`, and of a last line without an end. */
+/** git's file headers and its "No newline" marker, which are skipped. */
 const heading = /^(?:diff --git |index |--- |\+\+\+ )/;
 const remark = "\\ No newline";
 
@@ -67,7 +67,7 @@ function find(lines: readonly string[], place: Place): number {
   throw new Error(`this is ${count}${advice}:\n${quoted(place.old)}`);
 }
 
-/** A formatter may have joined lines of the solution, or broken them. */
+/** Advice for a hunk that was not found. A formatter may have rewrapped the solution's lines. */
 function elsewhere(lines: readonly string[], { old }: Place): string {
   const squeezed = (some: readonly string[]): string => some.join("").replaceAll(/[\s,]/g, "");
   return squeezed(lines).includes(squeezed(old))
@@ -81,7 +81,7 @@ function standsAt(lines: readonly string[], at: number, place: Place): boolean {
   return place.old.every((line, index) => (lines[at + index] ?? null) === (line === "" ? "" : indent + line));
 }
 
-/** By how much the place is indented there: as much as its first line that is not empty. */
+/** The indentation of a hunk at line `at`, taken from its first non-empty line. */
 function indentOf(lines: readonly string[], at: number, { old }: Place): string {
   const first = old.findIndex((line) => line !== "");
   const there = lines[at + first] ?? "";

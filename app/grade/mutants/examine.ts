@@ -13,9 +13,9 @@ export const mutantsLeast = 6;
 export const variantsLeast = 2;
 const timeMsMax = 1_800_000;
 
-/** What became of one answer. */
+/** The result of judging one test answer. */
 export interface Judged {
-  /** Where it is: a path, and a wrong answer's name. */
+  /** A label for messages: a path, or an exercise's id and a mutant's name. */
   readonly where: string;
   readonly mutant?: Mutant;
   readonly result: grading.ExerciseResult;
@@ -30,7 +30,7 @@ export interface Examined {
   readonly stub: Judged;
   /** Wrong answers that cannot be read, and why. */
   readonly unread: readonly string[];
-  /** What else is wrong: too few of them, for example. */
+  /** Other problems, such as too few mutants or variants. */
   readonly missing: readonly string[];
 }
 
@@ -44,7 +44,7 @@ export async function examine(root: string, id: string, isExplained = false): Pr
   ): Promise<grading.ExerciseResult> =>
     grading.checkFile({ root, id, source, isQuick: true, ...how, types: false, drawings: "none", timeMsMax });
   const scored = async (path: string, isRight: boolean, stage?: number): Promise<Judged> => {
-    // Of a stub only the points matter, and no check has an empty name: all are run.
+    // Only a stub's score matters. No check has an empty name, so all are run.
     const result = await judge(readFileSync(path, "utf8"), isRight || stages ? { stage } : { verdictOf: "" });
     return { where: relative(root, path), result, ...faultOf(isRight ? rightFault(result) : stubFault(result)) };
   };
@@ -112,7 +112,7 @@ function mutantFault(
   if (!isCaughtBy(caughtBy, failed)) return `is not caught by "${caughtBy}" but by: ${failed.join(" · ")}`;
   // One impossible move fails all checks of a schedule, and a mistake in the first stage fails all stages.
   if (failed.length < result.checks.length || mayFailAll) return undefined;
-  // An answer that remembers something carries it from check to check, and may be right when it is tried once.
+  // An answer with global state carries it from check to check, so it may look right when tried once.
   if (result.checks.some(({ message, note = "" }) => `${message} ${note}`.includes("remembers something")))
     return undefined;
   return "passes no check, so nobody would think that it is right";
@@ -136,7 +136,7 @@ function stubFault(result: grading.ExerciseResult): string | undefined {
   return result.score === 0 ? undefined : scores(result, true);
 }
 
-/** The points, and the first check that should have come out otherwise. */
+/** Formats the score and the first check with an unexpected outcome. */
 function scores({ score, maxScore, checks, problems }: grading.ExerciseResult, isPassed: boolean): string {
   const first = checks.find(({ passed }) => passed === isPassed);
   return `scores ${score} of ${maxScore}: ${first?.name}: ${problems[0] ?? first?.message}`;

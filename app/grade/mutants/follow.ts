@@ -1,6 +1,6 @@
 /**
- * Brings up to date what follows from an exercise's own files: the learner's file, which begins as the stub, and the line
- * in the chapter's metadata with its title and points.
+ * Updates the files that are derived from an exercise: the learner's file, which begins as the stub, and the line in
+ * the chapter's metadata with its title and points.
  */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";

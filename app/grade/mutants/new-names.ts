@@ -1,4 +1,4 @@
-/** Checks that had another name, which a teacher's own wrong answers may still use. */
+/** Maps former names of checks, which a teacher's own mutants may still use, to their current names. */
 export const newNames: ReadonlyMap<string, string> = new Map([
   ["it is said how sure you are", "a confidence is given"],
   ["there is a reason", "a reason is given"],

@@ -1,6 +1,6 @@
 /**
- * The known wrong answers to an exercise, which test its checks: `test/mutants/NN-slug/name.md`. Each says in which lines
- * it differs from the solution, or is an answer of its own.
+ * Reads an exercise's mutants, the known wrong answers that test its checks: `test/mutants/NN-slug/name.md`. Each is a
+ * diff against the solution, or a complete answer.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -20,18 +20,18 @@ export interface Mutant {
 
 export interface Mutants {
   readonly mutants: readonly Mutant[];
-  /** What is wrong with the others: the file, the mutant and, where a change does not apply, its text. */
+  /** Error messages for the mutants that could not be read. */
   readonly faults: readonly string[];
 }
 
-/** Whether it is in the older form, a file of its own. */
+/** Whether a mutant is in the older format: a .ts file of its own. */
 export const isOwnFile = (root: string, id: string, name: string): boolean =>
   existsSync(join(mutantsPath(root, id), `${name}.ts`));
 
-/** Where an exercise's are: a file with this name and the ending `.md`, or a folder of this name with `.ts` files. */
+/** The base path of an exercise's mutants: a file with `.md` appended, or a folder of `.ts` files. */
 export const mutantsPath = (root: string, id: string): string => join(root, "test", "mutants", id);
 
-/** Reads them all. @param path without an ending; default: the course's own */
+/** Reads all mutants of an exercise. @param path without an extension; default: the course's own */
 export function readMutants(root: string, id: string, path: string = mutantsPath(root, id)): Mutants {
   const mutants = existsSync(path) ? fromFolder(path) : [];
   const faults: string[] = [];
@@ -49,7 +49,7 @@ export function readMutants(root: string, id: string, path: string = mutantsPath
   return { mutants, faults };
 }
 
-/** One of them. @throws Error where there is none of this name, or its change does not apply */
+/** Reads one mutant. @throws Error if none has this name, or its diff does not apply */
 export function readMutant(root: string, id: string, name: string): Mutant {
   const { mutants, faults } = readMutants(root, id);
   const found = mutants.find((mutant) => mutant.name === name);
@@ -59,12 +59,12 @@ export function readMutant(root: string, id: string, name: string): Mutant {
 
 interface Section {
   readonly name: string;
-  /** What stands outside of the code. */
+  /** The lines outside code blocks. */
   readonly text: string[];
   readonly code: { readonly language: string; readonly lines: string[] }[];
 }
 
-/** A heading begins a wrong answer; what stands above the first one is for readers. */
+/** Splits the Markdown into one section per mutant. Text above the first `##` heading is ignored. */
 function sectionsOf(text: string): readonly Section[] {
   const sections: Section[] = [];
   let isCode = false;
@@ -95,7 +95,7 @@ function mutantOf({ name, text, code }: Section, solution: string | null): Mutan
   return { ...about, source: changed(solution, diff) };
 }
 
-/** The older form, in which a teacher's own may be: one file for each, with the mistake and the check in two comments. */
+/** Reads the older format, which teachers may still use: a file per mutant, with mistake and check in two comments. */
 function fromFolder(folder: string): Mutant[] {
   const names = readdirSync(folder).filter((name) => name.endsWith(".ts"));
   return names.toSorted().map((file) => {

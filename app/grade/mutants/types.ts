@@ -1,11 +1,11 @@
-/** Whether wrong answers are programs at all: a learner's editor would have told a mistake in a type. */
+/** Type-checks the mutants. One with a type error is unrealistic, since a learner's editor would flag it. */
 import { spawn } from "node:child_process";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 import { isOwnFile, readMutants } from "./read";
 
-/** As learners' answers are checked, and all at once. */
+/** The same options as for learners' answers. All mutants are compiled in one run. */
 const compilerOptions = {
   target: "ES2022",
   module: "ESNext",

@@ -73,7 +73,7 @@ feedback = (learner / "feedback.md").read_text(encoding="utf-8")
 pathlib.Path("release-body.md").write_text(feedback[:120_000], encoding="utf-8")
 `;
 
-/** For repositories without Classroom 50. */
+/** A GitHub Actions workflow for repositories without Classroom 50. */
 const workflow = `# Grades every push with distlab. Classroom 50 does not need this file. Elsewhere, put it into .github/workflows/ and the
 # other two into .github/distlab/ of the learners' repositories.
 name: Grade

@@ -30,7 +30,7 @@ node/bin/node --version || { apt-get update && apt-get install -y libatomic1; } 
 node/bin/node --version || { echo "Choose a newer base image: Ubuntu 22.04 or later." >&2; exit 1; }
 `;
 
-/** Stands until there is a result: the machine may end the grader at any time, and nothing says so to the learner. */
+/** A placeholder result: Gradescope may kill the grader at any time without explaining that to the learner. */
 const unfinished = JSON.stringify({
   score: 0,
   output:
@@ -42,8 +42,8 @@ const unfinished = JSON.stringify({
 });
 
 /**
- * Containers forbid the namespaces of a strong sandbox. An answer then runs as a user who owns nothing and with Node's
- * permissions; the score is calculated outside, by root, whose results nobody else may open.
+ * Containers forbid the namespaces of a strong sandbox. An answer then runs as an unprivileged user under Node's
+ * permission model; the score is calculated outside, by root, whose results nobody else may open.
  */
 const runAutograder = (ids: readonly string[], stage?: number): string => `#!/usr/bin/env bash
 set -eu

@@ -1,6 +1,6 @@
 /**
- * A copy of the course to hand out. What still answers exercises in it are the library and the checks, some of which
- * compare an answer with a reference implementation.
+ * A copy of the course to hand out. It has no solutions, but answers can still be found in the library and in those
+ * checks that compare an answer with a reference implementation.
  */
 import { spawnSync } from "node:child_process";
 import { copyFile, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
@@ -14,24 +14,24 @@ import { parseNotebook } from "../../notebook/nbformat";
 /** Solutions, known mistakes, and the course's own tests, which use both. The checks stay. */
 const leftOut = /^(solutions\/|test\/(?!exercises\/)|\.ci\/|bench\/)/;
 
-/** What others refer to, but would tell learners the answers. */
+/** Placeholders for files that are referred to elsewhere, but would reveal answers. */
 const replaced: ReadonlyMap<string, string> = new Map([
-  // What the page was built with, in a package.
+  // The browser kernel's solutions, which a package ships prebuilt.
   ["app/dist/browser-kernel/solutions.json", "{}"],
-  // It has the answers to predictions, and the usual mistakes.
+  // The teacher's guide has the answers to predictions, and the usual mistakes.
   [
     "docs/instructor.md",
     "# Teaching with distlab\n\nThis copy of the course is for learners. The guide for teachers is in the complete course.\n",
   ],
 ]);
 
-/** What a package manager and a build make, and what is the user's own. */
+/** Folders of generated files and user data, which are not copied. */
 const made = /^(node_modules|dist|coverage|\.git|\.distlab|\.ipynb_checkpoints)$/;
 
 /**
- * Writes the copy. Exercises are as they were before anybody solved them.
+ * Writes the copy. Exercises are reset to their stubs.
  * @returns the number of files
- * @throws Error where the folder has something in it
+ * @throws Error if the folder is not empty
  */
 export async function writeHandout(root: string, out: string): Promise<number> {
   if (existsSync(out) && (await readdir(out)).length > 0) {
@@ -48,24 +48,24 @@ export async function writeHandout(root: string, out: string): Promise<number> {
   return paths.length;
 }
 
-/** What a teacher adds beside chapters: their pictures, and all that checks load. */
+/** Untracked files that are handed out too: chapters' pictures, and the files of checks. */
 const added = /^(test\/exercises\/|notebooks\/\d\d-[^/]+\/.+\.(svg|png|jpe?g|gif|webp)$)/i;
 
-/** Whether a notebook says that it is the chapter after which it is called: a copy with answers in it does not. */
+/** Whether a notebook's metadata id matches its file name. That of a renamed copy with answers does not. */
 async function isChapter(root: string, path: string): Promise<boolean> {
   const [, id] = /^notebooks\/(\d\d-[^/]+)\.ipynb$/.exec(path) ?? [];
   if (id === undefined) return false;
   try {
     return !isOwn(id, parseNotebook(await readFile(join(root, path), "utf8")).metadata["distlab"]);
   } catch {
-    // Nobody could read it.
+    // An unreadable notebook is not handed out.
     return false;
   }
 }
 
 /**
- * What belongs to the course: in a checkout git knows, and a package has nothing else in it. Of files that are not
- * committed, only exercises and chapters are handed out: others may be a class's grades, or answers put aside.
+ * The course's files: those tracked by git, or all files of a package. Among untracked files, only exercises and
+ * chapters are included, since others may be grades or backed-up answers.
  */
 async function filesOf(root: string, stubs: ReadonlyMap<string, string>): Promise<readonly string[]> {
   const known = listedByGit(root, []);

@@ -2,22 +2,22 @@
 
 export type Cell = string | number;
 
-/** Without it, Excel takes UTF-8 for an older set of letters. */
+/** Without a byte order mark, Excel reads UTF-8 as a legacy encoding. */
 export const byteOrderMark = "\uFEFF";
 
-/** What stands between cells, and after a row. */
+/** The delimiters of a CSV file. */
 export interface Marks {
   readonly separator: string;
   readonly lineEnd: string;
 }
 
-/** For other programs: every text as it is. */
+/** Plain CSV for other programs, with no formula escaping. */
 export const csvFile = (
   rows: readonly (readonly Cell[])[],
   { separator, lineEnd }: Marks = { separator: ",", lineEnd: "\r\n" },
 ): string => rows.map((row) => row.map((cell) => quoted(String(cell), separator)).join(separator) + lineEnd).join("");
 
-/** For programs that are also opened with a spreadsheet by chance: a text that would run as a formula is one no more. */
+/** CSV for programs, guarded against formula injection in case it is opened in a spreadsheet. */
 export const guardedFile = (rows: readonly (readonly Cell[])[]): string =>
   csvFile(
     rows.map((row) =>
@@ -26,8 +26,8 @@ export const guardedFile = (rows: readonly (readonly Cell[])[]): string =>
   );
 
 /**
- * For Excel and LibreOffice, which show every text as it is.
- * @param separator where it is a semicolon, the comma stands in numbers, as in most of Europe
+ * CSV for Excel and LibreOffice, escaped so that they show every text literally.
+ * @param separator with a semicolon, numbers get a decimal comma, as in most of Europe
  */
 export function spreadsheetFile(rows: readonly (readonly Cell[])[], separator = ","): string {
   const local = (cell: Cell): Cell =>
@@ -43,7 +43,7 @@ export function spreadsheetFile(rows: readonly (readonly Cell[])[], separator = 
 
 const decimalComma = (number: number): string => String(number).replace(".", ",");
 
-/** Rows of such a file. */
+/** Rows to append to a `spreadsheetFile`. */
 export const spreadsheetRows = (rows: readonly (readonly Cell[])[], marks?: Marks): string =>
   csvFile(
     rows.map((row) => row.map((cell) => (typeof cell === "string" ? asText(cell) : cell))),
@@ -56,7 +56,7 @@ const quoted = (text: string, separator: string): string =>
 const months =
   "jan|ene|feb|fev|fév|mar|mär|mrz|apr|avr|abr|may|mai|jun|jui|jul|aug|ago|aoû|sep|oct|okt|nov|dec|dez|dic|déc";
 
-/** What spreadsheets turn into something else: formulas, numbers, dates and truth values. */
+/** Texts that spreadsheets convert automatically: formulas, numbers, dates and truth values. */
 const changed = [
   /^[=+\-@\t\r]/,
   /^[\d\s.,:;/+\-%$€£()'’]*\d[\d\s.,:;/+\-%$€£()'’]*(e[+-]?\d+|[ap]m?)?$/i,
@@ -67,19 +67,19 @@ const changed = [
   /^(true|false|wahr|falsch|vrai|faux|verdadero|falso)$/i,
 ];
 
-/** A formula's text may not be longer. */
+/** The longest string literal that a formula allows. */
 const longest = 255;
 
 /**
- * A formula whose value is the text: 00123 keeps its zeros and can still be looked up in another table. A longer text
- * is a sentence, of which only the beginning matters.
+ * Wraps a text that would be converted as `="…"`, so that 00123 keeps its zeros and still works in lookups. A text too
+ * long for that gets a leading apostrophe.
  */
 function asText(text: string): string {
   if (!changed.some((form) => form.test(text))) return text;
   return text.length > longest ? `'${text}` : `="${text.replaceAll('"', '""').replaceAll(/\s/g, " ")}"`;
 }
 
-/** The text that a cell of such a file shows. */
+/** Unwraps a cell of the form `="…"`. */
 export function shownText(cell: string): string {
   const [, text] = /^="((?:[^"]|"")*)"$/s.exec(cell) ?? [];
   return text === undefined ? cell : text.replaceAll('""', '"');

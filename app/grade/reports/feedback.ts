@@ -1,4 +1,4 @@
-/** What a learner reads of their submission. */
+/** A learner's feedback, as Markdown and HTML. */
 import { predictionVerdict } from "../../../lib/grade/feedback/explain";
 import type { CheckResult, ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import { checkText, pointsText } from "./formats";
@@ -6,10 +6,10 @@ import { xml } from "../../course/xml";
 import { totalOf } from "../roster/class";
 import { fenced, page, plain } from "./frame";
 
-/** As the roster writes it, where there is one. */
+/** The learner's name from the roster, or else the submission's name. */
 const calledIn = ({ name = "", learner }: SubmissionResult): string => name || learner;
 
-/** A learner's page as Markdown. What an answer says is set as code, so that it formats nothing. */
+/** A learner's page as Markdown. An answer's output goes into code blocks, so that it cannot inject markup. */
 export function feedbackMarkdown(result: SubmissionResult): string {
   const { sandbox, problems, remarks = [], exercises } = result;
   const lines = [
@@ -41,15 +41,15 @@ function exerciseMarkdown(exercise: ExerciseResult): string[] {
   return lines;
 }
 
-/** It may be the learner's own way, too: this claims no difference. */
+/** Introduces the note on the solution. The wording claims no difference: the learner's answer may be the same. */
 const leadOf = (exercise: ExerciseResult): string => predictionVerdict(exercise) ?? "How the course's solution works:";
 
-/** A check that was not reached has nothing to say but what the exercise's problem says. */
+/** Whether a check only repeats a problem that is already shown for the exercise. */
 function isToldAbove({ passed, message, run }: CheckResult, problems: readonly string[]): boolean {
   return !passed && run === undefined && problems.includes(message);
 }
 
-/** Several checks may fail at the same step, such as a move that is not possible. */
+/** Replaces a repeated failing case with a reference: several checks may fail at the same step. */
 function eachCaseOnce(checks: readonly CheckResult[]): readonly CheckResult[] {
   return checks.map((check) => {
     const { calls, ...rest } = check;
@@ -71,7 +71,7 @@ function checkHeading(
 
 const seeAgain = "To replay it in a notebook cell:";
 
-/** What is not the grader's. */
+/** Lines about lateness, manual points and the teacher's comment. */
 function teachersWords({ late, byHand, score, maxScore }: SubmissionResult): readonly string[] {
   const { points, comment } = byHand ?? { points: 0, comment: "" };
   const total = `Total with ${points} ${Math.abs(points) === 1 ? "point" : "points"} from your teacher: ${totalOf({ score, ...(byHand && { byHand }) })} of ${maxScore}.`;
@@ -82,7 +82,7 @@ function teachersWords({ late, byHand, score, maxScore }: SubmissionResult): rea
   ];
 }
 
-/** A learner's page as HTML: no scripts, nothing from elsewhere. */
+/** A learner's page as HTML: no scripts, no external resources. */
 export function feedbackHtml(result: SubmissionResult): string {
   const { sandbox, problems, remarks = [], exercises } = result;
   const title = `${calledIn(result)}: ${pointsText(result)} points`;
@@ -116,7 +116,7 @@ function exerciseHtml(exercise: ExerciseResult): string {
 function checkHtml(check: CheckResult, problems: readonly string[]): string {
   const head = `<h3>${checkHeading(check, xml)}</h3>\n`;
   if (check.passed || isToldAbove(check, problems)) return head;
-  // A drawing comes out of the sandbox as text does: shown as an image, it can run nothing.
+  // SVG from the sandbox is untrusted. In an <img>, it cannot run scripts.
   const drawing = check.run?.bundle?.["image/svg+xml"];
   const image =
     typeof drawing === "string"

@@ -12,7 +12,7 @@ import {
 import type { CheckResult, ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import { xml } from "../../course/xml";
 
-/** What a check found, in the words of every report. What its sentence says already is not said again. */
+/** Formats a check's result for all reports, omitting details that its message already has. */
 export function checkText(check: CheckResult): string {
   const { message, coverage, hint, run } = check;
   const lines = [message, ...expectation(check)];
@@ -29,7 +29,7 @@ export function checkText(check: CheckResult): string {
   return lines.join("\n");
 }
 
-/** Whether the clock ended some checks, so that the score is only a lower bound. */
+/** Whether some checks timed out, so that the score is only a lower bound. */
 export const isUnjudged = (result: SubmissionResult | ExerciseResult): boolean =>
   "exercises" in result ? result.exercises.some(isUnjudged) : result.unjudged === true;
 
@@ -39,7 +39,7 @@ export const awaitsGrade = (result: SubmissionResult): boolean => isUnjudged(res
 export const pointsText = (result: SubmissionResult | ExerciseResult): string =>
   `${isUnjudged(result) ? "not judged in full, at least " : ""}${result.score} of ${result.maxScore}`;
 
-/** Those of the submission as a whole, then those of single exercises, which are named. */
+/** The submission's own problems, then those of each exercise, prefixed with its id. */
 export function problemsOf({
   problems,
   exercises,
@@ -52,7 +52,7 @@ export function problemsOf({
   return [...problems, ...own];
 }
 
-/** What every check says of an answer is about the answer: a function is missing, or never returns. */
+/** A message that all checks share, such as a missing function, is reported as a problem of the answer. */
 function sharedFault({ problems, checks }: ExerciseResult): readonly string[] {
   const [first, ...others] = checks;
   if (problems.length > 0 || first === undefined || others.length === 0) return [];
@@ -61,7 +61,7 @@ function sharedFault({ problems, checks }: ExerciseResult): readonly string[] {
   return isShared ? [first.message] : [];
 }
 
-/** The results of a class without pictures and players, which are a hundred times as large as all words together. */
+/** A result without its drawings and players, which are a hundred times as large as the text. */
 export function withoutPictures(result: SubmissionResult): SubmissionResult {
   const exercises = result.exercises.map((exercise) => ({ ...exercise, checks: exercise.checks.map(wordsOnly) }));
   return { ...result, exercises };
@@ -102,7 +102,7 @@ export function gradescope(result: SubmissionResult): object {
     tests: allChecks(result).map(({ exercise, check, name }, index) => ({
       score: check.points,
       max_score: check.maxPoints,
-      // What was not handed in, or not judged, has not failed.
+      // A missing or unjudged answer gets no status.
       ...(exercise.missing || check.unjudged ? {} : { status: check.passed ? "passed" : "failed" }),
       name,
       name_format: "text",
@@ -115,12 +115,12 @@ export function gradescope(result: SubmissionResult): object {
   };
 }
 
-/** What a Classroom 50 runner says of the run, in its environment. */
+/** The metadata of a Classroom 50 run, from its environment variables. */
 export interface ClassroomRun {
   readonly classroom: string;
   readonly assignment: string;
   readonly assignment_type: string;
-  /** Whose repository was graded. */
+  /** The owner of the graded repository. */
   readonly owner: string;
   readonly submission: string;
   readonly commit: string;
@@ -130,7 +130,7 @@ export interface ClassroomRun {
   readonly datetime: string;
 }
 
-/** What its runner sets; outside of it there are words that say so, because no field may be empty. */
+/** Reads the runner's environment variables. Missing ones get a placeholder, because no field may be empty. */
 export function classroomRun(environment: Readonly<Record<string, string | undefined>>, now: Date): ClassroomRun {
   const { CLASSROOM, ASSIGNMENT, ASSIGNMENT_TYPE, OWNER, USERNAME } = environment;
   const { SUBMISSION_TAG, COMMIT_URL, RELEASE_URL, REVIEW_URL } = environment;
@@ -165,10 +165,10 @@ export function classroom50(result: SubmissionResult, run: ClassroomRun): object
   };
 }
 
-/** Said of those who were not reached before a batch was interrupted. */
+/** The message for submissions that an interrupted batch did not reach. */
 export const notGraded = "not graded yet: grading was interrupted, and --resume continues it";
 
-/** JUnit's XML: a suite for each learner and exercise. What XML cannot hold is left out. */
+/** JUnit's XML: a suite for each learner and exercise. Characters that XML forbids are left out. */
 export function junit(results: readonly SubmissionResult[], ungraded: readonly string[] = []): string {
   const suites = results.flatMap((result) => result.exercises.map((exercise) => suite(result, exercise)));
   const left = ungraded.map(

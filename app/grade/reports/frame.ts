@@ -1,10 +1,10 @@
-/** What all pages of the reports have in common: how text is made safe, and the frame of an HTML page. */
+/** Shared helpers of the reports: Markdown escaping and the HTML page template. */
 import { xml } from "../../course/xml";
 
-/** A text in Markdown that formats nothing. */
+/** Escapes text for Markdown. */
 export const plain = (text: string): string => text.replaceAll(/[\\`*_{}[\]<>#|~]/g, "\\$&").replaceAll(/\s+/g, " ");
 
-/** A fence longer than any in the text. */
+/** A Markdown code block, with a fence longer than any in the text. */
 export function fenced(text: string, language = ""): string[] {
   const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));
   const fence = "`".repeat(longest + 1);
@@ -17,7 +17,7 @@ pre.diagram{white-space:pre;overflow-x:auto}.columns{display:grid;grid-template-
 h1{font-size:1.6rem}h2{font-size:1.25rem;margin-top:2rem}h3{font-size:1rem;margin:1.25rem 0 .25rem}
 table{border-collapse:collapse;margin:1rem 0}.bar{display:inline-block;height:.75em;min-width:2px;background:currentColor;opacity:.6}td,th{padding:.25rem .75rem .25rem 0;text-align:left;vertical-align:top}td.n{text-align:right}`;
 
-/** A whole page: no scripts, nothing from elsewhere. */
+/** A complete HTML page without scripts or external resources. */
 export function page(title: string, body: string): string {
   const policy = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src data:">`;
   const head = `<meta charset="utf-8"><meta name="viewport" content="width=device-width">${policy}`;

@@ -11,7 +11,7 @@ export interface FrequentMistake {
   readonly message: string;
   /** The case that fails, call by call, where there is no run. */
   readonly calls?: readonly string[];
-  /** In words, as short as any answer makes it. */
+  /** The shortest failing run among these answers, as text. */
   readonly run?: Omit<ShownRun, "bundle">;
   readonly replay?: string;
 }
@@ -21,7 +21,7 @@ interface Answer {
   readonly exercise: ExerciseResult;
 }
 
-/** More are not shown in one lesson. */
+/** The most mistakes listed per exercise: enough for one lesson. */
 const mistakesMost = 3;
 
 /** @param resembled the known mistakes that an answer resembles, best first */
@@ -34,9 +34,9 @@ export function frequentMistakes(
   const checkOf = new Map<string, string>();
   for (const answer of answers) {
     const first = answer.exercise.checks.find(({ passed }) => !passed);
-    // Nothing was tried where the file is as it was handed out.
+    // An unchanged stub is not a mistake.
     if (first === undefined || answer.exercise.problems.includes(unchangedFile)) continue;
-    // An answer that fails everything resembles every mistake, and none.
+    // An answer with no points cannot be matched to a particular mistake.
     const known = answer.exercise.score === 0 ? undefined : resembled(answer.exercise)[0];
     const mistake = known ?? `“${first.name}” fails`;
     if (known === undefined) checkOf.set(mistake, first.name);
@@ -55,7 +55,7 @@ function exampleOf(members: readonly Answer[], named?: string): Omit<FrequentMis
   const failed = members.flatMap(({ exercise }) =>
     exercise.checks.filter(({ name, passed }) => !passed && (named === undefined || name === named)),
   );
-  // One that was drawn before one in words only; then the shortest.
+  // Prefer a run with a diagram, then the shortest.
   const size = ({ run }: CheckResult): number =>
     run === undefined ? Infinity : run.size + (run.diagram === "" ? 1e6 : 0);
   const best = failed.reduce((least, check) => (size(check) < size(least) ? check : least));

@@ -1,14 +1,14 @@
-/** What a teacher should know beside the scores: how submissions were understood, what was left out, and why. */
+/** Remarks for the teacher: how submissions were understood, what was left out, and why. */
 import { someOf } from "../submissions/answers";
 import type { SubmissionResult } from "../../../lib/grade/result";
 
 export interface Remark {
-  /** Whose submission it is about. Left out where it is about what belongs to nobody. */
+  /** The learner concerned. Omitted for a remark about the whole class. */
   readonly learner?: string;
   readonly remark: string;
 }
 
-/** Those on the class first, then learner by learner. */
+/** All remarks: those about the class first, then each learner's. */
 export function allRemarks(ofClass: readonly string[], results: readonly SubmissionResult[]): readonly Remark[] {
   const ofLearners = results.flatMap(({ learner, problems, remarks = [] }) =>
     [...problems, ...remarks].map((remark) => ({ learner, remark })),
@@ -16,10 +16,10 @@ export function allRemarks(ofClass: readonly string[], results: readonly Submiss
   return [...ofClass.map((remark) => ({ remark })), ...ofLearners];
 }
 
-/** Of so many learners a remark is told once. */
+/** A remark that applies to at least this many learners is printed once. */
 const manyLearners = 3;
 
-/** As lines of text. What is said of many learners is one line. */
+/** Formats remarks as lines, merging those that many learners share. */
 export function remarkLines(remarks: readonly Remark[]): readonly string[] {
   const learnersBy = new Map<string, string[]>();
   for (const { learner, remark } of remarks)

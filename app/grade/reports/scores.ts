@@ -15,7 +15,7 @@ export interface ScoresFiles {
 }
 
 /**
- * @param ungraded whose submissions were not reached before the batch was interrupted
+ * @param ungraded the learners whose submissions were not reached before the batch was interrupted
  * @param separator between the cells of the file for spreadsheets
  */
 export function scoresFiles(

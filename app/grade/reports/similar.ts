@@ -1,6 +1,6 @@
 /**
- * Answers that are alike beyond what the exercise makes alike, side by side. Names, comments and form do not count: what
- * is compared are runs of a few words of the program. Source: Schleimer, Wilkerson, Aiken, "Winnowing", 2003.
+ * Finds unusually similar answers, and shows them side by side. It compares k-grams of tokens ("runs"), ignoring names,
+ * comments and formatting. Source: Schleimer, Wilkerson, Aiken, "Winnowing", 2003.
  */
 import { digest } from "../../work/disk/files";
 import type { AnswerFile } from "../judge";
@@ -16,27 +16,27 @@ interface Side {
 
 export interface Pair {
   readonly id: string;
-  /** Of the shorter answer's own runs, how many the other one has: above 0.6, up to 1. */
+  /** The fraction of the shorter answer's distinctive k-grams that the other has too: 0.6 to 1. */
   readonly share: number;
   readonly sides: readonly [Side, Side];
 }
 
-/** So many words that are the same by chance only in idioms. */
+/** Tokens per k-gram. At this length, only idioms match by chance. */
 const runWords = 12;
-/** Below this an answer is too short to tell. */
+/** An answer with fewer distinctive k-grams is too short to compare. */
 const ownRunsLeast = 25;
 const shareLeast = 0.6;
 
 interface Read {
   readonly learner: string;
   readonly text: string;
-  /** All of its words, as they are compared. */
+  /** The normalised tokens, joined by spaces. */
   readonly words: string;
-  /** Where each run begins, by its words. */
+  /** The line on which each k-gram first begins. */
   readonly runs: ReadonlyMap<string, number>;
 }
 
-/** A group's answer is one, however many have handed it in. What its members have written alone stays. */
+/** Deduplicates the answers that a group submitted together. Its members' individual answers stay. */
 export function oncePerGroup(
   answers: ReadonlyMap<string, readonly AnswerFile[]>,
 ): ReadonlyMap<string, readonly AnswerFile[]> {
@@ -51,7 +51,7 @@ export function oncePerGroup(
   return new Map([...answers].map(([learner, files]) => [learner, files.filter(isFirst)]));
 }
 
-/** @param stubOf what an answer to an exercise began as */
+/** @param stubOf returns an exercise's stub */
 export function similarAnswers(
   answers: ReadonlyMap<string, readonly AnswerFile[]>,
   stubOf: (id: string) => string,
@@ -68,10 +68,10 @@ export function similarAnswers(
 
 function pairsOf(id: string, given: readonly Read[], stub: Read): readonly Pair[] {
   const often = new Map<string, number>();
-  // Equal answers count once: a text that several have copied is not what many write.
+  // Identical answers count once, so that a much-copied text is not mistaken for an idiom.
   const different = [...new Map(given.map((one) => [one.words, one])).values()];
   for (const { runs } of different) for (const run of runs.keys()) often.set(run, (often.get(run) ?? 0) + 1);
-  // What many write is the way to write it.
+  // A k-gram that many answers have is an idiom, and is ignored.
   const most = Math.max(3, different.length / 5);
   const own = given.map(({ runs }) => [...runs.keys()].filter((run) => !stub.runs.has(run) && often.get(run)! <= most));
   return given.flatMap((a, first) =>
@@ -119,7 +119,7 @@ function read(learner: string, text: string): Read {
   return { learner, text, words: words.join(" "), runs };
 }
 
-/** A learner's own names are exchanged quickly; the names of fields belong to the exercise. */
+/** Normalises strings and identifiers, which are easy to change. Property names belong to the exercise, and stay. */
 function plainWord(found: string): string {
   if (/^["'`]/.test(found)) return '""';
   return /^[A-Za-z_$]/.test(found) && !kept.has(found) ? "x" : found;
@@ -145,7 +145,7 @@ function clustersOf(pairs: readonly Pair[]): readonly Cluster[] {
   return clusters;
 }
 
-/** More are not readable beside one another. */
+/** The most answers that are readable side by side. */
 const columnsMost = 4;
 
 function clusterHtml({ id, pairs }: Cluster): string {

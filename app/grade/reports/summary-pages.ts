@@ -6,7 +6,7 @@ import type { FrequentMistake } from "./frequent";
 import { remarkLines } from "./remarks";
 import type { ClassSummary } from "./summary";
 
-/** In the first lines, since a report of half a class looks like any other. */
+/** A warning for the top of an incomplete report, which would otherwise look complete. */
 const incompleteness = ({ ungraded = [] }: ClassSummary): readonly string[] =>
   ungraded.length === 0
     ? []
@@ -19,7 +19,7 @@ const standing = ({ handedIn, passed, mean, maxScore }: ClassSummary["exercises"
     ? `0 of ${learners} learners handed it in.`
     : `${handedIn} of ${learners} learners handed it in, with a mean score of ${mean} of ${maxScore} points. ${passed} of them passed.`;
 
-/** A row for each score, with a bar. */
+/** A histogram bar as text. */
 const bar = (learners: number, of: number): string => "█".repeat(Math.max(1, Math.round((30 * learners) / of)));
 
 const solidBar = (learners: number, of: number): string =>
@@ -59,7 +59,7 @@ const runText = ({ lines, diagram }: NonNullable<FrequentMistake["run"]>): strin
     .join("\n\n")
     .trim();
 
-/** Without the learner's name: it is made to be shown to everybody. */
+/** Formats a frequent mistake without learners' names, so that it can be shown to the class. */
 function mistakeMarkdown({
   mistake,
   learners,
@@ -117,7 +117,7 @@ export function summaryHtml(summary: ClassSummary): string {
 
 const sameChecks = "An answer is named if it fails the same checks as a known mistake.";
 
-/** Closed at first: the rest of the page can be shown to everybody. */
+/** The section with learners' names. It starts collapsed, so that the page can be shown to the class. */
 function namesHtml(exercises: ClassSummary["exercises"], remarks: ClassSummary["remarks"]): string {
   const list = (title: string, lines: readonly string[]): string =>
     lines.length === 0

@@ -1,4 +1,4 @@
-/** What an instructor learns about the class. */
+/** Computes the class's statistics for the teacher. */
 import type { ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import { failingChecks, failingWords } from "../batch";
 import type { KnownMistake, Resemblance } from "../batch";
@@ -10,12 +10,12 @@ import type { Remark } from "./remarks";
 /** How often each check failed, and which known mistakes the failing answers resemble. */
 export interface ClassSummary {
   readonly learners: number;
-  /** Whose submissions are not in it, because grading was interrupted. Left out where it is complete. */
+  /** The learners not graded because of an interrupt. Omitted if the summary is complete. */
   readonly ungraded?: readonly string[];
   readonly sandbox: string;
   readonly exercises: readonly {
     readonly id: string;
-    /** How many learners handed it in. All that follows is about them. */
+    /** How many learners handed in this exercise. The following fields count only them. */
     readonly handedIn: number;
     readonly passed: number;
     readonly mean: number;
@@ -81,7 +81,7 @@ function mistakesOf(
 ): ClassSummary["exercises"][number]["mistakes"] {
   const found = new Map<string, string[]>();
   for (const { learner, exercise } of answers) {
-    // An answer that fails everything resembles every mistake, and none.
+    // An answer with no points cannot be matched to a particular mistake.
     if (exercise.passed || exercise.score === 0) continue;
     for (const mistake of resembling(exercise, known)) {
       found.set(mistake, [...(found.get(mistake) ?? []), learner]);
@@ -91,7 +91,7 @@ function mistakesOf(
   return mistakes.toSorted((a, b) => b.learners.length - a.learners.length);
 }
 
-/** Those that fail the same checks; where there are some of which the same words were found, only those. */
+/** The known mistakes that fail the same checks, narrowed to those with the same messages if there are any. */
 function resembling(exercise: ExerciseResult, known: readonly KnownMistake[]): readonly string[] {
   const alike = known.filter(({ failing }) => failing === failingChecks(exercise));
   const same = alike.filter(({ found }) => found === failingWords(exercise));

@@ -16,7 +16,7 @@ import { summaryHtml, summaryMarkdown } from "./summary-pages";
 
 const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
 
-/** What each learner's folder gets. */
+/** The report files in each learner's folder. */
 const learnersFiles: Readonly<
   Record<string, (result: SubmissionResult, run: ReturnType<typeof classroomRun>) => string>
 > = {
@@ -27,9 +27,9 @@ const learnersFiles: Readonly<
 };
 
 export interface TeachersStyle {
-  /** Who share the points by hand. Default: whoever has a file in the folder. */
+  /** The assistants who share the manual marking. Default: those who have a file in the folder. */
   readonly assistants?: readonly string[];
-  /** What the teacher's spreadsheet program puts between cells. Default: a comma. */
+  /** The CSV separator of the teacher's spreadsheet program. Default: a comma. */
   readonly separator?: string;
 }
 
@@ -89,8 +89,8 @@ export async function writeReports(
 }
 
 /**
- * A learner's folder changes its name when a late answer arrives or a correction assigns one, and the earlier feedback
- * must not be sent by mistake. What the teacher has put into such a folder stays.
+ * Removes outdated reports. A learner's folder changes its name when a late answer arrives or a correction assigns one,
+ * and the earlier feedback must not be sent by mistake. The teacher's own files stay.
  */
 async function removeOthers(learners: string, present: readonly string[]): Promise<void> {
   const kept = new Set(present.map(foldedName));

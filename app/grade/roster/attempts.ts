@@ -1,11 +1,11 @@
-/** Puts together what one person has handed in at several places, or several times. */
+/** Merges a learner's several submissions into one result. */
 import type { ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import type { AnswerFile } from "../judge";
 
-/** `Ada (10)` came after `Ada (2)`. */
+/** Natural sort order: `Ada (10)` comes after `Ada (2)`. */
 const { compare } = new Intl.Collator("en", { numeric: true });
 
-/** Somebody's latest answer to each exercise. One that others have handed in with them names them all. */
+/** A learner's latest answer to each exercise. A group's answer lists all its members. */
 export function latestAnswers(
   theirs: readonly { readonly result: SubmissionResult; readonly owners: readonly { readonly name: string }[] }[],
   answers: Answers,
@@ -19,8 +19,8 @@ export function latestAnswers(
 }
 
 /**
- * The number that tells somebody's second download from the first is no part of their name: reports and points by hand
- * are found under the same name after each.
+ * The name for merged attempts, without the suffix ` (2)` of a second download, so that reports and manual marks keep
+ * the same name.
  */
 function nameOf([newest, ...others]: readonly SubmissionResult[]): string {
   const name = newest!.learner.replace(/ \(\d+\)$/, "");
@@ -30,8 +30,8 @@ function nameOf([newest, ...others]: readonly SubmissionResult[]): string {
 type Answers = ReadonlyMap<string, readonly AnswerFile[]>;
 
 /**
- * Where a platform does not say when something was handed in, the time of the download tells which of several is newer:
- * this orders attempts, but says nothing about a deadline.
+ * Sorts attempts, newest first. If the platform gives no submission time, the download time is used, but only for
+ * ordering, never for the deadline.
  */
 function latestFirst(attempts: readonly SubmissionResult[], answers: Answers): readonly SubmissionResult[] {
   const timeOf = ({ learner, handedIn = 0 }: SubmissionResult): number =>
@@ -39,7 +39,7 @@ function latestFirst(attempts: readonly SubmissionResult[], answers: Answers): r
   return attempts.toSorted((a, b) => timeOf(b) - timeOf(a) || compare(b.learner, a.learner));
 }
 
-/** Of several answers to one exercise the latest counts; the others are told with their scores. */
+/** Merges attempts. The latest answer to each exercise counts; a remark lists the others with their scores. */
 export function together(attempts: readonly SubmissionResult[], given: Answers): SubmissionResult {
   const sorted = latestFirst(attempts, given);
   const [newest, ...others] = sorted;
@@ -62,7 +62,7 @@ export function together(attempts: readonly SubmissionResult[], given: Answers):
       ? `The latest of ${sorted.length} attempts counts: ${names[0]}`
       : `Combined from ${names.join(" and ")}: the latest answer to each exercise counts`;
   const remark = left.length === 0 ? rule : `${rule}. Not counted: ${left.join(", ")}`;
-  // What could not be read in an earlier attempt matters as long as an exercise is missing.
+  // Problems of earlier attempts are reported as long as an exercise is missing.
   const telling = exercises.some(({ missing }) => missing) ? sorted : counting;
   const late = counting.find((attempt) => attempt.late !== undefined)?.late;
   return {

@@ -41,16 +41,16 @@ export async function readMarks(path: string): Promise<readonly Mark[]> {
   });
 }
 
-/** A file of somebody who shares the work: `by-hand-Ana.csv`. */
+/** An assistant's file name: `by-hand-Ana.csv`. */
 const fileOf = (assistant: string): string => byHandFile.replace(".csv", `-${assistant}.csv`);
 
-/** Those who have a file in the folder. */
+/** The assistants who have a file in the folder. */
 export async function assistantsIn(folder: string): Promise<readonly string[]> {
   const names = await readdir(folder).catch(() => []);
   return names.flatMap((name) => /^by-hand-(.+)\.csv$/.exec(name)?.[1] ?? []).toSorted();
 }
 
-/** The marks of all who grade. @throws Error as above, or where two have given marks to one learner */
+/** Merges the marks of all graders. @throws Error if a file is invalid, or two have marks for one learner */
 export async function allMarks(folder: string): Promise<readonly Mark[]> {
   const files = [byHandFile, ...(await assistantsIn(folder)).map(fileOf)];
   const by = new Map<string, { readonly file: string; readonly mark: Mark }>();
@@ -69,7 +69,7 @@ export async function allMarks(folder: string): Promise<readonly Mark[]> {
   return [...by.values()].map(({ mark }) => mark);
 }
 
-/** The same after grading, which takes a while: a mistake made since then costs nothing that was read before. */
+/** Rereads the marks after grading. If a file has become invalid, falls back to those read before. */
 export async function marksNow(
   folder: string,
   before: readonly Mark[],
@@ -91,8 +91,8 @@ function numberOf(text: string, where: string): number {
 }
 
 /**
- * Adds a row for each learner who has none. Assistants get about the same number each, in the order of the learners; whoever
- * is in somebody's file stays there.
+ * Adds a row for each learner who has none. Assistants get about the same number each, in the order of the learners; a
+ * learner who is already assigned is not moved.
  */
 export async function addLearners(
   folder: string,

@@ -1,4 +1,4 @@
-/** Puts a batch beside what the teacher knows: who is in the class, when the deadline was, and marks given by hand. */
+/** Applies the teacher's inputs to a batch: the roster, the deadline and manual marks. */
 import type { SubmissionResult } from "../../../lib/grade/result";
 import type { Batch } from "../batch";
 import { someOf } from "../submissions/answers";
@@ -13,9 +13,9 @@ import type { Person, Roster } from "./people";
 import { zonedTime } from "./times";
 
 export interface Known {
-  /** Everybody in the class. Left out where nobody has said. */
+  /** The class list, if one was given. */
   readonly roster?: Roster;
-  /** Whose submissions are that nothing else tells. */
+  /** The teacher's manual assignments of submissions and files. */
   readonly corrections?: Corrections;
   /** In milliseconds since 1970. */
   readonly deadline?: number;
@@ -76,13 +76,13 @@ export function withKnown(batch: Batch, known: Known): Matched {
 
 interface MarksOfClass {
   readonly markOf: ReadonlyMap<SubmissionResult, Mark>;
-  /** Those that fit nobody, or somebody who has another. */
+  /** Marks that match no learner, or a learner who already has one. */
   readonly unused: readonly Mark[];
 }
 
 /**
- * Marks stay with a person whose next attempt has another name, and where a spreadsheet has made 123 of 00123. Those for
- * a group are for each of its members.
+ * Matches marks to results, even if a later attempt has another name or a spreadsheet has turned 00123 into 123. A
+ * group's mark applies to each member.
  */
 function marksBy(
   marks: readonly Mark[],
@@ -122,7 +122,7 @@ function marksBy(
 
 const [minute, day] = [60_000, 86_400_000];
 
-/** A platform's mark stands where the time says "in time": files may have been edited long before they were handed in. */
+/** How late a submission is. The platform's late flag overrides an early time, which may be only the last edit. */
 function lateness({ handedIn, late: marked }: SubmissionResult, deadline: number | undefined): string | undefined {
   const late = deadline === undefined || handedIn === undefined ? 0 : handedIn - deadline;
   if (late <= 0) return marked;
@@ -142,6 +142,6 @@ export function deadlineOf(text: string): number | undefined {
   return day_ === "" || Number.isNaN(parsed) ? undefined : parsed;
 }
 
-/** What goes into a gradebook. */
+/** The grade: the score plus manual points, at least 0. */
 export const totalOf = ({ score, byHand }: Pick<SubmissionResult, "score" | "byHand">): number =>
   Math.max(0, score + (byHand?.points ?? 0));

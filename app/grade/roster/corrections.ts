@@ -1,6 +1,6 @@
 /**
- * `corrections.csv`, beside the reports: what the teacher says that a name means, where the grader cannot tell. Each run adds
- * a row for whatever is unclear, and reads what the teacher has written behind it.
+ * `corrections.csv`, beside the reports: the teacher's assignments of ambiguous names to learners or exercises. Each
+ * run adds a row for every unclear name, and reads the rows that the teacher has filled in.
  */
 import { readIfPresent } from "../../work/disk/files";
 import { foldedName } from "../submissions/names";
@@ -15,9 +15,9 @@ import type { Columns } from "./table";
 export const correctionsFile = "corrections.csv";
 
 export interface Corrections {
-  /** Where there is no roster: everybody who is named. */
+  /** The learners named in the file, if there is no roster. */
   readonly people: readonly Person[];
-  /** Whose a submission is; nobody's where it does not count. Undefined where nothing is said. */
+  /** A submission's owners: empty if it does not count, undefined without a correction. */
   ownersOf(learner: string): readonly Person[] | undefined;
   /** Which exercise a file of a learner's answers. */
   exerciseOf(learner: string, path: string): string | undefined;
@@ -81,7 +81,7 @@ export async function readCorrections(
   };
 }
 
-/** `idempotent-receiver`, or with its chapter. */
+/** Resolves an exercise's name, such as `idempotent-receiver`, or its full id. */
 function exerciseCalled(text: string, ids: readonly string[], where: string): string | undefined {
   const called = foldedName(text.replace(/\.ts$/, ""));
   const found = ids.filter((id) => id === called || id.split("/")[1] === called);
@@ -98,11 +98,11 @@ function pseudonym(name: string, named: Map<string, Person>): Person {
 export interface Unclear {
   /** The name of a submission, or of a file with its learner's: `ada/aufgabe1.ts`. */
   readonly found: string;
-  /** Whom or what it may be. */
+  /** The candidate learners or exercises. */
   readonly perhaps: string;
 }
 
-/** What only the teacher can assign: submissions of nobody on the roster, and files that match no exercise. */
+/** The items that the teacher must assign: submissions that match no learner, and files that match no exercise. */
 export function unclearIn({ unassigned, unclear = [], results }: Matched): readonly Unclear[] {
   const isRosterKnown =
     results.some(({ name }) => name !== undefined) || unassigned.some(({ possible }) => possible.length > 0);
@@ -117,13 +117,13 @@ export function unclearIn({ unassigned, unclear = [], results }: Matched): reado
   return [...(isRosterKnown ? people : []), ...files];
 }
 
-/** What the teacher can write for this person: the name, or the id where somebody else has the same name. */
+/** An unambiguous label for a person: the name, or the id if the name is shared. */
 function toldApart(person: Person, among: readonly Person[]): string {
   const isShared = finderOf(among).find(person.name).length > 1;
   return isShared && person.id !== "" ? person.id : calledIn(person);
 }
 
-/** Adds a row for each that has none. What stands there stays as it is. */
+/** Appends a row for each new unclear name. Existing rows are unchanged. */
 export async function addUnclear(path: string, unclear: readonly Unclear[], separator?: string): Promise<void> {
   if (unclear.length === 0) return;
   const rows = unclear.map(({ found, perhaps }) => ({ found, is: "", perhaps }));

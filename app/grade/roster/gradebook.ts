@@ -1,8 +1,9 @@
 /**
- * Scores for the gradebook of the platform that the roster comes from. Its own file is filled in: whatever it is that
- * the platform knows learners by, it stands there.
+ * Scores for the gradebook of the platform that the roster comes from. The exported file is filled in, because it
+ * already has the platform's ids for the learners.
  *
- * Sources: Canvas, lib/gradebook_exporter.rb and gradebook_importer.rb; Moodle, mod/assign/feedback/offline/locallib.php.
+ * Sources: Canvas, lib/gradebook_exporter.rb and gradebook_importer.rb; Moodle,
+ * mod/assign/feedback/offline/locallib.php.
  */
 import type { SubmissionResult } from "../../../lib/grade/result";
 import { csvFile } from "../reports/csv";
@@ -18,7 +19,7 @@ export interface Gradebook {
   readonly platform: "Canvas" | "Moodle";
   /** The file to import. */
   readonly text: string;
-  /** What to know before it is imported. */
+  /** A note for the teacher to read before importing. */
   readonly remark: string;
 }
 
@@ -36,7 +37,7 @@ export function gradebookOf(
   const head = (cells[header] ?? []).map((cell) => cell.trim());
   const resultAt = (index: number): SubmissionResult | undefined => results.get(header + 1 + index + firstLine);
   const file: Filled = { head, rows: cells.slice(header + 1), resultAt };
-  // The names of learners are in one column or, if the account is set so, in two.
+  // Canvas has names in one column or, depending on the account's settings, in two.
   if (/^(student|lastname,firstname),id(,|$)/i.test(head.join(",")) && head.some(isSection))
     return canvas(file, assignment);
   const places = worksheetPlaces(cells, header);
@@ -52,19 +53,19 @@ interface Filled {
 const hasText = (row: readonly string[]): boolean => row.some((cell) => cell.trim() !== "");
 const isSection = (cell: string): boolean => /^section$/i.test(cell);
 
-/** Who has neither an answer nor points by hand gets no grade: the platform has a rule for that. */
+/** A learner with neither an answer nor manual points gets no grade, so the platform's own policy applies. */
 function gradeOf(result: SubmissionResult | undefined): number | undefined {
   if (result === undefined || awaitsGrade(result)) return undefined;
   const isGraded = result.exercises.some(({ missing }) => !missing) || (result.byHand?.points ?? 0) !== 0;
   return isGraded ? totalOf(result) : undefined;
 }
 
-/** Points as the platform counts them, where it has another maximum. */
+/** Scales points to the platform's maximum. */
 function scaled(points: number, maxScore: number, stated: number): number {
   return stated > 0 && maxScore > 0 ? Math.round((100 * points * stated) / maxScore) / 100 : points;
 }
 
-/** What stands before the assignments must stay; other assignments are left out, so that nothing else changes. */
+/** Fills in a Canvas gradebook. The identity columns stay; other assignments are omitted, so they cannot change. */
 function canvas({ head, rows, resultAt }: Filled, assignment: string | undefined): Gradebook {
   const own = head.findIndex(isSection) + 1;
   const existing = head.slice(own).filter((cell) => / \(\d+\)$/.test(cell));
@@ -103,7 +104,7 @@ function maximumOf(rows: Filled["rows"], resultAt: Filled["resultAt"]): number {
   return Math.max(0, ...rows.map((_, index) => resultAt(index)?.maxScore ?? 0));
 }
 
-/** Moodle wants commas and UTF-8, whatever a spreadsheet has made of its file, and its own columns as they were. */
+/** Fills in a Moodle worksheet. Moodle requires commas, UTF-8 and its original columns. */
 function worksheet({ head, rows, resultAt }: Filled, { grade, most, comments }: WorksheetPlaces): Gradebook {
   const filled = rows.map((row, index) => {
     const result = resultAt(index);
@@ -123,24 +124,27 @@ function worksheet({ head, rows, resultAt }: Filled, { grade, most, comments }: 
   };
 }
 
-/** Otherwise it leaves out everybody whose grade or feedback has changed since the worksheet was downloaded. */
+/**
+ * Without this option, Moodle skips every learner whose grade or feedback has changed since the worksheet was
+ * downloaded.
+ */
 const newerGrades =
   'In Moodle, choose Upload grading worksheet and tick "Allow updating records that have been modified more recently in ' +
   'Moodle than in the spreadsheet"';
 
 const numberOf = (text = ""): number => Number(text.replace(",", "."));
 
-/** Begins what is replaced when the worksheet is filled in again. */
+/** Marks the start of the generated comment, which the next run replaces. */
 const heading = "Results:";
 
-/** What the teacher has typed into Moodle stays above. */
+/** Puts the generated comment below any text that the teacher has typed into Moodle. */
 function withOwn(typed: string, comment: string): string {
   const at = typed.lastIndexOf(`${heading}<br>`);
   const own = (at === -1 ? typed : typed.slice(0, at)).replace(/(<br>\s*)+$/, "").trim();
   return [...(own === "" ? [] : [own]), heading, comment].join("<br>");
 }
 
-/** Moodle shows it as HTML. */
+/** The feedback comment, as HTML for Moodle. */
 function commentOn(result: SubmissionResult): string {
   const scores = result.exercises.map(({ title, score, maxScore }) => `${title}: ${score} of ${maxScore} points`);
   const failed = result.exercises.flatMap(({ checks, problems, missing }) =>

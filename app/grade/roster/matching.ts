@@ -1,4 +1,4 @@
-/** Gives everybody in the class one result: of their latest answers, of their group's, or that nothing came. */
+/** Matches submissions to the roster, so that each learner has one result: their own, their group's, or "missing". */
 import type { ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import type { Batch } from "../batch";
 import { someOf } from "../submissions/answers";
@@ -9,12 +9,12 @@ import type { Person } from "./people";
 
 export interface ClassList {
   readonly people: readonly Person[];
-  /** Nobody else is in the class. */
+  /** Whether `people` is the whole class. */
   readonly isComplete: boolean;
   readonly ownersOf: (learner: string) => Owners;
 }
 
-/** A submission that only the teacher can assign, and who it may be. */
+/** A submission that only the teacher can assign, with its possible owners. */
 export interface Unassigned {
   readonly learner: string;
   readonly possible: readonly Person[];
@@ -23,15 +23,15 @@ export interface Unassigned {
 /** A batch in which everybody has one result. */
 export interface Matched extends Batch {
   readonly unassigned: readonly Unassigned[];
-  /** By the learner's name in the results. */
+  /** The person behind each learner name in the results. */
   readonly personOf: ReadonlyMap<string, Person>;
-  /** What a group's submission is called, by the names of its members in the results. */
+  /** The name of a group's submission, by each member's name in the results. */
   readonly groupWork: ReadonlyMap<string, string>;
 }
 
 interface Owned {
   readonly result: SubmissionResult;
-  /** Several have handed it in together. */
+  /** More than one for a group submission. */
   readonly owners: readonly Person[];
   readonly kind: Owners["kind"];
 }
@@ -40,7 +40,7 @@ interface Assigned {
   readonly owned: readonly Owned[];
   readonly strangers: readonly SubmissionResult[];
   readonly unassigned: readonly Unassigned[];
-  /** What the teacher says does not count. */
+  /** Submissions that corrections.csv excludes. */
   readonly ignored: readonly string[];
 }
 
@@ -48,7 +48,7 @@ export const calledIn = ({ name, id }: Person): string => name || id;
 
 const isSure = (kind: Owners["kind"]): boolean => kind === "known" || kind === "corrected";
 
-/** A guess counts where nothing else is from this learner. */
+/** Assigns submissions to owners. A guessed match counts only if the learner has no other submission. */
 function assigned(results: readonly SubmissionResult[], ownersOf: ClassList["ownersOf"]): Assigned {
   const all = results.map((result) => ({ result, ...ownersOf(result.learner) }));
   const claims = new Map<Person, number>();
@@ -76,7 +76,7 @@ export function matched(batch: Batch, list: ClassList): Matched {
   const attempts = new Map<Person, Owned[]>();
   for (const one of owned)
     for (const person of one.owners) attempts.set(person, [...(attempts.get(person) ?? []), one]);
-  // Who has perhaps handed in.
+  // Learners who may own an unassigned or ungraded submission.
   const possible = new Set([
     ...unassigned.flatMap((one) => one.possible),
     ...batch.ungraded.flatMap((learner) => ownersOf(learner).people),
@@ -120,7 +120,7 @@ function rowOf(person: Person, theirs: readonly Owned[], batch: Batch): Row {
   const partners = new Set(theirs.flatMap(({ owners }) => (owners.length > 1 ? owners : [])));
   if (partners.size === 0) return { result };
   const remark = `Handed in by a group: ${[...partners].map(calledIn).join(", ")}`;
-  // Its members need rows of their own.
+  // Each member of a group gets a separate row.
   const own = { ...result, learner: person.id || person.name, remarks: [...(result.remarks ?? []), remark] };
   return { result: own, work: result.learner };
 }
@@ -153,7 +153,7 @@ function remarksOnOthers(unassigned: readonly Unassigned[], isComplete: boolean)
 }
 
 function ofPerson(result: SubmissionResult, { name, id, line, handedIn }: Person): SubmissionResult {
-  // What the platform says of the time is better than what the files say.
+  // The platform's submission time overrides the files' timestamps.
   const place = line > 0 ? { rosterLine: line } : {};
   return { ...result, name, id, ...place, ...(handedIn === undefined ? {} : { handedIn }) };
 }
@@ -184,13 +184,13 @@ function unanswered({ id, title, maxScore, checks }: ExerciseResult): ExerciseRe
 
 interface Row {
   readonly result: SubmissionResult;
-  /** Left out where nobody knows. */
+  /** Omitted for an unassigned submission. */
   readonly person?: Person;
-  /** What the submission of their group is called. */
+  /** The name of the group's submission. */
   readonly work?: string;
 }
 
-/** In the order of their names. Somebody's id may be another's folder. */
+/** Sorts rows by name and makes the names unique: one learner's id may be another's folder name. */
 function unique(rows: readonly Row[]): readonly Row[] {
   const taken = new Set<string>();
   const sorted = rows.toSorted((a, b) => (a.result.learner < b.result.learner ? -1 : 1));

@@ -1,23 +1,23 @@
 /**
- * Moodle's grading worksheet, in whatever language it was downloaded: two of its columns are named alike, but for what
- * stands in brackets, and say when the work and the grade were last changed.
+ * Recognises Moodle's grading worksheet in any language, by its two "last modified" columns (submission and grade),
+ * whose names differ only in the parentheses.
  *
  * Source: Moodle, mod/assign/gradingtable.php, and its language packs.
  */
 import { plainWord } from "./table";
 
-/** Where its columns are. */
+/** The worksheet's column indexes. */
 export interface WorksheetPlaces {
   /** `Participant 123`. */
   readonly identifier: number;
-  /** Of those who hand in together. -1 where everybody hands in alone. */
+  /** The group's name; -1 without group submissions. */
   readonly group: number;
   readonly grade: number;
-  /** -1 where the assignment has a scale. */
+  /** The maximum grade; -1 if the assignment uses a scale. */
   readonly most: number;
   /** When the work was handed in. */
   readonly submitted: number;
-  /** -1 where there are none. */
+  /** The feedback comments; -1 if there is no such column. */
   readonly comments: number;
 }
 
@@ -32,7 +32,7 @@ const words = {
 /** @returns undefined where the row is not the header of a worksheet */
 export function worksheetPlaces(rows: readonly (readonly string[])[], header: number): WorksheetPlaces | undefined {
   const head = rows[header] ?? [];
-  // Two assignments in Canvas may have one name, too; but there, learners come first.
+  // Canvas may also have two columns of one name, but its first column has names, not numbered identifiers.
   const identifiers = rows.slice(header + 1).flatMap(([first = ""]) => (first.trim() === "" ? [] : [first.trim()]));
   if (!identifiers.every((text) => /^\D*\d+$/.test(text))) return undefined;
   const halves = head.map((cell) => /^(.+?)\s*\(.+\)$/.exec(cell.trim())?.[1]);

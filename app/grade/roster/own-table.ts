@@ -9,9 +9,9 @@ import type { Columns } from "./table";
 type Values<Column extends string> = { readonly [column in Column]: string };
 
 /**
- * Adds those rows whose key is not there yet, in the form of the file. What stands there stays as it is.
- * @param columns in the order in which a new file has them
- * @param newSeparator what stands between the cells of a new file
+ * Appends the rows whose key is new, in the file's own format. Existing rows are unchanged.
+ * @param columns in the order for a new file
+ * @param newSeparator the separator for a new file
  */
 export async function addRows<Column extends string>(
   path: string,
@@ -27,7 +27,7 @@ export async function addRows<Column extends string>(
     return await writeAtomically(path, spreadsheetFile([names, ...cells], newSeparator));
   }
   const { cells, header, places, rows: given, separator } = readTable(bytes, columns);
-  // A spreadsheet has made 123 of 00123.
+  // A spreadsheet may have turned 00123 into 123.
   const plain = (text: string): string => (/^\d+$/.test(text) ? withoutZeros(text) : text);
   const known = new Set(given.map(({ values }) => plain(values[key])));
   const fresh = rows.filter((row) => !known.has(plain(row[key])));
@@ -41,6 +41,6 @@ export async function addRows<Column extends string>(
   const text = textOf(bytes).text.toString("utf8").replace(byteOrderMark, "");
   const lineEnd = /\r\n?|\n/.exec(text)?.[0] ?? "\r\n";
   const gap = /[\r\n]$/.test(text) ? "" : lineEnd;
-  // UTF-8 has a place for every name, and the mark tells Excel so.
+  // Always UTF-8, which can encode every name, with a byte order mark for Excel.
   await writeAtomically(path, byteOrderMark + text + gap + spreadsheetRows(added, { separator, lineEnd }));
 }

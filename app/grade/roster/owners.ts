@@ -1,4 +1,4 @@
-/** Whose a submission is, by its name: a learner's, or that of several who hand in together. */
+/** Finds a submission's owners, a learner or a group, from its name. */
 import { finderOf, wordsOf } from "./people";
 import type { Person } from "./people";
 import { plainWord } from "./table";
@@ -17,21 +17,21 @@ export interface Owners {
 }
 
 export interface OwnerOptions {
-  /** What the teacher says of a submission's name; an empty list stands for nobody. */
+  /** The owners according to corrections.csv. An empty list excludes the submission. */
   readonly corrected?: (learner: string) => readonly Person[] | undefined;
-  /** The exercises, which files are often named for as well. */
+  /** The exercise ids, whose words often appear in file names too. */
   readonly ids?: readonly string[];
 }
 
-/** Words that are about the work, and not about its learner. */
+/** Stop words in submission names that describe the work, not the learner. */
 const aboutWork =
   "abgabe alt answer answers assignment aufgabe aufgaben chapter code copy exercise exercises export final hausaufgabe " +
   "homework hw lab late loesung losung neu new old solution solutions submission task ts tp ubung uebung ubungsblatt uebungsblatt version " +
   "week woche work zip";
 
-/** What stands between the names of people who hand in together. */
+/** Separators between the names of a group's members. */
 const between = /[+&;,]|\s(?:and|und|et|y|e|en|i|a)\s/iu;
-/** The same, where it may also be a part of a name. */
+/** Separators that may also occur inside a name. */
 const perhapsBetween = /[\s_-]/;
 
 export function ownersAmong(people: readonly Person[], options: OwnerOptions = {}): (learner: string) => Owners {
@@ -42,12 +42,12 @@ export function ownersAmong(people: readonly Person[], options: OwnerOptions = {
     const team = plainWord(person.group ?? "");
     if (team !== "") teams.set(team, [...(teams.get(team) ?? []), person]);
   }
-  /** Everybody with whom these hand in. */
+  /** Adds these people's team mates. */
   const together = (some: readonly Person[]): readonly Person[] => [
     ...new Set(some.flatMap((one) => (one.isInTeam ? (teams.get(plainWord(one.group ?? "")) ?? [one]) : [one]))),
   ];
   const byWords = wordFinder(people, ids);
-  /** One person for each part. */
+  /** Matches each part to a different person. Empty unless all parts match. */
   const byParts = (parts: readonly string[]): readonly Person[] => {
     const each = parts.map((given) => {
       const part = given.trim();
@@ -62,11 +62,11 @@ export function ownersAmong(people: readonly Person[], options: OwnerOptions = {
     const said = corrected(learner);
     if (said !== undefined) return { kind: said.length === 0 ? "nobody" : "corrected", people: together(said) };
     const called = learner.replace(/ \(\d+\)$/, "");
-    // Platforms put an id behind the name of a group, which may be the number of a learner, too.
+    // Platforms append an id to a group's name, and it may equal a learner's id.
     const team = teams.get(plainWord(called)) ?? teams.get(plainWord(called.replace(/_\d+$/, "")));
     if (team !== undefined) return { kind: "known", people: team };
     const found = find(learner);
-    // Before 4.1, Moodle named one of a group behind it: `Team 3-Ada Lovelace_12345`.
+    // Before 4.1, Moodle appended one member to the group's name: `Team 3-Ada Lovelace_12345`.
     const beginnings = [...called.matchAll(/-/g)].map(({ index }) => teams.get(plainWord(called.slice(0, index))));
     const named = beginnings.find((members) => members !== undefined && found.some((one) => members.includes(one)));
     if (named !== undefined) return { kind: "known", people: named };
@@ -81,7 +81,7 @@ export function ownersAmong(people: readonly Person[], options: OwnerOptions = {
   };
 }
 
-/** Finds those whose name has all words of a text, but for what is about the work. `H. Meier` is Horst. */
+/** Finds people whose name has all words of a text, ignoring stop words. Initials match: `H. Meier` is Horst. */
 function wordFinder(people: readonly Person[], ids: readonly string[]): (text: string) => readonly Person[] {
   const ofWork = new Set([...aboutWork.split(" "), ...ids.flatMap((id) => id.split(/[/-]/))]);
   const names = people.map((person) => ({ person, own: new Set(wordsOf(person.name).flat()) }));

@@ -6,20 +6,20 @@ import type { Columns, Table } from "./table";
 import { timeOf } from "./times";
 
 export interface Person {
-  /** As people write it: `Ada Lovelace`. May be empty. */
+  /** The full name: `Ada Lovelace`. May be empty. */
   readonly name: string;
-  /** What the institution knows them by. May be empty. */
+  /** The institution's id. May be empty. */
   readonly id: string;
-  /** Every id, account and address that stands in the row. */
+  /** Every id, login and e-mail address in the row. */
   readonly ids: readonly string[];
   /** When a platform says that they handed in, in milliseconds since 1970. */
   readonly handedIn?: number;
   readonly group?: string;
-  /** The group hands in together. Otherwise it is only a name, and may be that of a submission. */
+  /** Set if the group submits together. Otherwise `group` is only a label, which may match a submission's name. */
   readonly isInTeam?: true;
   /** The number by which Moodle assigns feedback. */
   readonly participant?: string;
-  /** Of the file. */
+  /** The line number in the roster file. */
   readonly line: number;
 }
 
@@ -39,7 +39,7 @@ export type RosterColumn =
   | "submitted"
   | "group";
 
-/** In English, German, French and Spanish, and as Canvas, Moodle, Gradescope and Classroom 50 write them. */
+/** Column names in English, German, French and Spanish, and those of Canvas, Moodle, Gradescope and Classroom 50. */
 const columns: Columns<RosterColumn> = {
   number:
     /^(sisuserid|sisid|sid|(student|user|person|learner|registration|matriculation)(id|no|nr|number)|studentidnumber|idnumber|orgdefinedid|matrikel(nummer|nr)?|matrnr|numeroetudiant|numerodetudiant|matricula|legajo|dni|nia)$/,
@@ -57,7 +57,7 @@ const columns: Columns<RosterColumn> = {
 
 /** @throws Error that says what is wrong with the file */
 export function readRoster(bytes: Buffer): Roster {
-  // A spreadsheet's own format is an archive.
+  // .xlsx and .ods files are zip archives.
   if (bytes.subarray(0, 2).toString() === "PK") throw new Error(`it is not a CSV file. ${whatToDo}`);
   const table = readTable(bytes, columns);
   const worksheets = table.cells.slice(0, linesAboveMost).map((_, index) => worksheetPlaces(table.cells, index));
@@ -72,7 +72,7 @@ export function readRoster(bytes: Buffer): Roster {
   return roster;
 }
 
-/** What is known of its columns by their places, and of the others by their names. */
+/** Reads the people in a Moodle worksheet: its fixed columns by index, and the others by name. */
 function peopleInWorksheet(
   table: Table<RosterColumn>,
   header: number,
@@ -114,7 +114,7 @@ const whatToDo =
 function personOf({ line, values }: Table<RosterColumn>["rows"][number]): readonly Person[] {
   const { number, platform, login, email, first, last, submitted, group } = values;
   const name = first !== "" || last !== "" ? `${first} ${last || values.name}`.trim() : inOrder(values.name);
-  // Canvas: what each assignment gives, and the teacher's own view as a student.
+  // Skip Canvas's row of maximum points, and its test student.
   if (/^(points possible|test student)$/i.test(name)) return [];
   const ids = [number, platform, login, email].filter((id) => id !== "");
   if (name === "" && ids.length === 0) return [];
@@ -124,7 +124,7 @@ function personOf({ line, values }: Table<RosterColumn>["rows"][number]): readon
 }
 
 /**
- * The same people with the groups of another list, in which everybody of one group hands in together.
+ * Assigns people to the groups of a second list. Each group submits together.
  * @throws Error that names who is not on the roster, or is in two groups
  */
 export function withGroups(people: readonly Person[], groups: readonly Person[]): readonly Person[] {
@@ -154,7 +154,7 @@ function inOrder(name: string): string {
   return parts.length === 2 && parts.every((part) => part !== "") ? `${parts[1]} ${parts[0]}` : name;
 }
 
-/** Each cell tells by itself what it is. Rows of different lengths are no table, but some other text. */
+/** Reads a roster without a header: a cell with a digit or @ is an id. Rows of unequal length are not a table. */
 function withoutHeader(cells: readonly (readonly string[])[]): readonly Person[] {
   const filled = cells.filter((row) => row.some((cell) => cell.trim() !== ""));
   if (new Set(filled.map((row) => row.length)).size > 1) return [];
@@ -168,11 +168,11 @@ function withoutHeader(cells: readonly (readonly string[])[]): readonly Person[]
 
 /** Finds the person that a name of a submission stands for. */
 export interface Finder {
-  /** Nobody, one, or several that it could be. */
+  /** All people that the name may refer to. */
   find(learner: string): readonly Person[];
 }
 
-/** The first form that fits anybody decides: an id before a name, both together before either. */
+/** The first matching rule decides: the whole id, name and id suffix, name, id suffix, id without leading zeros. */
 export function finderOf(people: readonly Person[]): Finder {
   const known = people.map((person) => ({
     person,
@@ -195,7 +195,7 @@ export function finderOf(people: readonly Person[]): Finder {
         isNamed,
         // `mueller_2` is a second attempt, and 2 may be the number of somebody's row.
         ({ ids }) => !/^\d{1,2}$/.test(suffix) && ids.has(suffix),
-        // A spreadsheet has made 123 of 00123.
+        // A spreadsheet may have turned 00123 into 123.
         ({ shortIds }) => /^\d+$/.test(whole) && shortIds.has(withoutZeros(whole)),
       ];
       for (const fits of forms) {
@@ -210,7 +210,7 @@ export function finderOf(people: readonly Person[]): Finder {
 export const foldedId = (id: string): string => id.normalize("NFC").trim().toLowerCase();
 export const withoutZeros = (id: string): string => id.replace(/^0+(?=.)/, "");
 
-/** Whether only the id in the name of a submission led to the person, beside what looks like another's name. */
+/** Whether a submission matched only by its id, while its name looks like another person's. */
 export function isNamedOtherwise(learner: string, { name, ids }: Person): boolean {
   const [, before = ""] = /^(\D+)_[^_]+(?: \(\d+\))?$/.exec(learner) ?? [];
   const words = wordsOf(name).flat();
@@ -232,7 +232,7 @@ function spellings(name: string): readonly string[] {
   );
 }
 
-/** Without accents, and as Germans write them without. */
+/** A name's words in two spellings: with accents removed, and with umlauts as ae, oe and ue. */
 export function wordsOf(name: string): readonly (readonly string[])[] {
   const german = name.normalize("NFC").replaceAll(/[äöüÄÖÜ]/g, (letter) => `${letter.normalize("NFD")[0]}e`);
   return [name, german].map((text) =>

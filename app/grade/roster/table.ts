@@ -1,18 +1,18 @@
 /**
- * Reads a table as people save it: any usual separator and set of letters, a title above the header, empty rows. Which
- * columns there are is found out by their names.
+ * Reads CSV tolerantly: any common separator and encoding, a title above the header, empty rows. Columns are identified
+ * by name.
  */
 import { dsvFormat } from "d3-dsv";
 import { shownText } from "../reports/csv";
 import { textOf } from "../submissions/gather";
 
-/** What a column may be called, without capital letters, accents, spaces and signs. */
+/** A pattern for each column's name, matched in lower case without accents, spaces or punctuation. */
 export type Columns<Column extends string> = { readonly [column in Column]: RegExp };
 
 export interface Row<Column extends string> {
-  /** Of the file. The first line is 1. */
+  /** The 1-based line number in the file. */
   readonly line: number;
-  /** As a spreadsheet shows them, without spaces around. Empty where there is no such column. */
+  /** The trimmed cell values, as a spreadsheet shows them. Empty for a missing column. */
   readonly values: { readonly [column in Column]: string };
 }
 
@@ -20,18 +20,18 @@ export interface Table<Column extends string> {
   readonly separator: string;
   /** All rows of the file, as they are. */
   readonly cells: readonly (readonly string[])[];
-  /** Where the header is among them, or -1 where there is none. */
+  /** The header's index in `cells`, or -1. */
   readonly header: number;
-  /** Where each column is; -1 where it is missing. */
+  /** Each column's index, or -1. */
   readonly places: { readonly [column in Column]: number };
   readonly rows: readonly Row<Column>[];
-  /** Of the file, where `cells` begin. */
+  /** The file's line number of the first row in `cells`. */
   readonly firstLine: number;
-  /** Its letters were guessed. */
+  /** Whether the character encoding was guessed. */
   readonly isGuessed: boolean;
 }
 
-/** Headers are looked for below titles and notes, not further. */
+/** The number of rows that are searched for the header. */
 export const linesAboveMost = 20;
 
 export function readTable<Column extends string>(bytes: Buffer, columns: Columns<Column>): Table<Column> {
@@ -55,7 +55,7 @@ export function readTable<Column extends string>(bytes: Buffer, columns: Columns
 const parsed = (text: string, separator: string): string[][] =>
   dsvFormat(separator).parseRows(text.replaceAll(/\r\n?/g, "\n"));
 
-/** The first row in which most columns are known by their names. */
+/** Finds the header: the first row with the most recognised column names. */
 function withHeader<Column extends string>(
   cells: readonly (readonly string[])[],
   columns: Columns<Column>,
@@ -88,7 +88,7 @@ function valuesOf<Column extends string>(
   return Object.fromEntries(entries) as Row<Column>["values"];
 }
 
-/** `E-Mail address` and `email_address` are one word. */
+/** Normalises a name for comparison, so that `E-Mail address` equals `email_address`. */
 export const plainWord = (text: string): string =>
   text
     .normalize("NFKD")

@@ -1,10 +1,10 @@
-/** Times as people and platforms write them. */
+/** Parses and formats dates and times. */
 import { plainWord } from "./table";
 
 /** Moodle writes times in the language of whoever downloads its worksheet. */
 const languages = "en de fr es it pt nl ca gl eu pl cs sk sv da nb ru uk".split(" ");
 
-/** `march` and `mar`, in the form that stands beside a day. */
+/** Month indexes by long and short name (`march`, `mar`), as inflected in a date. */
 const monthOf: ReadonlyMap<string, number> = new Map(
   languages.flatMap((language) =>
     (["long", "short"] as const).flatMap((month) => {
@@ -20,8 +20,8 @@ const monthOf: ReadonlyMap<string, number> = new Map(
 const written = /(\d{1,2})\.? (?:de )?(\p{L}+)\.? (?:de )?(\d{4})\D+(\d{1,2})[:.](\d\d)(?! ?[AP]M)/iu;
 
 /**
- * `Sonntag, 1. März 2026, 18:05` and what JavaScript reads by itself, in milliseconds since 1970. Without a zone it is
- * this machine's time.
+ * Parses `Sonntag, 1. März 2026, 18:05` and anything that `Date.parse` accepts, to milliseconds since 1970. Without a
+ * zone it is this machine's time.
  */
 export function timeOf(text: string): number | undefined {
   const [, day, word = "", year, hour, minute] = written.exec(text.replaceAll(/\s+/g, " ")) ?? [];
@@ -33,7 +33,7 @@ export function timeOf(text: string): number | undefined {
   return Number.isNaN(time) ? undefined : time;
 }
 
-/** `2026-03-01 18:00 (Europe/Berlin, UTC+01:00)`: in this machine's time, which is named. */
+/** Formats a local time with its zone: `2026-03-01 18:00 (Europe/Berlin, UTC+01:00)`. */
 export function zonedTime(time: number): string {
   const minutes = -new Date(time).getTimezoneOffset();
   const two = (number: number): string => String(Math.floor(number)).padStart(2, "0");

@@ -1,4 +1,4 @@
-/** What goes back to the platform that the submissions came from: `gradebook.csv` and `feedback.zip`. */
+/** Writes the files to upload to the learning platform: `gradebook.csv` and `feedback.zip`. */
 import { lstat, readdir, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import type { SubmissionResult } from "../../../lib/grade/result";
@@ -19,14 +19,14 @@ import { plainWord } from "./table";
 const gradebookFile = "gradebook.csv";
 
 export interface Upload {
-  /** What was graded. */
+  /** The paths of the graded submissions. */
   readonly paths: readonly string[];
   readonly roster?: Roster;
-  /** Its name in the gradebook. */
+  /** The assignment's name in the gradebook. */
   readonly assignment?: string;
 }
 
-/** Returns what to know before the files are uploaded. */
+/** Writes the files, and returns notes for the teacher to read before uploading. */
 export async function writeForUpload(
   out: string,
   batch: Batch & Partial<Pick<Matched, "personOf" | "groupWork">>,
@@ -45,7 +45,7 @@ export async function writeForUpload(
     if (isOfGroup && nameOf(work).includes("_assignsubmission_")) return nameOf(work);
     return `${(name || "Participant").replaceAll(/[_/]/g, " ")}_${participant}_assignsubmission_file_feedback.html`;
   };
-  // Who handed in what cannot be read has to be told so.
+  // A learner whose submission was unreadable gets feedback too.
   const answered = results.filter(
     ({ exercises, problems }) => problems.length > 0 || exercises.some(({ missing }) => !missing),
   );
@@ -55,7 +55,7 @@ export async function writeForUpload(
   return [...unassigned(answered, names), ...(await writeGradebook(out, results, upload))];
 }
 
-/** Canvas takes feedback only on files. */
+/** Warns about feedback that Canvas cannot assign: it accepts feedback only on uploaded files. */
 function unassigned(results: readonly SubmissionResult[], names: (learner: string) => string): readonly string[] {
   const isOfCanvas = ({ learner }: SubmissionResult): boolean => canvasFile.test(names(learner));
   if (!results.some(isOfCanvas)) return [];
@@ -65,7 +65,7 @@ function unassigned(results: readonly SubmissionResult[], names: (learner: strin
   return [`Canvas cannot assign the feedback for ${someOf(left)}, ${why}`];
 }
 
-/** For the platform that the roster comes from. */
+/** Writes gradebook.csv for the platform that exported the roster. */
 async function writeGradebook(
   out: string,
   results: readonly SubmissionResult[],
@@ -86,7 +86,7 @@ async function writeGradebook(
   return [`${gradebookFile} is for ${gradebook.platform}: ${gradebook.remark}`];
 }
 
-/** The grades of an earlier run must not be uploaded by mistake. */
+/** Renames an earlier run's gradebook, so that it is not uploaded by mistake. */
 async function withoutGradebook(out: string, why: string): Promise<readonly string[]> {
   const earlier = "gradebook-earlier.csv";
   try {
@@ -98,20 +98,20 @@ async function withoutGradebook(out: string, why: string): Promise<readonly stri
   return [`${why} no ${gradebookFile} was written. The earlier one is now called ${earlier}`];
 }
 
-/** What a platform called the files: it knows feedback by the same names. */
+/** The file names in a platform's download. The platform matches feedback by these names. */
 async function namesAt(path: string): Promise<readonly string[]> {
   try {
     if ((await lstat(path)).isDirectory()) return await readdir(path);
     if (fileKind(path) !== "archive") return [path.split("/").at(-1) ?? ""];
     return (await (await archiveSource(await readFile(path)))("")).map(({ name }) => name);
   } catch {
-    // Its reports say that it could not be read.
+    // The reports already mention the unreadable path.
     return [];
   }
 }
 
 /**
- * Canvas takes `lovelaceada_123_458_feedback.html` for feedback on its file 458, and Moodle
+ * Names the feedback files. Canvas takes `lovelaceada_123_458_feedback.html` for feedback on its file 458, and Moodle
  * `Ada Lovelace_12345_assignsubmission_file_feedback.html` for that on the work of participant 12345.
  */
 export function uploadNames(
@@ -126,7 +126,7 @@ export function uploadNames(
   );
   const learners = new Set(results.map(({ learner }) => learner));
   return (learner) => {
-    // Somebody's second download, where the first does not count by itself.
+    // A second download, `name (2)`, uses the first one's name unless that has a result of its own.
     const first = learner.replace(/ \(\d+\)$/, "");
     const original = byLearner.get(learner) ?? (learners.has(first) ? undefined : byLearner.get(first));
     // Since Moodle 4.1 nothing follows in a folder's name.
@@ -137,8 +137,8 @@ export function uploadNames(
   };
 }
 
-/** How Canvas begins the name of a file: with the learner, or `anon`, and the numbers of both. */
+/** The prefix of a Canvas file name: the learner or `anon`, the user id and the file id. */
 const canvasFile = /^(?:(?:LATE_)?anon_[A-Za-z0-9]+|.+?_\d{2,})_(\d{2,})(?=_)/;
 
-/** By which Canvas knows a file. 0 where there is none. */
+/** Canvas's file id in a name, or 0. */
 const fileNumber = (name: string): number => Number(canvasFile.exec(name)?.[1] ?? 0);

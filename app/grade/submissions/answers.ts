@@ -1,4 +1,4 @@
-/** Makes a submission of what was gathered: one answer for each exercise, and words for everything else. */
+/** Builds a submission from the gathered files: one answer per exercise, and remarks about all other files. */
 import type { AnswerFile } from "../judge";
 import { chosen } from "./choose";
 import type { Candidate, KnownPrograms } from "./choose";
@@ -14,22 +14,22 @@ export interface Submission {
   readonly answers: readonly AnswerFile[];
   /** The exercises whose file is as it was handed out. */
   readonly unchanged: readonly string[];
-  /** What is wrong with it as a whole. */
+  /** Problems of the submission as a whole. */
   readonly problems: readonly string[];
-  /** How it was understood, where it could be understood otherwise. */
+  /** Notes on how ambiguities were resolved. */
   readonly remarks: readonly string[];
   /**
-   * In milliseconds since 1970: as the platform says, or when the newest answer was last changed. Left out where nothing
-   * tells.
+   * The submission time in milliseconds since 1970: from the platform, or else the newest answer's modification time.
+   * Omitted if unknown.
    */
   readonly handedIn?: number;
   /** The platform marked it as late. */
   readonly isLate?: boolean;
-  /** Files that may answer what has no answer, and which exercises these could be. */
+  /** Unmatched files that may answer a missing exercise, with the candidate exercises. */
   readonly unclear: readonly { readonly name: string; readonly perhaps: readonly string[] }[];
 }
 
-/** Said of an exercise whose file is the stub. */
+/** The problem reported for an unchanged stub. */
 export const unchangedFile = "the exercise's file was handed in unchanged";
 
 /** @param exercises those that count */
@@ -46,12 +46,12 @@ export async function submissionOf(
   const unchanged: string[] = [];
   const unused = new Set([...gathered.others, ...unnamed.map(({ name }) => name)]);
   const named = new Set(possible.flatMap(({ id, fits }) => (fits === undefined ? [id] : [])));
-  /** Only its functions tell, and they are those of a single exercise that has no other answer. */
+  /** A file matched only by its functions counts if they fit just one exercise that has no named answer. */
   const isOnlyFor = ({ id, fits }: Candidate): boolean =>
     fits === undefined || fits.every((one) => one === id || named.has(one) || !exercises.includes(one));
   for (const id of exercises) {
     const candidates = possible.filter((candidate) => candidate.id === id && isOnlyFor(candidate));
-    // Of several of which no name tells anything, none is guessed.
+    // Do not guess among several files that match only by their functions.
     if (candidates.length === 0 || (candidates.length > 1 && candidates.every(({ fits }) => fits !== undefined)))
       continue;
     const { answer, remark, isStub } = await chosen(candidates, root, known);
@@ -83,7 +83,7 @@ export async function submissionOf(
   return { ...common, problems: unread, remarks, ...time };
 }
 
-/** What could be judged if the teacher said what it answers. */
+/** Whether a file could be judged once the teacher assigns it to an exercise. */
 const isReadable = (name: string): boolean =>
   ["code", "notebook"].includes(fileKind(name)) || /\.(html?|md)$/i.test(name);
 
@@ -116,7 +116,7 @@ function noAnswer(problems: readonly string[], found: readonly string[], exercis
   return `no answer was found (${why}). Hand in ${names}, alone or in a .zip archive`;
 }
 
-/** Enough names to find the rest. */
+/** Formats a list of names, shortened with "and 5 more". */
 export function someOf(names: readonly string[], most = 8): string {
   const more = names.length - most;
   return more > 1 ? `${names.slice(0, most).join(", ")} and ${more} more` : names.join(", ");

@@ -1,6 +1,6 @@
 /**
- * Reads archives that strangers made, in memory: nothing is ever written to a disk, so that no name in them can lead
- * anywhere. What is not an answer is not unpacked; an archive that tries something is refused as a whole.
+ * Reads untrusted archives in memory. Nothing is written to disk, so path traversal is impossible. Entries are read
+ * only when needed, and an archive with an unsafe path is rejected as a whole.
  */
 import type { Readable } from "node:stream";
 import PostalMime from "postal-mime";
@@ -13,7 +13,7 @@ import { isTar, untarred } from "./tar";
 import type { Packed } from "./tar";
 
 /**
- * What is in an archive, which is known by its content, whatever its name says.
+ * Opens an archive. Its format is detected from the content, not the name.
  * @throws Unreadable
  */
 export async function archiveSource(bytes: Buffer): Promise<Source> {
@@ -42,7 +42,7 @@ const isMail = (bytes: Buffer): boolean => /^\uFEFF?(?:From |[A-Za-z][\w-]*:)/.t
 async function attached(bytes: Buffer): Promise<readonly Packed[]> {
   const { attachments, text = "", date = "" } = await PostalMime.parse(bytes);
   const sent = Date.parse(date) || 0;
-  // A signature's logo is part of the text.
+  // Skip inline attachments, such as a signature's logo.
   const files = attachments.flatMap(({ filename, related, content }) =>
     !filename || related === true ? [] : [inMemory(filename, Buffer.from(content as ArrayBuffer), sent)],
   );
@@ -61,13 +61,13 @@ function inMemory(path: string, bytes: Buffer, modified: number): Packed {
 
 const isText = (bytes: Buffer): boolean => /^\s*\{/.test(bytes.toString("utf8", 0, 100));
 
-/** What a learner has written on a site, which saves it as one file. */
+/** Reads the JSON file in which a site exports a learner's work. */
 function saved(bytes: Buffer): readonly Packed[] {
   const { files } = readWork(bytes.toString("utf8"));
   return Object.entries(files).map(([path, { text, at }]) => inMemory(path, Buffer.from(text), Date.parse(at)));
 }
 
-/** Archives list paths, and not always the folders that these lead through. */
+/** Builds the folder tree, adding the parent folders that an archive does not list. */
 function sourceOf(all: readonly Packed[]): Source {
   const folders = new Map<string, Map<string, Item>>([["", new Map()]]);
   const add = (path: string, item: Omit<Item, "name">): void => {
@@ -106,7 +106,7 @@ async function zipped(bytes: Buffer): Promise<readonly Packed[]> {
 
 const [isUtf8, unicodePath] = [0x800, 0x7075];
 
-/** macOS writes UTF-8 without saying so; of what says nothing and is not UTF-8, MS-DOS's letters are assumed. */
+/** Decodes an entry's name. macOS writes UTF-8 without the flag; other unflagged names are read as CP437. */
 function nameOf({ fileNameRaw, generalPurposeBitFlag, extraFields }: Entry): string {
   const text = fileNameRaw.toString("utf8");
   const isSilent = (generalPurposeBitFlag & isUtf8) === 0 && !extraFields.some(({ id }) => id === unicodePath);
@@ -126,7 +126,7 @@ function kindOf({ externalFileAttributes }: Entry, path: string): Item["kind"] {
 async function unzipped(zip: ZipFile, entry: Entry, bytesMax: number): ReturnType<Item["open"]> {
   refuseLarge(entry.uncompressedSize, bytesMax);
   try {
-    // The library ends the stream with an error where more comes out than the archive states.
+    // The zip library fails the stream if it exceeds the declared size.
     const bytes = await collected(await zip.openReadStreamPromise(entry));
     return { bytes, modified: entry.getLastModDate().getTime() };
   } catch (error) {

@@ -1,26 +1,25 @@
 /**
- * Makes the text of an answer's file from a notebook's cells. In a notebook an answer uses what other cells declare, a
- * later declaration replaces an earlier one, and between them stands what only tries things out. So what the exercise asks
- * for is taken, and what it needs, as it stands last.
+ * Extracts an answer's source from a notebook's cells. An answer may use other cells, names may be redeclared, and
+ * experiments lie in between. So it takes the last declaration of each required name, with its dependencies.
  */
 import { statementsOf } from "../../notebook/needs/cell";
 
 /** A cell with code. */
 export interface AnswerCell {
   readonly source: string;
-  /** Whether it is marked as the answer. What it declares counts before what others do. */
+  /** Whether the cell is marked as the answer. Its declarations take priority over those of other cells. */
   readonly isAnswer: boolean;
 }
 
 interface Part {
   readonly text: string;
-  /** Names that it declares. Of what waits for other code there are none: a file's answer cannot. */
+  /** The declared names. Empty for a statement with top-level `await`, which an answer file cannot have. */
   readonly declares: readonly string[];
-  /** The variables that it sets up, where it declares nothing: `seen.add(1)`, `count += 1`, in a loop too. */
+  /** The variables that it mutates, if it declares nothing: `seen.add(1)`, `count += 1`, in a loop too. */
   readonly changes: readonly string[];
   readonly needs: readonly string[];
   readonly isAnswer: boolean;
-  /** It can stay or go: an import, or a type. */
+  /** Whether it is an import or a type, and so harmless if unused. */
   readonly isIdle: boolean;
 }
 
@@ -55,7 +54,7 @@ export function fileOfCells(cells: readonly AnswerCell[], wanted: readonly strin
 function partsOf({ source, isAnswer }: AnswerCell): readonly Part[] {
   const statements = statementsOf(source).toSorted((one, other) => one.from - other.from);
   return statements.map(({ from, to, declares, now, later, waits }, index): Part => {
-    // Its comments stand above it.
+    // Include the comments above the statement.
     const text = source.slice(statements[index - 1]?.to ?? 0, to);
     const names = waits ? [] : [...declares.keys()];
     const changed = [...now].filter(([, use]) => use.assigned || use.changed !== 0).map(([name]) => name);

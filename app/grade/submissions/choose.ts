@@ -1,4 +1,4 @@
-/** Which file counts where a learner handed in several for one exercise. docs/instructor.md tells teachers the rules. */
+/** Chooses among a learner's several files for one exercise. The rules are documented in docs/instructor.md. */
 import { readFile } from "node:fs/promises";
 import { transform } from "esbuild";
 import { exerciseFiles } from "../../../lib/grade/loader";
@@ -7,27 +7,27 @@ import type { AnswerFile } from "../judge";
 /** A file, or the cells of a notebook, that may be the answer to an exercise. */
 export interface Candidate extends AnswerFile {
   readonly modified: number;
-  /** Its name says which exercise it answers, and nothing else. */
+  /** Whether the file name identifies the exercise unambiguously. */
   readonly isCertain: boolean;
-  /** Where only its functions tell what it answers: all exercises that ask for the same. */
+  /** For a file matched only by its functions: all exercises that require those functions. */
   readonly fits?: readonly string[];
 }
 
 export interface Choice {
   readonly answer: Candidate;
-  /** Its learner has written nothing into the exercise's file. */
+  /** Whether the answer is the unchanged stub. */
   readonly isStub: boolean;
   /** Names the files that did not count, and why. */
   readonly remark?: string;
 }
 
-/** Texts of the course by path, as programs; each is read once. */
+/** A cache of normalised stubs and solutions, by path. */
 export type KnownPrograms = Map<string, Promise<string>>;
 
 interface Ranked {
   readonly candidate: Candidate;
   readonly program: string;
-  /** Smaller comes first. The last entries only make the order certain. */
+  /** The sort key, smallest first. The last entries only break ties. */
   readonly rank: readonly (number | string)[];
 }
 
@@ -46,7 +46,9 @@ const reasons = [
   "is older",
 ];
 
-/** Whether somebody has written it: it is neither the exercise's stub nor, in `solutions/`, the course's own solution. */
+/**
+ * Whether a file is the learner's work: neither the exercise's stub nor, in `solutions/`, the course's own solution.
+ */
 export async function isWritten({ id, name, source }: Candidate, root: string, known: KnownPrograms): Promise<boolean> {
   const { stub, solution } = exerciseFiles(root, id);
   const program = await programOf(source);
@@ -100,15 +102,15 @@ const attempt =
   /(?:^|[^\p{L}])(?:try|attempt|version|v|rev|draft|take|versuch|abgabe)[ _.-]*(\d{1,3})(?!\d)|\((\d{1,3})\)|-(\d{1,2})(?=\.\w+$)/giu;
 const date = /(20\d\d)[-_.]?([01]\d)[-_.]?([0-3]\d)(?!\d)/g;
 
-/** What names and times tell: put aside or not, then the newest first. */
+/** The sort key from name and time: backups last, and otherwise the newest first. */
 function order({ name: called, modified }: Candidate): readonly (number | string)[] {
-  // Of a notebook's cells only the file.
+  // For tagged cells, use only the notebook's file name.
   const [name = ""] = called.split(", the cells tagged ");
   const attempts = [...name.matchAll(attempt)].map((found) => Number(found[1] ?? found[2] ?? found[3]));
   const dates = [...name.matchAll(date)].map(([, year, month, day]) => Number(`${year}${month}${day}`));
   const latest = Math.max(0, ...attempts) + (/(^|[^\p{L}])final(?!\p{L})/iu.test(name) ? 1000 : 0);
   const isAside = asideFolder.test(name) || asideFile.test(name);
-  // Archives keep times to two seconds.
+  // Zip timestamps have a resolution of two seconds.
   const time = Math.floor(modified / 2000);
   return [Number(isAside), -latest, -Math.max(0, ...dates), -time, name.length, name];
 }
@@ -119,7 +121,7 @@ function programAt(path: string, known: KnownPrograms): Promise<string> {
   return program;
 }
 
-/** The program without types, comments and form, so that a stub that was only formatted is still the stub. */
+/** Strips types, comments and formatting, so that a reformatted stub still equals the stub. */
 async function programOf(source: Uint8Array): Promise<string> {
   const text = Buffer.from(source).toString("utf8");
   // Cells of a notebook export nothing.

@@ -1,4 +1,4 @@
-/** Which exercise a program answers, by its functions, where no name tells. */
+/** Matches a program to exercises by the functions that it declares, if its file name matches none. */
 import { exerciseFiles } from "../../../lib/grade/loader";
 import { textOf } from "../../../lib/grade/modules";
 
@@ -11,7 +11,7 @@ export const exportsIn = (root: string, ids: readonly string[]): ExportsOf =>
 const exportedBy = (stub: string): readonly string[] =>
   [...stub.matchAll(/^export (?:function\*?|const|let|class) (\w+)/gm)].map(([, name = ""]) => name);
 
-/** A declaration that is not inside of another. */
+/** Whether the text declares the name at the top level. */
 const declares = (text: string, name: string): boolean =>
   new RegExp(`^(?:export\\s+)?(?:async\\s+)?(?:function\\*?|const|let|var|class)\\s+${name}\\b`, "m").test(text);
 
@@ -21,7 +21,7 @@ export interface Fitting {
   readonly fits: readonly string[];
 }
 
-/** The exercises of which a program has all functions. */
+/** The exercises whose required functions the program all declares. */
 export function exercisesWith(text: string, exportsOf: ExportsOf): readonly Fitting[] {
   const found = [...exportsOf].filter(([, names]) => names.length > 0 && names.every((name) => declares(text, name)));
   const key = (names: readonly string[]): string => names.toSorted().join();

@@ -16,9 +16,9 @@ import { codeCellsIn, typedText } from "./saved-text";
 
 export interface Gathered extends Pick<Learner, "handedIn" | "downloaded" | "isLate" | "group"> {
   readonly learner: string;
-  /** What may be the answer to an exercise. */
+  /** Candidate answers. */
   readonly possible: readonly Candidate[];
-  /** Programs whose names tell no exercise. Their ids are empty. */
+  /** Programs whose names match no exercise. Their ids are empty. */
   readonly unnamed: readonly Candidate[];
   /** Files that hold no answer. */
   readonly others: readonly string[];
@@ -32,21 +32,21 @@ type Pile = { -readonly [List in Lists]: Gathered[List][number][] } & {
   readonly learner: string;
   bytes: number;
   archives: number;
-  /** When the newest of the files that were handed in was changed or downloaded, as they are and not in an archive. */
+  /** The latest modification time of the submitted files themselves, not of entries in archives. */
   newest: number;
 };
 
 export interface Gathering extends Clues {
   /** The course's folder. */
   readonly root: string;
-  /** The exercise that a learner's file answers, where the teacher says so. */
+  /** The exercise that corrections.csv assigns to a learner's file. */
   readonly exerciseOf: (learner: string, path: string) => string | undefined;
   /** By exercise: the names that an answer exports. */
   readonly exportsOf: ExportsOf;
   readonly litter: Map<string, number>;
 }
 
-/** Never rejects: what cannot be read is a problem of the learner's. */
+/** Reads a learner's files. Never rejects: read errors are listed in `problems`. */
 export async function gathered(given: Learner, gathering: Gathering): Promise<Gathered> {
   const { name, listing, remarks, ...platform } = given;
   const pile: Pile = {
@@ -65,7 +65,7 @@ export async function gathered(given: Learner, gathering: Gathering): Promise<Ga
   try {
     await addAll(pile, listing, gathering, 0);
   } catch (error) {
-    // Too much of it: nothing is judged by halves.
+    // A submission over the limits is rejected as a whole, not judged in part.
     return { learner: name, ...empty, problems: [`it ${reasonOf(error)}`], remarks: pile.remarks, ...platform };
   }
   const ofCourse = (path: string): boolean =>
@@ -84,7 +84,7 @@ export async function gathered(given: Learner, gathering: Gathering): Promise<Ga
 
 const empty = { possible: [], unnamed: [], others: [] };
 
-/** Files at the top of the course, and its chapters, came with it. */
+/** Whether a path is a top-level file or a notebook of a course copy, and so presumably came with it. */
 function isAtTop(path: string, course: string): boolean {
   const inside = course === "" ? path : path.startsWith(`${course}/`) ? path.slice(course.length + 1) : "/";
   return !inside.includes("/") || inside.startsWith("notebooks/");
@@ -167,13 +167,13 @@ async function add(pile: Pile, { path, open }: HandedFile, gathering: Gathering,
 }
 
 /**
- * A text as UTF-8. Editors on Windows also save in UTF-16, which a mark at the beginning tells, and in older sets of
- * letters, which nothing tells: a program is the same in all of them but for its comments and texts.
+ * Converts text to UTF-8. UTF-16 is detected by its byte order mark. Other encodings cannot be detected and are read as
+ * Windows-1252, which can affect only comments and strings.
  */
 export function textOf(bytes: Buffer): { readonly text: Buffer; readonly isGuessed: boolean } {
   const mark = bytes.subarray(0, 2).toString("hex");
   const utf16 = mark === "fffe" ? "utf-16le" : mark === "feff" ? "utf-16be" : undefined;
-  // What has zero bytes is no text, and the judge says so.
+  // A file with NUL bytes is binary, which the judge reports.
   if (isUtf8(bytes) || (utf16 === undefined && bytes.includes(0))) return { text: bytes, isGuessed: false };
   if (utf16 === undefined) return { text: Buffer.from(windows1252(bytes)), isGuessed: true };
   try {
@@ -183,17 +183,17 @@ export function textOf(bytes: Buffer): { readonly text: Buffer; readonly isGuess
   }
 }
 
-/** What Windows-1252 has in place of the control characters 0x80 to 0x9F of Latin-1. */
+/** The characters of Windows-1252 at 0x80 to 0x9F, where Latin-1 has control characters. */
 const ownSigns = "€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008DŽ\u008F\u0090‘’“”•–—˜™š›œ\u009DžŸ";
 
-/** Node 20's own decoder gives Latin-1. */
+/** Decoded by hand, because Node 20's `TextDecoder` treats Windows-1252 as Latin-1. */
 const windows1252 = (bytes: Buffer): string =>
   bytes.toString("latin1").replaceAll(/[\u0080-\u009F]/g, (sign) => ownSigns[sign.charCodeAt(0) - 0x80]!);
 
 /**
- * The cells that carry an exercise's id or name as a tag are its answer, with what they need of others. Where none does, the
- * functions in the notebook tell, unless it is one of the course's own.
- * @param said what the teacher says that the notebook answers
+ * A notebook's answers: the cells tagged with an exercise's id or name, with their dependencies. Without tags, it is
+ * matched by its functions, unless it is one of the course's own.
+ * @param said the exercise that corrections.csv assigns to the notebook
  */
 function answersIn(
   path: string,

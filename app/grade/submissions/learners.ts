@@ -1,4 +1,4 @@
-/** Finds out who has handed in: what was given is one learner's, or that of a class. Nobody is left out. */
+/** Detects whether a folder or archive holds one learner's submission or a class's, and splits it by learner. */
 import { isCourse, joined, limits, listed, unusual } from "./listing";
 import type { Item, Listing, Source } from "./listing";
 import { exerciseOf, fileKind, stemOf } from "./names";
@@ -9,40 +9,40 @@ export interface Learner {
   readonly name: string;
   readonly listing: Listing;
   readonly remarks: readonly string[];
-  /** As the platform says, in milliseconds since 1970. Null where it does not: its files have the download's time. */
+  /** The platform's submission time, in ms since 1970. Null if it gives none: file times are then the download's. */
   readonly handedIn?: number | null;
-  /** When the archive that it was in was downloaded, where the platform does not say when it was handed in. */
+  /** The archive's download time, if the platform gives no submission time. */
   readonly downloaded?: number;
   /** The platform marked it as late. */
   readonly isLate?: boolean;
-  /** Everybody who handed it in together, where the platform says that a group did. */
+  /** The members, if the platform marks it as a group submission. */
   readonly group?: readonly string[];
 }
 
 export interface Learners {
   readonly learners: readonly Learner[];
-  /** What is nobody's. */
+  /** Remarks about files that belong to no learner. */
   readonly remarks: readonly string[];
 }
 
-/** Something at the top of a place. */
+/** A top-level entry of a folder or archive. */
 interface Child {
   readonly name: string;
   readonly isFolder: boolean;
-  /** Of a folder what is in it, of a file only itself. */
+  /** A folder's contents, or the file itself. */
   readonly listing: Listing;
 }
 
 /**
- * What a place is taken for before anything was seen in it.
+ * The initial guess about a folder or archive, before its contents are read.
  * - `class`: a folder that was given alone.
  * - `perhaps`: a folder that was given among others, which may be learners' themselves.
- * - `nested`: a folder or an archive that is called like a class, such as the only one in a folder that was given.
- * - `learner`: one that is called like a learner. Only a platform's download has several learners there.
+ * - `nested`: a folder or an archive that is named like a class, such as the only one in a folder that was given.
+ * - `learner`: one that is named like a learner. Only a platform's download has several learners there.
  */
 export type Expectation = "class" | "perhaps" | "nested" | "learner";
 
-/** What is known before anything is read. */
+/** The exercises and the roster, which help to interpret file names. */
 export interface Clues {
   /** All exercises that there are. */
   readonly ids: readonly string[];
@@ -50,13 +50,13 @@ export interface Clues {
   isLearner(name: string): boolean;
 }
 
-/** `submissions/submissions/` and `homework-3.zip` have a class in them; `ada/` and `ada.zip` are Ada's, whatever is in. */
+/** Guesses from a name: `submissions/` and `homework-3.zip` hold a class; `ada/` and `ada.zip` one learner. */
 export const expectationOf = (name: string): Expectation =>
   /submission|assignment|class|course|homework|\bhw|export|download|abgabe|hand.?in|e-?mails?\b/i.test(name)
     ? "nested"
     : "learner";
 
-/** Who has handed in what is at a place. If it is one learner's, they are called `name`. */
+/** The learners in a folder or archive. A single learner is named `name`. */
 export async function learnersIn(
   source: Source,
   name: string,
@@ -80,7 +80,7 @@ export async function learnersIn(
       some.map(async (child) => {
         const expected = partExpected(child, clues);
         const within = expected === undefined ? undefined : await inside(child, expected);
-        // Of a download even one learner is known by name.
+        // A platform's download names its learners, even if there is only one.
         return expected === "learner" || (within?.learners.length ?? 0) > 1 ? within : undefined;
       }),
     );
@@ -107,8 +107,8 @@ export async function learnersIn(
 }
 
 /**
- * What a part of a class is taken for, where it may be a class itself: a download, a folder that is called like one, or one
- * in which the roster knows several people and that has nobody's name.
+ * Whether a subfolder may itself hold a class: a platform's download, a folder named like one, or a folder that has no
+ * learner's name and contains several. Undefined otherwise.
  */
 function partExpected({ name, isFolder, listing }: Child, { isLearner }: Clues): Expectation | undefined {
   if (!isFolder) return undefined;
@@ -119,7 +119,7 @@ function partExpected({ name, isFolder, listing }: Child, { isLearner }: Clues):
   return expectationOf(name) === "nested" ? "nested" : undefined;
 }
 
-/** Whose files are that were given by themselves. Only what a platform named alike is from one learner. */
+/** The learners for files given directly: one per file, unless a platform's names assign several to one learner. */
 export async function learnersOfFiles(items: readonly Item[]): Promise<readonly Learner[]> {
   const children = await Promise.all(items.map((item) => childOf(item, async () => [])));
   const { learners, others } = await exportOf(children);
@@ -147,7 +147,7 @@ function together(children: readonly Child[]): Listing {
   };
 }
 
-/** Folders that one person has, and no class has for its learners. */
+/** Folder names that are typical inside one submission, and are not learners' names. */
 const ownFolder = new RegExp(
   "^(\\.distlab|exercises|notebooks|solutions?|src|lib|tests?|docs?|notes|images|screenshots|old|new|backups?|" +
     "archived?|copy|copies|final|" +
@@ -155,7 +155,7 @@ const ownFolder = new RegExp(
   "i",
 );
 
-/** A folder with answers to other exercises is called so by chance: `learner-7` is no answer to `13-paxos/learner`. */
+/** False for a folder with answers to other exercises: `learner-7` matches `13-paxos/learner` only by chance. */
 function isNamedForExercise({ name, isFolder, listing }: Child, ids: readonly string[]): boolean {
   const match = exerciseOf(name, ids);
   if (match?.isCertain !== true) return false;
@@ -190,7 +190,7 @@ function isClass(children: readonly Child[], { ids, isLearner }: Clues, expectat
   return folders.length + archives.length >= 2 && answering >= least;
 }
 
-/** Each folder and each file is somebody's, but for a few that are told. */
+/** Treats each folder and file as a learner's, except stray files, which get a remark. */
 function classOf(children: readonly Child[], ids: readonly string[]): Learners {
   const learners: Learner[] = [];
   const remarks: string[] = [];
@@ -231,7 +231,7 @@ function merged(learners: readonly Learner[]): readonly Learner[] {
 
 const nothing: Listing = { files: [], leftOut: [], courses: [] };
 
-/** What learning platforms have named, by learner, and the rest. */
+/** Groups the entries that a platform has named by learner, and returns the others separately. */
 async function exportOf(
   children: readonly Child[],
 ): Promise<{ readonly learners: readonly Learner[]; readonly others: readonly Child[] }> {
@@ -263,7 +263,7 @@ async function submittersIn(children: readonly Child[]): Promise<ReturnType<type
     const { bytes } = await metadata.open(limits.totalBytes);
     return gradescopeLearners(bytes.toString("utf8"));
   } catch {
-    // The folders' own names will do, and the file is named among what is no submission.
+    // Fall back to the folder names. A remark lists the metadata file as unread.
     return undefined;
   }
 }

@@ -1,7 +1,4 @@
-/**
- * What lies in a folder or an archive that was handed in: files that are read when they are wanted, and, by name, all
- * that is left out and why.
- */
+/** Lists a submitted folder or archive: files, which are read lazily, and skipped entries with their reasons. */
 import type { Dirent } from "node:fs";
 import { lstat, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -9,14 +6,14 @@ import { errorCode } from "../../work/disk/files";
 import { stateFolder, copiesFolder } from "../../course/places";
 import { fileKind } from "./names";
 
-/** More than any submission needs, and less than a machine minds. They hold for each learner. */
+/** Limits per learner: generous for a real submission, and harmless for the machine. */
 export const limits = {
   entries: 2000,
   fileBytes: 4 * 1024 * 1024,
   archives: 20,
-  /** Of an archive, before and after it is unpacked. */
+  /** An archive's size, both packed and unpacked. */
   archiveBytes: 128 * 1024 * 1024,
-  /** All files that are read. */
+  /** The total size of all files read. */
   totalBytes: 64 * 1024 * 1024,
 } as const;
 
@@ -25,7 +22,7 @@ export class Unreadable extends Error {}
 
 export interface Opened {
   readonly bytes: Buffer;
-  /** When it was last changed, in milliseconds since 1970. 0 where nothing tells. */
+  /** When it was last changed, in milliseconds since 1970. 0 if unknown. */
   readonly modified: number;
 }
 
@@ -39,21 +36,21 @@ export interface Item {
   readonly open: Open;
 }
 
-/** Tells what is in a folder. The root is called "". */
+/** Lists a folder's entries. The root is "". */
 export type Source = (folder: string) => Promise<readonly Item[]>;
 
 export interface HandedFile {
-  /** With `/`, from where the listing begins. */
+  /** Relative to the listing's root, separated by `/`. */
   readonly path: string;
   readonly open: Open;
 }
 
-/** All that is in a folder, and below it. */
+/** A recursive listing of a folder. */
 export interface Listing {
   readonly files: readonly HandedFile[];
-  /** What cannot be read. */
+  /** Entries that cannot be read. */
   readonly leftOut: readonly LeftOut[];
-  /** Copies of the whole course. Of these only the learner's parts are listed. */
+  /** Folders that are copies of the whole course. Only the learner's parts of them are listed. */
   readonly courses: readonly string[];
 }
 
@@ -68,8 +65,8 @@ const isLitter = (name: string): boolean =>
   /^(\..*|__MACOSX|node_modules|Thumbs\.db|desktop\.ini|~\$.*|.*~)$/i.test(name);
 
 /**
- * The same without what operating systems and tools leave behind, of which the names are counted, and without what the
- * course keeps for itself beside the learner's chapters.
+ * Filters out the junk files of operating systems and tools, counting their names in `litter`, and everything in
+ * .distlab/ except the learner's chapters.
  */
 export function withoutLitter(source: Source, litter: Map<string, number>): Source {
   return async (folder) => {
@@ -85,13 +82,13 @@ export function withoutLitter(source: Source, litter: Map<string, number>): Sour
   };
 }
 
-/** Whether a path leads to where the page saves a learner's copies of chapters, or to one of them. */
+/** Whether a path is the folder of the learner's chapter copies, or is inside it. */
 export const isChapterCopy = (path: string): boolean => `/${path}/`.includes(`/${copiesFolder}/`);
 
-/** In a copy of the course, a learner writes in these; every other folder came with it. */
+/** The folders of a course copy in which a learner writes. */
 const learnersFolders = ["exercises", "notebooks", stateFolder];
 
-/** A checkout has the first two; where the course is a package, a learner's folder has the first and the last. */
+/** Whether a folder is a course copy: exercises/ with notebooks/ (a checkout) or .distlab/ (an installed package). */
 export function isCourse(items: readonly Item[]): boolean {
   const [hasExercises, ...others] = learnersFolders.map((folder) =>
     items.some(({ name, kind }) => name === folder && kind === "folder"),
@@ -115,7 +112,7 @@ export async function listed(source: Source, root = ""): Promise<Listing> {
       const path = joined(folder, name);
       if (kind === "file") files.push({ path, open });
       else if (kind !== "folder") leftOut.push({ path, why: unusual[kind] });
-      // Far more than is allowed is refused anyway: nobody has to wait until the rest is counted.
+      // Stop descending past the limit: the submission will be rejected anyway.
       else if ((!isCopy || learnersFolders.includes(name)) && files.length <= limits.entries) await walk(path);
     }
   };
@@ -127,7 +124,7 @@ export const joined = (folder: string, name: string): string => [folder, name].f
 
 export const unusual = { "symbolic link": "is a symbolic link", other: "is no ordinary file" } as const;
 
-/** As the end of a sentence that begins with the name of what was to be read. */
+/** Describes a read error, as the end of a sentence that begins with the file's name. */
 export function reasonOf(error: unknown): string {
   if (error instanceof Unreadable) return error.message;
   const code = errorCode(error);

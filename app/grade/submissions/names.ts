@@ -1,11 +1,11 @@
-/** What a file is by its name: which kind, and to which exercise it is the answer, however it was renamed. */
+/** Classifies a file by its name: its kind, and the exercise that it answers, even after renaming. */
 
 export type FileKind = "code" | "notebook" | "archive" | "other";
 
-/** Also as browsers and mail programs save them: `answer.ts.txt`, `chapter.ipynb.json`. */
+/** File extensions, including those that browsers and mail programs add: `answer.ts.txt`, `chapter.ipynb.json`. */
 const endings: readonly (readonly [FileKind, RegExp])[] = [
   ["archive", /\.(zip|eml|tar|tgz|tar\.gz)$/i],
-  // What the page of a site saves, under the name that it gives, whatever was put before or behind that.
+  // The work file that a site exports, with any prefix or suffix.
   ["archive", /[ _-]*distlab-work[^/]*\.json(\.txt)?$/i],
   ["notebook", /\.ipynb(\.(txt|json))?$/i],
   ["other", /\.d\.[cm]?ts$/i],
@@ -35,7 +35,7 @@ const wordsOf = (text: string): readonly string[] =>
     .split(/[^\p{L}\p{N}]+/u)
     .filter((word) => word !== "");
 
-/** What people and programs add to a name when a file has changed or is there twice. */
+/** Words that are added to the name of a revised or duplicate file. */
 const additions = new Set(
   (
     "copy of copies kopie von copie de copia di neu new old alt backup orig original final last latest fixed corrected " +
@@ -44,18 +44,18 @@ const additions = new Set(
 );
 const isAddition = (word: string): boolean => additions.has(word) || /^(v|try|attempt|final)?\d+$/.test(word);
 
-/** These belong to an answer and are none. */
+/** Words that mark a companion file, such as a test, rather than an answer. */
 const companions = ["test", "tests", "spec", "check", "checks", "notes", "readme"];
 const isCompanion = (words: readonly string[]): boolean => words.some((word) => companions.includes(word));
 
 /** An exercise that a file may answer. */
 export interface Match {
   readonly id: string;
-  /** Nothing in the name says that it could be something else. */
+  /** Whether the name is unambiguous. */
   readonly isCertain: boolean;
 }
 
-/** The exercise that a file's name, or the name of its folder, tells. @param path with `/` */
+/** Matches a file to an exercise by its name or its folder's. @param path with `/` */
 export function exerciseOf(path: string, ids: readonly string[]): Match | undefined {
   const folders = path.split("/").slice(0, -1);
   const stem = wordsOf(stemOf(path));
@@ -84,7 +84,7 @@ function bestOf(words: readonly string[], folders: readonly string[], ids: reado
   return { id: best.id, isCertain: best.isCertain && best.weight !== next?.weight };
 }
 
-/** What is left of the words when a name is taken out of them, also one that was written as a single word. */
+/** Removes a name, also one written as a single word, from the words. Undefined if it is not among them. */
 function without(words: readonly string[], name: readonly string[]): readonly string[] | undefined {
   const joined = name.join("");
   for (let from = 0; from < words.length; from += 1) {
@@ -97,5 +97,5 @@ function without(words: readonly string[], name: readonly string[]): readonly st
   return undefined;
 }
 
-/** The same for names that file systems of macOS and Windows take for one: `Zoë` however it is stored, and `ZOË`. */
+/** Folds case and Unicode normalisation, as some file systems do: `Zoë` equals `ZOË`. */
 export const foldedName = (name: string): string => name.normalize("NFC").toLowerCase();

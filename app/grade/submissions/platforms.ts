@@ -1,17 +1,17 @@
 /**
  * Names in the downloads of learning platforms: they begin with the learner and an id, which stay together in reports.
  *
- * Sources: Canvas, lib/content_zipper.rb; Moodle, mod/assign/classes/downloader.php. Of Gradescope's export the file
- * submission_metadata.yml tells whose each folder is.
+ * Sources: Canvas, lib/content_zipper.rb; Moodle, mod/assign/classes/downloader.php. In Gradescope's export,
+ * submission_metadata.yml names each folder's owners.
  */
 import { parseAllDocuments } from "yaml";
 import { isObject } from "../../notebook/json";
 
-/** What a platform made of the name of a learner's file or folder. */
+/** The parts of a file or folder name that a platform has generated. */
 export interface PlatformName {
   /** As the platform writes it, with its id: `lovelaceada_123`, `Ada Lovelace_12345`. */
   readonly learner: string;
-  /** What the learner called the file. Empty for a folder. */
+  /** The original file name. Empty for a folder. */
   readonly file: string;
   readonly isLate: boolean;
 }
@@ -21,7 +21,7 @@ const forms: readonly RegExp[] = [
   /^(?<learner>.+)_assignsubmission_[a-z]+(?:_(?<file>.*))?$/,
   // Canvas, where learners are anonymous.
   /^(?<late>LATE_)?(?<learner>anon_[A-Za-z0-9]+)_(?:\d+_)?(?<file>.+)$/,
-  // Canvas: learner, id, id of the file; what was typed into the page has no id of its own.
+  // Canvas: name, user id, file id. A typed text entry has no file id.
   /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?<late>LATE_)?(?<id>\d{2,})_(?:\d{2,}_(?<file>.+)|(?<typed>(?:text|link)\.html))$/u,
 ];
 
@@ -32,7 +32,7 @@ export function platformName(name: string): PlatformName | undefined {
   return { learner, file: parts["file"] ?? parts["typed"] ?? "", isLate: parts["late"] !== undefined };
 }
 
-/** Whether these names are those of a download, and not of files that one learner has called so by chance. */
+/** Whether these names come from a platform's download, rather than matching its pattern by chance. */
 export function isDownload(names: readonly string[]): boolean {
   const learners = new Set(names.flatMap((name) => platformName(name)?.learner ?? []));
   return learners.size > 1 || names.some((name) => name === gradescopeMetadata || name.includes("_assignsubmission_"));
@@ -47,7 +47,7 @@ export interface Handed {
   readonly handedIn?: number;
 }
 
-/** Whose the folders of a Gradescope export are, by the folder's name, and when they were handed in. */
+/** Parses Gradescope's metadata: the submitters and submission time of each folder. */
 export function gradescopeLearners(text: string): ReadonlyMap<string, Handed> {
   const documents = parseAllDocuments(text, { logLevel: "silent", uniqueKeys: false });
   const folders = [...documents].map((document): unknown => document.toJS()).filter(isObject);

@@ -1,6 +1,6 @@
 /**
- * Finds out who has handed in what: files, folders, archives and notebooks become answers by exercise. Whatever was
- * given is a learner's, or is named in a remark.
+ * Reads submissions: turns files, folders, archives and notebooks into answers by learner and exercise. Every input is
+ * assigned to a learner or mentioned in a remark.
  */
 import { lstat } from "node:fs/promises";
 import { basename } from "node:path";
@@ -23,7 +23,7 @@ export interface HandedIn {
   readonly submissions: readonly Submission[];
   /** The exercises that count. */
   readonly exercises: readonly string[];
-  /** What was given and is nobody's. */
+  /** Remarks about inputs that belong to no learner. */
   readonly remarks: readonly string[];
 }
 
@@ -31,17 +31,17 @@ export interface Course {
   readonly root: string;
   /** All exercises that there are. */
   readonly ids: readonly string[];
-  /** Those that count. Default: those that anybody handed in. */
+  /** The exercises that count. Default: inferred from the class's answers. */
   readonly exercises?: readonly string[];
-  /** All that is given is from one learner. Default: that is found out. */
+  /** Treats all paths as one learner's submission. Default: detected from the layout. */
   readonly oneLearner?: boolean;
   /** Whether the roster has somebody of this name. Default: there is no roster. */
   readonly isLearner?: (name: string) => boolean;
-  /** The exercise that a learner's file answers, where the teacher says so. */
+  /** The exercise that corrections.csv assigns to a learner's file. */
   readonly exerciseOf?: (learner: string, path: string) => string | undefined;
 }
 
-/** Reads all that was given. What cannot be read is a problem of the learner whose it is. */
+/** Reads all submissions. An unreadable file is listed in its learner's `problems`. */
 export async function readSubmissions(paths: readonly string[], course: Course): Promise<HandedIn> {
   const { root, ids, isLearner = () => false, exerciseOf = () => undefined } = course;
   const gathering: Gathering = { root, ids, isLearner, exerciseOf, exportsOf: exportsIn(root, ids), litter: new Map() };
@@ -49,7 +49,7 @@ export async function readSubmissions(paths: readonly string[], course: Course):
     course.oneLearner === true ? await oneLearnerAt(paths, gathering) : await learnersAt(paths, gathering);
   const told = [...remarks];
   const all: Gathered[] = [];
-  // One after the other: what a whole class hands in need not fit into memory.
+  // Sequential, so that the whole class's files need not fit into memory.
   for (const learner of learners) {
     const inside =
       course.oneLearner === true
@@ -67,7 +67,7 @@ export async function readSubmissions(paths: readonly string[], course: Course):
   return { submissions, exercises, remarks: [...told, ...remarksOn(all, exercises, gathering, rule)] };
 }
 
-/** Called like the first path. Archives are opened with the other files. */
+/** Treats all paths as one learner, named after the first path. Archives are opened later, with the other files. */
 async function oneLearnerAt(paths: readonly string[], { litter }: Gathering): Promise<Learners> {
   const name = stemOf(basename(paths[0] ?? "")) || "submission";
   const listings = await Promise.all(
@@ -107,7 +107,7 @@ async function learnersAt(paths: readonly string[], gathering: Gathering): Promi
   return { learners: [...learners, ...(await learnersOfFiles(files))], remarks };
 }
 
-/** An archive that is all that somebody handed in stands for what is in it. */
+/** Replaces a submission that is a single archive with its contents. */
 async function unpacked(learner: Learner, gathering: Gathering, expectation: Expectation): Promise<Learners> {
   const { name, listing, remarks, handedIn, ...platform } = learner;
   const [only] = listing.files;
@@ -117,7 +117,7 @@ async function unpacked(learner: Learner, gathering: Gathering, expectation: Exp
     const { bytes, modified } = await only.open(limits.archiveBytes);
     const source = withoutLitter(await archiveSource(bytes), gathering.litter);
     const inside = await learnersIn(source, name, gathering, expectation);
-    // Where the platform does not say when it was handed in, the learner's own archive does.
+    // Without a submission time from the platform, the timestamps inside the learner's archive are used.
     const time = typeof handedIn === "number" ? { handedIn } : handedIn === null ? { downloaded: modified } : {};
     const known = { ...platform, ...time };
     const learners = inside.learners.map((one) => ({ ...one, ...known, remarks: [...remarks, ...one.remarks] }));
@@ -134,9 +134,9 @@ const unreadable = (name: string, path: string, error: unknown): Learner => ({
 });
 
 /**
- * The exercises that the class was given, as far as its answers tell: a learner who hands in a whole folder, or has
- * worked ahead, must not change everybody's total. So stubs and the course's own solutions tell nothing, and of three
- * learners or more at least two must have answered an exercise. Where this leaves none, all that were handed in count.
+ * Infers the assigned exercises from the class's answers: a learner who hands in a whole folder, or has worked ahead,
+ * must not change everybody's total. So stubs and the course's own solutions are ignored, and of three learners or more
+ * at least two must have answered an exercise. Where this leaves none, all that were handed in count.
  */
 async function answeredIn(all: readonly Gathered[], root: string, known: KnownPrograms): Promise<readonly string[]> {
   const named = namedIn(all);
@@ -152,8 +152,7 @@ async function answeredIn(all: readonly Gathered[], root: string, known: KnownPr
 }
 
 /**
- * The exercises that files are named for, or whose functions no other exercise asks for; where there are none, those that
- * files may be named for.
+ * The exercises that files match unambiguously, by name or by functions. If there are none, all that files may match.
  */
 function namedIn(all: readonly Gathered[]): readonly string[] {
   const possible = all.flatMap((one) => one.possible);
@@ -162,7 +161,7 @@ function namedIn(all: readonly Gathered[]): readonly string[] {
   return [...new Set((certain.length > 0 ? certain : possible).map(({ id }) => id))].toSorted();
 }
 
-/** Two places may have the same name: `a/answer.ts` and `b/answer.ts`. */
+/** Makes learner names unique: `a/answer.ts` and `b/answer.ts` would have the same one. */
 function distinct(all: readonly Gathered[]): readonly Gathered[] {
   const taken = new Set<string>();
   const sorted = all.toSorted((a, b) => (a.learner < b.learner ? -1 : a.learner > b.learner ? 1 : 0));
@@ -174,7 +173,7 @@ function distinct(all: readonly Gathered[]): readonly Gathered[] {
   });
 }
 
-/** @param rule what is said of exercises that do not count */
+/** @param rule advice that is appended to the remark about exercises that do not count */
 function remarksOn(
   all: readonly Gathered[],
   exercises: readonly string[],
@@ -197,7 +196,7 @@ function remarksOn(
   return [...remarks, ...alike(all.map(({ learner }) => learner))];
 }
 
-/** Names that one takes for the same: two rows would look like a mistake. */
+/** Warns about names that differ only in case or Unicode normalisation, whose rows would look like duplicates. */
 function alike(learners: readonly string[]): readonly string[] {
   const first = new Map<string, string>();
   return learners.flatMap((learner) => {

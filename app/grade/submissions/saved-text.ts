@@ -2,8 +2,8 @@
 import { decodeHTMLStrict } from "entities";
 
 /**
- * What a learner has typed into a platform's page, which saves it as a web page. Strangers write these pages: each step
- * reads the text once, whatever is in it.
+ * Extracts the text that a learner typed into a platform, which saves it as HTML. The input is untrusted, so each step
+ * takes linear time.
  */
 export function typedText(page: string): string {
   const text = ["head", "style", "script"]
@@ -11,12 +11,12 @@ export function typedText(page: string): string {
     .replaceAll(/\r?\n(?=[ \t]*<(?:p|div|br)\b)/gi, "")
     .replaceAll(/<br[ \t]*\/?>|<\/(?:p|div|li|pre|h\d)>/gi, "\n")
     .replaceAll(/<\/?[a-z!][^<>]*>/gi, "");
-  // Editors indent with spaces that do not break, and a page may indent all of its lines.
+  // Editors indent with non-breaking spaces, and a page may indent all of its lines.
   const lines = decodeHTMLStrict(text).replaceAll("\u00A0", " ").split("\n");
   return lines.map((line) => (line.trimStart().startsWith("export ") ? line.trimStart() : line)).join("\n");
 }
 
-/** The same without all elements of this name, and what is in them. */
+/** Removes all elements of this name, with their content. */
 function without(page: string, name: string): string {
   const lower = page.toLowerCase();
   const [open, close] = [`<${name}>`, `</${name}>`];
@@ -39,6 +39,6 @@ export function codeCellsIn(text: string): readonly string[] | undefined {
   if (rest.length === 0) return undefined;
   const isCode = (kind: string): boolean => !/^\s*(?:md|markdown|raw)\b|\[(?:md|markdown|raw)\]/.test(kind);
   const cells = rest.filter((_, index) => index % 2 === 1 && isCode(rest[index - 1]!));
-  // The notebook's metadata stands between two lines of dashes.
+  // Skip the front matter, which holds the notebook's metadata.
   return before.trimStart().startsWith("---") ? cells : [before, ...cells];
 }

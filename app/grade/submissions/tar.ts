@@ -1,13 +1,13 @@
 /**
- * Reads .tar archives, also those that gzip has made smaller: a header of 512 bytes for each file, then its content.
- * Sources: POSIX, pax, "ustar Interchange Format" and "pax Interchange Format"; GNU tar's manual, for long names.
+ * Reads .tar archives, plain or gzipped: a header of 512 bytes for each file, then its content. Sources: POSIX, pax,
+ * "ustar Interchange Format" and "pax Interchange Format"; GNU tar's manual, for long names.
  */
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
 import { limits, refuseLarge, Unreadable } from "./listing";
 import type { Item } from "./listing";
 
-/** What is packed, with its whole path. */
+/** An archive entry with its full path. */
 export type Packed = Omit<Item, "name"> & { readonly path: string };
 
 const unzip = promisify(gunzip);
@@ -35,12 +35,12 @@ export async function untarred(archive: Buffer): Promise<readonly Packed[]> {
     const type = header.toString("latin1", 156, 157);
     if (type === "L") longName = textAt(content, 0, size);
     if (type === "x") longName = pathOf(content) ?? longName;
-    // What is said of the next file, or of all.
+    // Extended headers describe the next entry or the whole archive, and are not files.
     if ("LKxg".includes(type)) continue;
     const folder = header.toString("latin1", 257, 263) === "ustar\0" ? textAt(header, 345, 155) : "";
     const path = longName ?? [folder, textAt(header, 0, 100)].filter((part) => part !== "").join("/");
     longName = undefined;
-    // "1" is a second name of a file that is in the archive already.
+    // Type "1" is a hard link to an earlier entry.
     const own = type === "1" ? contents.get(textAt(header, 157, 100)) : content;
     if (own !== undefined) contents.set(path, own);
     const modified = numberAt(header, 136, 12) * 1000;
@@ -69,7 +69,7 @@ function textAt(bytes: Buffer, from: number, length: number): string {
   return field.toString("utf8", 0, end === -1 ? length : end);
 }
 
-/** In octal digits. GNU tar writes larger numbers than these can tell otherwise, but no such file is read. */
+/** Reads an octal field. GNU's base-256 form is not supported: it is only for files too large to be read here. */
 const numberAt = (header: Buffer, from: number, length: number): number =>
   Number.parseInt(textAt(header, from, length).trim() || "0", 8);
 
@@ -79,7 +79,7 @@ function checksum(header: Buffer): number {
   return sum(header) - sum(header.subarray(148, 156)) + 8 * 0x20;
 }
 
-/** Of records such as `28 path=a/long/name.ts` and a line's end, each begun by its length in bytes. */
+/** The path in a pax header, whose records begin with their length in bytes: `23 path=a/long/name.ts\n`. */
 function pathOf(records: Buffer): string | undefined {
   for (let at = 0; at < records.length;) {
     const length = Number.parseInt(records.toString("latin1", at, at + 12), 10);

@@ -31,9 +31,9 @@ await build({
   target: "node20.19",
   alias: { distlab: join(root, "lib/index.ts") },
   packages: "bundle",
-  // What is not ours stays as it is installed; `distlab` is taken from its source.
+  // These packages are not bundled. `distlab` is bundled from its source.
   external: ["esbuild", "vega", "vega-lite", "seedrandom", "zeromq", "ws", "playwright-core"],
-  // Packages that are CommonJS call `require`, which a module does not have by itself.
+  // CommonJS packages call `require`, which an ES module lacks.
   banner: {
     js: 'import { createRequire as requireFrom } from "node:module"; var require = requireFrom(import.meta.url);',
   },

@@ -1,5 +1,5 @@
-// The library for a browser's tab: what most cells use, and parts that are sent when a cell first names them. The files
-// stay as they were compiled, one function each: a bundler would write their functions anew.
+// Packs the library for the browser kernel: a core that most cells use, and parts that load when a cell first names
+// them. Each compiled file is wrapped in a function, because a bundler would rewrite its code.
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, relative } from "node:path";
@@ -9,23 +9,26 @@ import { root } from "./setup.mjs";
 
 const require = createRequire(import.meta.url);
 const library = join(root, "lib/dist");
-/** Where a tab has it. */
+/** The library's path in the browser's virtual file system. */
 const place = "/course/lib/dist";
 
 const nameOf = (path) => relative(library, path).replaceAll("\\", "/");
 
-/** The others forward former paths, which a tab never offered. Node takes `step.js` for `step/index.js`, so that one counts. */
+/**
+ * Files without a source only forward former paths, which the browser kernel never offered. `step.js` counts if
+ * `step/index.ts` exists, since Node resolves it first.
+ */
 const hasSource = (name) => [".ts", "/index.ts"].some((end) => existsSync(join(root, "lib", name.slice(0, -3) + end)));
 
-/** Their exports come later, and so does everything that only these need. */
+/** Files that load lazily, together with anything that only they import. */
 const isLater = (name) =>
   /^(?:(?:aliases|experiments|grade|labs|protocols|real|seeds|verify|what-if)\/|draw\/figure)/.test(name) &&
   name !== "grade/predict.js";
 
-/** Cells print functions of these, so they keep their lines. */
+/** Cells print functions from these files, so they are not minified. */
 const isPrinted = (name) => /^(?:protocols|structures)\//.test(name);
 
-/** Loads the library here, and finds the file that each of its exports comes from: elsewhere there is only a getter. */
+/** Loads the library, and finds the file that defines each export. Re-exports are only getters. */
 function findExports() {
   const index = require.resolve(join(library, "index.js"));
   const exported = require(index);
@@ -38,7 +41,7 @@ function findExports() {
   });
 }
 
-/** The files that these need, with themselves. */
+/** These files and their transitive dependencies. */
 function withNeeds(texts, names) {
   const found = new Set();
   const add = (name) => {
@@ -78,7 +81,7 @@ async function scriptOf(variable, texts, names) {
   return `const ${variable} = {${(await Promise.all(files)).join(",\n")}};\n`;
 }
 
-/** The figures are a part, and so are the protocols of each folder. The part "library" has all that comes later, those too. */
+/** The lazy part of a file: "figures", one per protocol folder, or "library", which contains all lazy files. */
 function partOf(file = "") {
   if (file === "draw/figure.js") return "figures";
   const subject = /^protocols\/([\w-]+)\//.exec(file)?.[1];

@@ -9,8 +9,8 @@ import { root } from "./setup.mjs";
 const at = (path) => join(root, path);
 
 /**
- * The app finds the library beside itself, not by its name: where the course is installed as a package, the name may
- * stand for nothing, or for another version. Everything built lies one folder below app/dist.
+ * The app imports the library by a relative path: in an installed package, the name `distlab` may resolve to nothing,
+ * or to another version. Everything built lies one folder below app/dist.
  */
 const library = {
   name: "library",
@@ -55,10 +55,9 @@ export async function buildApp() {
     platform: "node",
     format: "esm",
     target: "node20.19",
-    // What package.json names as dependencies is installed beside the course; everything else becomes part of it.
-    // So is what drives a browser, for those who want that.
+    // The package's dependencies and the optional playwright-core stay external; everything else is bundled.
     external: [...Object.keys(JSON.parse(readFileSync(at("package.json"), "utf8")).dependencies), "playwright-core"],
-    // Packages that are CommonJS call `require`, which a module does not have by itself.
+    // CommonJS packages call `require`, which an ES module lacks.
     banner: { js: requireForPackages },
     plugins: [library],
     legalComments: "none",
@@ -73,7 +72,7 @@ export async function buildApp() {
     .toSorted((a, b) => rank(a) - rank(b))
     .map(({ path, contents }) => replaceFile(path, contents));
   removeOthers(chunks, outputs);
-  // Draws the previews of a site.
+  // resvg renders a site's preview images.
   const resvg = readFileSync(createRequire(import.meta.url).resolve("@resvg/resvg-wasm/index_bg.wasm"));
   return { metafiles: [metafile], outputs: [...outputs, replaceFile(at("app/dist/resvg.wasm"), resvg)] };
 }

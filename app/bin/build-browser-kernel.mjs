@@ -15,22 +15,22 @@ const vendorTypesFile = join(root, "app/dist/vendor/types.json");
 
 const write = (name, contents) => replaceFile(join(output, name), contents);
 
-/** What tslab loads of itself and of its compiler, by the file that asks. */
+/** Replacements for modules that tslab imports. */
 const insideTslab = { "./jupyter": "display-writer.cjs", "@tslab/typescript-for-tslab": "seen-compiler.cjs" };
 
-/** Changes in the compiler's own text. */
+/** Patches to the compiler's source. */
 const inCompiler = [
   // The kernel tells the compiler's timers apart by this function's name, which minifying would take away.
   [
     "host.setTimeout(updateProgramWithWatchStatus, 250)",
     'host.setTimeout(Object.defineProperty(updateProgramWithWatchStatus, "name", { value: "updateProgramWithWatchStatus" }), 250)',
   ],
-  // The compiler looks for a module of its makers. Where that is missing, a browser may read all of the compiler once
-  // more, to say in which line: half a second.
+  // The compiler tries to load an optional tracing module. When that throws, a browser may reparse the whole compiler
+  // to find the line, which takes half a second.
   ["require(etwModulePath)", "undefined"],
 ];
 
-/** Parts of Node that a tab can have are in app/browser-kernel/node; each other one says why it is not there. */
+/** Resolves Node's modules to polyfills (app/browser-kernel/node), or to stubs that explain why they are missing. */
 const forBrowsers = {
   name: "for-browsers",
   setup({ onLoad, onResolve }) {
@@ -81,13 +81,13 @@ const common = {
 /** A clone on Windows may have other line ends; the build is the same everywhere. */
 const textOf = (path) => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 
-/** Files below a folder whose names end so, as absolute paths. */
+/** The absolute paths of the files below a folder that have this suffix. */
 function filesBelow(folder, ending) {
   const names = readdirSync(folder, { recursive: true }).map(String);
   return names.filter((name) => name.endsWith(ending)).map((name) => join(folder, name));
 }
 
-/** A declaration file without its comments, which are most of it; who it refers to stays. */
+/** A declaration file without its comments, which are most of it; triple-slash references stay. */
 function withoutComments(path) {
   const ts = require("typescript");
   const file = ts.createSourceFile(path, readFileSync(path, "utf8"), ts.ScriptTarget.Latest);
@@ -97,14 +97,14 @@ function withoutComments(path) {
   return [...references, text.replace(/^ +/gm, (spaces) => " ".repeat(spaces.length / 4))].join("\n");
 }
 
-/** Parts of Node that a tab cannot have, and on which no global name and no other part depends. */
+/** Node modules that a browser lacks, and on whose types no global and no other module depends. */
 const absentParts =
   /^(?:child_process|cluster|dgram|diagnostics_channel|domain|http|http2|https|inspector|punycode|readline|repl|sea|sqlite|test|tls|trace_events|wasi|zlib)[./]/;
 
-/** A tab can only say that it has no such module: cells may name it, and its types would take long to read. */
+/** Reduces types to shorthand `declare module` lines: cells may import the module, but full types load slowly. */
 const onlyNamed = (types) => types.match(/^declare module "[^"]+"/gm).join(";\n");
 
-/** The library's declarations, as far as `distlab` leads to them. */
+/** The library's declaration files that are reachable from its entry points. */
 function libraryTypes() {
   const entries = ["index", "core"].map((name) => join(root, `lib/dist/${name}.d.ts`));
   const program = require("typescript").createProgram(entries, { noLib: true, types: [] });
@@ -131,7 +131,7 @@ function vendorTypes() {
     files[`/types/node/${name}`] = absentParts.test(name) ? onlyNamed(types) : types;
   }
   files["/types/node/package.json"] = JSON.stringify({ name: "@types/node", types: "index.d.ts" });
-  // What cells import from "tslab", at the place where tslab itself is in the worker.
+  // The types of the module "tslab", at tslab's path in the worker.
   files["/tslab/dist/public.d.ts"] = withoutComments(require.resolve("tslab/dist/public.d.ts"));
   files["/tslab/package.json"] = JSON.stringify({ name: "tslab", types: "dist/public.d.ts" });
   return files;
@@ -146,7 +146,7 @@ function writeTypes() {
   return write("types.json", JSON.stringify(files));
 }
 
-/** All exercises' modules at once, as the library makes each of them: by their ids. */
+/** Bundles the checks of all exercises in one build, with the library's own module template. */
 async function exerciseModules(loader) {
   const { exerciseModule } = require(join(root, "lib/dist/grade/modules.js"));
   const exercises = {
@@ -181,7 +181,10 @@ async function exerciseModules(loader) {
   return { metafile, modules: outputFiles.map(({ path, text }) => ({ id: idOf(path), text })) };
 }
 
-/** What a tab needs of the exercises: their checks as modules, their stubs, their outlines, and what answers may import. */
+/**
+ * Writes exercises.json for the browser: the exercises' checks as modules, their stubs, their outlines, and what
+ * answers may import.
+ */
 async function writeExercises(loader, modules) {
   const { libraryValues } = require(join(root, "lib/dist/grade/compiler/bundle.js"));
   const entries = modules.map(async ({ id, text }) => {
@@ -198,7 +201,10 @@ async function writeExercises(loader, modules) {
   return write("exercises.json", JSON.stringify(Object.fromEntries(await Promise.all(entries))));
 }
 
-/** By their paths. The capstone is built from them; a site that was published without solutions has none. */
+/**
+ * Writes solutions.json, keyed by path. The capstone is built from them; a site that was published without solutions
+ * has none.
+ */
 function writeSolutions() {
   const { exerciseFiles, exerciseIds } = require(join(root, "lib/dist/grade/loader.js"));
   const paths = exerciseIds(root).map((id) => [`solutions/${id}.ts`, exerciseFiles(root, id).solution]);
@@ -206,7 +212,7 @@ function writeSolutions() {
   return write("solutions.json", JSON.stringify(Object.fromEntries(texts)));
 }
 
-/** The player's view, which the library bundles with esbuild where it has it. */
+/** The player's view script, prebuilt because the library needs esbuild to bundle it. */
 const playerView = () => require(join(root, "lib/dist/draw/player/html.js")).viewScript();
 
 const worker = (name, file, options) =>

@@ -1,5 +1,5 @@
-// Builds the page into app/dist/page: ES modules that are loaded when needed, named by their content so that browsers
-// may keep them for ever, with compressed copies beside them that the server sends as they are.
+// Builds the page into app/dist/page: ES modules that are loaded when needed, with content hashes in their names so
+// that browsers can cache them for ever, with compressed copies beside them that the server sends as they are.
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
@@ -15,8 +15,8 @@ const source = join(root, "app/page");
 const output = join(root, "app/dist/page");
 
 /**
- * Jupyter's kernel client asks its package's index for two things and so draws in terminals, settings and more: half of
- * the package, which the page never uses.
+ * Jupyter's kernel client imports two names from its package's index, and so pulls in terminals, settings and more:
+ * half of the package, which the page never uses.
  */
 const leanServices = {
   name: "lean-services",
@@ -25,7 +25,7 @@ const leanServices = {
     const index = resolve("@jupyterlab/services/lib/index.js");
     onResolve({ filter: /^\.\.$/ }, ({ importer }) =>
       /@jupyterlab[\\/]services[\\/]lib[\\/]kernel[\\/]/.test(importer)
-        ? // Not its path: the names of the built files would depend on where the clone is.
+        ? // A virtual path: with the real one, the output's hashes would depend on the clone's location.
           { path: "services", namespace: "lean" }
         : undefined,
     );
@@ -67,8 +67,8 @@ const sharedVega = {
 };
 
 /**
- * What the page loads later tells esbuild that the page's start is there by then. Without that, each set of later parts
- * that use a file in common makes a file of its own: thirty small ones, for which readers would wait in turn.
+ * Makes lazy modules import start.ts, so that esbuild knows that it is already loaded. Otherwise each set of lazy
+ * modules with a shared file gets its own chunk: thirty small files, loaded one after another.
  */
 const afterStart = {
   name: "after-start",
@@ -95,7 +95,7 @@ const afterStart = {
 };
 
 const range = (from, to) => Array.from({ length: to - from + 1 }, (_, at) => String.fromCodePoint(from + at)).join("");
-/** What the course writes with; other characters come from the system's fonts. */
+/** The characters in the font subsets; other characters come from the system's fonts. */
 const characters =
   range(0x20, 0x7e) + range(0xa0, 0xff) + "ŁłŠšŽžŒœ–—‘’‚“”„…•·←↑→↓↔⇒⇔≤≥≠≈×÷∞√∑∏∈∉∧∨¬∅⊂⊆∪∩∀∃′″†‡‰€™−⌘⇧αβγδεθλμπρσφωΔΣΩ";
 
@@ -170,8 +170,8 @@ async function bundle() {
     plugins: [afterStart, leanServices, leanTemml, protocolModules, sharedVega, smallFonts],
     alias: { entities: join(source, "prose/entities.ts") },
   });
-  // These run while the page is read by the browser, which modules never do. An older browser must be able to say that it
-  // is too old.
+  // Classic scripts, which unlike modules run during HTML parsing. The low target lets an old browser report that it is
+  // unsupported.
   const scripts = await build({
     ...forBrowsers,
     entryPoints: inPage(["early.ts", "arrive.ts"]),
@@ -182,8 +182,8 @@ async function bundle() {
 }
 
 /**
- * Where the page is rendered without a browser, what loads later never does, and
- * nothing listens: linkedom's listeners take half of the time.
+ * For prerendering: leaves dynamic imports out of the bundle, and stubs linkedom's event listeners, which take half of
+ * the time.
  */
 const withoutBrowser = {
   name: "without-browser",
@@ -214,7 +214,7 @@ export async function buildPrerender() {
   return { metafiles: [metafile], outputs: [replaceFile(outfile, outputFiles[0].contents)] };
 }
 
-/** The built file whose source's name begins so. */
+/** The name of the built file with this prefix and suffix. */
 function builtFrom(outputs, beginning, ending) {
   const found = Object.keys(outputs).map((path) => basename(path));
   const name = found.find((file) => file.startsWith(beginning) && file.endsWith(ending));
@@ -222,7 +222,7 @@ function builtFrom(outputs, beginning, ending) {
   return name;
 }
 
-/** The scripts that one asks for, with those that they ask for. */
+/** A script's imports of one kind, with their transitive static imports. */
 function scriptsBehind(outputs, script, kind) {
   const entry = Object.entries(outputs).find(([path]) => basename(path) === script)[1];
   const next = entry.imports.filter((one) => one.kind === kind).map(({ path }) => basename(path));
@@ -230,8 +230,8 @@ function scriptsBehind(outputs, script, kind) {
 }
 
 /**
- * What the entry loads when the text can be read. A site has no server, and leaves out what is only for one; what answers
- * in its place stands in a comment, which the site takes away.
+ * Preload links for the entry's dynamic imports. A static site drops the links marked for the server, and uncomments
+ * those of their replacements.
  */
 function scriptLinks(outputs, script) {
   const scripts = scriptsBehind(outputs, script, "dynamic-import");

@@ -34,7 +34,7 @@ function compiled(ts, text) {
   return { code: outputText.replace(/\/\/# sourceMappingURL=.*$/, ""), source };
 }
 
-/** Needs the built library. A file that has not changed since the last build is taken from there. */
+/** Instruments the protocols, reusing the last build's result for unchanged files. Needs the built library. */
 export function countProtocols() {
   const counters = join(root, "lib/dist/lines/counters.js");
   const { hasRules, isProtocolFile, protocolName } = require(join(root, "lib/dist/lines/names.js"));
@@ -44,7 +44,7 @@ export function countProtocols() {
   const paths = readdirSync(folder, { recursive: true }).map((path) => String(path).replaceAll("\\", "/"));
   for (const path of paths.filter(isProtocolFile).toSorted()) {
     const [name, text] = [path.slice(0, -3), textOf(join(folder, path))];
-    // By this key a page knows that it has the text which the kernel runs.
+    // The key lets a page verify that it shows the same source as the kernel runs.
     const key = `${name} ${hashOf(tools + text)}`;
     if (oldFiles[key] && oldCode[name]?.includes(key)) {
       [code[name], files[key]] = [oldCode[name], oldFiles[key]];
@@ -61,7 +61,7 @@ export function countProtocols() {
   return { outputs: [replaceFile(codePath, JSON.stringify(code)), replaceFile(filesPath, JSON.stringify(files))] };
 }
 
-/** JavaScript by its path below `protocols/`, without the ending. */
+/** The instrumented JavaScript, by path below `protocols/` without the extension. */
 export const countedProtocols = () => read(codePath);
 
 /** Gives the page the modules that app/page/lines/built.d.ts declares. */

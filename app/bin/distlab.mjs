@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { join } from "node:path";
 import { root, setUp, setUpToServe } from "./setup.mjs";
 
-// Files that a cut-off update has left half new could not be built: what was built before it puts them right.
+// An interrupted update may leave sources that do not build, so the previous build repairs them first.
 const journal = join(root, ".distlab/update/journal.json");
 const repair = join(root, "app/dist/course/unfinished-update.js");
 if (existsSync(journal) && existsSync(repair)) await (await import(pathToFileURL(repair).href)).repair(root);

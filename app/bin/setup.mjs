@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url";
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), "../..");
 
-/** Ends the process with a clear word when this Node is older than package.json's `engines` allows. */
+/** Ends the process with a message when this Node is older than package.json's `engines` allows. */
 export function requireNode() {
   const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
   if (major > 20 || (major === 20 && minor >= 19)) return;
@@ -20,7 +20,7 @@ export function requireNode() {
   process.exit(1);
 }
 
-/** A reader that goes away early (`distlab list | head`) is no error. */
+/** Exits quietly on EPIPE, as in `distlab list | head`. */
 export function endQuietly() {
   for (const stream of [process.stdout, process.stderr]) {
     stream.on("error", (error) => {
@@ -31,7 +31,7 @@ export function endQuietly() {
 }
 
 const at = (path) => join(root, path);
-/** A package has no build in it, and no source of the app. */
+/** An installed package has neither the build scripts nor the app's source. */
 const isCheckout = existsSync(at("app/bin/build.mjs"));
 const { BuildGraph } = isCheckout ? await import("./build-graph.mjs") : {};
 const plan = isCheckout ? await import("./build-steps.mjs") : {};
@@ -45,14 +45,14 @@ function isWritable(folder) {
   }
 }
 
-/** npm keeps what it has fetched in the home folder. Where that cannot be written, the folder for temporary files does. */
+/** npm's environment. Its cache moves to the temporary folder if ~/.npm is not writable. */
 export function npmEnvironment(env = process.env, home = homedir()) {
   if (env["npm_config_cache"] !== undefined) return env;
   const cache = join(home, ".npm");
   try {
     mkdirSync(cache, { recursive: true });
   } catch {
-    // Told by the next line.
+    // `isWritable` below detects the failure.
   }
   return isWritable(cache)
     ? env
@@ -67,12 +67,12 @@ function run(command, args, what, shell = false, env = npmEnvironment()) {
   process.exit(result.status ?? 1);
 }
 
-/** By way of a shell, as one line: on Windows npm is a script, and Node starts no scripts. */
+/** Runs npm through a shell, because on Windows it is a script that Node cannot spawn directly. */
 const runNpm = (options) => run(`npm ${options}`, [], "The installation", true);
 
 /** True when node_modules holds what the lock file names: npm writes its own lock there after an install. */
 function installed() {
-  // Of pnpm and of yarn: whoever installed with another program knows how to do it again.
+  // An installation by pnpm or yarn is left to the user.
   if (existsSync(at("node_modules/.modules.yaml")) || existsSync(at("node_modules/.yarn-integrity"))) return true;
   const marker = at("node_modules/.package-lock.json");
   if (!existsSync(marker)) return false;
@@ -87,15 +87,15 @@ function sameLock(marker) {
   );
 }
 
-/** False where only those packages are installed that a built course needs, and after an update that brought new ones. */
+/** Whether all devDependencies are installed. False after a production install, or an update that added some. */
 export function canBuild() {
   const { devDependencies } = JSON.parse(readFileSync(at("package.json"), "utf8"));
   return Object.keys(devDependencies).every((name) => existsSync(at(`node_modules/${name}`)));
 }
 
 /**
- * The lock file names no registry, so npm would first fetch the list of all versions of each package, which takes longer
- * than the packages themselves. This copy of it has their usual addresses; npm checks what it gets as before.
+ * The lock file names no registry, so npm would first fetch the list of all versions of each package, which takes
+ * longer than the packages themselves. This copy of it has the usual tarball URLs; npm still verifies their integrity.
  */
 export function withAddresses(lock, registry) {
   const packages = Object.entries(lock.packages).map(([path, entry]) => {
@@ -107,14 +107,14 @@ export function withAddresses(lock, registry) {
   return { ...lock, packages: Object.fromEntries(packages) };
 }
 
-/** Whatever npm command we are part of: it may be a trial, a global one, or leave out what the build needs. */
+/** The flags override those of an enclosing npm command, which may be a dry run, global, or omit dev packages. */
 const cleanInstall = "ci --include=dev --no-dry-run --no-global";
 
 /** npm prefers this file to the lock file. It is there only while npm runs. */
 const addressed = at("npm-shrinkwrap.json");
 const ours = '{"madeBy":"distlab"';
 
-/** @returns false where the registry has other addresses */
+/** Installs from predicted tarball URLs. @returns false if that fails, as when the registry uses other URLs */
 function installQuickly(env) {
   if (existsSync(addressed)) return false;
   const how = { cwd: root, env, shell: true };
@@ -135,9 +135,9 @@ function installQuickly(env) {
 
 function install() {
   console.error("distlab: installing packages (once) …");
-  // Of an installation that was cut off.
+  // Remove the shrinkwrap file of an interrupted installation.
   if (existsSync(addressed) && readFileSync(addressed, "utf8").startsWith(ours)) rmSync(addressed);
-  // The build follows here, where its messages can be seen.
+  // Stops prepare.mjs from building: the build runs afterwards, where its output is visible.
   const env = { ...npmEnvironment(), DISTLAB_SETS_UP: "1" };
   if (!installQuickly(env)) run(`npm ${cleanInstall}`, [], "The installation", true, env);
 }
@@ -149,7 +149,7 @@ export function addMissing() {
   runNpm("install --include=dev --ignore-scripts --no-audit --no-fund");
 }
 
-/** A course that somebody else has set up, or on a read-only disk: what is there is used as it is. */
+/** In a read-only checkout, requires an existing build, which is used even if it is stale. */
 function requireBuild(targets) {
   if (new BuildGraph(root, plan).wasBuilt(targets) && existsSync(at("node_modules"))) return;
   console.error(
@@ -162,7 +162,7 @@ function requireBuild(targets) {
 /** A package ships built, unless it came from a git URL and npm was not allowed to build it. */
 function requireBuiltPackage() {
   if (existsSync(at("app/dist/cli/main.js"))) return;
-  // npm goes by the name under which it was installed, and where it has no project, by the address.
+  // npm identifies the package by its installed name or, outside a project, by its URL.
   const name = basename(root);
   console.error(
     `distlab: the course in ${root} has not been built, because npm runs no scripts of packages unless you allow it.\n` +
@@ -198,7 +198,7 @@ export async function setUpToServe() {
   await setUpWith(["all"], async (script) => {
     const build = fork(script, { cwd: root, stdio: ["ignore", 2, 2, "ipc"], env: npmEnvironment(), execArgv: [] });
     const ended = once(build, "exit").then(([status, signal]) => {
-      // Ctrl-C needs no comment.
+      // Print no error after Ctrl-C.
       if (status !== 0 && signal !== "SIGINT") console.error(`The build failed: ${process.execPath} ${script}`);
       return status ?? 1;
     });

@@ -22,13 +22,13 @@ const sets = args.length === 0 || given.includes("--long") ? quick : [...quick, 
 const filter = args.length === 0 ? ["--tagsFilter=!long"] : [];
 const project = args.includes("--project") ? [] : sets.flatMap((name) => ["--project", name]);
 
-/** Vitest would load every file to look for the tag. */
+/** The files with tests tagged "long". Vitest itself would load every file to find them. */
 function filesWithLongTests() {
   const paths = readdirSync(join(root, "test"), { recursive: true }).map((path) => join("test", path));
   return paths.filter((path) => path.endsWith(".test.ts") && readFileSync(join(root, path), "utf8").includes('"long"'));
 }
 
-/** The script behind a package's program. What stands in node_modules/.bin is for a shell, and differs on Windows. */
+/** The script behind a package's program. The wrapper in node_modules/.bin is for a shell, and differs on Windows. */
 function scriptOf(name) {
   const folder = join(root, "node_modules", name);
   const { bin } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
@@ -42,7 +42,7 @@ function step(name, script, scriptArgs) {
   process.exit(result.status ?? 1);
 }
 
-// What a learner writes in exercises/ is theirs: only the pristine stubs, under test/, are held to the house style.
+// The learner's files in exercises/ are not checked for style; only the original stubs under test/ are.
 if (project.length > 0 && args.length === 0) {
   const tsc = join(root, "node_modules/typescript-native/bin/tsc");
   console.log("Checking format, lint and types (about ten seconds), then running the tests …");
@@ -54,8 +54,8 @@ if (project.length > 0 && args.length === 0) {
 const report = process.env.DISTLAB_TEST_REPORT;
 const reporters = ["--reporter=./test/progress.ts"];
 if (report) reporters.push("--reporter=json", `--outputFile.json=${report}`);
-// Vitest would leave one core free for whoever watches, which is half of a machine with two. Tests of processes and
-// pages spend part of their time waiting, and one more worker fills those pauses.
+// Vitest would leave one core free, which is half of a machine with two. Tests of processes and pages spend part of
+// their time waiting, and one more worker fills those pauses.
 const count = availableParallelism() + (args.includes("processes") || args.includes("browser") ? 1 : 0);
 const workers = args.some((word) => word.startsWith("--maxWorkers")) ? [] : [`--maxWorkers=${count}`];
 step("The tests", scriptOf("vitest"), ["run", ...project, ...filter, ...workers, ...reporters, ...args]);

@@ -1,4 +1,4 @@
-// What `distlab/core` asks of Node, answered for a browser: no terminal, no kernel, and no way to measure memory.
+// Browser stubs for the Node APIs that `distlab/core` uses: no terminal, no kernel, and no way to measure memory.
 const tabBytes = 4e9;
 
 export const process = {

@@ -174,7 +174,9 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     });
   }
 
-  /** Runs code. Never rejects because of what the code does: a dead kernel is a result with an error named KernelDied. */
+  /**
+   * Runs code. Never rejects because of what the code does: a dead kernel is a result with an error named KernelDied.
+   */
   async execute(code: string, options: ExecuteOptions = {}): Promise<ExecuteResult> {
     const { onOutput, onLate, timeoutMs, stopOnError = false, metadata = {} } = options;
     const started = performance.now();

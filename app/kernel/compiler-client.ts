@@ -1,4 +1,7 @@
-/** The compiler as the kernel's main thread sees it: the cache of compiled cells, and blocking calls to compiler-thread.ts. */
+/**
+ * The compiler as the kernel's main thread sees it: the cache of compiled cells, and blocking calls to
+ * compiler-thread.ts.
+ */
 import { receiveMessageOnPort } from "node:worker_threads";
 import type { MessagePort } from "node:worker_threads";
 import { attempt, cacheFolder, CellCache } from "./cell-cache";

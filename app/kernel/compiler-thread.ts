@@ -1,4 +1,6 @@
-/** The kernel's thread for the compiler. It answers the calls of compiler-client.ts, and loads the compiler when needed. */
+/**
+ * The kernel's thread for the compiler. It answers the calls of compiler-client.ts, and loads the compiler when needed.
+ */
 import { workerData } from "node:worker_threads";
 import type { Draft } from "./asked";
 import type { Compilation } from "./cell-cache";

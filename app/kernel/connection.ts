@@ -1,8 +1,8 @@
 /**
  * Connection files: where a kernel listens and the key that signs its messages.
  *
- * Source: "Connection files", https://jupyter-client.readthedocs.io/en/stable/kernels.html#connection-files, and Jupyter's
- * enhancement proposal "Transport encryption".
+ * Source: "Connection files", https://jupyter-client.readthedocs.io/en/stable/kernels.html#connection-files, and
+ * Jupyter's enhancement proposal "Transport encryption".
  */
 import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";

@@ -74,7 +74,9 @@ function startThread(options: WireOptions | WatchOptions, transfer: Transferable
   return worker;
 }
 
-/** Runs in the wire thread: the main thread, blocked in a call, would never notice that the compiler's thread has died. */
+/**
+ * Runs in the wire thread: the main thread, blocked in a call, would never notice that the compiler's thread has died.
+ */
 function startCompilerThread(options: CompilerThreadOptions): void {
   const how = { workerData: options, transferList: [options.port], stdout: true, stderr: true };
   new Worker(compilerThreadPath(), how).on("error", (error) => {

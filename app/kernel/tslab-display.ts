@@ -1,4 +1,6 @@
-/** Loads what cells get for `require("tslab")`, without the compiler, which that module imports only for its version. */
+/**
+ * Loads what cells get for `require("tslab")`, without the compiler, which that module imports only for its version.
+ */
 import Module, { createRequire } from "node:module";
 import type { DisplayContent } from "./tslab";
 import { versions } from "./versions";

@@ -18,7 +18,9 @@ interface Input {
   control: Control;
 }
 
-/** After a restart, JupyterLab marks the old widgets, but would let them move beside a result that no longer follows. */
+/**
+ * After a restart, JupyterLab marks the old widgets, but would let them move beside a result that no longer follows.
+ */
 const deadInputStyle = `<style>
 .distlab-controls.jupyter-widgets-disconnected > :not(.widget-output) { pointer-events: none }
 .distlab-controls.jupyter-widgets-disconnected .slider-container { visibility: hidden }

@@ -1,4 +1,7 @@
-/** A prediction as a widget. The answer goes into the learner's records, as it does in the page, and not into the notebook. */
+/**
+ * A prediction as a widget. The answer goes into the learner's records, as it does in the page, and not into the
+ * notebook.
+ */
 import { percentsFor } from "../../course/calibration";
 import type { Prediction } from "../../course/contract";
 import { findPlaces } from "../../course/places";

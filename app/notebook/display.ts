@@ -46,7 +46,10 @@ export function showsOnlyFigures({ outputs }: { readonly outputs: readonly Outpu
   return types.includes(figureMime) && types.every((type) => type === figureMime || type === controlMime);
 }
 
-/** The names by which the kernel knows the runs of an output: one for a player or a diagram, one per verdict for a table. */
+/**
+ * The names by which the kernel knows the runs of an output: one for a player or a diagram, one per verdict for a
+ * table.
+ */
 export function runNamesIn(
   output: Output | Pick<Extract<Output, { data: unknown }>, "data"> | undefined,
 ): readonly string[] {

@@ -15,7 +15,9 @@ function courseMetadata({ metadata }: JsonObject): JsonObject {
 export const isJupyterCell = (cell: Json): boolean =>
   isObject(cell) && courseMetadata(cell)["generated"] === sourceOf(cell);
 
-/** Sections have headings of levels 1 to 3. A collapsed heading hides the cells up to the next of its level or above. */
+/**
+ * Sections have headings of levels 1 to 3. A collapsed heading hides the cells up to the next of its level or above.
+ */
 const sectionLevel = 3;
 
 export function withJupyterCells(all: readonly JsonObject[]): JsonObject[] {

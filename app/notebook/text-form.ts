@@ -51,7 +51,9 @@ export interface ToTextOptions {
   readonly outputs?: boolean;
 }
 
-/** The text form. Outputs, their folding and execution counts are not part of it; all else of a canonical notebook is. */
+/**
+ * The text form. Outputs, their folding and execution counts are not part of it; all else of a canonical notebook is.
+ */
 export function toText(notebook: Notebook, options: ToTextOptions = {}): string {
   const canonical = canonicalNotebook(notebook);
   const cells = canonical.cells.map((cell) => {

@@ -1,6 +1,7 @@
 /**
- * The failures of the gallery, each of which has a page of its own. A failure is three cells: `lock` tells its story under
- * a heading, `lock-run` shows it, and `lock-question` has two folded answers: what happens next, and what prevents it.
+ * The failures of the gallery, each of which has a page of its own. A failure is three cells: `lock` tells its story
+ * under a heading, `lock-run` shows it, and `lock-question` has two folded answers: what happens next, and what
+ * prevents it.
  */
 import { joined, type Cell } from "../notebook/notebook";
 import { failureIn, failureName, galleryId } from "./numbered";

@@ -48,9 +48,10 @@ export function installedCourse(folder: string): string | undefined {
 }
 
 /**
- * Finds the course and the learner's folder: the one that `DISTLAB_HOME` names; for a checkout of this user, or one that
- * can be written, the checkout; else the nearest folder at or above the current one that already is a learner's, or whose project has the
- * course among its packages; else the current folder where it is empty; else `distlab` in the home folder.
+ * Finds the course and the learner's folder: the one that `DISTLAB_HOME` names; for a checkout of this user, or one
+ * that can be written, the checkout; else the nearest folder at or above the current one that already is a learner's,
+ * or whose project has the course among its packages; else the current folder where it is empty; else `distlab` in the
+ * home folder.
  */
 export function findPlaces(whereabouts: Whereabouts = {}): Places {
   const { course = courseRoot(), cwd = process.cwd(), environment = process.env, home = homedir() } = whereabouts;

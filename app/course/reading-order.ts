@@ -1,4 +1,6 @@
-/** The course is read in the order of its chapters' numbers, in these parts. Each begins with the chapter that it names. */
+/**
+ * The course is read in the order of its chapters' numbers, in these parts. Each begins with the chapter that it names.
+ */
 const parts: readonly { readonly title: string; readonly first: number }[] = [
   { title: "Why distribute, and what goes wrong", first: 1 },
   { title: "What can be known", first: 5 },
@@ -27,7 +29,10 @@ export const subjects: readonly string[] = [
 /** @param id of a notebook, or anything that begins with one: "05-two-generals/idempotent-receiver" */
 const numberIn = (id: string): number => Number(/^\d\d(?=-)/.exec(id)?.[0] ?? 0) || 100;
 
-/** Ids of notebooks or exercises, or names of files: by chapter, and by name within one. Those without a number come last. */
+/**
+ * Ids of notebooks or exercises, or names of files: by chapter, and by name within one. Those without a number come
+ * last.
+ */
 export const inReadingOrder = (ids: readonly string[]): string[] =>
   ids.toSorted((one, other) => numberIn(one) - numberIn(other) || (one < other ? -1 : 1));
 

@@ -1,4 +1,7 @@
-/** Reads the chapters' summaries for the page that shows them all, and leaves out their answers where solutions are withheld. */
+/**
+ * Reads the chapters' summaries for the page that shows them all, and leaves out their answers where solutions are
+ * withheld.
+ */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { formatNotebook, parseNotebook } from "../notebook/nbformat";

@@ -19,7 +19,9 @@ export interface StartServerOptions {
   readonly port?: number;
   /** The address to listen on. Default 127.0.0.1: only this machine. */
   readonly host?: string;
-  /** A Unix socket to listen on instead, for a proxy that has its own login. Only its folder's permissions protect it. */
+  /**
+   * A Unix socket to listen on instead, for a proxy that has its own login. Only its folder's permissions protect it.
+   */
   readonly socket?: string;
   /** The access token. At least 16 characters. Default: a new random one. */
   readonly token?: string;
@@ -39,7 +41,10 @@ export interface StartServerOptions {
   readonly handleSignals?: boolean;
   /** Checks answers, and provides hints and solutions. Default: none. */
   readonly grader?: Grader;
-  /** Milliseconds after which a check that does not end is given up, at least 1. Default: an hour; a grader has limits of its own. */
+  /**
+   * Milliseconds after which a check that does not end is given up, at least 1. Default: an hour; a grader has limits
+   * of its own.
+   */
   readonly checkMsMax?: number;
 }
 

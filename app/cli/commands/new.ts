@@ -70,7 +70,8 @@ function packagesOf({ root, learner }: Context) {
 
 /**
  * Links the library and the commands: without them, `npx` would fetch whatever is published under those names. The
- * course itself is left for `npm install` to link, which would otherwise take all the course's packages for the project's.
+ * course itself is left for `npm install` to link, which would otherwise take all the course's packages for the
+ * project's.
  */
 async function linkPackages(folder: string, context: Context): Promise<void> {
   linkLibrary({ course: context.root, learner: folder });

@@ -209,7 +209,9 @@ export class Cluster {
     return this.members.get(loadProcess)?.status?.counts.completed ?? 0;
   }
 
-  /** Reads these keys, one after the other, and waits until all have been read. False where that did not happen in time. */
+  /**
+   * Reads these keys, one after the other, and waits until all have been read. False where that did not happen in time.
+   */
   async readAll(keys: readonly string[], withinMs: number): Promise<boolean> {
     const operations = keys.map((key) => ({ kind: "get" as const, key }));
     const isDone = ({ counts }: HostStatus): boolean => counts.completed === keys.length;

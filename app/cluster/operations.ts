@@ -11,8 +11,8 @@ export interface LoadOptions {
   /** The pause between two of a client's operations, in milliseconds. */
   readonly pauseMs: readonly [min: number, max: number];
   /**
-   * `mixed`: reads, writes, compare-and-set, and a journal of each client's own. `writes`: only writes. `journals`: only
-   * writes, every fifth of them into the client's journal.
+   * `mixed`: reads, writes, compare-and-set, and a journal of each client's own. `writes`: only writes. `journals`:
+   * only writes, every fifth of them into the client's journal.
    */
   readonly kind: "mixed" | "writes" | "journals";
 }

@@ -56,7 +56,9 @@ function withNeeds(texts, names) {
   return found;
 }
 
-/** An index whose exports load their files when they are first used. Those without a file of their own load everything. */
+/**
+ * An index whose exports load their files when they are first used. Those without a file of their own load everything.
+ */
 function lazyIndex(exports) {
   const getters = exports.map(
     ({ name, file = "whole.js" }) =>

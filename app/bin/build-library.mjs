@@ -1,4 +1,5 @@
-// Builds the library: CommonJS with declarations for Node and notebooks, and ES modules of its two narrow entries for browsers.
+// Builds the library: CommonJS with declarations for Node and notebooks, and ES modules of its two narrow entries for
+// browsers.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, rmSync } from "node:fs";

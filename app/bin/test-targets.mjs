@@ -8,7 +8,9 @@ const needs = [
   [/^(?:full\/(?:edits|releases|tslab|models)\/|[\w-]+\.test\.ts$)/, "commands"],
 ];
 
-/** @param {readonly string[]} args as vitest gets them; an option's value that stands alone counts as an unknown path */
+/**
+ * @param {readonly string[]} args as vitest gets them; an option's value that stands alone counts as an unknown path
+ */
 export function targetsOf(args) {
   const filters = args.filter((word, at) => !word.startsWith("-") && !["-t", "--project"].includes(args[at - 1]));
   const targets = filters.map((filter) => {

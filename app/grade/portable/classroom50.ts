@@ -1,6 +1,6 @@
 /**
- * The grader as Classroom 50 runs it, in GitHub Actions: a Python program in the folder of the assignment, which it starts
- * in the learner's repository and which writes `result.json` there. Files beside it come with it, 10 MB at most.
+ * The grader as Classroom 50 runs it, in GitHub Actions: a Python program in the folder of the assignment, which it
+ * starts in the learner's repository and which writes `result.json` there. Files beside it come with it, 10 MB at most.
  * Source: Classroom 50, "Advanced Autograding" and runner.py.
  */
 import { transformSync } from "esbuild";

@@ -1,6 +1,6 @@
 /**
- * The grader as Gradescope runs it. Its `setup.sh` runs once, when the machine's image is made; `run_autograder` runs for
- * each submission, as root, in /autograder, where `submission/` is what was handed in and `results/` is empty.
+ * The grader as Gradescope runs it. Its `setup.sh` runs once, when the machine's image is made; `run_autograder` runs
+ * for each submission, as root, in /autograder, where `submission/` is what was handed in and `results/` is empty.
  * Source: Gradescope, "Autograder Specifications".
  */
 import type { Packed } from "../zip";

@@ -1,6 +1,6 @@
 /**
- * A row for each learner: `scores.csv` for programs, which rely on its plain texts and its first columns, so new ones come
- * last, and `scores-spreadsheet.csv` for people.
+ * A row for each learner: `scores.csv` for programs, which rely on its plain texts and its first columns, so new ones
+ * come last, and `scores-spreadsheet.csv` for people.
  */
 import type { SubmissionResult } from "../../../lib/grade/result";
 import { guardedFile, spreadsheetFile } from "./csv";

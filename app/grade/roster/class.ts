@@ -133,8 +133,8 @@ function lateness({ handedIn, late: marked }: SubmissionResult, deadline: number
 }
 
 /**
- * A deadline as people type it: a day, which counts to its end, or a day and a time. Without a zone it is this machine's
- * time.
+ * A deadline as people type it: a day, which counts to its end, or a day and a time. Without a zone it is this
+ * machine's time.
  */
 export function deadlineOf(text: string): number | undefined {
   const [, day_ = "", time = "23:59:59"] = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d.*))?$/.exec(text.trim()) ?? [];

@@ -35,8 +35,8 @@ export async function writeForUpload(
   const { results, personOf, groupWork } = batch;
   const works = results.map((result) => ({ ...result, learner: groupWork?.get(result.learner) ?? result.learner }));
   const nameOf = uploadNames(works, (await Promise.all(upload.paths.map(namesAt))).flat());
-  // Canvas and Moodle give a file that is named for a group to all its members. Older versions of Moodle name one member
-  // behind the group (`Team 3-Ada Lovelace_12345`), and want a file for each.
+  // Canvas and Moodle give a file that is named for a group to all its members. Older versions of Moodle name one
+  // member behind the group (`Team 3-Ada Lovelace_12345`), and want a file for each.
   const names = (learner: string): string => {
     const work = groupWork?.get(learner);
     const { participant, name, group = "" } = personOf?.get(learner) ?? {};

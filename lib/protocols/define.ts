@@ -1,5 +1,5 @@
 /**
- * What every protocol needs and no textbook prints: its options, the way from a message to its rule, and its `…With`.
+ * Shared helpers for defining protocols: options, dispatch of messages to rules, and the `…With` functions.
  */
 import { replaceRules } from "../options/errors";
 import type { Contract, Data, NodeId } from "../protocol";
@@ -27,7 +27,7 @@ export function protocolWith<Options extends Table, Rules extends object, Made>(
   };
 }
 
-/** What a node does with one kind of message. */
+/** The handler for one kind of message. */
 export type Handler<State, Message, Out, Config> = (
   state: State,
   message: Message,
@@ -55,7 +55,7 @@ export function byKind<State extends Data, Message extends { readonly kind: stri
   };
 }
 
-/** The type is taken from elsewhere: `NoInfer`, which the compiler of cells does not know. */
+/** Blocks type inference like `NoInfer`, which the TypeScript version for cells lacks. */
 type Later<Type> = [Type][Type extends unknown ? 0 : never];
 
 /** The usual assumptions: no bound on time, nodes that crash and come back, links that lose, repeat and reorder. */

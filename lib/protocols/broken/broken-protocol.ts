@@ -1,17 +1,17 @@
-/** What a broken protocol comes with, and how rules are broken: by an `out` that does not do all that it is told. */
+/** The type of a broken protocol, and a wrapper of `out` that breaks a rule by skipping its saves or guards. */
 import type { AnyProtocol, Data, Millis, NodeId, Out, Property } from "../../protocol";
 
-/** A protocol with one mistake, and as much bad luck as it takes to show it. */
+/** A protocol with one mistake, and the faults that are needed to expose it. */
 export interface BrokenProtocol {
   /** The mistake in a few words, for example `forgotten vote`. */
   readonly name: string;
   /** What was changed, in a sentence. */
   readonly mistake: string;
   readonly protocol: AnyProtocol | { readonly [node: NodeId]: AnyProtocol };
-  /** What it breaks. */
+  /** The property that the mistake violates. */
   readonly property: Property;
   readonly time: "asynchronous" | "synchronous";
-  /** What must be able to go wrong for it to show; `explore` takes them as they are. */
+  /** The faults that expose the mistake, in the form that `explore` takes. */
   readonly faults?: { readonly crashes?: number; readonly restarts?: number; readonly duplicates?: number };
   /** How many timers must be able to fire. */
   readonly firings?: number;
@@ -24,7 +24,7 @@ interface Missing {
   readonly guards?: readonly string[];
 }
 
-/** An `out` without some of what it should do. */
+/** Wraps `out` so that its saves, or some of its guards, are disabled. */
 export function without<Message extends Data, Timer extends string, Saved extends Data>(
   missing: Missing,
   out: Out<Message, Timer, Saved>,

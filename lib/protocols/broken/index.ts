@@ -1,6 +1,6 @@
 /**
- * Protocols with one mistake each, for whoever wants to see a checker find it: learners, tests and benchmarks. The
- * protocols that they are made from are right.
+ * Protocols with one mistake each, for a checker to find in lessons, tests and benchmarks. The protocols that they
+ * are derived from are correct.
  */
 import type { BrokenProtocol } from "./broken-protocol";
 import * as commitment from "./commitment";
@@ -10,7 +10,7 @@ import * as services from "./services";
 
 export type { BrokenProtocol } from "./broken-protocol";
 
-/** All of them. */
+/** All deliberately broken protocols, each with the property that it violates. */
 export const brokenProtocols: readonly BrokenProtocol[] = [
   ...Object.values(elections),
   ...Object.values(consensus),

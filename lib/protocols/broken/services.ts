@@ -26,7 +26,7 @@ export const idsInMemory: BrokenProtocol = {
 
 type Server = Protocol<ServerState, RemoteCallMessage, never, ServerSaved>;
 
-/** A server that saves what it did, and then that it did it. */
+/** A server that saves a call's effect and the call's id in two separate writes. */
 function twoStepServer(): Server {
   return {
     name: "two-step server",

@@ -17,24 +17,24 @@ export type ByzantineState = { left: number };
 export type Byzantine = Protocol<ByzantineState, Data, "speak">;
 
 const options = {
-  /** Whom it may send to. It sends to one node at a time, so that it can tell each something else. */
+  /** The possible recipients. The traitor sends to one at a time, so each can get a different message. */
   to: option.of<readonly NodeId[]>(),
-  /** What it may say. */
+  /** The messages that the traitor may send. */
   messages: option.of<readonly Data[]>(),
   /** How many messages it sends at most. Default 2. */
   atMost: option.count(0).or(2),
 };
 
-/** Whom the traitor may write to, and what. */
+/** The options of `byzantine`: the traitor's recipients and messages. */
 export interface ByzantineOptions extends OptionsOf<typeof options> {}
 
-/** A node that may do anything. Give it a place among honest ones: `protocol: { A: honest, B: honest, C: byzantine(…) }`. */
+/** A Byzantine node, to run beside honest ones: `protocol: { A: honest, B: honest, C: byzantine(…) }`. */
 export function byzantine(given: ByzantineOptions): Byzantine {
   const { to, messages, atMost } = readOptions(options, given);
   const lies = to.flatMap((node) => messages.map((message) => ({ node, message })));
   if (lies.length === 0) throw new RangeError("to or messages is empty; both must have at least one item");
 
-  /** In synchronous time too it may speak whenever nothing else is going on. */
+  /** Sets a timer with a wide range, so that the traitor can send unprompted even in synchronous time. */
   function keepSpeaking(state: ByzantineState, out: Out<Data, "speak">): void {
     if (state.left > 0) out.setTimer("speak", [0, 1_000_000]);
   }

@@ -9,7 +9,7 @@
  * Source: Lamport, Shostak and Pease, "The Byzantine generals problem", TOPLAS 4(3), 1982, section 3. The number of
  * messages is (n − 1)(n − 2)…(n − m − 1) summed over the levels: 9 for n = 4, m = 1; 156 for n = 7, m = 2.
  * Simplified: rounds are a timer that every node sets at the start; a report that is missing counts as RETREAT.
- * Nobody lies at the last moment. A general who falls counts among the traitors: nothing is saved.
+ * Nobody lies at the last moment. A general who crashes counts among the traitors: nothing is saved.
  */
 import { ownField } from "../../model/data";
 import { always, sometimes } from "../../protocol";
@@ -29,7 +29,7 @@ export type GeneralState = {
   commander: NodeId;
   /** The order the commander set out to give; null for lieutenants. */
   ordered: Order | null;
-  /** What was heard, by path, written A>B>C. */
+  /** The orders received, by their path, such as A>B>C. */
   heard: { [path: string]: Order };
   decision: Order | null;
 };
@@ -40,13 +40,13 @@ type ReportOut = Out<Report, "decide">;
 const options = {
   /** How many generals, or their names; the first commands. Default 4. */
   members: option.nodes.or(4),
-  /** Levels of recursion: how many traitors are to be withstood. Default 1. */
+  /** Levels of recursion: how many traitors are to be tolerated. Default 1. */
   traitorsTolerated: option.count(0).or(1),
   /** Default attack. */
   order: option.oneOf<Order>("attack", "retreat").or("attack"),
   /** Traitors. They choose, for each message, what to say. */
   traitors: option.someNodes("members").or([]),
-  /** When everybody decides: later than m + 1 messages one after the other take. Default 1000 ms. */
+  /** When the lieutenants decide; it must be later than m + 1 message delays. Default 1000 ms. */
   decideMs: option.delay.or(1000),
 };
 
@@ -58,7 +58,7 @@ export function oralMessages(given: OralMessagesOptions = {}): OralMessages {
   const { members, traitorsTolerated, order, traitors, decideMs } = readOptions(options, given);
   const commander = members[0]!;
 
-  /** Tells everybody who is not on the path; a traitor says to each what he likes. */
+  /** Sends the order to every general who is not on the path. A traitor chooses an order for each. */
   function tell(state: GeneralState, path: readonly NodeId[], said: Order, out: ReportOut): void {
     const whole = [...path, state.self];
     for (const node of members) {
@@ -82,7 +82,7 @@ export function oralMessages(given: OralMessagesOptions = {}): OralMessages {
       return state;
     },
     onMessage(state, report, from, out) {
-      // A report is believed to come from whoever the link says it comes from: that much oral messages give.
+      // Links are authenticated, so the last name on the path must be the actual sender.
       if (report.path.at(-1) !== from || report.path.includes(state.self)) return;
       // The first order counts. If another one were passed on too, the two could arrive in either order.
       if ((ownField(state.heard, report.path.join(">")) ?? report.order) !== report.order) return;

@@ -11,7 +11,7 @@
  * Each message calls the rule of its name: a PrePrepare calls `prePrepare`. `out.guard` returns its condition, unless
  * an experiment has switched off the guard of that name.
  *
- * Source: Castro and Liskov, "Practical Byzantine fault tolerance", OSDI 1999, section 4. Simplified: requests are given
+ * Source: Castro and Liskov, "Practical Byzantine fault tolerance", OSDI 1999, section 4. Simplified: requests go
  * to all replicas when they boot, and there are no clients; signatures are names that a traitor does not forge; nothing
  * is collected, so there are no checkpoints; quorums are n - f, which is 2f + 1 where n is 3f + 1. Nothing is saved:
  * a replica that crashes counts among the f, and stays away.
@@ -32,14 +32,14 @@ export type PreparedCertificate = { view: number; sequence: number; request: Dat
 export type ViewChange = { kind: "ViewChange"; view: number; prepared: PreparedCertificate[] };
 /** The new primary's proof: a quorum of view changes. What it must propose follows from them. */
 export type NewView = { kind: "NewView"; view: number; changes: { [from: NodeId]: PreparedCertificate[] } };
-/** All that replicas say to each other. */
+/** The messages between PBFT replicas. */
 export type PbftMessage = PbftPhase | ViewChange | NewView;
 
 // State
 
 /** The votes of one phase: which replicas have named which request. */
 type Votes = { request: Data; by: NodeId[] }[];
-/** What a replica knows about one number in one view. */
+/** What a replica knows about one sequence number in one view. */
 export type PbftSlot = {
   view: number;
   sequence: number;
@@ -58,7 +58,7 @@ export type PbftState = {
   slots: { [viewAndSequence: string]: PbftSlot };
   changes: { [view: string]: { [from: NodeId]: PreparedCertificate[] } };
   decided: { [sequence: string]: { request: Data } };
-  /** Executed in this order. */
+  /** The executed requests, in order. */
   executed: Data[];
 };
 
@@ -67,7 +67,7 @@ function slotOf(state: PbftState, view: number, sequence: number): PbftSlot {
   return (state.slots[key] ??= { view, sequence, proposed: null, prepares: [], commits: [], prepared: false });
 }
 
-/** By view and number, in whichever order they came. */
+/** The slots, sorted by view and sequence number. */
 function slotsInOrder({ slots }: PbftState): PbftSlot[] {
   return Object.values(slots).toSorted((one, other) => one.view - other.view || one.sequence - other.sequence);
 }
@@ -97,9 +97,9 @@ function sendToOthers(state: PbftState, message: PbftMessage, out: PbftOut, conf
   for (const member of config.members) if (member !== state.self) out.send(member, message);
 }
 
-// What a replica refuses to read
+// Message validation
 
-/** How many numbers each view may use, besides one for each request. */
+/** How many sequence numbers each view may use, besides one for each request. */
 const spareNumbers = 100;
 
 /**
@@ -120,7 +120,7 @@ function hasPossibleNumbers(message: PbftMessage, config: Config): boolean {
   return isView(message.view) && certificates.every((one) => one.view < message.view && isInRange(one, config));
 }
 
-// Rules of the normal case (section 4.2). A replica that has left a view ignores it: it has told what it prepared there.
+// Rules of the normal case (section 4.2). A replica ignores a view once it has reported what it prepared there.
 
 /** The primary gives a request its number. */
 function propose(state: PbftState, sequence: number, request: Data, out: PbftOut, config: Config): void {
@@ -177,7 +177,7 @@ function advance(state: PbftState, slot: PbftSlot, out: PbftOut, config: Config)
   execute(state, out, config);
 }
 
-/** What is decided is executed in the order of the numbers, up to the first gap. */
+/** Executes the decided requests in the order of their sequence numbers, up to the first gap. */
 function execute(state: PbftState, out: PbftOut, config: Config): void {
   const { decided, executed } = state;
   while (decided[executed.length + 1] !== undefined) {
@@ -200,7 +200,7 @@ function waitForPrimary({ view }: PbftState, out: PbftOut, { patienceMs }: Confi
   out.setTimer("patience", [patienceMs * (view + 1), patienceMs * (view + 1)]);
 }
 
-/** When the timer fires, the primary is silent or a liar: the replica asks for another, with all that it has prepared. */
+/** When the timer fires, the primary seems faulty: the replica asks for another, with all that it has prepared. */
 function startViewChange(state: PbftState, view: number, out: PbftOut, config: Config): void {
   state.view = view;
   state.active = false;
@@ -212,7 +212,7 @@ function startViewChange(state: PbftState, view: number, out: PbftOut, config: C
   }
   const message: ViewChange = { kind: "ViewChange", view, prepared };
   sendToOthers(state, message, out, config);
-  // Its patience begins again only when a quorum wants this view too. Alone, it would run ahead of the others for ever.
+  // The timer restarts only when a quorum wants this view too. A lone replica would otherwise run ahead for ever.
   out.cancelTimer("patience");
   viewChange(state, message, state.self, out, config);
 }
@@ -260,7 +260,7 @@ function enterView(state: PbftState, view: number, out: PbftOut, config: Config)
   state.active = true;
   for (const [place, request] of inheritedRequests(state, view, out).entries()) {
     const slot = slotOf(state, view, place + 1);
-    // Its pre-prepare may have come before the proof. It stays where it says the same: what is proven counts.
+    // A pre-prepare may have arrived before the proof. It stays only if it matches the proof.
     const guard = "a new primary proposes prepared requests again";
     const isAsProven = slot.proposed !== null && out.guard(guard, sameData(slot.proposed.request, request));
     if (!isAsProven) slot.proposed = { request };
@@ -336,12 +336,12 @@ const options = {
   patienceMs: option.delay.or(200),
 };
 
-/** Who takes part, what is to be executed, and how patient replicas are. */
+/** The options of `pbft`: the replicas, the requests and the view-change timeout. */
 export interface PbftOptions extends OptionsOf<typeof options> {}
 interface Config extends ConfigOf<typeof options> {}
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type PbftOut = Out<PbftMessage, "patience">;
-/** What `pbft` returns. */
+/** The protocol that `pbft` returns. */
 export type Pbft = Protocol<PbftState, PbftMessage, "patience">;
 
 const rules = { prePrepare, prepare, commit, viewChange, newView };

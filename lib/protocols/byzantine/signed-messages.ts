@@ -6,14 +6,14 @@
  * mouth. So each lieutenant keeps the *set* of orders that carry the commander's signature, and passes on each that is
  * new to him with his own signature added. After m + 1 rounds all loyal lieutenants hold the same set: an order that
  * has travelled through m + 1 generals has met a loyal one, who told everybody. A set of one is obeyed; any other
- * proves that the commander is a traitor, and everybody retreats. Any number of traitors is withstood, among any
+ * proves that the commander is a traitor, and everybody retreats. Any number of traitors is tolerated, among any
  * number of generals.
  *
  * Source: Lamport, Shostak and Pease, "The Byzantine generals problem", TOPLAS 4(3), 1982, section 4. Among loyal
  * generals it takes n − 1 messages for m = 0, else (n − 1)²: 4 for n = 3, m = 1. Simplified: a signature is plain data
  * that says who signed which order after whom, and traitors are kept from writing it for a loyal general; they
  * share their own keys. Rounds are one timer, and traitors speak only when spoken to: nobody lies at the last moment.
- * A general who falls counts among the traitors: nothing is saved.
+ * A general who crashes counts among the traitors: nothing is saved.
  */
 import type { NodeId, Out, Protocol } from "../../protocol";
 import { option, protocolWith } from "../define";
@@ -21,7 +21,7 @@ import type { ConfigOf, OptionsOf, With } from "../define";
 import { everybodyDecides, loyalAgree, loyalObey } from "./oral-messages";
 import type { Order } from "./oral-messages";
 
-/** What only `signer` can write: "I saw this order, signed by these before me". */
+/** A signature that only `signer` can make. It covers the order and the earlier signers. */
 export type Signature = { signer: NodeId; order: Order; after: NodeId[] };
 
 /** An order with the signatures that it has collected on its way, the commander's first. */
@@ -46,7 +46,7 @@ export interface SignedMessagesConfig {
   readonly traitors: readonly NodeId[];
 }
 
-/** What a general may do: send signed orders, and wait for the time to decide. */
+/** The `out` of a general's handlers: it records signed orders and the timer for the decision. */
 export type SignedMessagesOut = Out<SignedOrder, "decide">;
 /** SM(m) of the paper, as a protocol. */
 export type SignedMessages = Protocol<SignedGeneralState, SignedOrder, "decide">;
@@ -57,7 +57,7 @@ export interface SignedMessagesRules {
   verify(message: SignedOrder, config: SignedMessagesConfig): boolean;
   /** A genuine order that is new to this lieutenant: he signs it and passes it on, while rounds are left. */
   relay(state: SignedGeneralState, message: SignedOrder, out: SignedMessagesOut, config: SignedMessagesConfig): void;
-  /** What to do when no more messages can come. */
+  /** Chooses the order to obey when no more messages can arrive. */
   choice(signed: SignedGeneralState["signed"]): Order;
 }
 
@@ -96,7 +96,7 @@ function withOwn(self: NodeId, order: Order, signatures: readonly Signature[]): 
   return [...signatures, { signer: self, order, after: signatures.map(({ signer }) => signer) }];
 }
 
-/** To whom a chain is passed on: those who have not signed it, as long as it has fewer than m + 1 signatures. */
+/** The recipients of a relayed order: generals who have not signed it, while it has fewer than m + 1 signatures. */
 function audience(self: NodeId, { signatures }: SignedOrder, config: SignedMessagesConfig): readonly NodeId[] {
   if (signatures.length > config.traitorsTolerated) return [];
   return config.members.filter((node) => node !== self && signatures.every(({ signer }) => signer !== node));
@@ -123,13 +123,13 @@ function lie(
 const options = {
   /** How many generals, or their names; the first commands. Default 3. */
   members: option.nodes.or(3),
-  /** How often an order is passed on: how many traitors are to be withstood. Default 1. */
+  /** How often an order is passed on: how many traitors are to be tolerated. Default 1. */
   traitorsTolerated: option.count(0).or(1),
   /** Default attack. */
   order: option.oneOf<Order>("attack", "retreat").or("attack"),
   /** Traitors. For each message they choose silence, the truth or the opposite. */
   traitors: option.someNodes("members").or([]),
-  /** When everybody decides: later than m + 1 messages one after the other take. Default 1000 ms. */
+  /** When the lieutenants decide; it must be later than m + 1 message delays. Default 1000 ms. */
   decideMs: option.delay.or(1000),
 };
 
@@ -202,7 +202,7 @@ function command(
   for (const node of lieutenants) out.send(node, { ...blank, signatures: withOwn(self, order, []) });
 }
 
-/** How many messages SM(m) takes among n loyal generals when all are equally fast; one who hears of an order twice passes on fewer. */
+/** The message count of SM(m) among n loyal generals with equal latencies. Unequal latencies can lower it. */
 export function signedMessageCount(generals: number, traitorsTolerated: number): number {
   return traitorsTolerated === 0 ? generals - 1 : (generals - 1) * (generals - 1);
 }

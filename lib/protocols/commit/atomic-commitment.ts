@@ -1,5 +1,5 @@
 /**
- * Atomic commitment: what every commit protocol promises, however it goes about it, and what their options share.
+ * Atomic commitment: the properties and options that all commit protocols share.
  *
  * Source: Bernstein, Hadzilacos and Goodman, "Concurrency control and recovery in database systems", 1987, section 7.3,
  * whose rules AC1 to AC5 the properties are.
@@ -9,7 +9,7 @@ import { always, canAlwaysReach, sometimes } from "../../protocol";
 import type { NodeId, NodeView, Out, Property, World } from "../../protocol";
 import { option } from "../define";
 
-/** What a transaction has come to. */
+/** The outcome of a transaction. */
 export type Outcome = "commit" | "abort";
 
 /** How a participant votes; `either` leaves it to chance. */
@@ -28,7 +28,7 @@ export function canCommit(self: NodeId, out: Pick<Out<null>, "choose">, { votes 
   return intention === "either" ? out.choose([true, false]) : intention === "yes";
 }
 
-/** The option that says who takes part, besides the option `coordinator`. */
+/** The option `participants`, which must not include the coordinator. */
 export const participantsOption = option
   .of<number | readonly NodeId[]>()
   .to((given, _name, { coordinator }: { coordinator: NodeId }) => participantNames(given, coordinator));
@@ -67,17 +67,17 @@ export function commitView(role: string, phase: string): NodeView {
   return { role, fields: { phase }, ...(isOutcome(phase) ? { decided: phase } : {}) };
 }
 
-/** What a node of a commit protocol looks like from outside. `forgotten`: it had decided, and all have heard. */
+/** The part of a node's state that properties read. `forgotten`: all have acknowledged the node's decision. */
 type Committing = { phase: string };
 type Logged = { record: string };
 type CommitWorld = World<Committing, null, Logged>;
 
-/** What a node has decided; of one that is down, what its disk says. */
+/** A node's phase, or its saved log record while it is down. */
 function outcomeOf(world: CommitWorld, node: NodeId): string | undefined {
   return world.state(node)?.phase ?? world.saved(node)?.record;
 }
 
-/** AC1 and AC2: whoever decides, decides alike, the dead included. */
+/** AC1 and AC2: all nodes that decide reach the same outcome, including those that have crashed. */
 export const agreement: Property = always<Committing, null, Logged>("no two nodes decide differently", (world) => {
   const committed = world.nodes.find((node) => outcomeOf(world, node) === "commit");
   const aborted = world.nodes.find((node) => outcomeOf(world, node) === "abort");
@@ -90,7 +90,7 @@ export const commitIsPossible: Property = sometimes<Committing>("every node comm
   return phases.includes("commit") && phases.every((phase) => phase === "commit" || phase === "forgotten");
 });
 
-/** AC5, as possibility: from wherever a run has come to, everybody who lives can still decide. */
+/** AC5, as possibility: from every reachable state, all running nodes can still decide. */
 export const nobodyIsBlocked: Property = canAlwaysReach<Committing>("every running node has decided", (world) =>
   world.nodes.every((node) => {
     const state = world.state(node);

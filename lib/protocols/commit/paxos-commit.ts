@@ -10,7 +10,7 @@
  * sends its vote straight to the acceptors. With F = 0 and the acceptor beside the leader this *is* two-phase commit.
  *
  * Source: Gray and Lamport, "Consensus on transaction commit", ACM TODS 31(1), 2006, sections 4 and 5. As there, votes
- * go to F + 1 acceptors first, and an acceptor reports all of them in one message. Simplified: one transaction, begun by
+ * go to F + 1 acceptors first, and an acceptor reports them all in one message. Simplified: one transaction, begun by
  * the first resource manager when it boots; leaders are nodes of their own, and there are as many as `leaders` says.
  * An acceptor ignores a low ballot without a word, so a leader that is far behind needs many time-outs to catch up.
  */
@@ -38,10 +38,10 @@ export type PromisePhase = { kind: "Promise"; ballot: number; accepted: { [manag
 /** Phase 2: of one instance in ballot 0, of all in a later ballot. */
 export type AcceptVotes = { kind: "Accept"; ballot: number; votes: VotesOf };
 export type AcceptedVotes = { kind: "Accepted"; ballot: number; votes: VotesOf };
-/** What was decided, and the question. */
+/** A request for the outcome, and its reply. */
 export type InquireOutcome = { kind: "Inquire" };
 export type TellOutcome = { kind: "Outcome"; outcome: Outcome };
-/** What resource managers, leaders and acceptors say. */
+/** The messages between resource managers, leaders and acceptors. */
 export type PaxosCommitMessage =
   | BeginCommit
   | PrepareVote
@@ -52,7 +52,7 @@ export type PaxosCommitMessage =
   | InquireOutcome
   | TellOutcome;
 
-/** `patience`: of a resource manager, not asked or not told; of a leader, not decided. */
+/** `patience`: a manager's timeout for the vote request or the outcome, or a leader's for a decision. */
 export type PaxosCommitTimer = "patience";
 
 export type ManagerState = { role: "manager"; self: NodeId; phase: "working" | PreparedOrAborted | Outcome };
@@ -66,17 +66,17 @@ export type CommitLeaderState = {
   role: "leader";
   self: NodeId;
   phase: "waiting" | Outcome;
-  /** The ballot that it counts; 0, of the resource managers, for the first leader. */
+  /** The ballot whose votes this leader counts. At first 0, the ballot of the resource managers. */
   ballot: number;
-  /** Phase 1 of this ballot; null before it and once it is over. */
+  /** The promises for this ballot; null outside phase 1. */
   promises: { [acceptor: NodeId]: { [manager: NodeId]: AcceptedVote } } | null;
   /** What each acceptor has accepted in this ballot. */
   reports: { [acceptor: NodeId]: VotesOf };
 };
-/** A node's state, whichever part it plays. */
+/** A node's state, in any role. */
 export type PaxosCommitState = ManagerState | CommitAcceptorState | CommitLeaderState;
 
-/** What survives a crash: a manager's log, an acceptor's memory, a leader's ballot. */
+/** The durable state: a manager's log, an acceptor's memory, a leader's ballot. */
 export type PaxosCommitSaved = {
   record: "nothing" | PreparedOrAborted | Outcome;
   promised: number;
@@ -94,7 +94,7 @@ export interface PaxosCommitConfig {
 }
 
 export type PaxosCommitOut = Out<PaxosCommitMessage, PaxosCommitTimer, PaxosCommitSaved>;
-/** What `paxosCommit` returns. */
+/** The protocol that `paxosCommit` returns. */
 export type PaxosCommit = Protocol<PaxosCommitState, PaxosCommitMessage, PaxosCommitTimer, PaxosCommitSaved>;
 
 /** A vote is a proposal in ballot 0 of the manager's own instance. Saved before it is sent. */
@@ -126,7 +126,7 @@ function manage(
   out.cancelTimer("patience");
 }
 
-/** Not asked: it aborts. Not told: it asks all leaders, and all acceptors to accept its vote. */
+/** On a timeout, a manager votes no unless it has voted. It sends its vote to all acceptors and asks all leaders. */
 function managerTimeout(state: ManagerState, out: PaxosCommitOut, config: PaxosCommitConfig): void {
   if (state.phase === "working") vote(state, false, out, config);
   propose(state, config.acceptors, out);
@@ -153,7 +153,7 @@ function acceptor(
   else report(state, ballot, out, config);
 }
 
-/** One message for all instances, as soon as it says something: all have voted, or one has aborted. */
+/** Reports all instances to the leader in one message, once all managers have voted or one has aborted. */
 function report(state: CommitAcceptorState, ballot: number, out: PaxosCommitOut, config: PaxosCommitConfig): void {
   const ofBallot = Object.entries(state.accepted).filter(([, one]) => one.ballot === ballot);
   const votes: VotesOf = Object.fromEntries(ofBallot.map(([manager, one]) => [manager, one.vote]));
@@ -219,7 +219,7 @@ function decide(state: CommitLeaderState, out: PaxosCommitOut, config: PaxosComm
   for (const manager of config.managers) out.send(manager, { kind: "Outcome", outcome: state.phase });
 }
 
-/** Nothing was decided for long: it takes the lead, with the next ballot of its own. */
+/** After a timeout without a decision, a leader starts phase 1 with its next ballot. */
 function takeOver(state: CommitLeaderState, out: PaxosCommitOut, config: PaxosCommitConfig): void {
   if (isOutcome(state.phase)) return;
   const own = config.leaders.indexOf(state.self);
@@ -253,11 +253,11 @@ const options = {
   leaders: option.count(1).or(2),
   /** How resource managers vote; `either` leaves it to chance. Default `yes` for all. */
   votes: option.of<Votes>().or("yes"),
-  /** How long a manager waits to be asked, or told, and a leader for a decision, at least; at most twice that. Default 200 ms. */
+  /** The timeout of managers and leaders is drawn between this time and twice this time. Default 200 ms. */
   patienceMs: option.time.or(200),
 };
 
-/** Who takes part, and how each votes. */
+/** The commit protocol's options: its nodes, their votes and the timeouts. */
 export interface PaxosCommitOptions extends OptionsOf<typeof options> {}
 
 /**
@@ -306,13 +306,13 @@ function start(
     return { role: "acceptor", phase: "accepting", promised, accepted: { ...accepted } };
   }
   if (config.leaders.includes(self)) {
-    // One that boots again proposes nothing in the ballot that it was in: it may have done so already.
+    // A restarted leader proposes nothing in the ballot that it was in: it may have done so already.
     out.setTimer("patience", config.patienceMs);
     return { role: "leader", self, phase: "waiting", ballot: saved?.promised ?? 0, promises: null, reports: {} };
   }
   const state: ManagerState = { role: "manager", self, phase: "working" };
   if (saved !== null) {
-    // Its work is lost where it had not promised.
+    // A manager that crashed before its vote has lost its work, and aborts.
     state.phase = saved.record === "nothing" ? "aborted" : saved.record;
     if (!isOutcome(state.phase)) managerTimeout(state, out, config);
     return state;
@@ -338,7 +338,7 @@ function configOf(given: PaxosCommitOptions): PaxosCommitConfig {
 
 type CommitWorld = World<PaxosCommitState, PaxosCommitMessage, PaxosCommitSaved>;
 
-/** What every manager and leader has decided; of one that is down, what its disk says. */
+/** The outcome of each manager and leader that has decided. For a node that is down, the saved outcome. */
 function outcomes(world: CommitWorld): { node: NodeId; outcome: Outcome }[] {
   return world.nodes.flatMap((node) => {
     const outcome = world.state(node)?.phase ?? world.saved(node)?.record;

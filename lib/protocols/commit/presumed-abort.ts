@@ -18,7 +18,7 @@ import type { TwoPhaseCommitOptions, TwoPhaseConfig, TwoPhaseRules } from "./two
 
 const isPresumed = (outcome: Outcome, config: TwoPhaseConfig): boolean => outcome === config.presume;
 
-/** An abort is told once, without a save. */
+/** An abort is sent once, without a save. */
 function decidePresuming(state: CoordinatorState, outcome: Outcome, out: TwoPhaseOut, config: TwoPhaseConfig): void {
   if (!isPresumed(outcome, config)) return decide(state, outcome, out, config);
   state.phase = outcome;
@@ -32,7 +32,7 @@ function decisionPresuming(state: ParticipantState, outcome: Outcome, out: TwoPh
   else decision(state, outcome, out, config);
 }
 
-/** The beginning leaves nothing in the log, and nothing means "abort". */
+/** The coordinator logs no `begun` record, and answers "abort" for a transaction that it has no record of. */
 function presumingAbort(protocol: TwoPhaseCommit, config: TwoPhaseConfig): TwoPhaseCommit {
   return {
     ...protocol,

@@ -17,8 +17,8 @@
  * of that name.
  *
  * Source: Skeen, "Nonblocking commit protocols", SIGMOD 1981; Bernstein, Hadzilacos and Goodman, "Concurrency control
- * and recovery in database systems", 1987, section 7.5, whose termination rules TR1 to TR4 are below. Simplified: who
- * crashes stays down, so nothing is saved; the terminator is elected by position, each waiting longer than the one
+ * and recovery in database systems", 1987, section 7.5, whose termination rules TR1 to TR4 follow. Simplified: a node
+ * that crashes stays down and never recovers; the terminator is elected by position, each waiting longer than the one
  * before it; one transaction, as in `two-phase-commit.ts`.
  */
 import type { Millis, NodeId, Out, Protocol } from "../../protocol";
@@ -44,9 +44,9 @@ export type Decision = { kind: "Decision"; outcome: Outcome };
 /** I have taken over: how far have you come? */
 export type PhaseRequest = { kind: "PhaseRequest" };
 export type PhaseReport = { kind: "PhaseReport"; phase: Phase };
-/** Whoever led us is silent, and you are next. Its reply is a PhaseRequest, or the Decision. */
+/** Asks the next member to replace a silent leader. Its reply is a PhaseRequest, or the Decision. */
 export type TakeOver = { kind: "TakeOver" };
-/** What coordinator and participants say. */
+/** The messages between coordinator and participants. */
 export type ThreePhaseMessage =
   | CanCommit
   | Vote
@@ -62,22 +62,22 @@ export type ThreePhaseTimer = "replies" | "silence";
 
 // State
 
-/** A node's state, whichever part it plays. */
+/** A node's state, in any role. */
 export type ThreePhaseState = {
   self: NodeId;
   phase: Phase;
-  /** Whom this node follows, or itself: its place among the members, the coordinator's is 0. */
+  /** The index of this node's leader in `members`, possibly its own. The coordinator's is 0. */
   leader: number;
   /** As a leader: what it waits for, and from whom. */
   collecting: "nothing" | "votes" | "acknowledgements" | "reports";
   waitingFor: { [node: NodeId]: true };
-  /** As a terminator: how far the others have come. */
+  /** As the leader of the termination protocol: the phases that the others have reported. */
   reports: { [node: NodeId]: Phase };
 };
 
 type State = ThreePhaseState;
 
-/** What a node has decided, for whoever looks at its disk when it is dead. */
+/** A node's saved decision, which properties read while the node is down. */
 export type ThreePhaseSaved = { record: Outcome };
 
 /** A leader's followers are the members after it. Those before it are dead. */
@@ -159,7 +159,7 @@ function acknowledgement(state: State, _: Acknowledgement, from: NodeId, out: Th
 
 // Phase 3: the decision
 
-/** Saves the outcome, and tells all followers. */
+/** Saves the outcome, and sends it to all followers. */
 function decide(state: State, outcome: Outcome, out: ThreePhaseOut, config: Config): void {
   learn(state, outcome, out);
   for (const node of followers(state, config)) out.send(node, { kind: "Decision", outcome });
@@ -198,7 +198,7 @@ function silence(state: State, out: ThreePhaseOut, config: Config): void {
   follow(state, state.leader, out, config);
 }
 
-/** The next in line tells the outcome if it knows it. Otherwise it leads, unless it does so already. */
+/** The next in line sends the outcome if it knows it. Otherwise it leads, unless it does so already. */
 function takeOver(state: State, _message: TakeOver, from: NodeId, out: ThreePhaseOut, config: Config): void {
   if (isOutcome(state.phase)) out.send(from, { kind: "Decision", outcome: state.phase });
   else if (state.collecting === "nothing") lead(state, out, config);
@@ -239,7 +239,7 @@ export function terminate(phases: readonly Phase[]): Outcome | "precommit" {
   return phases.includes("precommitted") ? "precommit" : "abort";
 }
 
-/** The coordinator begins with the votes. A node that boots again with an outcome takes no further part. */
+/** The coordinator begins with the votes. A node that restarts with an outcome takes no further part. */
 function start(self: NodeId, saved: ThreePhaseSaved | null, out: ThreePhaseOut, config: Config): State {
   const isCoordinator = self === config.members[0];
   const phase = saved?.record ?? (isCoordinator ? "uncertain" : "working");
@@ -263,7 +263,7 @@ const options = {
   replyTimeoutMs: option.time.or(100),
 };
 
-/** Who takes part, and how each votes. */
+/** The commit protocol's options: its nodes, their votes and the timeouts. */
 export interface ThreePhaseCommitOptions extends OptionsOf<typeof options> {}
 
 /** The options with their defaults filled in, as handlers see them. */
@@ -277,7 +277,7 @@ export interface ThreePhaseConfig {
 
 type Config = ThreePhaseConfig;
 
-/** What a terminator does, by the phases of all the living, its own among them. */
+/** The termination rule: a new leader's decision, given the phases of all running nodes, including its own. */
 export type TerminationRule = (phases: readonly Phase[]) => Outcome | "precommit";
 
 /** The rules that can be replaced one by one. */
@@ -287,7 +287,7 @@ export interface ThreePhaseRules {
   readonly silence: (state: ThreePhaseState, out: ThreePhaseOut, config: ThreePhaseConfig) => void;
 }
 
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type ThreePhaseOut = Out<ThreePhaseMessage, ThreePhaseTimer, ThreePhaseSaved>;
 export type ThreePhaseCommit = Protocol<ThreePhaseState, ThreePhaseMessage, ThreePhaseTimer, ThreePhaseSaved>;
 

@@ -1,7 +1,7 @@
 /**
  * Two-phase commit: several databases commit one transaction together, or none does.
  *
- * First everybody is asked whether they could commit; then everybody is told. Who says yes makes a promise: the
+ * First every participant is asked whether it could commit; then all get the decision. A yes is a promise: the
  * participant saves what it needs for either outcome *before* it answers, gives up the right to decide by itself, and
  * waits. The coordinator commits only if all have promised; it saves the decision *before* it tells anybody, because
  * after a crash it must not decide again. So the two saves, each before the message that depends on it, are what the
@@ -9,7 +9,7 @@
  *
  * Its price is the wait. While the coordinator is down, a participant that has promised can neither commit nor abort:
  * it holds its locks and asks, again and again. In a partition the promise is kept all the same; two-phase commit does
- * not tear, it blocks.
+ * not lose atomicity, it blocks.
  *
  * This is the plain protocol, which *presumes nothing*: the coordinator saves that the transaction has begun, and each
  * outcome, and remembers it until all have acknowledged it. `presumed-abort.ts` saves less, and makes `twoPhaseCommit`.
@@ -33,13 +33,13 @@ import type { ConfigOf, HandlersOf, OptionsOf } from "../define";
 
 // Messages
 
-/** Can you commit? And the answer. */
+/** Phase 1: the request for a vote, and the vote. */
 type Voting = { kind: "Prepare" } | { kind: "Vote"; yes: boolean };
-/** What was decided, and that it was heard. An Inquiry asks for the Decision again. */
+/** Phase 2: the decision and its acknowledgement. An Inquiry asks for the Decision again. */
 type Deciding = { kind: "Decision"; outcome: Outcome } | { kind: "Acknowledgement" } | { kind: "Inquiry" };
-/** What coordinator and participants say. */
+/** The messages between coordinator and participants. */
 export type TwoPhaseMessage = Voting | Deciding;
-/** `votes`: some have not voted. `repeat`: some have not acknowledged. `prepare`: not asked yet. `inquire`: not told yet. */
+/** Timeouts for missing votes (`votes`), acknowledgements (`repeat`), a Prepare (`prepare`), a Decision (`inquire`). */
 type Timer = "votes" | "repeat" | "prepare" | "inquire";
 
 // State
@@ -51,16 +51,16 @@ export type CoordinatorState = { role: "coordinator"; phase: Progress; votes: Na
 type Progress = "collecting votes" | Outcome | "forgotten";
 /** A participant's state. `prepared`: it has voted yes, and does not know the outcome. */
 export type ParticipantState = { role: "participant"; self: NodeId; phase: "working" | "prepared" | Outcome };
-/** A node's state, whichever part it plays. */
+/** A node's state, in any role. */
 export type TwoPhaseState = CoordinatorState | ParticipantState;
 /**
- * How far a node's log has come. `nothing` is a log without a word of the transaction: a participant's before its vote,
+ * A node's latest log record. `nothing` is a log with no record of the transaction: a participant's before its vote,
  * and the coordinator's when it has forgotten. A node that has never booted has no log at all.
  */
 export type Log = "nothing" | "begun" | "prepared" | Outcome;
-/** What survives a crash. */
+/** The durable state, which survives a crash. */
 export type TwoPhaseSaved = { record: Log };
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type TwoPhaseOut = Out<TwoPhaseMessage, Timer, TwoPhaseSaved>;
 export type TwoPhaseCommit = Protocol<TwoPhaseState, TwoPhaseMessage, Timer, TwoPhaseSaved>;
 
@@ -87,7 +87,7 @@ export function prepare(state: ParticipantState, yes: boolean, out: TwoPhaseOut,
   if (state.phase === "prepared") out.setTimer("inquire", [config.retryMs, config.retryMs]);
 }
 
-/** The coordinator hears a vote. One no is an abort; a commit takes a yes from everybody. */
+/** The coordinator receives a vote. One no is an abort; a commit takes a yes from everybody. */
 export function vote(state: CoordinatorState, yes: boolean, from: NodeId, out: TwoPhaseOut, config: Config): void {
   if (state.phase !== "collecting votes") return;
   if (!yes) return config.rules.decide(state, "abort", out, config);
@@ -98,7 +98,7 @@ export function vote(state: CoordinatorState, yes: boolean, from: NodeId, out: T
 
 // Phase 2: the decision
 
-/** The coordinator saves its decision, then tells everybody. */
+/** The coordinator saves its decision, then sends it to all participants. */
 export function decide(state: CoordinatorState, outcome: Outcome, out: TwoPhaseOut, config: Config): void {
   state.phase = outcome;
   out.cancelTimer("votes");
@@ -143,7 +143,7 @@ function coordinatorTimeout(state: CoordinatorState, timer: Timer, out: TwoPhase
   out.setTimer("repeat", [config.retryMs, config.retryMs]);
 }
 
-/** A participant may abort on its own until it votes. After a yes it can only ask: this is where the protocol blocks. */
+/** A participant may abort on its own until it votes. After a yes it can only ask: here the protocol blocks. */
 export function participantTimeout(state: ParticipantState, timer: Timer, out: TwoPhaseOut, config: Config): void {
   if (out.guard("waits for the coordinator after voting yes", state.phase === "working")) {
     state.phase = "abort";
@@ -169,7 +169,7 @@ export function coordinatorRecovery(record: Log): Outcome | null {
 }
 
 /**
- * A participant that has promised asks. One that has neither promised nor decided has lost its work, and aborts. This is
+ * A participant that has promised asks. One that has neither promised nor decided has lost its work and aborts. This is
  * the one decision that is not saved before a Vote or an Acknowledgement: every later recovery comes to it again.
  */
 export function participantRecovery(record: Log, out: TwoPhaseOut, config: Config): ParticipantState["phase"] {
@@ -177,7 +177,7 @@ export function participantRecovery(record: Log, out: TwoPhaseOut, config: Confi
   return record === "prepared" || isOutcome(record) ? record : "abort";
 }
 
-/** The coordinator boots again. If it has nothing to decide, it has forgotten the transaction. */
+/** The coordinator restarts. If it has nothing to decide, it has forgotten the transaction. */
 function resume(record: Log, out: TwoPhaseOut, config: Config): CoordinatorState {
   const state: CoordinatorState = { role: "coordinator", phase: "forgotten", votes: {}, acknowledged: {} };
   const outcome = config.rules.coordinatorRecovery(record);
@@ -198,7 +198,7 @@ function start(self: NodeId, saved: TwoPhaseSaved | null, out: TwoPhaseOut, conf
 // The protocol. Its properties are those of `atomic-commitment.ts`.
 
 const ownOptions = {
-  /** How the coordinator keeps its log. Default `nothing`. */
+  /** `abort` selects presumed abort, in which the coordinator does not log aborts. Default `nothing`. */
   presume: option.oneOf("nothing", "abort").or("nothing"),
   /** How long the coordinator waits for votes; participants wait twice as long to be asked. Default 100 ms. */
   voteTimeoutMs: option.time.or(100),
@@ -207,12 +207,12 @@ const ownOptions = {
 };
 export const twoPhaseOptions: typeof commitOptions & typeof ownOptions = { ...commitOptions, ...ownOptions };
 
-/** Who takes part, and how each votes. */
+/** The commit protocol's options: its nodes, their votes and the timeouts. */
 export interface TwoPhaseCommitOptions extends OptionsOf<typeof twoPhaseOptions> {}
 
 /** The options with their defaults filled in, as handlers see them. */
 export interface TwoPhaseConfig extends ConfigOf<typeof twoPhaseOptions> {
-  /** The rules in force, for one that leads to another. */
+  /** The rules, including replaced ones, so that one rule can call another. */
   readonly rules: TwoPhaseRules;
 }
 type Config = TwoPhaseConfig;
@@ -221,22 +221,22 @@ type Config = TwoPhaseConfig;
 export interface TwoPhaseRules {
   /** A participant is asked to promise; `yes` says whether it can. */
   prepare(state: ParticipantState, yes: boolean, out: TwoPhaseOut, config: TwoPhaseConfig): void;
-  /** A participant's patience is over: `prepare` before it was asked, `inquire` after its promise. */
+  /** A participant's timer fires: `prepare` if it was never asked to vote, `inquire` after it voted yes. */
   participantTimeout(
     state: ParticipantState,
     timer: "prepare" | "inquire",
     out: TwoPhaseOut,
     config: TwoPhaseConfig,
   ): void;
-  /** A participant is told the outcome. */
+  /** A participant receives the outcome. */
   decision(state: ParticipantState, outcome: Outcome, out: TwoPhaseOut, config: TwoPhaseConfig): void;
-  /** A participant boots again with what it had saved. Returns its phase. */
+  /** A participant restarts with what it had saved. Returns its phase. */
   participantRecovery(record: Log, out: TwoPhaseOut, config: TwoPhaseConfig): ParticipantState["phase"];
-  /** The coordinator hears a vote. */
+  /** The coordinator receives a vote. */
   vote(state: CoordinatorState, yes: boolean, from: NodeId, out: TwoPhaseOut, config: TwoPhaseConfig): void;
-  /** The coordinator has decided: it saves what it must, tells everybody, and sees to it that everybody hears. */
+  /** The coordinator has decided: it logs the outcome if needed, sends it to all participants, and arranges retries. */
   decide(state: CoordinatorState, outcome: Outcome, out: TwoPhaseOut, config: TwoPhaseConfig): void;
-  /** The coordinator boots again: what was decided, or what must be decided now; null if there is nothing to do. */
+  /** The coordinator restarts: what was decided, or what must be decided now; null if there is nothing to do. */
   coordinatorRecovery(record: Log): Outcome | null;
 }
 

@@ -8,13 +8,13 @@
  * It is right only where time is synchronous: "nobody answered within a while" must mean "nobody is alive". Let one
  * answer be late and there are two coordinators; the contract card says so, and the checker shows it.
  *
- * It is told in two ways. As textbooks tell it, the winner announces itself at once. Then an announcement that is
+ * There are two variants. In the textbooks' variant, the winner announces itself at once. Then an announcement that is
  * still on its way when a higher node comes back can arrive after that one's, and is believed: so nobody may come
- * back. As the paper tells it, the winner first *halts* everybody below. While it waits, earlier announcements arrive.
+ * back. In the paper's variant, the winner first *halts* everybody below. While it waits, earlier announcements arrive.
  *
  * Source: Garcia-Molina, "Elections in a distributed computing system", IEEE Transactions on Computers C-31(1), 1982,
  * section III; its assumptions 8 and 9: messages arrive within a known time, and nodes answer at once. Simplified: no
- * Halt is answered, time tells that it has arrived. With n nodes alive and the lowest starting, it takes n² − 1
+ * Halt is answered, a timeout implies that it has arrived. With n nodes alive and the lowest starting, it takes n² − 1
  * messages: n(n − 1)/2 elections, as many answers, and n − 1 announcements; and n − 1 more where the winner halts.
  */
 import { always, canAlwaysReach, sometimes } from "../../protocol";
@@ -30,7 +30,7 @@ export type Answer = { kind: "Answer" };
 export type Coordinator = { kind: "Coordinator" };
 /** I am about to be coordinator: stop, and wait for me. */
 export type Halt = { kind: "Halt" };
-/** What nodes say to each other. */
+/** The messages between nodes. */
 export type BullyMessage = Election | Answer | Coordinator | Halt;
 export type BullyTimer = "start" | "answer" | "coordinator" | "halted";
 
@@ -41,14 +41,14 @@ export type BullyState = {
   coordinator: NodeId | null;
 };
 
-/** What survives a crash: that there was one. A node that boots for the second time holds an election. */
+/** The durable state only marks that the node has booted before. A restarted node holds an election. */
 type BullySaved = { booted: true };
 type BullyOut = Out<BullyMessage, BullyTimer, BullySaved>;
 export type Bully = Protocol<BullyState, BullyMessage, BullyTimer, BullySaved>;
 
 interface BullyConfig extends ConfigOf<typeof options> {}
 
-/** Asks everybody above; whoever has nobody above has won. */
+/** Sends Election to all higher nodes. The highest node wins at once. */
 function holdElection(state: BullyState, out: BullyOut, config: BullyConfig): void {
   const above = config.members.slice(config.members.indexOf(state.self) + 1);
   if (above.length === 0) return win(state, out, config);
@@ -73,7 +73,7 @@ function announce(state: BullyState, out: BullyOut, config: BullyConfig): void {
   for (const node of below(state, config)) out.send(node, { kind: "Coordinator" });
 }
 
-/** Somebody higher has won: whatever this node was about to do is over, also if it coordinated. */
+/** A higher node has won: this node abandons its election, or its role as coordinator. */
 function onHalt(state: BullyState, out: BullyOut, config: BullyConfig): void {
   state.coordinator = null;
   out.cancelTimer("answer");
@@ -93,7 +93,7 @@ function follow(state: BullyState, coordinator: NodeId, out: BullyOut): void {
   out.cancelTimer("coordinator");
 }
 
-/** Somebody lower misses the coordinator: answer, and take over. A coordinator that is asked says again who it is. */
+/** A lower node has started an election: answer it and start another. A coordinator announces itself again. */
 function onElection(state: BullyState, from: NodeId, out: BullyOut, config: BullyConfig): void {
   if (state.coordinator === state.self) {
     return config.halt ? win(state, out, config) : out.send(from, { kind: "Coordinator" });
@@ -102,7 +102,7 @@ function onElection(state: BullyState, from: NodeId, out: BullyOut, config: Bull
   if (state.phase === "idle") holdElection(state, out, config);
 }
 
-/** Somebody higher is there, and will announce itself, or die before it does. */
+/** A higher node is alive: wait for its announcement, with a timeout in case it crashes. */
 function onAnswer(state: BullyState, out: BullyOut, config: BullyConfig): void {
   if (state.phase !== "waiting for answers") return;
   out.cancelTimer("answer");
@@ -112,7 +112,7 @@ function onAnswer(state: BullyState, out: BullyOut, config: BullyConfig): void {
 const options = {
   /** The nodes in ascending order, or how many. Default 5. */
   members: option.nodes.or(5),
-  /** The nodes that miss the coordinator at the start. Default: the lowest. */
+  /** The nodes that start an election at boot. Default: the lowest. */
   starters: option.someNodes("members").orFrom(({ members }: Members) => members.slice(0, 1)),
   /** How long an answer may take; it must be more than a round trip. Default 100 ms. */
   answerTimeoutMs: option.delay.or(100),
@@ -122,7 +122,7 @@ const options = {
   halt: option.flag.or(false),
 };
 
-/** Who takes part, and how long they wait. */
+/** The options of `bully`: the members and their timeouts. */
 export interface BullyOptions extends OptionsOf<typeof options> {}
 
 /** The protocol for these members; the highest name that is alive becomes leader. */
@@ -149,7 +149,7 @@ export function bully(given: BullyOptions = {}): Bully {
       if (timer === "answer") win(state, out, config);
       // Those below have been halted, and all earlier announcements have arrived.
       else if (timer === "halted") announce(state, out, config);
-      // Whoever answered has died since, or the node is the first to notice: begin (again).
+      // The node that answered has crashed since, or this node is a starter: hold an election.
       else holdElection(state, out, config);
     },
     view: (state) => ({
@@ -158,7 +158,7 @@ export function bully(given: BullyOptions = {}): Bully {
     }),
     contract: {
       time: "synchronous",
-      // Announced at once, an old coordinator's word can arrive after that of one that came back.
+      // Without halting, an old coordinator's announcement can arrive after that of a restarted node.
       failures: config.halt ? "recovery" : "stop",
       links: { loss: false, duplication: true, reordering: config.halt },
       safety: [oneCoordinator, coordinatorIsElected],
@@ -169,8 +169,8 @@ export function bully(given: BullyOptions = {}): Bully {
 }
 
 /**
- * Between nodes that have come to rest: while an election is on, they may still believe in different ones. Whoever
- * follows a dead one has yet to miss it.
+ * Idle nodes agree on the coordinator; during an election they may disagree. Nodes that follow a crashed coordinator
+ * are left out, because they have not detected the crash yet.
  */
 export const oneCoordinator: Property = always<BullyState, BullyMessage>(
   "after an election all nodes follow the same leader",
@@ -192,7 +192,7 @@ export const coordinatorIsElected: Property = sometimes<BullyState>("every node 
   );
 });
 
-/** Whoever has missed the coordinator can always find one again: an election never hangs. */
+/** An election never hangs: all nodes can always become idle again. */
 export const canAgree: Property = canAlwaysReach<BullyState>("every election can end", (world) =>
   world.nodes.every((node) => (world.state(node)?.phase ?? "idle") === "idle"),
 );

@@ -18,9 +18,9 @@ import type { Members, OptionsOf } from "../define";
 
 /** A candidate on its way around. */
 export type Candidate = { kind: "Candidate"; number: number };
-/** The winner's lap of honour. */
+/** The winner's announcement, which goes round the ring once. */
 export type Elected = { kind: "Elected"; number: number };
-/** What nodes say to their right. */
+/** The messages that a node sends to its successor on the ring. */
 export type ChangRobertsMessage = Candidate | Elected;
 
 /** A node's state. */
@@ -31,13 +31,13 @@ export type ChangRoberts = Protocol<ChangRobertsState, ChangRobertsMessage>;
 const options = {
   /** The nodes in the order of the ring, or how many. Default 5. */
   members: option.nodes.or(5),
-  /** Each node's number, all different; the highest wins. Default: its place in the list, from 1. */
+  /** Each node's number, all different; the highest wins. Default: its position in the list, from 1. */
   numbers: option
     .byNode<number>()
     .orFrom(({ members }: Members) => Object.fromEntries(members.map((node, place) => [node, place + 1]))),
 };
 
-/** Who sits in the ring, with which numbers. */
+/** The options of `changRoberts`: the nodes of the ring and their numbers. */
 export interface ChangRobertsOptions extends OptionsOf<typeof options> {}
 
 /** The protocol for these members. Throws a RangeError where a number is missing or there twice. */

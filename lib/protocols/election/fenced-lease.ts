@@ -1,11 +1,11 @@
 /**
- * A lock that runs out, and the fencing token that makes it safe.
+ * A lock that expires, and the fencing token that makes it safe.
  *
  * A lock service lends a lock for a while (a *lease*), so that a holder who dies does not keep it for ever. But a
  * holder can also pause: garbage collection, a suspended machine, a slow disk. It checks its lease, pauses, wakes
  * after the lease has gone to somebody else, and writes. Checking again does not help; the pause can come between any
  * check and the write. So each lease carries a number that only grows, the *token*; a write carries it along; and the
- * storage refuses a token lower than one it has seen. The one who must check is the one who cannot be paused past it.
+ * storage refuses a token lower than one it has seen. The storage checks and writes in one step, so a pause is safe.
  *
  * Source: Gray and Cheriton, "Leases", SOSP 1989; Kleppmann, "How to do distributed locking", 2016 (tokens 33 and 34).
  * Simplified: one lock, whose service saves only the next token, and forgets in a crash who holds the lock or waits for
@@ -21,11 +21,11 @@ import type { OptionsOf } from "../define";
 export type Acquire = { kind: "Acquire" };
 /** The lock is yours for `leaseMs`, under this token. */
 export type Granted = { kind: "Granted"; token: number; leaseMs: Millis };
-/** Please write `value`, which I hold this token for. */
+/** A request to write `value`, with the sender's fencing token. */
 export type Write = { kind: "Write"; token: number; value: Data };
 /** Whether it was written; if not, the storage has seen a higher token. */
 export type WriteReply = { kind: "WriteReply"; token: number; accepted: boolean };
-/** What clients, the lease service and the storage say. */
+/** The messages between clients, the lease service and the storage. */
 export type LeaseMessage = Acquire | Granted | Write | WriteReply;
 
 export type LockState = { role: "lock"; holder: NodeId | null; waiting: NodeId[]; nextToken: number };
@@ -36,9 +36,9 @@ export type StorageState = {
   /** The tokens of the writes that took place, in order. */
   writes: { token: number; by: NodeId }[];
 };
-/** A node's state, whichever part it plays. */
+/** A node's state, in any role. */
 export type LeaseState = LockState | HolderState | StorageState;
-/** What survives a crash: the storage's writes, and the highest token among them. */
+/** The durable state: the storage's writes, and the highest token among them. */
 export type LeaseSaved = { highestToken: number; writes: StorageState["writes"] };
 
 type Holder = Protocol<HolderState, LeaseMessage, "write">;
@@ -46,13 +46,13 @@ type Lock = Protocol<LockState, LeaseMessage, "expire", { nextToken: number }>;
 type Storage = Protocol<StorageState, LeaseMessage, never, LeaseSaved>;
 
 const options = {
-  /** Who wants the lock. Default A and B. */
+  /** The nodes that compete for the lock. Default A and B. */
   holders: option.of<readonly NodeId[]>().or(["A", "B"]),
   /** Default 100 ms. */
   leaseMs: option.delay.or(100),
   /** How often a holder writes before it is done. Default 2. */
   writes: option.times.or(2),
-  /** Whether the storage checks tokens. Default true; without it the pause does its damage. */
+  /** Whether the storage checks tokens. Default true; otherwise a paused holder can write after its successor. */
   fencing: option.flag.or(true),
   /** The first token. Default 33. */
   firstToken: option.number.or(33),
@@ -143,7 +143,7 @@ function fencedStorage(fencing: boolean): Storage {
       role: "storage",
       fields: { highest: state.highestToken, writes: state.writes.map(({ by, token }) => `${by}:${token}`) },
     }),
-    // The card of a storage that looks at tokens. One that does not carries it, too, so that a checker shows what breaks.
+    // The contract assumes fencing. A storage without fencing has it too, so that a checker shows the violation.
     contract: {
       ...crashRecovery,
       safety: [noWriteByAnOldHolder, bothHoldersWrite],

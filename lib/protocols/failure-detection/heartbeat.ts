@@ -1,7 +1,7 @@
 /**
  * A failure detector of heartbeats: "is it dead, or only slow?", answered by a time limit.
  *
- * Every node tells every other, once a period, that it is there. Whoever has not been heard of for a while is
+ * Every node sends every other a heartbeat once per period. A node that has been silent for a while is
  * suspected. A short time limit finds the dead soon and suspects the slow; a long one does neither. A crashed node is
  * always suspected in the end (*completeness*), since it sends nothing more. That nobody who lives is suspected
  * (*accuracy*) is true only where messages are known to take less than the time limit leaves them.
@@ -18,7 +18,7 @@ import type { Contract, Millis, NodeId, Out, Property, Protocol, World } from ".
 import { option, protocolWith } from "../define";
 import type { ConfigOf, OptionsOf, With } from "../define";
 
-/** I am there. */
+/** A heartbeat: the sender is alive. */
 export type HeartbeatMessage = { kind: "Heartbeat" };
 /** `beat`: time to send. `silence of B`: nothing has come from B for as long as its time limit. */
 export type HeartbeatTimer = "beat" | `silence of ${NodeId}`;
@@ -26,7 +26,7 @@ export type HeartbeatTimer = "beat" | `silence of ${NodeId}`;
 /** A node's state. */
 export type HeartbeatState = {
   self: NodeId;
-  /** The nodes that it takes for dead. */
+  /** The nodes that this node suspects of having crashed. */
   suspected: NodeId[];
   /** How long each other node may be silent. */
   timeoutsMs: { [node: NodeId]: Millis };
@@ -34,13 +34,13 @@ export type HeartbeatState = {
   falseAlarms: number;
 };
 
-/** What survives a crash: the time limits that it has learned. */
+/** The durable state: the time limits that it has learned. */
 export type HeartbeatSaved = { timeoutsMs: { [node: NodeId]: Millis } };
 
 /** The options with their defaults filled in, as handlers see them. */
 export interface HeartbeatConfig extends ConfigOf<typeof options> {}
 
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type HeartbeatOut = Out<HeartbeatMessage, HeartbeatTimer, HeartbeatSaved>;
 export type HeartbeatDetector = Protocol<HeartbeatState, HeartbeatMessage, HeartbeatTimer, HeartbeatSaved>;
 
@@ -52,7 +52,7 @@ export interface HeartbeatHandlers {
   readonly silence: (state: HeartbeatState, node: NodeId, out: HeartbeatOut, config: HeartbeatConfig) => void;
 }
 
-/** Whoever is heard of lives. If it was suspected, the time limit was too short. */
+/** A heartbeat shows that its sender is alive. If the sender was suspected, the timeout was too short. */
 function heartbeat(state: HeartbeatState, from: NodeId, out: HeartbeatOut, config: HeartbeatConfig): void {
   if (state.suspected.includes(from)) {
     state.suspected = state.suspected.filter((node) => node !== from);
@@ -96,7 +96,7 @@ const options = {
     .or(0),
 };
 
-/** Who watches each other, how often they speak, and how long they wait. */
+/** The options of `heartbeatDetector`: the members, the heartbeat period and the timeout. */
 export interface HeartbeatOptions extends OptionsOf<typeof options> {}
 
 /** The detector with some of its rules replaced: `heartbeatDetectorWith({ silence: mine })({ members: 3 })`. */
@@ -155,7 +155,7 @@ function contractOf(config: HeartbeatConfig): Contract {
   };
 }
 
-/** The pairs (who judges, about whom) in which `judged` is dead or alive, as asked, and who judges lives. */
+/** [observer, target, is suspected] for each running observer and each target that is dead or alive, by `about`. */
 function judgements(
   world: World<HeartbeatState>,
   about: "dead" | "alive",
@@ -176,13 +176,13 @@ export const nobodyAliveIsSuspected: Property = always<HeartbeatState>("no runni
   return mistake === undefined || `${mistake[0]} suspects ${mistake[1]}, which is running`;
 });
 
-/** Strong completeness, as far as the checker can say it: the way there always stays open. */
+/** Strong completeness, checked as reachability: all crashed nodes can always still become suspected. */
 export const deadAreSuspected: Property = canAlwaysReach<HeartbeatState>(
   "every crashed node is suspected by all running nodes",
   (world) => judgements(world, "dead").every(([, , suspected]) => suspected),
 );
 
-/** Eventual accuracy, as far as the checker can say it: no suspicion of somebody who lives is for good. */
+/** Eventual accuracy, checked as reachability: no suspicion of a running node is permanent. */
 export const livingAreTrusted: Property = canAlwaysReach<HeartbeatState>(
   "every running node can be trusted again by all others",
   (world) => judgements(world, "alive").every(([, , suspected]) => !suspected),

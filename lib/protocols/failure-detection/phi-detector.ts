@@ -22,9 +22,9 @@ import { option, protocolWith } from "../define";
 import type { ConfigOf, OptionsOf, With } from "../define";
 import { deadAreSuspected, livingAreTrusted, someoneIsSuspected } from "./heartbeat";
 
-/** I am there: the `sequence`-th time since my `boot`-th start. */
+/** A heartbeat, with its sender's boot count and its sequence number within that boot. */
 export type PhiHeartbeat = { kind: "Heartbeat"; boot: number; sequence: number };
-/** `beat`: time to send. `judge`: time to look at who is silent. */
+/** `beat`: time to send. `judge`: time to compare each peer's phi with the threshold. */
 export type PhiTimer = "beat" | "judge";
 
 /** What a node knows of another: its newest heartbeat, and the times between them. */
@@ -32,7 +32,7 @@ export type PhiHistory = {
   boot: number;
   sequence: number;
   detector: PhiDetector;
-  /** When its silence became too surprising, by this node's clock; null while it has not. */
+  /** When the peer became suspected, by this node's clock; null while it is not. */
   suspectedAtMs: Millis | null;
 };
 
@@ -43,20 +43,20 @@ export type PhiDetectorState = {
   boot: number;
   sequence: number;
   heard: { [node: NodeId]: PhiHistory };
-  /** The nodes that it takes for dead. */
+  /** The nodes that this node suspects of having crashed. */
   suspected: NodeId[];
   /** How many suspicions turned out to be false, since the suspect was heard of again. */
   falseAlarms: number;
 };
 
-/** What survives a crash: how often the node has started. */
+/** The durable state: how often the node has started. */
 export type PhiDetectorSaved = { boot: number };
 
 /** The options with their defaults filled in, as handlers see them. */
 export interface PhiDetectorConfig extends ConfigOf<typeof options> {}
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type PhiDetectorOut = Out<PhiHeartbeat, PhiTimer, PhiDetectorSaved>;
-/** What `phiDetector` returns. */
+/** The protocol that `phiDetector` returns. */
 export type PhiDetectorProtocol = Protocol<PhiDetectorState, PhiHeartbeat, PhiTimer, PhiDetectorSaved>;
 
 /** The rules that can be replaced one by one. */
@@ -69,7 +69,7 @@ export interface PhiDetectorHandlers {
     out: PhiDetectorOut,
     config: PhiDetectorConfig,
   ) => void;
-  /** Suspects `node` if its silence has become too surprising. */
+  /** Suspects `node` if its phi exceeds the threshold. */
   readonly judge: (state: PhiDetectorState, node: NodeId, out: PhiDetectorOut, config: PhiDetectorConfig) => void;
 }
 
@@ -83,7 +83,7 @@ function heartbeat(
   const known = state.heard[from]!;
   const isNew = boot > known.boot || (boot === known.boot && sequence > known.sequence);
   if (!out.guard("counts each heartbeat once", isNew)) return;
-  // The silence that ends here may have been too long since anybody looked.
+  // Phi may have crossed the threshold since the last periodic check.
   judge(state, from, out, config);
   let { detector } = known;
   if (state.suspected.includes(from)) {
@@ -118,9 +118,9 @@ const options = {
   members: option.nodes.or(3),
   /** How often each node sends a heartbeat. Default 100 ms. */
   periodMs: option.time.or(100),
-  /** How often each node looks at who is silent. Default a tenth of a period. */
+  /** How often each node checks the phi of its peers. Default a tenth of a period. */
   judgeMs: option.time.orFrom(({ periodMs }: { periodMs: Millis }) => 0.1 * periodMs),
-  /** From which phi on a node is suspected: at phi, one silence in 10^phi is thought to be as long. Default 8. */
+  /** The phi above which a node is suspected: one silence in 10^phi is expected to be that long. Default 8. */
   threshold: option
     .of<number>()
     .where((value) => value > 0 && value < Infinity, "a number above 0")
@@ -131,7 +131,7 @@ const options = {
   minStdDevMs: option.time.orFrom(({ periodMs }: { periodMs: Millis }) => 0.1 * periodMs),
 };
 
-/** Who watches each other, and how surprising a silence must be. */
+/** The options of `phiDetector`: the members, the heartbeat period and the suspicion threshold. */
 export interface PhiDetectorOptions extends OptionsOf<typeof options> {}
 
 /** The detector with some of its rules replaced: `phiDetectorWith({ heartbeat: mine })({ members: 3 })`. */
@@ -185,7 +185,7 @@ function build(config: PhiDetectorConfig, handlers: PhiDetectorHandlers): PhiDet
   };
 }
 
-/** As if a heartbeat had come just now: who is dead from the beginning is to be found, too. */
+/** A peer's initial history, as if a heartbeat had just arrived, so that a peer that never sends is suspected too. */
 function unheard(nowMs: Millis, { periodMs, window, minStdDevMs }: PhiDetectorConfig): PhiHistory {
   const detector = createPhiDetector({ window, minStdDevMs, firstIntervalMs: periodMs });
   return { boot: 0, sequence: 0, detector: recordHeartbeat(detector, nowMs), suspectedAtMs: null };

@@ -1,11 +1,11 @@
 /**
  * SWIM: who is a member and alive, at a cost for each that does not grow with the group.
  *
- * Each node probes one other a period: it pings, and if no answer comes, asks k others to ping in its place, since
+ * Each node probes one other per period: it pings, and if no answer comes, asks k others to ping in its place, since
  * perhaps only the link between the two is bad. Somebody soon probes everybody all the same: a dead member is noticed
  * after e/(e − 1) periods in the mean, however many there are. What is found out travels on pings and answers.
  *
- * Who does not answer is not dead yet but *suspected*: it may be slow, or messages were lost. When it hears of it, it
+ * A silent member is not dead yet but *suspected*: it may be slow, or messages were lost. When it learns of this, it
  * denies: its *incarnation* number, which only it may raise, says which of two rumours is newer. If no denial has
  * come within a time limit, it is declared dead, and that is final.
  *
@@ -20,9 +20,9 @@ import type { Contract, Millis, NodeId, Out, Property, Protocol, World } from ".
 import { option, protocolWith, refuse } from "../define";
 import type { ConfigOf, Members, OptionsOf, With } from "../define";
 
-/** What a member takes another for. `incarnation`: how often that one has denied suspicions. */
+/** A member's view of another's status. `incarnation` counts the suspicions that the other has refuted. */
 export type SwimBelief = { status: "alive" | "suspected" | "dead"; incarnation: number };
-/** A belief on its way. */
+/** A membership update, piggybacked on a message. */
 export type SwimRumour = SwimBelief & { about: NodeId };
 
 /** Are you there? `asker` wants to know; if that is not the sender, the sender passes the answer on. */
@@ -31,9 +31,9 @@ export type Ping = { kind: "Ping"; asker: NodeId; round: number; news: readonly 
 export type Ack = { kind: "Ack"; asker: NodeId; round: number; target: NodeId; news: readonly SwimRumour[] };
 /** Ping `target` for me. */
 export type PingRequest = { kind: "PingRequest"; target: NodeId; round: number; news: readonly SwimRumour[] };
-/** What members say to each other. */
+/** The messages between members. */
 export type SwimMessage = Ping | Ack | PingRequest;
-/** `period`: the next round begins. `answer`: the direct answer is late. `suspicion of B`: it was not denied in time. */
+/** `period`: the next round begins. `answer`: the direct answer is late. `suspicion of B`: not refuted in time. */
 export type SwimTimer = "period" | "answer" | `suspicion of ${NodeId}`;
 
 /** A member's state. */
@@ -41,21 +41,21 @@ export type SwimState = {
   self: NodeId;
   /** The number of its present round, from 1. */
   round: number;
-  /** Whom it has pinged in this round without an answer so far. */
+  /** The member pinged in this round, until its Ack arrives. */
   probing: NodeId | null;
-  /** Round robin: who comes next in this pass. */
+  /** Round robin: the members still to probe in this pass. */
   toProbe: NodeId[];
-  /** What it takes everybody for, itself included. */
+  /** The believed status of every member, including this one. */
   beliefs: { [node: NodeId]: SwimBelief };
-  /** About whom there is news, and how often it is still to be told. */
+  /** The members with an update to gossip, and how many more times each update is sent. */
   news: { about: NodeId; timesLeft: number }[];
 };
 
 /** The options with their defaults filled in, as handlers see them. */
 export interface SwimConfig extends ConfigOf<typeof options> {}
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type SwimOut = Out<SwimMessage, SwimTimer>;
-/** What `swim` returns. */
+/** The protocol that `swim` returns. */
 export type Swim = Protocol<SwimState, SwimMessage, SwimTimer>;
 
 /** The rules that can be replaced one by one. */
@@ -115,8 +115,8 @@ function unanswered(state: SwimState, target: NodeId, out: SwimOut, config: Swim
 }
 
 /**
- * The suspicion is denied by a greater number: it overrides the rumour wherever that has got to. If it was denied
- * before, that has not reached everybody, and is told again. A rumour of death is final.
+ * A higher incarnation number refutes the suspicion wherever it has spread. If the suspicion was refuted before,
+ * the refutation has not reached every member, and is sent again. A rumour of death is final.
  */
 function accused(state: SwimState, rumour: SwimRumour, _out: SwimOut, config: SwimConfig): void {
   if (rumour.status === "dead") return;
@@ -151,7 +151,7 @@ function note(state: SwimState, { about, status, incarnation }: SwimRumour, conf
   state.news = [{ about, timesLeft: config.tellings }, ...state.news.filter((item) => item.about !== about)];
 }
 
-/** The news told least so far, and the suspicion of whom it goes to; it has been told once more now. */
+/** The updates to piggyback: those sent least often, and any suspicion of the recipient. Counts them as sent. */
 function newsFor(to: NodeId, state: SwimState, config: SwimConfig): readonly SwimRumour[] {
   const told = state.news.slice(0, config.newsPerMessage);
   const rest = state.news.slice(config.newsPerMessage);
@@ -174,7 +174,7 @@ function receive(state: SwimState, message: SwimMessage, from: NodeId, out: Swim
     const { asker } = message;
     return out.send(from, { kind: "Ack", asker, round, target: state.self, news: newsFor(from, state, config) });
   }
-  // An answer that this member has asked for in place of another.
+  // The Ack of an indirect probe is forwarded to the member that asked for it.
   if (message.asker !== state.self) {
     return out.send(message.asker, { ...message, news: newsFor(message.asker, state, config) });
   }
@@ -196,13 +196,13 @@ const options = {
   targets: option.oneOf("round robin", "random").or("round robin"),
   /** How long a suspicion can be denied. Default 3⌈log2(n + 1)⌉ periods. */
   suspicionMs: option.time.orFrom((earlier: Members & Period) => patience(earlier) * earlier.periodMs),
-  /** How often each member tells a piece of news. Default 3⌈log2(n + 1)⌉. */
+  /** How many times each member sends an update. Default 3⌈log2(n + 1)⌉. */
   tellings: option.count(1).orFrom(patience),
-  /** How many pieces of news a message carries, those told least first. Default 6. */
+  /** How many updates a message carries, those sent least often first. Default 6. */
   newsPerMessage: option.count(1).or(6),
 };
 
-/** Who is in the group, and how often and how patiently they look after each other. */
+/** The options of `swim`: the members, the probe period and the timeouts. */
 export interface SwimOptions extends OptionsOf<typeof options> {}
 
 /** SWIM with some of its rules replaced: `swimWith({ late: mine })({ members: 3 })`. */
@@ -271,7 +271,7 @@ function patience({ members }: Members): number {
   return 3 * members.length.toString(2).length;
 }
 
-/** The pairs (who judges, about whom) in which `judged` is dead or alive, as asked, and who judges lives. */
+/** [observer, target, belief] for each running observer and each target that is dead or alive, by `about`. */
 function beliefsAbout(
   world: World<SwimState>,
   about: "dead" | "alive",
@@ -283,13 +283,13 @@ function beliefsAbout(
   });
 }
 
-/** Accuracy: suspicion gives it back what a lost message has taken, where the suspect can deny in time. */
+/** Accuracy. It survives a lost message only if the suspect can refute the suspicion in time. */
 export const nobodyAliveIsDeclaredDead: Property = always<SwimState>("no running node is declared dead", (world) => {
   const mistake = beliefsAbout(world, "alive").find(([, , belief]) => belief.status === "dead");
   return mistake === undefined || `${mistake[0]} has declared ${mistake[1]} dead, but ${mistake[1]} is running`;
 });
 
-/** Completeness, as far as the checker can say it: the way there always stays open. */
+/** Completeness, checked as reachability: all crashed members can always still be declared dead. */
 export const deadAreDeclaredDead: Property = canAlwaysReach<SwimState>(
   "every crashed node is declared dead by all running nodes",
   (world) => beliefsAbout(world, "dead").every(([, , belief]) => belief.status === "dead"),

@@ -1,7 +1,7 @@
 /**
  * Broadcast by flooding: tell your neighbours what is new, and let them tell theirs.
  *
- * Whoever hears a value for the first time passes it to all its neighbours but the one that it came from. Who counts
+ * A node that gets a value for the first time passes it to all its neighbours but the sender. Which node counts
  * as a neighbour is the *topology*, and that alone decides between speed and traffic: if everybody is everybody's
  * neighbour, news takes one hop and almost n² messages; along a line it takes n − 1 messages and as many hops.
  *
@@ -17,21 +17,21 @@ import type { Members, OptionsOf } from "../define";
 /** Each node's neighbours. */
 export type Topology = { readonly [node: NodeId]: readonly NodeId[] };
 
-/** The shapes that have a name. */
+/** The predefined topologies. */
 export type TopologyName = "total" | "line" | "grid" | "tree of 2" | "tree of 3" | "tree of 4";
 
-/** The news. */
+/** The message that carries the broadcast value. */
 export type Broadcast = { kind: "Broadcast"; value: string };
 
 /** A node's state: its neighbours, and what it has heard. */
 export type BroadcastState = {
   neighbours: readonly NodeId[];
   value: string | null;
-  /** From whom the value was heard first; null where it began, or was not heard. */
+  /** The first sender of the value; null at the origin, and before the value arrives. */
   heardFrom: NodeId | null;
 };
 
-/** What `broadcast` returns. */
+/** The protocol that `broadcast` returns. */
 export type BroadcastProtocol = Protocol<BroadcastState, Broadcast>;
 
 const options = {
@@ -39,13 +39,13 @@ const options = {
   members: option.nodes.or(25),
   /** A named shape, or each node's neighbours. Default "total". */
   topology: option.of<TopologyName | Topology>().or("total"),
-  /** Who has the news. Default: the node from which it has furthest to go, the last one. */
+  /** The node that starts the broadcast. Default: the last one, from which the value has furthest to go. */
   origin: option.name.orFrom(({ members }: Members) => members.at(-1)!),
   /** Default "news". */
   value: option.of<string>().or("news"),
 };
 
-/** How the news spreads. */
+/** The options of `broadcast`: the members, the topology, the origin and the value. */
 export interface BroadcastOptions extends OptionsOf<typeof options> {}
 
 /**
@@ -132,7 +132,7 @@ function adjacency(name: TopologyName, count: number): (earlier: number, later: 
   }
 }
 
-/** Nobody holds a value that no other holds or has sent: news has one source. */
+/** All nodes that have a value have the same one. */
 export const nothingInvented: Property = always<BroadcastState>("all informed nodes have the same news", (world) => {
   const values = new Set(world.nodes.flatMap((node) => world.state(node)?.value ?? []));
   return values.size <= 1 || `different nodes have heard ${[...values].join(" and ")}`;

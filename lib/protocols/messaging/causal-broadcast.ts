@@ -2,7 +2,7 @@
  * Causal broadcast: nobody sees an answer before the question.
  *
  * Messages to many overtake each other: B answers A's question, and C gets the answer first. So each message carries
- * a vector of how many messages of each sender its own sender had delivered. Whoever receives it holds it back in a
+ * a vector of how many messages of each sender its own sender had delivered. The receiver holds it back in a
  * buffer until it has delivered as many itself, and then delivers it: causes come before effects, and what is not
  * related may come in any order. Without retransmission a lost message keeps all that depend on it in the buffer.
  *
@@ -29,9 +29,9 @@ export type CausalBroadcastState = {
   self: NodeId;
   /** How many messages of each sender this member has delivered. */
   delivered: VectorClock;
-  /** What has arrived and waits for what comes before it. */
+  /** Messages that have arrived and wait for their causal predecessors. */
   buffer: Received[];
-  /** What this member has seen, in its order. */
+  /** The delivered messages, in the order of delivery. */
   seen: { from: NodeId; text: string; clock: VectorClock }[];
 };
 
@@ -44,20 +44,20 @@ export type Speech = { readonly speaker: NodeId; readonly text: string } & (
 /** The options with their defaults filled in, as handlers see them. */
 export interface CausalBroadcastConfig extends ConfigOf<typeof options> {}
 
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type CausalBroadcastOut = Out<ChatLine, `speak-${number}`>;
 export type CausalBroadcast = Protocol<CausalBroadcastState, ChatLine, `speak-${number}`>;
 
 /** The rules that can be replaced one by one. */
 export interface CausalBroadcastHandlers {
-  /** A line for everybody, stamped; the speaker has delivered it at once. */
+  /** Sends a line with its vector clock to all other members, and delivers it locally at once. */
   readonly broadcast: (
     state: CausalBroadcastState,
     text: string,
     out: CausalBroadcastOut,
     config: CausalBroadcastConfig,
   ) => void;
-  /** Delivers it, now or later, by `deliver`. */
+  /** Handles a received line, and delivers it now or later with `deliverLine`. */
   readonly receive: (
     state: CausalBroadcastState,
     received: Received,
@@ -96,7 +96,7 @@ function isNext({ from, line }: Received, delivered: VectorClock): boolean {
   return isCoveredBy(before, delivered) && countOf(delivered, from) === before[from];
 }
 
-/** The line is seen, and counted. */
+/** Delivers a line: appends it to `seen` and advances the member's vector clock. */
 export function deliverLine(state: CausalBroadcastState, { from, line }: Received): void {
   state.delivered = tickVector(state.delivered, from);
   state.seen.push({ from, text: line.text, clock: line.clock });
@@ -112,7 +112,7 @@ const questionAndAnswer: readonly Speech[] = [
 
 function build(config: CausalBroadcastConfig, handlers: CausalBroadcastHandlers): CausalBroadcast {
   const { members, script } = config;
-  /** Says what this member has to say to the lines from `begin` on; its own lines may be answered too. */
+  /** Sends the script's answers to the lines from index `begin` on, including this member's own lines. */
   function answer(state: CausalBroadcastState, begin: number, out: CausalBroadcastOut): void {
     for (let index = begin; index < state.seen.length; index++) {
       for (const speech of script) {
@@ -180,7 +180,7 @@ const options = {
   script: option.of<readonly Speech[]>().to(checkedScript).or(questionAndAnswer),
 };
 
-/** Who is there, and what is said. */
+/** The options of `causalBroadcast`: the members and the script of the chat. */
 export interface CausalBroadcastOptions extends OptionsOf<typeof options> {}
 
 /** The chat with some of its rules replaced: `causalBroadcastWith({ receive: mine })()`. */

@@ -1,10 +1,10 @@
 /**
- * A snapshot of a running system: a picture of many places, taken by those who are in it, without stopping anybody.
+ * The Chandy-Lamport snapshot: the nodes of a running system record a consistent global state without stopping.
  *
  * Nobody can look at all nodes at once. Asked one after the other, they tell a story that never was: money that moved
  * from one to the other in between is counted twice, or not at all. So each node records its own state at some moment,
  * and at once sends a *marker* on every link. Links keep the order: what comes before a marker was sent before its
- * sender's record, what comes after it later. Whoever receives its first marker records as well, before it handles
+ * sender's record, what comes after it later. A node that gets its first marker records as well, before it handles
  * anything else. What arrives on a link between a node's own record and the marker was on its way, and is recorded as
  * the link's.
  *
@@ -24,9 +24,9 @@ import type { ConfigOf, Members, OptionsOf, With } from "../define";
 
 /** Money on its way. */
 export type Payment = { kind: "Payment"; amount: number };
-/** I have recorded my state: what you got before this belongs before it. */
+/** A marker separates the messages sent before its sender recorded its state from those sent after. */
 export type Marker = { kind: "Marker" };
-/** What nodes send each other. */
+/** The messages between nodes. */
 export type SnapshotMessage = Payment | Marker;
 /** `pay`: time for a payment. `record`: this node begins a snapshot. */
 export type SnapshotTimer = "pay" | "record";
@@ -36,7 +36,7 @@ export type RecordedPart = {
   money: number;
   /** The payments that were on their way to this node, by sender. */
   links: { [from: NodeId]: number[] };
-  /** From whom no marker has come yet. */
+  /** The nodes whose marker has not arrived yet. */
   awaiting: NodeId[];
 };
 
@@ -50,9 +50,9 @@ export type ChandyLamportState = {
 
 /** The options with their defaults filled in, as handlers see them. */
 export interface ChandyLamportConfig extends ConfigOf<typeof options> {}
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type ChandyLamportOut = Out<SnapshotMessage, SnapshotTimer>;
-/** What `chandyLamport` returns. */
+/** The protocol that `chandyLamport` returns. */
 export type ChandyLamport = Protocol<ChandyLamportState, SnapshotMessage, SnapshotTimer>;
 
 /** The rules that can be replaced one by one. */
@@ -66,7 +66,7 @@ export interface ChandyLamportHandlers {
     out: ChandyLamportOut,
     config: ChandyLamportConfig,
   ) => void;
-  /** Money has come. */
+  /** Handles an incoming payment. */
   readonly payment: (state: ChandyLamportState, amount: number, from: NodeId, out: ChandyLamportOut) => void;
 }
 
@@ -82,7 +82,7 @@ function record(state: ChandyLamportState, out: ChandyLamportOut, config: Chandy
 }
 
 function marker(state: ChandyLamportState, from: NodeId): void {
-  // What came on this link since the record was on its way; from now on nothing is that belongs to the snapshot.
+  // The marker ends the recording of this link: later payments do not belong to the snapshot.
   state.recorded!.awaiting = state.recorded!.awaiting.filter((node) => node !== from);
 }
 
@@ -114,21 +114,21 @@ export const chandyLamportHandlers: ChandyLamportHandlers = { record, marker, pa
 const options = {
   /** How many nodes, or their names. Default 3. */
   members: option.nodes.to(twoOrMore).or(3),
-  /** What each has at first. Default 100. */
+  /** Each node's initial balance. Default 100. */
   money: option.count(0).or(100),
-  /** How much a payment is, as long as that much is there. Default 10. */
+  /** The amount of a payment. A node with less money skips the payment. Default 10. */
   amount: option.count(0).or(10),
-  /** How many payments each makes, to somebody by chance. Default 10. */
+  /** How many payments each node makes, to random recipients. Default 10. */
   payments: option.count(0).or(10),
   /** The time from one payment to the next. Default 5 to 15 ms. */
   payEveryMs: option.pause.or([5, 15]),
-  /** Who begins the snapshot. Default: the first. */
+  /** The nodes that start the snapshot. Default: the first. */
   initiators: option.someNodes("members").orFrom(({ members }: Members) => members.slice(0, 1)),
-  /** When they begin. Default 50 ms. */
+  /** When the initiators start the snapshot. Default 50 ms. */
   recordAtMs: option.delay.or(50),
 };
 
-/** Who has how much, how often they pay each other, and who begins the snapshot when. */
+/** The options of `chandyLamport`: the balances, the payments and the start of the snapshot. */
 export interface ChandyLamportOptions extends OptionsOf<typeof options> {}
 
 /** The snapshot with some of its rules replaced: `chandyLamportWith({ marker: mine })({ members: 3 })`. */

@@ -1,4 +1,4 @@
-/** Which runs of Paxos the checker follows: those with the majorities that matter are few enough to check quickly. */
+/** Bounds for model checking Paxos: the runs with chosen majorities are few enough to check quickly. */
 import type { NodeId, World } from "../../protocol";
 import type { PaxosMessage, PaxosState } from "./paxos";
 

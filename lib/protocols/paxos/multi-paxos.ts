@@ -15,7 +15,7 @@
  *
  * Source: Lamport, "Paxos made simple", 2001, section 3; van Renesse and Altinbuken, "Paxos made moderately complex",
  * ACM Computing Surveys 47(3), 2015, sections 2 and 4. Simplified: every node is leader, acceptor and replica; the
- * members are fixed; nothing is ever forgotten, so that a node that boots again learns the log from its beginning;
+ * members are fixed; nothing is ever forgotten, so that a node that restarts learns the log from its beginning;
  * reads go through the log; a client's name is its session.
  */
 import { canonical, ownField, sameData } from "../../model/data";
@@ -44,15 +44,15 @@ export type AcceptSlot = { kind: "Accept"; ballot: Ballot; slot: number; entry: 
 export type AcceptedSlot = { kind: "Accepted"; ballot: Ballot; slot: number };
 /** "I have promised more than that": the leader steps down. */
 export type RefusedBallot = { kind: "Refused"; ballot: Ballot; promised: Ballot };
-/** The leader lives, and has applied so much. */
+/** The leader's heartbeat, with the number of slots that it has applied. */
 export type LeaderAlive = { kind: "Alive"; ballot: Ballot; applied: number };
-/** "I miss what was chosen from this slot on." Its reply is some ChosenSlots. */
+/** Asks for the chosen entries from `firstSlot` on. The replies are ChosenSlot messages. */
 export type CatchUp = { kind: "CatchUp"; firstSlot: number };
 export type ChosenSlot = { kind: "Chosen"; slot: number; entry: SlotEntry };
-/** What a client asks, and what it is told: the messages of `raftClient`. */
+/** A client's request and its reply: the messages of `raftClient`. */
 export type SlotRequest = { kind: "ClientRequest"; serial: number; operation: KeyValueOperation };
 export type SlotReply = { kind: "ClientReply"; serial: number; done: boolean; result: Data; leader: NodeId | null };
-/** What servers and clients say. */
+/** The messages between servers and clients. */
 export type MultiPaxosMessage =
   | PrepareSlots
   | PromiseSlots
@@ -65,7 +65,7 @@ export type MultiPaxosMessage =
   | SlotRequest
   | SlotReply;
 
-/** `election`: nothing was heard of a leader. `heartbeat`: a leader shows that it lives. */
+/** `election`: no leader was heard in time. `heartbeat`: the leader's next heartbeat is due. */
 export type MultiPaxosTimer = "election" | "heartbeat";
 
 // State
@@ -74,9 +74,9 @@ export type MultiPaxosTimer = "election" | "heartbeat";
 export type MultiPaxosState = {
   self: NodeId;
   role: "follower" | "preparing" | "leader";
-  /** Whom clients are sent to. */
+  /** The presumed leader, to which clients are redirected. */
   leader: NodeId | null;
-  /** Acceptor: never forgotten. */
+  /** Acceptor: its promise and its votes, both saved. */
   promised: Ballot | null;
   accepted: { [slot: string]: SlotVote };
   /** Leader: its own ballot, the promises for it, and what is on its way to being chosen. */
@@ -84,14 +84,14 @@ export type MultiPaxosState = {
   promises: { [from: NodeId]: SlotVote[] };
   proposed: { [slot: string]: { entry: SlotEntry; acceptedBy: { [from: NodeId]: true } } };
   nextSlot: number;
-  /** Replica: what was chosen, how far it has been applied, and what came of it. */
+  /** Replica: the chosen entries, the last applied slot, and the state machine. */
   chosen: { [slot: string]: { entry: SlotEntry } };
   applied: number;
   machine: Machine;
 };
 type State = MultiPaxosState;
 
-/** What survives a crash: an acceptor's memory, and which round is taken. */
+/** The durable state: an acceptor's memory, and which round is taken. */
 export type MultiPaxosSaved = { promised: Ballot | null; accepted: { [slot: string]: SlotVote }; round: number };
 
 export function save(state: State, out: Out): void {
@@ -220,7 +220,7 @@ function propose(state: State, slot: number, entry: SlotEntry, out: Out, config:
   sendToAll({ kind: "Accept", ballot: state.ballot!, slot, entry }, out, config);
 }
 
-/** Phase 2b: accept unless a higher ballot was promised. Saved before it is said. */
+/** Phase 2b: accept unless a higher ballot was promised. Saved before the reply. */
 function accept(state: State, { ballot, slot, entry }: AcceptSlot, from: NodeId, out: Out, config: Config): void {
   if (!follow(state, ballot, from, out, config)) return;
   // Frozen, it is shared from then on, however often the state is copied.
@@ -229,7 +229,7 @@ function accept(state: State, { ballot, slot, entry }: AcceptSlot, from: NodeId,
   out.send(from, { kind: "Accepted", ballot, slot });
 }
 
-/** The leader counts acceptors: a majority within its ballot has chosen the entry, and it tells the others. */
+/** The leader counts acceptors: a majority within its ballot has chosen the entry, and it notifies the others. */
 function accepted(state: State, { ballot, slot }: AcceptedSlot, from: NodeId, out: Out, config: Config): void {
   const proposal = state.proposed[slot];
   if (state.role !== "leader" || compareBallots(ballot, state.ballot) !== 0 || proposal === undefined) return;
@@ -247,7 +247,7 @@ function chosen(state: State, { slot, entry }: ChosenSlot, _from: NodeId, out: O
   config.rules.apply(state, out, config);
 }
 
-/** All servers: what is chosen is applied in the order of the slots. A leader then answers the client. */
+/** All servers: chosen entries are applied in the order of the slots. A leader then answers the client. */
 function apply(state: State, out: Out): void {
   const last = Math.max(0, ...Object.keys(state.chosen).map(Number));
   while (state.applied < last) {
@@ -265,7 +265,7 @@ function answer(state: State, client: NodeId, serial: number, result: Data, out:
   out.send(client, { kind: "ClientReply", serial, done: true, result, leader: state.self });
 }
 
-// Rules that replace what was lost
+// Heartbeats, retransmission and catch-up
 
 /** When the heartbeat timer fires, a leader also asks again for what has not been accepted. */
 function heartbeat(state: State, out: Out, config: Config): void {
@@ -333,7 +333,7 @@ function servers(world: World<MultiPaxosState>): { node: NodeId; state: MultiPax
   });
 }
 
-/** Field by field, since equal fields are soon seen to be equal: this is asked of every slot after every event. */
+/** Compares field by field, for speed: this runs for every slot after every event. */
 function sameEntry(one: SlotEntry, other: SlotEntry): boolean {
   if (one === null || other === null) return one === other;
   if (one.client !== other.client || one.serial !== other.serial) return false;
@@ -356,7 +356,7 @@ export const slotAgreement: Property = always<MultiPaxosState>("at most one entr
   return true;
 });
 
-/** State machine replication: who has applied as much has come to the same. */
+/** State machine replication: servers that have applied the same number of slots have the same state. */
 export const sameMachine: Property = always<MultiPaxosState>("equal logs give equal state machines", (world) => {
   const first: { [applied: number]: NodeId } = {};
   for (const { node, state } of servers(world)) {
@@ -381,34 +381,34 @@ export const progressIsPossible: Property = canAlwaysReach<MultiPaxosState>("a l
 const options = {
   /** How many servers, or their names. Default 3. */
   members: option.nodes.or(3),
-  /** How long a server waits for a leader before it stands itself. Default [150, 300]. */
+  /** How long a server waits for a leader before it starts an election. Default [150, 300]. */
   electionTimeoutMs: option
     .of<Range>()
     .where(([min, max]) => min > 0 && min <= max && max < Infinity, "a range of times above 0, the shorter first")
     .or([150, 300]),
-  /** How often a leader shows that it lives. Default 50 ms. */
+  /** How often a leader sends a heartbeat. Default 50 ms. */
   heartbeatMs: option.time.or(50),
-  /** Begins as the leader of a first ballot that everybody has promised. Default: nobody does. */
+  /** A server that boots as leader, with a first ballot that all have promised. Default: none. */
   firstLeader: option.node("members").orNull(),
 };
 
-/** Who takes part, and how patient they are. */
+/** The options of `multiPaxos`: the servers and their timeouts. */
 export interface MultiPaxosOptions extends OptionsOf<typeof options> {}
 
 /** The options with their defaults filled in, as handlers see them. */
 export interface MultiPaxosConfig extends ConfigOf<typeof options> {
   readonly majority: number;
-  /** The rules in force, for one that leads to another. */
+  /** The rules, including replaced ones, so that one rule can call another. */
   readonly rules: MultiPaxosHandlers;
 }
 type Config = MultiPaxosConfig;
 
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type MultiPaxosOut = Recorder<MultiPaxosMessage, MultiPaxosTimer, MultiPaxosSaved>;
 type Out = MultiPaxosOut;
-/** What `multiPaxos` returns. */
+/** The protocol that `multiPaxos` returns. */
 export type MultiPaxos = Protocol<MultiPaxosState, MultiPaxosMessage, MultiPaxosTimer, MultiPaxosSaved>;
-/** What a node does with one kind of message. */
+/** The handler for one kind of message. */
 export type MultiPaxosHandler<Message> = Handler<MultiPaxosState, Message, MultiPaxosOut, MultiPaxosConfig>;
 
 /** The rules that can be replaced one by one. */

@@ -40,12 +40,12 @@ type Accept = { kind: "Accept"; ballot: Ballot; value: Data };
 type Accepted = { kind: "Accepted"; ballot: Ballot; value: Data };
 /** "I have promised more than that": only for speed, silence would do. */
 type Refused = { kind: "Refused"; ballot: Ballot; promised: Ballot };
-/** What proposers and acceptors say, as request and reply. */
+/** The messages between proposers and acceptors. */
 export type PaxosMessage = Prepare | Promise_ | Accept | Accepted | Refused;
 
 // State
 
-/** What an acceptor must never forget. */
+/** An acceptor's durable state. */
 type Acceptor = { promised: Ballot | null; accepted: Proposal | null };
 type Proposer = {
   /** The value it would like; null if it proposes nothing. */
@@ -58,9 +58,9 @@ type Proposer = {
 };
 /** `votes`: the acceptors that have accepted, by ballot. */
 type Learner = { votes: { ballot: Ballot; value: Data; from: NodeId[] }[]; chosen: { value: Data } | null };
-/** A node's state, whichever parts it plays. */
+/** A node's state, in any role. */
 export type PaxosState = { self: NodeId; acceptor: Acceptor; proposer: Proposer; learner: Learner };
-/** What survives a crash: what this acceptor has promised and accepted, and which round its proposer has used up. */
+/** The durable state: what this acceptor has promised and accepted, and which round its proposer has used up. */
 export type PaxosSaved = { acceptor: Acceptor; round: number };
 
 function save(state: PaxosState, out: PaxosOut): void {
@@ -90,7 +90,7 @@ function propose(state: PaxosState, out: PaxosOut, config: PaxosConfig): void {
 }
 
 /**
- * Phase 1b: promise to ignore lower ballots, and say what was accepted last. Saved before it is said. The paper asks for
+ * Phase 1b: promise to ignore lower ballots, and say what was accepted last. Saved before the reply. The paper asks for
  * a higher ballot; an equal one is a request that has come twice, and is answered again.
  */
 function prepare(state: PaxosState, { ballot }: Prepare, from: NodeId, out: PaxosOut): void {
@@ -103,7 +103,7 @@ function prepare(state: PaxosState, { ballot }: Prepare, from: NodeId, out: Paxo
   out.send(from, { kind: "Promise", ballot, accepted: acceptor.accepted });
 }
 
-/** Phase 2a, once a majority has promised: the value of the highest ballot among them, or one's own. */
+/** Phase 2a, once a majority has promised: the value of the highest ballot among them, or the proposer's own. */
 function promise(state: PaxosState, message: Promise_, from: NodeId, out: PaxosOut, config: PaxosConfig): void {
   const { proposer } = state;
   if (proposer.phase !== "preparing" || compareBallots(message.ballot, proposer.ballot) !== 0) return;
@@ -123,7 +123,7 @@ function highestAccepted(promises: Proposer["promises"]): Proposal | null {
   return best;
 }
 
-/** Phase 2b: accept unless a higher ballot was promised. Accepting promises as much. Saved before it is said. */
+/** Phase 2b: accept unless a higher ballot was promised. Accepting promises as much. Saved before the reply. */
 function accept(state: PaxosState, { ballot, value }: Accept, from: NodeId, out: PaxosOut, config: PaxosConfig): void {
   const { acceptor } = state;
   if (!out.guard("never accepts a lower ballot than promised", compareBallots(ballot, acceptor.promised) >= 0)) {
@@ -202,15 +202,15 @@ const options = {
   retryMs: option.pause.or([50, 150]),
   /** How many ballots a proposer may start. Default 10. */
   tries: option.times.or(10),
-  /** Who is told what acceptors accept. Default all members; one distinguished learner keeps explorations small. */
+  /** The nodes that receive Accepted. Default all members; one distinguished learner keeps explorations small. */
   learners: option.someNodes("members").orFrom(({ members }: Members) => members),
 };
 
-/** Who takes part, and what is proposed. */
+/** The options of `paxos`: the members and their proposals. */
 export interface PaxosOptions extends OptionsOf<typeof options> {}
 type Settings = ConfigOf<typeof options>;
 export type PaxosConfig = Pick<Settings, "members" | "learners" | "retryMs"> & { readonly majority: number };
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type PaxosOut = Out<PaxosMessage, "propose", PaxosSaved>;
 export type Paxos = Protocol<PaxosState, PaxosMessage, "propose", PaxosSaved>;
 /** The rules that can be replaced one by one: one for each kind of message. */

@@ -35,17 +35,17 @@ export type { RaftState } from "./types";
 type Replication = (figure2.AppendEntries & Round) | (figure2.AppendEntriesReply & Round);
 type Voting = PreVote | PreVoteReply | figure2.RequestVote | figure2.RequestVoteReply;
 type ToServer = Voting | Replication | InstallSnapshot | InstallSnapshotReply | figure2.ClientRequest;
-/** What servers and clients say, as request and reply. */
+/** The messages between servers and clients. */
 export type RaftMessage = ToServer | figure2.ClientReply;
-/** What survives a crash. The machine is not saved: it is made again from the snapshot and the log. */
+/** The durable state. The state machine is not saved: it is rebuilt from the snapshot and the log. */
 export type RaftSaved = figure2.Saved & { snapshot: Snapshot };
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type RaftOut = Out<RaftMessage, figure2.RaftTimer, RaftSaved>;
-/** What `raft` returns. */
+/** The protocol that `raft` returns. */
 export type Raft = Protocol<RaftState, RaftMessage, figure2.RaftTimer, RaftSaved>;
 
 const ownOptions = {
-  /** At most so many entries go into one AppendEntries. Default 64. */
+  /** The maximum number of entries in one AppendEntries. Default 64. */
   entriesPerMessage: option.limit.or(64),
   /** A server that boots as the leader of term 1, with everybody's vote: where an experiment begins. */
   firstLeader: option.node("members").orNull(),
@@ -61,20 +61,20 @@ export interface RaftOptions extends OptionsOf<typeof options> {}
 export interface RaftConfig extends Omit<ConfigOf<typeof options>, "driftPpmMax"> {
   /** How long a lease lasts by the leader's clock. */
   readonly leaseMs: Millis;
-  /** The rules in force, for one that leads to another. */
+  /** The rules, including replaced ones, so that one rule can call another. */
   readonly rules: RaftHandlers;
 }
 
-/** What a server does with one kind of message. */
+/** The handler for one kind of message. */
 export type RaftHandler<Message> = Handler<RaftState, Message, RaftOut, RaftConfig>;
 
 /** The rules that can be replaced one by one: one for each kind of message to a server, and these. */
 export interface RaftHandlers extends HandlersOf<RaftState, ToServer, RaftOut, RaftConfig> {
-  /** A leader asks itself what is committed now. */
+  /** A leader advances its commit index, if it can. */
   advanceCommit(state: RaftState, out: RaftOut, config: RaftConfig): void;
   /** A leader is asked for a value, with `reads` "read index" or "lease". */
   read(state: RaftState, request: ReadRequest, client: NodeId, out: RaftOut, config: RaftConfig): void;
-  /** A leader is asked for other members. */
+  /** A leader handles a request for a membership change. */
   readonly changeMembers: RaftHandler<MembersRequest>;
   /** A committed command changes the machine; returns its result. */
   apply(machine: Machine, command: Command, out: RaftOut): Data;
@@ -82,7 +82,7 @@ export interface RaftHandlers extends HandlersOf<RaftState, ToServer, RaftOut, R
 
 // The server for one step
 
-/** Turns to the rules in force where they may have been replaced. */
+/** A mixin that routes the replaceable methods through `config.rules`. */
 function withReplacedRules(Base: typeof WithMembership) {
   return class extends Base {
     declare readonly state: RaftState;
@@ -134,10 +134,10 @@ function withReplacedRules(Base: typeof WithMembership) {
   };
 }
 
-/** Saves time and changes nothing: what is frozen is shared, not copied, when it is sent or saved. */
+/** An optimisation: this mixin freezes entries and messages, so that sends and saves share them without copying. */
 function withSharing(Base: ReturnType<typeof withReplacedRules>) {
   return class extends Base {
-    /** The request that was made last, which peers that are equally far share. */
+    /** The last request built, cached for peers with the same `nextIndex`. */
     declare made: (figure2.AppendEntries & Round) | undefined;
 
     override append(entry: figure2.Entry): void {
@@ -169,7 +169,7 @@ function withSharing(Base: ReturnType<typeof withReplacedRules>) {
   };
 }
 
-/** Freezes what is new in a log. */
+/** Freezes a log and its new chunks. */
 function seal(log: ChunkedLog<figure2.Entry>): void {
   const { chunks } = log;
   for (let place = chunks.length - 1; place >= 0 && !Object.isFrozen(chunks[place]); place--) {
@@ -182,7 +182,7 @@ function seal(log: ChunkedLog<figure2.Entry>): void {
 /** One step of a server with every extension. */
 export class CompleteServer extends withSharing(withReplacedRules(WithMembership)) {}
 
-/** In the order in which they are applied. A set of extensions is a number, with one bit for each. */
+/** The mixins, in the order in which they are applied. A set of extensions is a bit mask. */
 const extensions = [withPreVote, withReadIndex, withLeases, withSnapshots, withMembership];
 const [preVotes, reads, leases, snapshots, membership] = [1, 2, 4, 8, 16];
 
@@ -201,7 +201,7 @@ function extensionsUsed(state: RaftState, config: RaftConfig, message?: ToServer
 function usesReads(state: RaftState, message?: ToServer): boolean {
   if (state.round !== 0 || state.reads.length > 0 || Object.keys(state.answered).length > 0) return true;
   if (message?.kind === "AppendEntries" || message?.kind === "AppendEntriesReply") return message.round !== 0;
-  // Not `isRead`: every step of a client's request would then open on that function.
+  // Not `isRead`: *Show code* would then open on that function for every client request.
   return message?.kind === "ClientRequest" && (message.operation.kind === "get" || message.operation.kind === "read");
 }
 
@@ -234,11 +234,11 @@ function detectPatches(): void {
   isPatched = classes.some(({ prototype }) => Reflect.ownKeys(prototype).length > 1);
 }
 
-/** By the set of extensions. */
+/** The cached server prototypes, by the bit mask of their extensions. */
 const prototypes: CompleteServer[] = [];
 
 function prototypeWith(set: number): CompleteServer {
-  // The types describe a server with all extensions. What one overrides of an absent one is never called.
+  // The types describe a server with all extensions. Overrides of an absent extension's methods are never called.
   let Class = Server as typeof WithMembership;
   for (const [place, extend] of extensions.entries()) {
     if (set & (1 << place)) Class = extend(Class) as typeof WithMembership;
@@ -246,7 +246,7 @@ function prototypeWith(set: number): CompleteServer {
   return withSharing(withReplacedRules(Class)).prototype;
 }
 
-/** The server is made without `new`, whose way through all the classes costs a tenth of a step. */
+/** Creates a server without `new`, because the chain of constructors costs a tenth of a step. */
 function serverFrom(prototype: CompleteServer, state: RaftState, out: RaftOut, config: RaftConfig): CompleteServer {
   const server = Object.create(prototype) as { state: RaftState; out: RaftOut; config: RaftConfig };
   server.state = state;

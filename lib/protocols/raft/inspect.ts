@@ -1,9 +1,9 @@
-/** What Raft's servers hold at the end of a run, in words and numbers for a table. */
+/** Summarises the final state of Raft's servers, for a table. */
 import type { Data, NodeId } from "../../protocol";
 import { entriesFrom, lastIndex } from "../../structures/log";
 import type { RaftSaved, RaftState } from "./complete";
 
-/** One server. While it is down, what it had saved; the rest is as after a restart. */
+/** The summary of one Raft server. A server that is down shows its saved state, as after a restart. */
 export interface RaftServer {
   readonly server: NodeId;
   readonly role: RaftState["role"] | "down";

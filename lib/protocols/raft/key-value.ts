@@ -19,24 +19,24 @@ export type KeyValueOperation =
   | { readonly kind: "compareAndSet"; readonly key: string; readonly expected: Data; readonly value: Data }
   | ProcedureCall;
 
-/** An operation that only a state machine of one's own (`RaftHandlers.apply`) knows; this one answers null. */
+/** A call for a custom state machine (`RaftHandlers.apply`). The key-value store answers it with null. */
 export type ProcedureCall = { readonly kind: "call"; readonly key: string; readonly procedure: Data };
 
-/** What an entry of the log asks for, and for whom. A client's serial numbers rise. */
+/** A client's operation in a log entry. Each client's serial numbers increase. */
 export type Command = { readonly client: NodeId; readonly serial: number; readonly operation: KeyValueOperation };
 
-/** From now on these are the members: one more, or one fewer, than before. Its result: whether that was allowed. */
+/** A membership change, which adds or removes one server. Its result is whether it was allowed. */
 export type ChangeMembers = { readonly kind: "changeMembers"; readonly members: readonly NodeId[] };
 /** In the log, a change that was refused names the members that stay. */
 type LoggedChange = ChangeMembers & { readonly refused?: true };
 type MembersCommand = { readonly client: NodeId; readonly serial: number; readonly operation: LoggedChange };
-/** All that a log may hold. Only commands of the first kind reach the machine. */
+/** Any command in a log. Membership changes do not reach the key-value store. */
 export type AnyCommand = Command | MembersCommand;
 
-/** What a client asked for last, and what came of it. */
+/** A client's session: the serial number and the result of its last applied command. */
 export type Session = { readonly serial: number; readonly result: Data };
 
-/** What every server holds alike: the values, and each client's session. */
+/** The replicated state machine: the values, and each client's session. */
 export type Machine = { values: { [key: string]: Data }; sessions: { [client: NodeId]: Session } };
 
 /** The machine before its first command. */
@@ -57,7 +57,7 @@ export function sessionOf(machine: Machine, client: NodeId): Session | undefined
   return Object.hasOwn(machine.sessions, client) ? machine.sessions[client] : undefined;
 }
 
-/** Carries out a command that has not been carried out yet; repeats the answer of one that has. */
+/** Applies a command once. A duplicate of the client's last command gets the stored result, an older one null. */
 export function applyCommand(
   machine: Machine,
   command: Command,

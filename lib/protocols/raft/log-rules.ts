@@ -1,7 +1,7 @@
 /**
  * `raftLogWith`: the three decisions that protect Raft's log, as short functions on plain data.
  *
- * `raftWith` replaces whole handlers, with their terms, timers, saves and replies. Here all of that stays the library's,
+ * `raftWith` replaces whole handlers, with their terms, timers, saves and replies. Here all that stays the library's,
  * and a rule makes only the decision. Each rule becomes a handler for `raftWith`.
  */
 import { OptionError, optionNames, refuseUnknown } from "../../options/errors";

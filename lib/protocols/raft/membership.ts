@@ -27,7 +27,7 @@ import type { AnyCommand, ChangeMembers } from "./key-value";
 import { WithSnapshots } from "./snapshots";
 import type { Snapshot } from "./snapshots";
 
-/** A request for other members. */
+/** A client's request for a membership change. */
 export type MembersRequest = ClientRequest & { operation: ChangeMembers };
 
 /** A server that is to become a member as soon as it holds the log up to `upTo`, and who asked for it. */
@@ -41,12 +41,12 @@ export type MembersState = {
   joining: Joining | null;
 };
 
-/** Adds members that stand in the log. */
+/** Adds membership changes, which are stored in the log. */
 export function withMembership(Base: typeof WithSnapshots) {
   return class extends Base {
     declare readonly state: WithSnapshots["state"] & MembersState;
 
-    // Who the members are
+    // The current membership
 
     override members(): readonly NodeId[] {
       return this.state.members;
@@ -58,7 +58,7 @@ export function withMembership(Base: typeof WithSnapshots) {
       if (entry.command?.operation.kind === "changeMembers") this.findMembers();
     }
 
-    /** Members go with their entry, if that is removed. */
+    /** Removing a membership entry from the log undoes its change. */
     override takeEntry(index: number, entry: Entry): void {
       const before = this.state.log;
       super.takeEntry(index, entry);
@@ -101,7 +101,7 @@ export function withMembership(Base: typeof WithSnapshots) {
       else super.electionTimeout();
     }
 
-    /** Only the votes of members count, and a candidate itself may be none. */
+    /** Only the votes of members count, and a candidate itself may not be a member. */
     override votes(): number {
       const { members, votesGranted } = this.state;
       return votesGranted.filter((voter) => members.includes(voter)).length;
@@ -127,7 +127,7 @@ export function withMembership(Base: typeof WithSnapshots) {
       return session !== undefined && serial <= session.serial;
     }
 
-    /** A client asks a leader for other members. */
+    /** A leader handles a request for a membership change. */
     changeMembers({ serial, operation }: MembersRequest, client: NodeId): void {
       const { state, out } = this;
       if (!out.guard("adds or removes one server at a time", differsByOne(state.members, operation.members))) {
@@ -143,7 +143,7 @@ export function withMembership(Base: typeof WithSnapshots) {
       ) {
         return this.adopt(client, serial, operation);
       }
-      // Asked again for what is under way already.
+      // A retry of the change in progress does not restart the catch-up.
       const isSame = state.joining?.client === client && state.joining.serial === serial;
       if (!isSame) state.joining = { server, upTo, client, serial, operation };
       state.nextIndex[server] = ownField(state.nextIndex, server) ?? upTo + 1;
@@ -152,14 +152,14 @@ export function withMembership(Base: typeof WithSnapshots) {
 
     /**
      * A refusal goes through the log too, as a change to the same members. Otherwise a deposed leader could refuse what
-     * the present one grants, and a late copy of the request could be granted once the members are others.
+     * the present one grants, and a late copy of the request could be granted once the membership has changed.
      */
     refuse(client: NodeId, serial: number): void {
       const operation = Object.freeze({ kind: "changeMembers", members: this.state.members, refused: true } as const);
       super.propose({ client, serial, operation });
     }
 
-    /** Neither is another change under way, nor can one that this leader does not know of still come into force. */
+    /** Whether a change may start: none is in progress, and none unknown to this leader can still take effect. */
     mayChange(): boolean {
       const { state, out } = this;
       return (
@@ -182,7 +182,7 @@ export function withMembership(Base: typeof WithSnapshots) {
       if (this.state.members.includes(peer) || this.state.joining?.server === peer) super.sendRest(peer);
     }
 
-    /** A peer has got so far: perhaps it was waited for. */
+    /** When the joining server has caught up, the leader proposes the membership change. */
     override matched(peer: NodeId, index: number): void {
       super.matched(peer, index);
       const { members, joining } = this.state;
@@ -192,19 +192,19 @@ export function withMembership(Base: typeof WithSnapshots) {
       if (differsByOne(members, operation.members) && this.mayChange()) this.adopt(client, serial, operation);
     }
 
-    /** From here on the leader goes by the new members. */
+    /** Appends the membership change, which the leader uses from here on. */
     adopt(client: NodeId, serial: number, operation: ChangeMembers): void {
       const { self, nextIndex, log } = this.state;
       for (const peer of operation.members) {
         if (peer !== self) nextIndex[peer] = ownField(nextIndex, peer) ?? lastIndex(log) + 1;
       }
       this.state.joining = null;
-      // The lease was given by a majority of other members.
+      // The lease was given by a majority of the old members.
       if (this.config.reads === "lease") this.loseLease();
       super.propose({ client, serial, operation });
     }
 
-    /** The members are in force already; what remains is to know, when the request comes again, how it ended. */
+    /** The change took effect when it was appended. Applying it only stores its result, for retries. */
     override apply(command: AnyCommand): Data {
       if (command.operation.kind !== "changeMembers") return super.apply(command);
       const { client, serial } = command;
@@ -214,7 +214,7 @@ export function withMembership(Base: typeof WithSnapshots) {
       return result;
     }
 
-    /** A leader that is no longer a member leaves when that is committed, and tells the others before. */
+    /** A removed leader steps down once its removal is committed, after sending the new commit index. */
     override advanceCommit(): void {
       super.advanceCommit();
       if (!this.hasLeft()) return;

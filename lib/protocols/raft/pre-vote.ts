@@ -36,7 +36,7 @@ export function withPreVote(Base: typeof Server) {
       if (this.isAlone()) this.becomeCandidate();
     }
 
-    /** Says what it would do, and changes nothing. */
+    /** Replies whether this server would grant its vote, without changing any state. */
     preVote(request: PreVote, candidate: NodeId): void {
       const { currentTerm: term } = this.state;
       const { proposed } = request;

@@ -1,9 +1,9 @@
 /**
- * What Raft promises: figure 3 of the paper. Each is a claim about all servers at one moment. At the end: how far the
- * checker follows Raft to try them.
+ * Raft's properties, from figure 3 of the paper. Each is a claim about all servers at one moment. The bounds for
+ * model checking are at the end.
  *
  * Logs are compared in pairs. They are frozen and change one entry at a time, so what was found out about a pair is
- * kept until one of the two changes.
+ * cached until one of the two changes.
  */
 import { sameData } from "../../model/data";
 import { always, canAlwaysReach, sometimes } from "../../protocol";
@@ -16,7 +16,7 @@ import type { RaftState } from "./types";
 
 type Log = ChunkedLog<Entry>;
 
-/** Where two logs differ first, and the last place where their terms agree: 0 or Infinity where there is none. */
+/** The first index at which two logs differ (or Infinity), and the last at which their terms agree (or 0). */
 interface Comparison {
   readonly firstDifference: number;
   readonly lastAgreement: number;
@@ -100,7 +100,7 @@ export const leaderCompleteness: Property = always<RaftState>("a leader has ever
   pairs(world, (left, right) => lacks(left, right) ?? lacks(right, left)),
 );
 
-/** Four of the five safety properties in figure 3. The fifth, that a leader only appends, is about steps, not states. */
+/** Four of the five safety properties in figure 3. The fifth, that a leader only appends, covers steps, not states. */
 export const raftSafety: readonly Property[] = [electionSafety, logMatching, leaderCompleteness, stateMachineSafety];
 
 export const somethingIsCommitted: Property = sometimes<RaftState>("an entry is committed", (world) =>

@@ -23,19 +23,19 @@ export type RaftClientState = {
   role: "client";
   /** The number of the operation that is under way, or was the last; from 1. */
   serial: number;
-  /** How often it has been asked, counting by time; 0 where none is under way. */
+  /** The number of the current attempt, which each timeout raises; 0 between operations. */
   attempt: number;
-  /** Which of the servers it asks. */
+  /** The index in `servers` of the server to ask. */
   server: number;
   answered: number;
   unknown: number;
 };
 
-/** What survives a crash: which number is taken. The operation that was under way stays unknown. */
+/** The durable state: the last serial number used. An operation interrupted by a crash stays unknown. */
 export type RaftClientSaved = { serial: number };
 
 type ClientOut = Out<ClientRequest | ClientReply, RaftClientTimer, RaftClientSaved>;
-/** What `raftClient` returns. */
+/** The protocol that `raftClient` returns. */
 export type RaftClient = Protocol<RaftClientState, ClientRequest | ClientReply, RaftClientTimer, RaftClientSaved>;
 
 interface Config extends ConfigOf<typeof options> {}
@@ -43,7 +43,7 @@ interface Config extends ConfigOf<typeof options> {}
 const options = {
   /** The servers that it may ask, beginning with the first. */
   servers: option.of<readonly NodeId[]>(),
-  /** What to ask for, one after the other. */
+  /** The operations to request, one after the other. */
   operations: option.of<readonly (KeyValueOperation | ChangeMembers)[]>(),
   /** How long it waits for an answer before it asks the next server. Default 300 ms. */
   timeoutMs: option.time.or(300),
@@ -53,7 +53,7 @@ const options = {
   pauseMs: option.pause.or([0, 0]),
 };
 
-/** Whom the client asks, and for what. */
+/** The options of `raftClient`: the servers, the operations and the retries. */
 export interface RaftClientOptions extends OptionsOf<typeof options> {}
 
 /**
@@ -117,10 +117,10 @@ function hear(state: RaftClientState, reply: ClientReply, from: NodeId, out: Cli
     state.answered += 1;
     return proceed(state, out, config);
   }
-  // A redirection from a server that it has given up on already is old news.
+  // Ignore a redirect from a server that the client has already given up on.
   if (from !== config.servers[state.server] || reply.leader === null || reply.leader === from) return;
   const known = config.servers.indexOf(reply.leader);
-  // It may be led to a server that it may not ask; then it tries its own again when its time is up.
+  // The leader may not be in `servers`. The client then tries its next server after the timeout.
   if (known < 0) return;
   state.server = known;
   ask(state, out, config);
@@ -144,7 +144,7 @@ function check({ servers, operations }: Config): void {
   if (hidden !== undefined) throw new RangeError(`operations has the key __proto__; use any other text`);
 }
 
-/** What a client asks for. Without `servers` it may ask all of them, beginning with the first. */
+/** A client's options in `withClients`. Without `servers` it may ask all of them, beginning with the first. */
 export type ClientOptions = Omit<RaftClientOptions, "servers"> & Partial<Pick<RaftClientOptions, "servers">>;
 
 /** A server's protocol, with the names of the servers: `raft()`, `raftWith(rules)()` or `multiPaxos()`. */

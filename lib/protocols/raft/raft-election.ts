@@ -30,12 +30,12 @@ import type { ElectionState, LogEnd, RaftTimer, RequestVote, RequestVoteReply } 
 /** A heartbeat. */
 export type AppendEntries = { kind: "AppendEntries"; term: number };
 export type AppendEntriesReply = { kind: "AppendEntriesReply"; term: number };
-/** What servers say, as request and reply. */
+/** The messages between servers. */
 export type RaftElectionMessage = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply;
 
 /** A server's state. */
 export type RaftElectionState = ElectionState & LogEnd;
-/** What survives a crash. */
+/** The durable state, which survives a crash. */
 export type RaftElectionSaved = { currentTerm: number; votedFor: NodeId | null };
 
 // Rules
@@ -145,7 +145,7 @@ const options: typeof electionOptions & typeof ownOptions = { ...electionOptions
 export interface RaftElectionOptions extends OptionsOf<typeof options> {}
 /** The options with their defaults filled in, as handlers see them. */
 export interface RaftElectionConfig extends ConfigOf<typeof electionOptions> {}
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type RaftElectionOut = Out<RaftElectionMessage, RaftTimer, RaftElectionSaved>;
 export type RaftElection = Protocol<RaftElectionState, RaftElectionMessage, RaftTimer, RaftElectionSaved>;
 /** One rule of figure 2. */

@@ -40,7 +40,7 @@ import type { AnyCommand, Command, Machine } from "./key-value";
 
 // PART 1: THE ELECTION (sections 5.1, 5.2 and 5.4.1)
 
-/** How complete a log is. */
+/** The index and term of a log's last entry, which show how up to date the log is. */
 export type LogEnd = { lastLogIndex: number; lastLogTerm: number };
 /** Asks for a vote; the sender is the candidate. `lastLogIndex` and `lastLogTerm` say how complete its log is. */
 export type RequestVote = { kind: "RequestVote"; term: number; lastLogIndex: number; lastLogTerm: number };
@@ -131,7 +131,7 @@ export abstract class Election {
     out.send(candidate, { kind: "RequestVoteReply", term: state.currentTerm, voteGranted });
   }
 
-  /** Before the reply, or a crash would give this server a second vote. */
+  /** Saves the vote before the reply; otherwise a crash would give this server a second vote. */
   saveVote(candidate: NodeId): void {
     this.state.votedFor = candidate;
     this.save();
@@ -196,7 +196,7 @@ export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
 
 // PART 2: THE LOG (sections 5.3 and 5.4.2)
 
-/** One place in the log, which counts from 1. The entry that opens a term has no command. */
+/** A log entry. Indices start at 1. The entry that opens a term has no command. */
 export type Entry = { readonly term: number; readonly command: AnyCommand | null };
 /** The entries after `prevLogIndex`; without entries, a heartbeat. The sender is the leader. */
 export type AppendEntries = {
@@ -214,10 +214,10 @@ type Progress = { matchIndex: number; nextIndex: number };
 export type Round = { round: number };
 /** A client's operation; when it asks again, `serial` is the same. */
 export type ClientRequest = { kind: "ClientRequest"; serial: number; operation: AnyCommand["operation"] };
-/** Done, with its result; or not done *by this server*, which knows perhaps whom to ask. */
+/** The result if `done`. Otherwise *this server* did not execute the request, and names the leader if it knows it. */
 export type ClientReply = { kind: "ClientReply"; serial: number; done: boolean; result: Data; leader: NodeId | null };
 
-/** What survives a crash. */
+/** The durable state, which survives a crash. */
 export type Saved = { currentTerm: number; votedFor: NodeId | null; log: ChunkedLog<Entry> };
 export type LogState = {
   /** Saved. */
@@ -225,7 +225,7 @@ export type LogState = {
   /** The entries up to here are committed, and applied to the `machine`. */
   commitIndex: number;
   machine: Machine;
-  /** Who leads `currentTerm`, as far as this server has heard since its election timer last fired. */
+  /** The leader of `currentTerm`, as far as this server has heard since its election timer last fired. */
   leader: NodeId | null;
   /** As a leader: which entry to send to each server next. */
   nextIndex: { [peer: NodeId]: number };
@@ -265,7 +265,7 @@ export class Server extends Election {
     return { lastLogIndex, lastLogTerm: this.termAt(lastLogIndex)! };
   }
 
-  /** Undefined where the log has no such entry. */
+  /** The term of the entry at `index`; undefined if the log has no such entry. */
   termAt(index: number): number | undefined {
     return index === 0 ? 0 : entryAt(this.state.log, index)?.term;
   }
@@ -389,7 +389,7 @@ export class Server extends Election {
     return index;
   }
 
-  /** A conflicting entry goes, with all after it. What agrees stays: a late request must not undo a later one. */
+  /** Truncates the log at a conflicting entry. Matching entries stay: a late request must not undo a later one. */
   takeEntry(index: number, entry: Entry): void {
     const { state, out } = this;
     const isNew = entryAt(state.log, index)?.term !== entry.term;
@@ -449,7 +449,7 @@ export class Server extends Election {
     if (out.guard("counts replicas only for entries of its own term", isOwn)) this.commitUpTo(index);
   }
 
-  /** All servers: what is committed is applied, in order. A leader then answers the client. */
+  /** All servers: committed entries are applied, in order. A leader then answers the client. */
   commitUpTo(index: number): void {
     const { state } = this;
     while (state.commitIndex < Math.min(index, lastIndex(state.log))) {

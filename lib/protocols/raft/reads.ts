@@ -34,9 +34,9 @@ export type { Round } from "./raft";
 /** A read that waits: until entry `index` is applied and a majority has answered messages of this round. */
 type WaitingRead = { client: NodeId; serial: number; operation: KeyValueOperation; index: number; round: number };
 
-/** All but `heardMs` are a leader's; for others they are empty. */
+/** The state for reads. Only a leader uses the fields other than `heardMs`. */
 export type ReadState = {
-  /** Reads number the rounds of messages: an answer to a round is later than every read that asked for it. */
+  /** The heartbeat round. Each read starts a new one, so a reply in that round was sent after the read began. */
   round: number;
   /** The latest round that each server has answered. */
   answered: { [peer: NodeId]: number };
@@ -56,7 +56,7 @@ export const readOptions = {
    * from its own memory, which may be out of date. Default "read index".
    */
   reads: option.oneOf("log", "read index", "lease", "local").or("read index"),
-  /** How far from the true rate any server's clock may be, in millionths: it shortens leases. Default 1000. */
+  /** The maximum clock drift of any server, in parts per million. It shortens leases. Default 1000. */
   driftPpmMax: option
     .of<number>()
     .where((ppm) => ppm >= 0 && ppm < 1e6, "0 or more and less than 1000000")
@@ -116,7 +116,7 @@ export function withReadIndex(Base: typeof WithPreVote) {
       return reply;
     }
 
-    /** A refusal is a sign of life too. */
+    /** A refusal also confirms that this server is still the leader. */
     override countReply(reply: AppendEntriesReply & Round, peer: NodeId): void {
       if (reply.round > countOf(this.state.answered, peer)) {
         this.state.answered[peer] = reply.round;
@@ -135,7 +135,7 @@ export function withReadIndex(Base: typeof WithPreVote) {
       if (this.state.commitIndex > before) this.answerReads();
     }
 
-    /** Answers the reads whose time has come: the machine is far enough, and nobody can have been elected since. */
+    /** Answers each read whose read index is applied and whose round a majority has confirmed. */
     answerReads(): void {
       const { state, out } = this;
       if (state.reads.length === 0) return;
@@ -213,7 +213,7 @@ export function withLeases(Base: typeof WithReadIndex) {
       if (this.config.reads === "lease") this.state.heardMs = this.out.localTime;
     }
 
-    /** Whether no leader can count on this server any more. */
+    /** Whether every lease that relies on this server has expired. */
     mayVote(): boolean {
       const { state, out, config } = this;
       return config.reads !== "lease" || out.localTime - state.heardMs >= config.electionTimeoutMs[0];

@@ -17,7 +17,7 @@ import type { Entry } from "./raft";
 import type { Machine } from "./key-value";
 import { WithReads } from "./reads";
 
-/** What stands for the entries up to `index`, the last of which had this term. */
+/** A snapshot replaces the entries up to `index`, the last of which had this term. */
 export type Snapshot = {
   readonly index: number;
   readonly term: number;
@@ -25,7 +25,7 @@ export type Snapshot = {
   readonly members: readonly NodeId[];
 };
 
-/** For a server whose next entries the leader has forgotten. */
+/** Sent to a follower that needs entries which the leader has discarded. */
 export type InstallSnapshot = { kind: "InstallSnapshot"; term: number; snapshot: Snapshot };
 export type InstallSnapshotReply = { kind: "InstallSnapshotReply"; term: number; matchIndex: number };
 
@@ -43,7 +43,7 @@ export function withSnapshots(Base: typeof WithReads) {
     declare readonly state: Omit<WithReads["state"], "snapshot"> & Installed;
     declare readonly config: WithReads["config"] & ConfigOf<typeof snapshotOptions>;
 
-    /** Replaces the applied part of the log by what it amounts to. */
+    /** Log compaction: a snapshot replaces the applied entries once there are `snapshotAfter` of them. */
     override commitUpTo(end: number): void {
       const { state } = this;
       const before = state.commitIndex;
@@ -55,7 +55,7 @@ export function withSnapshots(Base: typeof WithReads) {
       this.save();
     }
 
-    /** Who the members were at this place of the log. */
+    /** The members as of this log index. */
     membersAt(_index: number): readonly NodeId[] {
       return this.members();
     }
@@ -64,7 +64,7 @@ export function withSnapshots(Base: typeof WithReads) {
       return index === this.state.log.base ? this.state.snapshot.term : super.termAt(index);
     }
 
-    /** What the snapshot stands for is committed, and the leader has it too. */
+    /** Entries in the snapshot are committed, so they match the leader's. */
     override holds(index: number, term: number): boolean {
       return index < this.state.log.base || super.holds(index, term);
     }
@@ -80,7 +80,7 @@ export function withSnapshots(Base: typeof WithReads) {
       this.out.send(peer, { kind: "InstallSnapshot", term, snapshot });
     }
 
-    /** Takes the leader's machine for its own, unless it is as far already. Saved before the reply. */
+    /** Installs the leader's snapshot, unless this server has committed as much. It is saved before the reply. */
     installSnapshot({ term, snapshot }: InstallSnapshot, leader: NodeId): void {
       const { state, out } = this;
       this.adoptHigherTerm(term);
@@ -95,7 +95,7 @@ export function withSnapshots(Base: typeof WithReads) {
 
     install(snapshot: Snapshot): void {
       const { state } = this;
-      // What follows an entry that the snapshot ends with may stay: it agrees.
+      // If the log has the snapshot's last entry, the entries after it may stay.
       const agrees = this.termAt(snapshot.index) === snapshot.term;
       state.log = agrees ? forgetUpTo(state.log, snapshot.index) : emptyLog<Entry>(snapshot.index);
       state.snapshot = snapshot;

@@ -7,7 +7,7 @@ import type { Saved } from "./raft";
 import type { Snapshot } from "./snapshots";
 import type { RaftState } from "./types";
 
-/** A server begins from its snapshot, which is empty at first. The fields stand in the order in which they are shown. */
+/** A server begins from its snapshot, which is empty at first. The fields are in the order in which they are shown. */
 export function start(
   self: NodeId,
   saved: (Saved & { snapshot: Snapshot }) | null,

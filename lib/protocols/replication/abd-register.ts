@@ -22,16 +22,16 @@ export type AbdTag = { number: number; writer: NodeId };
 /** A value and the tag that it was written under. */
 export type AbdTagged = { tag: AbdTag; value: Data };
 
-/** What do you hold? `operation` is the client's number of the operation. */
+/** Asks a replica for its tag and value. `operation` is the client's number of the operation. */
 export type AbdQuery = { kind: "Query"; operation: number };
 export type AbdQueryReply = { kind: "QueryReply"; operation: number; held: AbdTagged };
-/** Hold this, unless you hold something newer. */
+/** Asks a replica to store a value, unless it has one with a higher tag. */
 export type AbdStore = { kind: "Store"; operation: number; held: AbdTagged };
 export type AbdStoreReply = { kind: "StoreReply"; operation: number };
-/** What clients and replicas say, as request and reply. */
+/** The messages between clients and replicas. */
 export type AbdMessage = AbdQuery | AbdQueryReply | AbdStore | AbdStoreReply;
 
-/** What a client asks for: the shapes of the history's register model. */
+/** A client's operation, in the format of the history's register model. */
 export type AbdOperation = { readonly kind: "read" } | { readonly kind: "write"; readonly value: Data };
 
 /** A replica's state. */
@@ -45,15 +45,15 @@ export type AbdClientState = {
   phase: "query" | "store" | "idle";
   /** In the query phase: what the replicas have answered so far. */
   answers: { [replica: NodeId]: AbdTagged };
-  /** In the store phase: what is being stored, and which replicas hold it by their own word. */
+  /** In the store phase: the value being stored, and the replicas that have acknowledged it. */
   storing: AbdTagged | null;
   stored: { [replica: NodeId]: boolean };
   /** The highest number that this client has put into a tag. */
   lastNumber: number;
 };
-/** A node's state, whichever part it plays. */
+/** A node's state, in any role. */
 export type AbdState = AbdReplicaState | AbdClientState;
-/** What survives a crash: a replica's value; which operations and numbers a client has used up. */
+/** The durable state: a replica's value; which operations and numbers a client has used up. */
 export type AbdSaved = { held: AbdTagged } | { begun: number; lastNumber: number };
 
 /** The options with their defaults filled in, as handlers see them. */
@@ -62,7 +62,7 @@ export interface AbdConfig extends ConfigOf<typeof options> {}
 /** `retry`: no majority has answered. `next`: the pause before an operation is over. */
 export type AbdTimer = "retry" | "next";
 
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type AbdOut = Out<AbdMessage, AbdTimer, AbdSaved>;
 export type AbdReplica = Protocol<AbdReplicaState, AbdMessage, never, AbdSaved>;
 export type AbdClient = Protocol<AbdClientState, AbdMessage, AbdTimer, AbdSaved>;
@@ -85,15 +85,15 @@ export function compareAbdTags(left: AbdTag, right: AbdTag): number {
   return left.writer < right.writer ? -1 : left.writer > right.writer ? 1 : 0;
 }
 
-/** Both reads and writes begin by asking what is there. */
+/** Both reads and writes begin with the query phase. */
 function begin(state: AbdClientState, _operation: AbdOperation, out: AbdOut, config: AbdConfig): void {
   state.phase = "query";
   askNext(state, out, config, "now");
 }
 
 /**
- * Asks for the phase under way: at its beginning all replicas or one of them, after an answer one more where they are
- * asked one by one.
+ * Sends the current phase's request to all replicas when the phase begins. With `asks: "one by one"`, it sends to one
+ * replica at the beginning, and to one more after each reply.
  */
 export function askNext(state: AbdClientState, out: AbdOut, config: AbdConfig, when: "now" | "after an answer"): void {
   const { begun: operation, storing: held } = state;
@@ -176,7 +176,7 @@ export const abdHandlers: AbdHandlers = { begin, query, queryReply, store, store
 const options = {
   /** How many replicas, or their names. Default 3. */
   replicas: option.nodes.or(3),
-  /** What each client does, one operation after the other. */
+  /** Each client's operations, which run one after the other. */
   clients: option.byNode<readonly AbdOperation[]>(),
   /** How long a client waits before it asks again those who have not answered. Default 100; Infinity: never. */
   retryMs: option.timeOrNever.or(100),

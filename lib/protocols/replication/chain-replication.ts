@@ -1,7 +1,7 @@
 /**
  * Chain replication: the replicas stand in a row. Writes enter at the head, and the tail answers reads.
  *
- * Each replica adds a write to its log, saves it, and passes it on. The client is told "done" by the tail, so an
+ * Each replica adds a write to its log, saves it, and passes it on. The tail replies to the client, so an
  * acknowledged write is on every replica, and a read at the tail sees all acknowledged writes. One replica answers all
  * reads, and none has to ask the others. The price is that a write waits for the whole row.
  *
@@ -18,20 +18,20 @@ import type { Contract, Data, Millis, NodeId, Out, Property, Protocol } from "..
 import { crashRecovery, option, protocolWith } from "../define";
 import type { OptionsOf, With } from "../define";
 
-/** What a client does: it writes a value, or reads the newest one. */
+/** A client's operation: it writes a value, or reads the newest one. */
 export type ChainOperation = { kind: "write"; value: Data } | { kind: "read" };
 
-/** A write in a log. The client's number tells a repeated request from a new one. */
+/** A write in a log. The client's serial number distinguishes a repeated request from a new one. */
 export type ChainWrite = { client: NodeId; serial: number; value: Data };
 /** From a client: a write for the head, a read for the tail. */
 export type ChainRequest = { kind: "Write"; serial: number; value: Data } | { kind: "Read"; serial: number };
 /** From the tail. A write's result is null. */
 export type ChainReply = { kind: "Reply"; serial: number; result: Data };
-/** From a replica to the next one: the write at this place of the log. */
+/** From a replica to the next one: the write at this position of the log. */
 export type ChainCopy = { kind: "Copy"; position: number; write: ChainWrite };
-/** From a replica to the one above: its log ends before this place, and a later write has come. */
+/** From a replica to its predecessor: a later write has arrived, but the one at `position` is missing. */
 export type ChainGap = { kind: "Gap"; position: number };
-/** All that replicas and clients send each other. */
+/** The messages between replicas and clients. */
 export type ChainMessage = ChainRequest | ChainReply | ChainCopy | ChainGap;
 
 /** A replica's place in the chain, and the writes that it has, in order. */
@@ -42,13 +42,13 @@ export type ChainState = ChainReplicaState | ChainClientState;
 
 type ChainSaved = { log: ChainWrite[] };
 type Replica = Protocol<ChainReplicaState, ChainMessage, never, ChainSaved>;
-/** A client saves which number is taken. The operation that was under way at a crash stays open. */
+/** A client saves its last serial number. The operation that was under way at a crash stays open. */
 type Client = Protocol<ChainClientState, ChainMessage, "next" | "retry", { serial: number }>;
 
 const options = {
   /** How many replicas, or their names, from the head to the tail. Default 3. */
   replicas: option.nodes.or(3),
-  /** What each client does, one operation after the other. */
+  /** Each client's operations, which run one after the other. */
   clients: option.byNode<readonly ChainOperation[]>(),
   /** How long a client waits between two operations. Default 0 to 100 ms. */
   pauseMs: option.pause.or([0, 100]),
@@ -56,7 +56,7 @@ const options = {
   retryMs: option.delay.or(200),
 };
 
-/** The row of replicas, and its clients. */
+/** The options of `chainReplication`: the replicas and the clients. */
 export interface ChainReplicationOptions extends OptionsOf<typeof options> {}
 
 type Chain = { readonly [node: NodeId]: Replica | Client };
@@ -113,7 +113,7 @@ function replicaAt(index: number, row: readonly NodeId[], append: ChainRules["ap
   const next = row[index + 1];
   const role = index === 0 ? "head" : next === undefined ? "tail" : "middle";
 
-  /** The next replica gets the write. After the tail there is none, so the client is told. */
+  /** Forwards the write to the next replica. The tail replies to the client instead. */
   function passOn(state: ChainReplicaState, position: number, out: ReplicaOut): void {
     const write = state.log[position]!;
     if (next !== undefined) out.send(next, { kind: "Copy", position, write });

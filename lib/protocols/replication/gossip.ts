@@ -1,13 +1,13 @@
 /**
  * Gossip: news that finds its way without anybody in charge.
  *
- * Two ways, as in the paper. *Rumour mongering*: who has heard something calls somebody at random in each period and
- * tells it, until `boredAfter` calls in a row have reached somebody who knew already. Quick and cheap, and some may
+ * Two methods, as in the paper. *Rumour mongering*: a node with an update calls a random peer in each period and
+ * sends it, until `boredAfter` calls in a row have reached a peer that had it already. Quick and cheap, and some may
  * never hear. *Anti-entropy*: in each period two replicas compare everything that they hold, and both end up with the
- * newer of each. Slow and dear, and nobody is left out for ever: a message that is lost, or a node that was down, costs
- * time only. So one uses rumours for speed and anti-entropy for certainty; `"both"` does.
+ * newer of each. Slow and costly, but no node is left out for ever: a lost message, or a node that was down, costs
+ * time only. So systems use rumours for speed and anti-entropy for certainty; `"both"` does.
  *
- * Who tells whom when two compare? *Push*: the caller what it holds. *Pull*: the one that is called, what is newer than
+ * Anti-entropy has three styles. *Push*: the caller sends its entries. *Pull*: the callee sends those newer than
  * what the caller says it has. *Push-pull*: both. Push is quick while few know, since each of them finds somebody who
  * does not; in the end nearly everybody knows, and the last wait until somebody happens to call them: each round leaves
  * 1/e of them. By pulling the last call for themselves, and hardly ever in vain: each round squares their share.
@@ -35,28 +35,28 @@ export type GossipEntry = { version: number; value: Data; deletedAtMs?: Millis }
 /** All entries of a node, by key. */
 export type GossipEntries = { [key: string]: GossipEntry };
 
-/** Have you heard? */
+/** Rumour mongering: one update, sent to a random peer. */
 export type GossipRumour = { kind: "Rumour"; key: string; entry: GossipEntry };
-/** `knew` is false where it was news. */
+/** `knew` is false if the update was new to the receiver. */
 export type RumourReply = { kind: "RumourReply"; key: string; version: number; knew: boolean };
-/** This is all that I hold; what do you? */
+/** Push-pull anti-entropy: all of the caller's entries. The reply is a `CompareReply`. */
 export type Compare = { kind: "Compare"; entries: GossipEntries };
-/** What you have not got, or have an older version of. */
+/** The entries that the caller lacks, or has in an older version. */
 export type CompareReply = { kind: "CompareReply"; entries: GossipEntries };
-/** This is all that I hold. Nobody waits for a reply. */
+/** Push anti-entropy: all of the caller's entries. There is no reply. */
 export type Push = { kind: "Push"; entries: GossipEntries };
-/** I hold these versions; what do you? The reply is a `CompareReply`. */
+/** Pull anti-entropy: the versions of the caller's entries. The reply is a `CompareReply`. */
 export type Pull = { kind: "Pull"; versions: { [key: string]: number } };
-/** What nodes say, as request and reply. */
+/** The messages between nodes. */
 export type GossipMessage = GossipRumour | RumourReply | Compare | CompareReply | Push | Pull;
 export type GossipTimer = "rumour" | "compare";
 
-/** A node: its entries, and the rumours that it still finds interesting, with the futile calls in a row. */
+/** A node's state. `hot` has the rumours that it still spreads, each with its count of futile calls in a row. */
 export type GossipState = { self: NodeId; entries: GossipEntries; hot: { [key: string]: number } };
-/** What survives a crash: interest does not. */
+/** The durable state: the entries, but not which rumours are hot. */
 export type GossipSaved = { entries: GossipEntries };
 
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type GossipOut = Out<GossipMessage, GossipTimer, GossipSaved>;
 /** Gossip, as a protocol. */
 export type Gossip = Protocol<GossipState, GossipMessage, GossipTimer, GossipSaved>;
@@ -72,16 +72,16 @@ const options = {
   news: option.byNode<{ readonly [key: string]: GossipEntry }>().naming("members", Object.keys),
   /** Default "both". */
   ways: option.oneOf("rumours", "anti-entropy", "both").or("both"),
-  /** Who tells whom when two compare: the caller, the one that is called, or each the other. Default "push-pull". */
+  /** The direction of anti-entropy: from the caller, to the caller, or both. Default "push-pull". */
   exchange: option
     .of<"push" | "pull" | "push-pull">()
     .where((way) => exchanges.includes(way), `one of ${exchanges.join(", ")}`)
     .or("push-pull"),
-  /** After so many futile calls in a row a rumour is boring; 1 or more. Default 2. */
+  /** A node stops spreading a rumour after this many calls in a row to peers that knew it; 1 or more. Default 2. */
   boredAfter: option.count(1).or(2),
   /** How often a node with a hot rumour calls somebody. Default 50 ms. */
   rumourMs: option.time.or(50),
-  /** How often a node compares with somebody. Default 500 ms. */
+  /** How often a node runs anti-entropy with a random peer. Default 500 ms. */
   compareMs: option.time.or(500),
   /**
    * How long after a deletion its tombstone is kept, by each node's clock. Default: for ever. `explore` has no clocks,
@@ -93,7 +93,7 @@ const options = {
     .or(Infinity),
 };
 
-/** Who gossips, how, and about what. */
+/** The options of `gossip`: the members, their initial entries, and how updates spread. */
 export interface GossipOptions extends OptionsOf<typeof options> {}
 
 /**
@@ -156,7 +156,7 @@ function dropOldTombstones(state: GossipState, out: GossipOut, config: Config): 
   out.save({ entries: state.entries });
 }
 
-/** Takes in an entry if it is news; whether it was. */
+/** Stores an entry if it is newer than the local one, and returns whether it was. */
 function learn(state: GossipState, key: string, entry: GossipEntry, out: GossipOut, config: Config): boolean {
   if (isOldTombstone(entry, out, config)) return false;
   const mine = ownField(state.entries, key);
@@ -181,7 +181,7 @@ function somebody(state: GossipState, out: GossipOut, config: Config): NodeId {
   return out.choose(config.members.filter((member) => member !== state.self));
 }
 
-/** One call, about everything that is hot. */
+/** Sends all hot rumours to one random peer. */
 function callAround(state: GossipState, out: GossipOut, config: Config): void {
   const other = somebody(state, out, config);
   for (const key of Object.keys(state.hot)) out.send(other, { kind: "Rumour", key, entry: state.entries[key]! });
@@ -221,7 +221,7 @@ function hear(state: GossipState, message: GossipMessage, from: NodeId, out: Gos
   }
 }
 
-/** A futile call makes a rumour less interesting; a useful one makes it as interesting as at first. */
+/** Counts a futile call towards `boredAfter`. A useful call resets the count. */
 function cool(state: GossipState, { key, version, knew }: RumourReply, config: Config): void {
   const futile = ownField(state.hot, key);
   if (futile === undefined || ownField(state.entries, key)?.version !== version) return;
@@ -257,16 +257,16 @@ function knowsAll(world: World<GossipState>): boolean {
   return up.every(({ entries }) => newest.every(([key, version]) => ownField(entries, key)?.version === version));
 }
 
-/** Whatever was lost, and whoever was down: everybody who is up can still come to hold the newest of everything. */
+/** Convergence: after any losses and crashes, all running nodes can still get the newest version of every key. */
 export const allCanKnow: Property = canAlwaysReach<GossipState>(
   "every node has the newest version of every key",
   knowsAll,
 );
 
-/** Guards against gossip that is right because nobody talks. */
+/** Rules out a protocol that is safe only because it sends nothing. */
 export const somethingSpreads: Property = sometimes<GossipState>("every node has heard all the news", knowsAll);
 
-/** What a node holds was somebody's news: version and value together. */
+/** Every entry that a node holds was in the option `news`, with the same version and value. */
 function nothingIsMadeUp({ news }: Config): Property {
   const given = Object.values(news).flatMap((entries) =>
     Object.entries(entries).map(([key, entry]) => JSON.stringify([key, entry.version, entry.value])),
@@ -282,7 +282,7 @@ function nothingIsMadeUp({ news }: Config): Property {
   });
 }
 
-/** Nobody's version of anything ever goes back, as far as what it holds and what it has told others shows. */
+/** No node holds an older version of a key than one of its own rumours in flight. */
 export const nobodyForgets: Property = always<GossipState>("no node forgets a version that it has sent", (world) => {
   const told = world.messages.flatMap(({ from, message }) => {
     const said = message as GossipMessage;

@@ -1,5 +1,5 @@
 /**
- * Several leaders: every replica takes writes, answers at once from its own copy, and tells the others later.
+ * Several leaders: every replica takes writes, answers at once from its own copy, and updates the others later.
  *
  * Nobody waits for anybody, so a client gets its answer even if its replica is cut off from all others. The price is
  * that two clients may write at the same time without knowing of each other, and that what one reads may be old. When
@@ -22,24 +22,24 @@ import type { VectorClock } from "../../structures/vector-clock";
 import { crashRecovery, option, readOptions } from "../define";
 import type { ConfigOf, OptionsOf } from "../define";
 
-/** What happens to two writes that did not know of each other. */
+/** How a conflict between concurrent writes is resolved. */
 export type ConflictRule = "last write wins" | "keep all";
 
 /** A version: its value, the writes that it has seen (its own among them), and its tag. */
 export type LeaderVersion = { value: Data; seen: VectorClock; tag: { clock: number; writer: NodeId } };
 
-/** What a client asks for, and of which replica. */
+/** A client's operation, and the replica that it is sent to. */
 export type MultiLeaderOperation =
   | { readonly kind: "read"; readonly at: NodeId }
   | { readonly kind: "write"; readonly value: Data; readonly at: NodeId };
 
 export type MultiLeaderRequest = { kind: "Request"; serial: number; operation: MultiLeaderOperation };
 export type MultiLeaderReply = { kind: "Reply"; serial: number; result: Data };
-/** All that I hold. */
+/** All versions that the sender holds. */
 export type Spread = { kind: "Spread"; versions: readonly LeaderVersion[] };
-/** I hold that too, now. `versions` is what I hold, so that the sender learns as well. */
+/** Acknowledges a Spread. It carries the receiver's versions, so that the sender learns them as well. */
 export type SpreadReply = { kind: "SpreadReply"; versions: readonly LeaderVersion[] };
-/** What clients and replicas say, as request and reply. */
+/** The messages between clients and replicas. */
 export type MultiLeaderMessage = MultiLeaderRequest | MultiLeaderReply | Spread | SpreadReply;
 export type MultiLeaderTimer = "spread" | "next" | "give up";
 
@@ -49,27 +49,27 @@ export type LeaderState = {
   self: NodeId;
   clock: number;
   versions: readonly LeaderVersion[];
-  /** Who has not confirmed what this replica holds. */
+  /** The peers that have not acknowledged this replica's current versions. */
   behind: NodeId[];
   /** The number of the last write that each client has asked this replica for. */
   latest: { [client: NodeId]: number };
 };
 export type MultiLeaderClientState = { role: "client"; serial: number; isOpen: boolean };
-/** A node's state, whichever part it plays. */
+/** A node's state, in any role. */
 export type MultiLeaderState = LeaderState | MultiLeaderClientState;
-/** What survives a crash. */
+/** The durable state, which survives a crash. */
 export type MultiLeaderSaved =
   | { clock: number; versions: readonly LeaderVersion[]; latest?: LeaderState["latest"] }
   | { serial: number };
 
 /** The rules that can be replaced. */
 export interface MultiLeaderRules {
-  /** What a replica holds after it held `mine` and heard of `theirs`. */
+  /** Merges received versions (`theirs`) with the replica's own, and returns those to keep. */
   readonly merge: (mine: readonly LeaderVersion[], theirs: readonly LeaderVersion[]) => readonly LeaderVersion[];
 }
 
 type Config = ConfigOf<typeof options> & { readonly rules: MultiLeaderRules };
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type MultiLeaderOut = Out<MultiLeaderMessage, MultiLeaderTimer, MultiLeaderSaved>;
 /** One node of the store, replica or client. */
 export type MultiLeaderNode = Protocol<MultiLeaderState, MultiLeaderMessage, MultiLeaderTimer, MultiLeaderSaved>;
@@ -106,9 +106,9 @@ const options = {
   replicas: option.nodes.or(3),
   /** Default "last write wins". */
   conflicts: option.oneOf<ConflictRule>("last write wins", "keep all").or("last write wins"),
-  /** How often a replica tells the others what they have not confirmed. Default 50 ms. */
+  /** How often a replica resends its versions to peers that have not acknowledged them. Default 50 ms. */
   spreadMs: option.time.or(50),
-  /** What each client does, one operation after the other. */
+  /** Each client's operations, which run one after the other. */
   clients: option.byNode<readonly MultiLeaderOperation[]>(),
   /** The pause before each operation. Default [10, 10] ms. */
   pauseMs: option.pause.or([10, 10]),
@@ -153,7 +153,7 @@ function configOf(given: MultiLeaderOptions, replaced: Partial<MultiLeaderRules>
   return { ...config, rules: replaceRules(multiLeaderRules[config.conflicts], replaced) };
 }
 
-/** Takes in what it has heard; whether that was news. */
+/** Merges received versions, and returns whether the replica's versions changed. */
 function learn(state: LeaderState, heard: readonly LeaderVersion[], out: MultiLeaderOut, config: Config): boolean {
   const merged = config.rules.merge(state.versions, heard);
   const clock = Math.max(state.clock, ...heard.map(({ tag }) => tag.clock));
@@ -205,7 +205,7 @@ function request(
   state.latest = { ...state.latest, [client]: serial };
   state.clock += 1;
   const tag = { clock: state.clock, writer: state.self };
-  // A write has seen all that stands here: it replaces it, and nothing that it does not know of.
+  // The new write supersedes all versions at this replica, but no concurrent ones elsewhere.
   const seen = {
     ...state.versions.reduce((all, { seen: one }) => mergeVectors(all, one), {}),
     [state.self]: state.clock,
@@ -217,7 +217,7 @@ function request(
   spread(state, out, config);
 }
 
-/** News is passed on. The reply tells the sender what it lacks; it may be lost, so that sender still has to confirm. */
+/** Forwards new versions. The reply carries what the sender lacks; it may be lost, so the sender must confirm. */
 function heardSpread(state: LeaderState, message: Spread, from: NodeId, out: MultiLeaderOut, config: Config): void {
   const wasBehind = state.behind.includes(from);
   const isNews = learn(state, message.versions, out, config);
@@ -319,7 +319,7 @@ function leadersOf(world: World<MultiLeaderState>): LeaderState[] {
   });
 }
 
-/** Every replica holds the same versions, and at least one. */
+/** Whether at least one replica is up, and all that are up hold the same versions. */
 function agree(world: World<MultiLeaderState>): boolean {
   const [first, ...others] = leadersOf(world);
   return first !== undefined && others.every((other) => isSameSet(first.versions, other.versions));
@@ -338,10 +338,10 @@ export const quietMeansEqual: Property = always<MultiLeaderState>(
   },
 );
 
-/** Whatever was written where, and whoever heard of it in which order: the replicas can still come to hold the same. */
+/** Convergence: after any writes, received in any order, the replicas can still become equal. */
 export const replicasCanAgree: Property = canAlwaysReach<MultiLeaderState>("all replicas are equal", agree);
 
-/** Guards against a store that is right because nobody writes. */
+/** Rules out a store that is safe only because it stores nothing. */
 export const somethingIsStored: Property = sometimes<MultiLeaderState>(
   "every replica holds a value",
   (world) => agree(world) && leadersOf(world).every(({ versions }) => versions.length > 0),

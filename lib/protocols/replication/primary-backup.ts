@@ -7,17 +7,17 @@
  * promotion, and one slow or dead backup stops all writes. Reads from a backup are as old as its copy in every mode.
  *
  * Fail-over is a command to one backup, by an operator or a monitor: here `promotions`, at given times. Whoever gives
- * it decides whether writes are lost, and epochs keep the old primary from going on: who hears of a higher epoch
+ * it decides whether writes are lost, and epochs keep the old primary from going on: a replica that sees a higher epoch
  * follows it, and drops what the new primary does not have.
  *
- * Who reads from whichever backup is near does not see its own write there yet, and may go back in time from one
+ * A client that reads from the nearest backup may not see its own write there yet, and may go back in time from one
  * backup to the next. With `carryPosition` a client remembers how far into the log it has seen and says so with each
- * request; a replica that is not as far keeps the read until it is. Nothing else waits, and nobody else.
+ * request; a replica that is behind delays the read until it has caught up. No other request waits.
  *
  * Source: Alsberg and Day, "A principle for resilient sharing of distributed resources", ICSE 1976, section 3; the
  * modes: Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 5; positions: Terry and others, "Session
  * guarantees for weakly consistent replicated data", PDIS 1994, section 4. Simplified: one value, its log is sent
- * whole, backups are told of a new primary by itself. Added: a write request that the network copies is written once,
+ * whole, a new primary announces itself to backups. Added: a write request that the network copies is written once,
  * since each replica remembers the number of the last one from each client. It keeps that to itself: a client asks
  * nobody else for the same again, so that a copy arrives where the request did. Where clients do, the memory has to
  * travel with the log (`raft`).
@@ -32,12 +32,12 @@ import type { ConfigOf, OptionsOf, With } from "../define";
 
 /** When a write is acknowledged: by the primary alone, with one backup, or with all of them. */
 export type ReplicationMode = "asynchronous" | "semi-synchronous" | "synchronous";
-/** What a client asks for, and of which replica. A write to a backup is refused. */
+/** A client's operation, and the replica that it is sent to. A write to a backup is refused. */
 export type PrimaryBackupOperation =
   | { readonly kind: "read"; readonly at: NodeId }
   | { readonly kind: "write"; readonly value: Data; readonly at: NodeId };
 
-/** How far into which primary's log: positions are ordered by epoch, then by length. */
+/** A position in a primary's log. Positions are ordered by epoch, then by length. */
 export type LogPosition = { epoch: number; length: number };
 /** Below 0 where `left` is behind `right`, above 0 where it is ahead of it, 0 where they are the same. */
 export function compareLogPositions(left: LogPosition, right: LogPosition): number {
@@ -53,7 +53,7 @@ export type PrimaryBackupReply = { kind: "Reply"; serial: number; done: boolean;
 export type Replicate = { kind: "Replicate"; epoch: number; log: readonly Data[] };
 /** `length` entries of the log of this epoch are on my disk. */
 export type ReplicateReply = { kind: "ReplicateReply"; epoch: number; length: number };
-/** What clients and replicas say, as request and reply. */
+/** The messages between clients and replicas. */
 export type PrimaryBackupMessage = PrimaryBackupRequest | PrimaryBackupReply | Replicate | ReplicateReply;
 /** `send`: the log is due. `promote-<epoch>`: the operator's command to become primary of that epoch. */
 export type PrimaryBackupTimer = "send" | `promote-${number}` | "next" | "give up";
@@ -66,7 +66,7 @@ export type ReplicaState = {
   log: readonly Data[];
   /** The number of the last write that each client has asked this replica for. */
   latest: { [client: NodeId]: number };
-  /** As the primary: how much of the log each backup has by its own word. */
+  /** As the primary: the log length that each backup has acknowledged. */
   copied: { [backup: NodeId]: number };
   /** As the primary: whether a write waits for its lag to pass. */
   isLagging: boolean;
@@ -80,15 +80,15 @@ export type PrimaryBackupClientState = {
   role: "client";
   serial: number;
   isOpen: boolean;
-  /** The writes that it was told are done. */
+  /** The values of this client's acknowledged writes. */
   acknowledged: Data[];
   refused: number;
   /** The latest position that it has written or read, or null where clients carry none. */
   position: LogPosition | null;
 };
-/** A node's state, whichever part it plays. */
+/** A node's state, in any role. */
 export type PrimaryBackupState = ReplicaState | PrimaryBackupClientState;
-/** What survives a crash. A replica that comes back is a backup until it is promoted. */
+/** The durable state, which survives a crash. A replica that comes back is a backup until it is promoted. */
 export type PrimaryBackupSaved =
   | { epoch: number; log: readonly Data[]; latest: { [client: NodeId]: number } }
   | ({ serial: number; acknowledged: Data[] } & Positioned);
@@ -110,11 +110,11 @@ export type PrimaryBackupClient = Protocol<
   PrimaryBackupSaved
 >;
 
-// A client: one operation after the other, each of the replica that it is told to ask
+// A client: it sends one operation after the other, each to the replica that the operation names
 
 const nothingSeen: LogPosition = { epoch: 0, length: 0 };
 
-/** An old primary may still take a write: then the client has been further already. */
+/** The later of two positions. An old primary may still accept a write, and reply with an earlier one. */
 function newer(seen: LogPosition | null, answered: LogPosition | undefined): LogPosition | null {
   return seen && answered && compareLogPositions(answered, seen) > 0 ? answered : seen;
 }
@@ -186,9 +186,9 @@ const options = {
   mode: option.oneOf<ReplicationMode>("asynchronous", "semi-synchronous", "synchronous").or("asynchronous"),
   /** How long after a write, at most, the primary sends its log to the backups: their lag. Default 0 ms: at once. */
   lagMs: option.delay.or(0),
-  /** The operator's commands: who becomes primary, and when by its own clock, from its boot, in this order. Default: none. */
+  /** The fail-overs, in order: which node becomes primary, and how long after its boot by its clock. Default: none. */
   promotions: option.of<readonly { readonly node: NodeId; readonly atMs: Millis }[]>().or([]),
-  /** What each client does, one operation after the other. */
+  /** Each client's operations, which run one after the other. */
   clients: option.byNode<readonly PrimaryBackupOperation[]>(),
   /** The pause before each operation. Default [10, 10] ms. */
   pauseMs: option.pause.or([10, 10]),
@@ -266,7 +266,7 @@ function positionIn(epoch: number, length: number, { carryPosition }: PrimaryBac
   return carryPosition ? { position: { epoch, length } } : {};
 }
 
-/** Answers the reads that this replica is as far for as their clients have seen. */
+/** Answers each waiting read whose position this replica has reached. */
 function answerReads(state: ReplicaState, out: PrimaryBackupOut, config: PrimaryBackupConfig): void {
   const { epoch, log } = state;
   const isFarEnough = ({ position }: { position: LogPosition }): boolean =>
@@ -286,7 +286,7 @@ function sendLog(state: ReplicaState, out: PrimaryBackupOut, config: PrimaryBack
   for (const backup of config.replicas) {
     if (backup !== state.self) out.send(backup, { kind: "Replicate", epoch: state.epoch, log: state.log });
   }
-  // A lost copy is sent again as long as somebody has not got it.
+  // Retransmit until every backup has acknowledged the log.
   out.setTimer("send", [50, 50]);
 }
 

@@ -27,10 +27,10 @@ export type QuorumVersion = { counter: number; writer: NodeId; value: Data };
 /** What a replica holds: null before the first write. */
 export type QuorumHeld = QuorumVersion | null;
 
-/** What do you hold (for `owner`, where a stand-in is asked)? `operation` is the client's number of the operation. */
+/** Asks for the stored version, or a stand-in's hint for `owner`. `operation` numbers the client's operations. */
 export type QuorumQuery = { kind: "Query"; operation: number; owner: NodeId };
 export type QuorumQueryReply = { kind: "QueryReply"; operation: number; owner: NodeId; held: QuorumHeld };
-/** Hold this, unless you hold something newer; a stand-in keeps it for `owner`. */
+/** Asks to store a version, unless a newer one is stored. A stand-in stores it as a hint for `owner`. */
 export type QuorumStore = { kind: "Store"; operation: number; owner: NodeId; version: QuorumVersion };
 /** `counter` is that of the request, `held` what is held now: this version or a newer one. */
 export type QuorumStoreReply = {
@@ -40,12 +40,12 @@ export type QuorumStoreReply = {
   counter: number;
   held: QuorumHeld;
 };
-/** A reader has seen something newer than what you answered. Nobody waits for a reply. */
+/** Read repair: a newer version than the replica returned. There is no reply. */
 export type QuorumRepair = { kind: "Repair"; version: QuorumVersion };
-/** This was left with me for you. */
+/** Hinted handoff: a stand-in delivers a write to the replica that it was meant for. */
 export type QuorumHandoff = { kind: "Handoff"; version: QuorumVersion };
 export type QuorumHandoffReply = { kind: "HandoffReply"; counter: number; writer: NodeId };
-/** What clients and replicas say, as request and reply. */
+/** The messages between clients and replicas. */
 export type QuorumMessage =
   | QuorumQuery
   | QuorumQueryReply
@@ -57,10 +57,10 @@ export type QuorumMessage =
 /** `next`: the pause is over. `retry`: too few have answered. `handoff`: a stand-in tries to hand over. */
 export type QuorumTimer = "next" | "retry" | "handoff";
 
-/** What a client asks for: the shapes of the history's register model. */
+/** A client's operation, in the format of the history's register model. */
 export type QuorumOperation = { readonly kind: "read" } | { readonly kind: "write"; readonly value: Data };
 
-/** A replica or a stand-in; a stand-in holds nothing of its own, and hints by whom they are for. */
+/** The state of a replica or a stand-in. A stand-in has no value of its own, only hints, by their owner. */
 export type QuorumReplicaState = {
   role: "replica" | "stand-in";
   held: QuorumHeld;
@@ -73,7 +73,7 @@ export type QuorumClientState = {
   /** How many operations it has begun; the last is `operation` in its messages. */
   begun: number;
   phase: "idle" | "read" | "write" | "write above";
-  /** What has been answered in this phase, by the replica that was meant. */
+  /** The replies in this phase, by replica. A stand-in's reply is listed under the replica that it replaces. */
   answers: { [owner: NodeId]: QuorumHeld };
   /** Only in a store with stand-ins: for which replica each has answered in this phase. */
   standsFor?: { [standIn: NodeId]: NodeId };
@@ -83,9 +83,9 @@ export type QuorumClientState = {
   /** Its last write that has returned. */
   acknowledged: QuorumVersion | null;
 };
-/** A node's state, whichever part it plays. */
+/** A node's state, in any role. */
 export type QuorumState = QuorumReplicaState | QuorumClientState;
-/** What survives a crash: copies and hints; which operations and numbers a client has used up. */
+/** The durable state: copies and hints; which operations and numbers a client has used up. */
 export type QuorumSaved = Omit<QuorumReplicaState, "role"> | { begun: number; counter: number };
 
 /** The rules that can be replaced. */
@@ -94,7 +94,7 @@ export interface QuorumRules {
   readonly newest: (answers: readonly QuorumHeld[]) => QuorumHeld;
   /** Whether a replica that holds `held` takes what it is offered. */
   readonly keeps: (held: QuorumHeld, offered: QuorumVersion) => boolean;
-  /** After a read: who is sent which version. */
+  /** Read repair: the version to send to each stale replica. */
   readonly repairs: (answers: { readonly [replica: NodeId]: QuorumHeld }) => { [replica: NodeId]: QuorumVersion };
 }
 
@@ -102,7 +102,7 @@ export interface QuorumRules {
 interface QuorumConfig extends ConfigOf<typeof options> {
   readonly rules: QuorumRules;
 }
-/** The recorder that handlers get. */
+/** The `out` of this protocol's handlers, which records their effects. */
 export type QuorumOut = Out<QuorumMessage, QuorumTimer, QuorumSaved>;
 export type QuorumReplica = Protocol<QuorumReplicaState, QuorumMessage, QuorumTimer, QuorumSaved>;
 export type QuorumClient = Protocol<QuorumClientState, QuorumMessage, QuorumTimer, QuorumSaved>;
@@ -143,7 +143,7 @@ function forgetAnswers(state: QuorumClientState): void {
   if (state.standsFor) state.standsFor = {};
 }
 
-/** A number that no write of this client has had, above all that it has seen. */
+/** Starts a write phase, with a version number above all that this client has seen or used. */
 function store(
   state: QuorumClientState,
   phase: "write" | "write above",
@@ -189,7 +189,7 @@ function sendRepairs(state: QuorumClientState, only: readonly NodeId[], out: Quo
   }
 }
 
-/** A quorum is one of machines: a stand-in counts for the first replica that it answers for, and for no other. */
+/** A quorum needs distinct nodes: a stand-in counts for the first replica that it answers for, and for no other. */
 function counts({ answers, standsFor = {} }: QuorumClientState, owner: NodeId, from: NodeId): boolean {
   if (from === owner) return true;
   if (Object.hasOwn(standsFor, from) || Object.hasOwn(answers, owner)) return false;
@@ -208,7 +208,7 @@ function queryReply(
   if (!counts(state, reply.owner, from)) return;
   state.answers[reply.owner] = reply.held;
   state.counter = Math.max(state.counter, reply.held?.counter ?? 0);
-  // An answer after the read is over: nobody waits for it, and it tells who is behind.
+  // A reply that arrives after the read has returned is used only for read repair.
   if (state.phase === "idle") return sendRepairs(state, [reply.owner], out, config);
   const answers = Object.values(state.answers);
   if (answers.length < config.readQuorum) return;
@@ -230,7 +230,7 @@ function storeReply(
   state.counter = Math.max(state.counter, reply.held?.counter ?? 0);
   const answers = Object.values(state.answers);
   if (answers.length < config.writeQuorum) return;
-  // Met a newer write, which may have ended before this one began: once more, above all that W replicas hold.
+  // A newer write may have ended before this one began, so write again, above all versions of these W replicas.
   const isAbove = state.phase === "write above" || !answers.some((held) => isNewerVersion(held, storing));
   if (!out.guard("writes a newer version than any it has read", isAbove))
     return store(state, "write above", storing.value, out, config);
@@ -277,7 +277,7 @@ export function quorumClient(config: QuorumConfig): QuorumClient {
   };
 }
 
-/** Every set of so many of these. */
+/** All subsets of `names` with `count` elements. */
 function choicesOf(names: readonly NodeId[], count: number): readonly (readonly NodeId[])[] {
   const subsets = names.reduce<NodeId[][]>((all, name) => [...all, ...all.map((one) => [...one, name])], [[]]);
   return subsets.filter((one) => one.length === count);
@@ -296,13 +296,13 @@ const options = {
   writeQuorum: quorum,
   /** R, from 1 to N. Default: a majority. */
   readQuorum: quorum,
-  /** What each client does, one operation after the other. */
+  /** Each client's operations, which run one after the other. */
   clients: option.byNode<readonly QuorumOperation[]>(),
   /** Whether a read asks all replicas and takes the first R answers, or asks just R of them. Default "all". */
   asks: option.oneOf("all", "just enough").or("all"),
   /** Default true. */
   readRepair: option.flag.or(true),
-  /** Who may stand in for replicas that do not answer: a sloppy quorum. Default nobody. */
+  /** The nodes that may stand in for silent replicas: a sloppy quorum. Default: none. */
   standIns: option.of<readonly NodeId[]>().or([]),
   /** How long a client waits before it asks again, and asks stand-ins. Default 100; Infinity: never. */
   retryMs: option.timeOrNever.or(100),
@@ -344,7 +344,7 @@ function build(
   return nodes;
 }
 
-/** What is held for this owner, the replica itself or whoever the hint is for, after it was offered `version`. */
+/** Stores `version` if it is newer, as the replica's value or as a hint for `owner`. Returns the stored version. */
 function keep(
   state: QuorumReplicaState,
   owner: NodeId | "self",
@@ -372,7 +372,7 @@ function planHandoff(out: QuorumOut, { handoffMs }: QuorumConfig): void {
   if (handoffMs < Infinity) out.setTimer("handoff", [handoffMs, handoffMs]);
 }
 
-/** The owner has it: the hint is done with, unless a newer one has come. */
+/** Deletes a hint that its owner has acknowledged, unless a newer one has replaced it. */
 function handedOver(state: QuorumReplicaState, reply: QuorumHandoffReply, owner: NodeId, out: QuorumOut): void {
   const hint = ownField(state.hints, owner);
   if (hint?.counter !== reply.counter || hint.writer !== reply.writer) return;
@@ -409,7 +409,7 @@ function received(
   if (message.kind === "HandoffReply") handedOver(state, message, from, out);
 }
 
-/** Whether these quorums promise anything: a stand-in is no member of any. */
+/** Whether every read quorum overlaps every write quorum, which stand-ins rule out. */
 function overlaps({ writeQuorum, readQuorum, replicas, standIns }: QuorumConfig): boolean {
   return writeQuorum + readQuorum > replicas.length && standIns.length === 0;
 }
@@ -418,7 +418,7 @@ function replicaOf(role: "replica" | "stand-in", config: QuorumConfig): QuorumRe
   return {
     name: `quorum store ${role}`,
     start(_self, saved, out) {
-      // Hints come and go, and what was saved is frozen.
+      // Saved data is frozen, so the hints are copied before they change.
       const disk = saved !== null && "held" in saved ? saved : { held: null, hints: {} };
       const state: QuorumReplicaState = { role, held: disk.held, hints: { ...disk.hints } };
       handOver(state, out, config);
@@ -465,7 +465,7 @@ function acknowledgedIsMetProperty({ replicas, readQuorum }: Pick<QuorumConfig, 
   );
 }
 
-/** What W + R > N promises, for the store with these options. */
+/** The property that W + R > N guarantees: any R replicas include one with the last acknowledged write. */
 export function acknowledgedIsMet(given: Pick<QuorumStoreOptions, "replicas" | "readQuorum">): Property {
   return acknowledgedIsMetProperty(readOptions(options, { ...given, clients: {} }));
 }

@@ -1,4 +1,4 @@
-/** What a replica holds, whichever way its store replicates: for tables that compare replicas after a run. */
+/** Reads a replica's values from any of the stores, for tables that compare replicas after a run. */
 import { ownField } from "../../model/data";
 import type { Data, NodeId } from "../../protocol";
 import type { GossipState } from "./gossip";

@@ -1,5 +1,5 @@
 /**
- * The order saga: what its services do and what must be true of it, whoever conducts it.
+ * The order saga's services and properties, shared by orchestration and choreography.
  *
  * An order is created, its article reserved, the customer charged, the parcel shipped: four local transactions at four
  * services, with no lock held in between. What cannot be locked must be undone instead: each of the first three steps
@@ -28,23 +28,23 @@ export type SagaStep = (typeof sagaSteps)[number];
 /** How a service answers a step that it could do; `either` leaves it to chance. */
 export type Willingness = "does" | "refuses" | "either";
 
-/** What a service did for an order. `undone` stands for a compensation that came first, too. */
+/** The status of an order at one service. `undone` also covers a compensation that overtook its step. */
 export type Deed = "done" | "undone" | "refused";
 
-/** A service's books: what is left of articles, money or whatever it deals in, and why. Saved as a whole. */
+/** A service's ledger: its remaining stock or money, and each order's status. It is saved in one write. */
 export type ServiceBooks = { left: number; deeds: { [order: string]: Deed } };
 
-/** The same with defaults filled in. */
+/** The services' options with their defaults filled in. */
 export interface ServiceConfig extends ConfigOf<typeof serviceOptions> {}
 
-/** What a service does with its books; both can be replaced. Returns what stands in the books from then on. */
+/** A service's step and its compensation; both can be replaced. Each returns the order's new status. */
 export interface ServiceRules {
-  /** `willing`: whether it would do it, if it has not been asked before and enough is left. */
+  /** Performs the step. If `willing` is false, the service refuses a new order even when enough is left. */
   perform(books: ServiceBooks, order: string, takes: number, willing: boolean): Deed;
   compensate(books: ServiceBooks, order: string, takes: number): Deed;
 }
 
-/** Done once, however often it is asked. */
+/** The step is idempotent: a repeated request gets the recorded status. */
 function perform(books: ServiceBooks, order: string, takes: number, willing: boolean): Deed {
   const before = ownField(books.deeds, order);
   if (before !== undefined) return before;
@@ -54,14 +54,14 @@ function perform(books: ServiceBooks, order: string, takes: number, willing: boo
   return deed;
 }
 
-/** Gives back once, and only what was taken; what was never taken will never be. */
+/** Gives back what the step took, once. If the step has not run yet, it never will. */
 function compensate(books: ServiceBooks, order: string, takes: number): Deed {
   if (books.deeds[order] === "done") books.left += takes;
   books.deeds[order] = "undone";
   return "undone";
 }
 
-/** The services as they should be. */
+/** The default rules, which are correct. */
 export const serviceRules: ServiceRules = { perform, compensate };
 
 type ByStep<Value> = Readonly<Record<SagaStep, Value>>;
@@ -97,11 +97,11 @@ export const serviceOptions = {
 /** The services' part of a saga's options. */
 export interface ServiceOptions extends OptionsOf<typeof serviceOptions> {}
 
-/** What a saga's nodes look like from outside: those that are services have books. */
+/** The part of a node's state that properties read. Only services have books. */
 type Keeper = { books: ServiceBooks | null };
 type KeeperWorld = World<Keeper, null, Keeper>;
 
-/** A service's books; of one that is down, what its disk says. */
+/** A service's books, read from its disk while it is down. */
 function booksOf(world: KeeperWorld, service: NodeId): ServiceBooks | null {
   return world.state(service)?.books ?? world.saved(service)?.books ?? null;
 }
@@ -111,7 +111,7 @@ export function deedsOf(world: World, order: string): readonly (Deed | undefined
   return sagaSteps.map((step) => ownField(booksOf(world as unknown as KeeperWorld, step)?.deeds ?? {}, order));
 }
 
-/** An order has come to its end if it is done everywhere, or nowhere. */
+/** Atomicity: whether an order is done at every service or at none. */
 export function isWhole(world: World, order: string): boolean {
   const deeds = deedsOf(world, order);
   return deeds.every((deed) => deed === "done") || !deeds.includes("done");
@@ -132,7 +132,7 @@ export function booksBalance(config: ServiceConfig): Property {
   });
 }
 
-/** The pivot is behind everything else: what is shipped was reserved and is paid for, and stays so. */
+/** The pivot comes last: a shipped order is reserved and paid for, and stays so. */
 export const shippedIsPaid: Property = always("every shipped order is paid for", (world) => {
   const orders = Object.keys(booksOf(world as unknown as KeeperWorld, "ship")?.deeds ?? {});
   const wrong = orders.find((order) => deedsOf(world, order)[3] === "done" && !isWhole(world, order));

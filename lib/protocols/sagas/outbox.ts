@@ -1,7 +1,7 @@
 /**
- * The outbox: how a service changes its own state and tells another one, both or neither.
+ * The outbox: how a service changes its own state and notifies another one, both or neither.
  *
- * A database and a message broker do not share a transaction. Who writes to one and then to the other can crash in
+ * A database and a message broker do not share a transaction. A service that writes to both in turn can crash in
  * between: the order is there and nobody ships it, or a parcel leaves for an order that does not exist. So the message
  * is written to the database as well, into an *outbox* beside the state, in the one save that changes the state. A
  * relay reads the outbox and sends, again and again, until the consumer has confirmed; only then it deletes. What it
@@ -18,15 +18,15 @@ import type { ConfigOf, OptionsOf, With } from "../define";
 
 /** "This order was placed." Its name identifies the message. */
 export type OrderPlaced = { kind: "OrderPlaced"; order: string };
-/** The consumer has it on disk: its reply. */
+/** The consumer's acknowledgement that it has saved the order. */
 export type OrderHeard = { kind: "OrderHeard"; order: string };
-/** All that crosses the network between the shop and the consumer. */
+/** The messages between the shop and the consumer. */
 export type OutboxMessage = OrderPlaced | OrderHeard;
 
 /** `place`: the next order comes. `relay`: what is in the outbox is sent again. */
 export type OutboxTimer = "place" | "relay";
 
-/** The producer's database: its orders, and which of them nobody is known to have heard of. */
+/** The producer's database: its orders, and the outbox of those that are not acknowledged yet. */
 export type ProducerState = { role: "producer"; placed: string[]; outbox: string[] };
 /** The consumer's database: what it has seen, as a set, and how many parcels it has packed. */
 export type ConsumerState = { role: "consumer"; seen: { [order: string]: true }; parcels: number };
@@ -48,7 +48,7 @@ export interface OutboxRules {
 const producer: NodeId = "producer";
 const consumer: NodeId = "consumer";
 
-/** One save for both. To send at once is a courtesy; the relay would do it. */
+/** Saves the order and its outbox entry atomically. Sending at once only saves time; the relay would do it. */
 function place(state: ProducerState, order: string, out: OutboxOut): void {
   state.placed = [...state.placed, order];
   state.outbox = [...state.outbox, order];
@@ -56,7 +56,7 @@ function place(state: ProducerState, order: string, out: OutboxOut): void {
   out.send(consumer, { kind: "OrderPlaced", order });
 }
 
-/** One save for both, again: the parcel, and that it must not be packed twice. */
+/** An idempotent consumer: it saves the parcel and the order's id atomically. */
 function consume(state: ConsumerState, order: string, out: OutboxOut): void {
   if (out.guard("packs each order once", !ownField(state.seen, order))) {
     state.parcels += 1;
@@ -66,7 +66,7 @@ function consume(state: ConsumerState, order: string, out: OutboxOut): void {
   out.send(producer, { kind: "OrderHeard", order });
 }
 
-/** The rules as they should be. */
+/** The default rules, which are correct. */
 export const outboxRules: OutboxRules = { place, consume };
 
 const options = {
@@ -79,10 +79,10 @@ const options = {
 /** How many orders, and how they are sent. */
 export interface OutboxOptions extends OptionsOf<typeof options> {}
 
-/** The same with some of its rules replaced: `outboxWith({ place: mine })({ orders: 3 })`. */
+/** `outbox` with some of its rules replaced: `outboxWith({ place: mine })({ orders: 3 })`. */
 export const outboxWith: With<OutboxRules, OutboxOptions, Outbox> = protocolWith(options, outboxRules, build);
 
-/** A producer with an outbox, and a consumer that packs one parcel for each order. Throws a RangeError for a wrong option. */
+/** A producer with an outbox, and a consumer that packs a parcel per order. Throws a RangeError for a wrong option. */
 export const outbox = outboxWith({});
 
 function build({ orders, retryMs }: ConfigOf<typeof options>, rules: OutboxRules): Outbox {
@@ -90,7 +90,7 @@ function build({ orders, retryMs }: ConfigOf<typeof options>, rules: OutboxRules
     name: "outbox",
     members: [producer, consumer],
     start(self, saved, out) {
-      // What was saved is frozen: the state is a copy of it.
+      // Saved data is frozen: the state is a copy of it.
       if (self === consumer) return saved === null ? { role: "consumer", seen: {}, parcels: 0 } : { ...saved };
       const state: OutboxState = saved === null ? { role: "producer", placed: [], outbox: [] } : { ...saved };
       if (state.role === "producer" && state.placed.length < orders) out.setTimer("place", [1, 2 * retryMs]);

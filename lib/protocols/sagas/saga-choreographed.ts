@@ -1,9 +1,9 @@
 /**
- * A saga without a conductor: each service reacts to what its neighbours say, and nobody knows the whole.
+ * A choreographed saga: each service reacts to its neighbours' events, and no node knows the whole state.
  *
- * A service that has done its step tells the next; one that refuses tells the one before it, which compensates and
- * tells the one before that. What a service did and what it must tell are in one save (an outbox), and it tells until
- * it is heard. So no order stops half-way for ever, though nobody watches over it. What is gained is that no node is
+ * A service that has done its step notifies the next; one that refuses notifies the one before, which compensates and
+ * passes the failure on. A service saves its step and its event together (an outbox), and resends the event until it
+ * is acknowledged. So no order stops half-way for ever, though no node supervises it. The gain is that no node is
  * in the middle; what is lost is a place to look: where an order stands is known only from all the books together,
  * and nobody can turn it back because it takes too long.
  *
@@ -20,41 +20,41 @@ import type { ConfigOf, OptionsOf, With } from "../define";
 import { booksBalance, deedsOf, isWhole, sagaSteps, serviceOptions, serviceRules, shippedIsPaid } from "./order-saga";
 import type { SagaStep, ServiceBooks, ServiceRules } from "./order-saga";
 
-/** My step is done for this order, or it failed: at my service or behind it. */
+/** An event: the sender's step is done for this order, or its step or a later one has failed. */
 export type SagaEvent = { kind: "StepDone" | "StepFailed"; order: string };
-/** I have it on disk: the reply to both. */
+/** The acknowledgement of either event, sent once its effect is saved. */
 export type SagaEventHeard = { kind: "Heard"; order: string; event: SagaEvent["kind"] };
-/** All that crosses the network: an event, and that it was heard. */
+/** The messages of a choreographed saga: events and their acknowledgements. */
 export type SagaEventMessage = SagaEvent | SagaEventHeard;
 
-/** What a service has on disk: its books, and what each order's neighbour must still be told. */
+/** A service's durable state: its books, and an outbox with each order's unacknowledged event. */
 export type ChoreographySaved = { books: ServiceBooks; outbox: { [order: string]: SagaEvent["kind"] } };
 /** A service while it is up: what it has on disk, and which step it does. */
 export type ChoreographyState = ChoreographySaved & { step: SagaStep };
 
 export type ChoreographyOut = Out<SagaEventMessage, "retry", ChoreographySaved>;
-/** The saga without a centre, as a protocol. */
+/** The choreographed saga, as a protocol. */
 export type SagaChoreographed = Protocol<ChoreographyState, SagaEventMessage, "retry", ChoreographySaved>;
 
 /** The rules that can be replaced one by one. */
 export interface ChoreographyRules extends ServiceRules {
-  /** The books and the outbox are as they should be now: they are saved, and the event that led here is confirmed. */
+  /** Saves the updated books and outbox, and acknowledges the event that changed them. */
   confirm(state: ChoreographyState, event: SagaEvent, from: NodeId, out: ChoreographyOut): void;
 }
 
 type Config = ConfigOf<typeof options> & { readonly rules: ChoreographyRules };
 
-/** Saved before it is confirmed: after that nobody will say it again. */
+/** Saves before it acknowledges, because an acknowledged event is never sent again. */
 function confirm(state: ChoreographyState, event: SagaEvent, from: NodeId, out: ChoreographyOut): void {
   out.save({ books: state.books, outbox: state.outbox });
   out.send(from, { kind: "Heard", order: event.order, event: event.kind });
 }
 
-/** The rules as they should be. */
+/** The default rules, which are correct. */
 export const choreographyRules: ChoreographyRules = { ...serviceRules, confirm };
 
 const ownOptions = {
-  /** After how long an event that was not heard is repeated. Default 200 ms. */
+  /** After how long an event that was not acknowledged is repeated. Default 200 ms. */
   retryMs: option.time.or(200),
 };
 const options: typeof serviceOptions & typeof ownOptions = { ...serviceOptions, ...ownOptions };
@@ -62,7 +62,7 @@ const options: typeof serviceOptions & typeof ownOptions = { ...serviceOptions, 
 /** What is ordered, and what the services have. */
 export interface SagaChoreographedOptions extends OptionsOf<typeof options> {}
 
-/** The same with some of its rules replaced: `sagaChoreographedWith({ compensate: mine })()`. */
+/** The saga with some of its rules replaced: `sagaChoreographedWith({ compensate: mine })()`. */
 export const sagaChoreographedWith: With<ChoreographyRules, SagaChoreographedOptions, SagaChoreographed> = protocolWith(
   options,
   choreographyRules,
@@ -111,7 +111,7 @@ function boot(
   return state;
 }
 
-/** Does the step, and notes whom to tell. */
+/** Performs the step, and puts the resulting event into the outbox. */
 function carryOut(state: ChoreographyState, order: string, out: ChoreographyOut, config: Config): void {
   const willingness = config.willingness[state.step];
   const willing = willingness === "either" ? out.choose([true, false]) : willingness === "does";
@@ -123,17 +123,17 @@ function neighbour(step: SagaStep, event: SagaEvent["kind"]): NodeId | undefined
   return sagaSteps[sagaSteps.indexOf(step) + (event === "StepDone" ? 1 : -1)];
 }
 
-/** The first and the last in the chain have nobody to tell on one side. */
+/** Replaces the order's event in the outbox. An event without a recipient, at an end of the chain, is dropped. */
 function note(state: ChoreographyState, order: string, event: SagaEvent["kind"]): void {
   const { [order]: _earlier, ...others } = state.outbox;
   state.outbox = neighbour(state.step, event) === undefined ? others : { ...others, [order]: event };
 }
 
-/** What was heard before is confirmed again, and moves nothing. */
+/** Handles an event. A duplicate is acknowledged again and changes nothing. */
 function react(state: ChoreographyState, event: SagaEvent, from: NodeId, out: ChoreographyOut, config: Config): void {
   const { order } = event;
   const before = ownField(state.books.deeds, order);
-  // What was saved is frozen: change a copy.
+  // Saved data is frozen: change a copy.
   state.books = { left: state.books.left, deeds: { ...state.books.deeds } };
   if (event.kind === "StepFailed") {
     config.rules.compensate(state.books, order, config.takes[state.step]);

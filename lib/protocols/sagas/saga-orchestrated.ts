@@ -23,21 +23,21 @@ import type { Deed, SagaStep, ServiceBooks, ServiceRules } from "./order-saga";
 
 /** Do your step for this order, or undo it. */
 export type SagaRequest = { kind: "Do" | "Undo"; order: string };
-/** What stands in the books since: the reply to both. */
+/** The reply to both requests: the order's status at the service. */
 export type SagaReply = { kind: "Stands"; order: string; deed: Deed };
-/** All that crosses the network between the orchestrator and the services. */
+/** The messages between the orchestrator and the services. */
 export type SagaMessage = SagaRequest | SagaReply;
 export type SagaTimer = "retry";
 
-/** Where an order is. `silent`: how often the current step has been asked for in vain. */
+/** An order's progress. `silent` counts the timeouts of the current step. */
 export type SagaProgress = { direction: "forward" | "back" | "done" | "compensated"; step: number; silent: number };
 
-/** The orchestrator's state: its books are none. */
+/** The orchestrator's state. Unlike a service, it has no books. */
 export type OrchestratorState = { role: "orchestrator"; books: null; orders: { [order: string]: SagaProgress } };
 export type SagaServiceState = { role: "service"; books: ServiceBooks; step: SagaStep };
 /** A node of the saga while it is up: the orchestrator, or a service. */
 export type SagaState = OrchestratorState | SagaServiceState;
-/** What survives a crash: an orchestrator's orders, a service's books. */
+/** The durable state: an orchestrator's orders, a service's books. */
 export type SagaSaved = { orders: OrchestratorState["orders"]; books: ServiceBooks | null };
 
 export interface SagaOrchestratedConfig extends ConfigOf<typeof options> {
@@ -50,9 +50,9 @@ export type SagaOrchestrated = Protocol<SagaState, SagaMessage, SagaTimer, SagaS
 
 /** The rules that can be replaced one by one. */
 export interface SagaRules extends ServiceRules {
-  /** The orchestrator hears what stands in the books of the step that it has asked. */
+  /** The orchestrator updates an order's progress with the current step's reply. */
   reply(progress: SagaProgress, deed: Deed): void;
-  /** The orchestrator goes on with this order, as its progress now says: it saves, and asks. */
+  /** The orchestrator saves the order's progress, and sends the next request. */
   proceed(state: OrchestratorState, order: string, out: SagaOut): void;
 }
 
@@ -70,7 +70,7 @@ function reply(progress: SagaProgress, deed: Deed): void {
   else if (progress.step > pivot) progress.direction = "done";
 }
 
-/** Saved first: who asks before he saves may be asked to do, after a crash, the opposite of what he did. */
+/** Saves before it sends. Otherwise a restarted orchestrator could contradict its own earlier request. */
 function proceed(state: OrchestratorState, order: string, out: SagaOut): void {
   out.save({ orders: state.orders, books: null });
   ask(state.orders[order]!, order, out);
@@ -82,28 +82,28 @@ function ask({ direction, step }: SagaProgress, order: string, out: SagaOut): vo
   out.send(service, { kind: direction === "back" ? "Undo" : "Do", order });
 }
 
-/** The rules as they should be. */
+/** The default rules, which are correct. */
 export const sagaRules: SagaRules = { ...serviceRules, reply, proceed };
 
 const ownOptions = {
-  /** After how long a question is asked again. Default 200 ms. */
+  /** After how long a request is sent again. Default 200 ms. */
   retryMs: option.time.or(200),
   /** How often a step before the pivot is asked for before the saga turns back. Default 5. */
   tries: option.count(1).or(5),
 };
 const options: typeof serviceOptions & typeof ownOptions = { ...serviceOptions, ...ownOptions };
 
-/** What is ordered, what the services have, and how patient the orchestrator is. */
+/** The options of `sagaOrchestrated`: the orders, the services' capacities and the retries. */
 export interface SagaOrchestratedOptions extends OptionsOf<typeof options> {}
 
-/** The same with some of its rules replaced: `sagaOrchestratedWith({ compensate: mine })({ tries: 2 })`. */
+/** The saga with some rules replaced: `sagaOrchestratedWith({ compensate: mine })({ tries: 2 })`. */
 export const sagaOrchestratedWith: With<SagaRules, SagaOrchestratedOptions, SagaOrchestrated> = protocolWith(
   options,
   sagaRules,
   (given, rules) => build({ ...given, rules }),
 );
 
-/** The order saga with an orchestrator, node `saga`, and a service for each step. Throws a RangeError for a wrong option. */
+/** The order saga with an orchestrator (`saga`) and a service per step. Throws a RangeError for a wrong option. */
 export const sagaOrchestrated = sagaOrchestratedWith({});
 
 const orchestrator: NodeId = "saga";
@@ -228,7 +228,7 @@ function isWilling(state: SagaServiceState, order: string, out: SagaOut, config:
   return out.choose([true, false]);
 }
 
-/** What the orchestrator takes for ended has ended: done everywhere, or nowhere. */
+/** An order that the orchestrator considers finished is done at every service or at none. */
 export const endedIsWhole: Property = {
   kind: "always",
   name: "a finished order is done at every service or at none",

@@ -28,7 +28,7 @@ export type Apply = { kind: "Apply"; plan: number };
 export type Applied = { kind: "Applied"; plan: number; done: boolean };
 /** Delete all plans before this one. */
 export type CleanUp = { kind: "CleanUp"; before: number };
-/** What the planner, the enactors and the DNS say. */
+/** The messages between the planner, the enactors and the DNS. */
 export type DnsPlansMessage = Plan | Check | InForce | Apply | Applied | CleanUp;
 
 export type PlannerState = { role: "planner"; plan: number };
@@ -36,9 +36,9 @@ export type PlannerState = { role: "planner"; plan: number };
 export type EnactorState = { role: "enactor"; latest: number; applying: number | null };
 /** The plan in force, and the oldest plan that has not been deleted. */
 export type DnsState = { role: "dns"; inForce: number; oldest: number };
-/** A node's state, whichever part it plays. */
+/** A node's state, in any role. */
 export type DnsPlansState = PlannerState | EnactorState | DnsState;
-/** What survives a crash: what is in the DNS. */
+/** The durable state: what is in the DNS. */
 export type DnsSaved = { inForce: number; oldest: number };
 
 type Planner = Protocol<PlannerState, DnsPlansMessage, "plan">;
@@ -46,7 +46,7 @@ type Enactor = Protocol<EnactorState, DnsPlansMessage, "write">;
 type Dns = Protocol<DnsState, DnsPlansMessage, never, DnsSaved>;
 
 const options = {
-  /** Who puts plans into force. Default `enactor1` and `enactor2`. */
+  /** The nodes that put plans into force. Default `enactor1` and `enactor2`. */
   enactors: option.of<readonly NodeId[]>().or(["enactor1", "enactor2"]),
   /** How many plans there are. The first is in force at the beginning. Default 3. */
   plans: option.count(1).or(3),
@@ -58,7 +58,7 @@ const options = {
   compares: option.flag.or(true),
 };
 
-/** Who enacts how many plans, and whether the DNS compares their numbers. */
+/** The options of `dnsPlans`: the enactors, the plans, and whether the DNS compares plan numbers. */
 export interface DnsPlansOptions extends OptionsOf<typeof options> {}
 
 /**
@@ -144,7 +144,7 @@ function dnsOf(compares: boolean): Dns {
       role: "dns",
       fields: { "plan in force": inForce, addresses: inForce >= oldest ? "yes" : "none" },
     }),
-    // The card of a DNS that compares. One that does not carries it, too, so that a checker shows what breaks.
+    // The contract assumes `compares`. A DNS without it has the same one, so that a checker shows the violation.
     contract: {
       ...crashRecovery,
       safety: [endpointHasAddresses, newestPlanIsInForce],

@@ -9,7 +9,7 @@
  * deletion or overwriting of the copy cancels it, so that a late fill has no effect.
  *
  * Source: Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, section 3.2.1.
- * Simplified: one price, which nothing removes for lack of room; a reader that has no lease any more does not try again;
+ * Simplified: one price, which is never evicted; a reader that has no lease any more does not try again;
  * the cache answers all readers at once, while the original lets most of them wait for the one that holds the lease.
  */
 import { always } from "../../protocol";
@@ -31,12 +31,12 @@ export type CacheAnswer = { kind: "Hit"; price: number } | { kind: "Miss" } | { 
 export type PriceChange = { kind: "Delete" } | { kind: "Overwrite" | "Write"; price: number } | { kind: "Done" };
 /** A reader's question to the database, and its answer. */
 export type DatabaseRead = { kind: "Read" } | { kind: "Result"; price: number };
-/** What web servers, cache and database send each other. */
+/** The messages between web servers, cache and database. */
 export type LookAsideMessage = CacheRequest | CacheAnswer | PriceChange | DatabaseRead;
 
 /** The cache's memory. Its price is null while it has none, its lease 0 while none is valid. */
 export type PriceCacheState = { role: "cache"; price: number | null; lease: number; leasesGiven: number };
-/** The price that is valid. */
+/** The database's state: the current price. */
 export type PriceDatabaseState = { role: "database"; price: number };
 /** A web server that reads. Its price is null until it has one, its lease 0 while it has none. */
 export type PriceReaderState = { role: "reader"; price: number | null; lease: number };
@@ -76,7 +76,7 @@ const options = {
 export interface LookAsideCacheOptions extends OptionsOf<typeof options> {}
 
 /**
- * One protocol for each node; the price is 480 at first. Throws a RangeError for a step that there is not.
+ * One protocol for each node; the price is 480 at first. Throws a RangeError for an unknown step.
  * @example
  * Object.keys(lookAsideCache({ reads: { "web-1": 0 } })); // → ["web-1", "cache", "database"]
  */
@@ -184,7 +184,7 @@ function isSettled(world: PriceWorld): boolean {
   });
 }
 
-/** Needs leases, a change that ends with a deletion, and servers that do not crash between its steps. */
+/** No stale price stays cached. It needs leases, a change that ends with a deletion, and no crash between steps. */
 export const noOldPriceStays: Property = always<LookAsideState, LookAsideMessage, Data>(
   "no old price stays in the cache",
   (world) => {

@@ -21,7 +21,7 @@ import type { ClientState, RemoteCallClient, RemoteCallMessage, RemoteCallServer
 
 /** The first request with this key is still being processed: try again later. */
 export type InProgress = { kind: "InProgress"; id: number };
-/** What client, shop and bank send each other. A call's id is the idempotency key. */
+/** The messages between client, shop and bank. A call's id is the idempotency key. */
 export type PaymentServiceMessage = RemoteCallMessage | InProgress;
 
 /** A key with the payment that it stands for; `result` is null while the bank has not answered. */
@@ -60,7 +60,7 @@ export function paymentService(given: PaymentServiceOptions = {}): {
   const calls = [{ pay: "€30" }];
   const asking = remoteCall({ calls, client, server: shop, timeoutMs, attempts })[client]!;
   const paying = remoteCall({ calls, server: bank, remember: bankRemembers ? "on disk" : "nowhere" })[bank]!;
-  // The bank alone would bring the card of a remote call, which speaks of two nodes.
+  // Replace the bank's contract: that of `remoteCall` describes only two nodes.
   return {
     [client]: asking,
     [shop]: shopWith({ reserve, resume }),
@@ -93,7 +93,7 @@ function shopWith({ reserve, resume }: { readonly reserve: boolean; readonly res
   };
 }
 
-/** Replaces what is known of this key. */
+/** Inserts or replaces the record of this key, and saves it. */
 function save(state: PaymentServiceState, key: PaymentKey, out: ShopOut): void {
   state.keys = [...state.keys.filter(({ id }) => id !== key.id), key];
   out.save(state);
@@ -105,7 +105,7 @@ function answerFor({ id, result }: PaymentKey): PaymentServiceMessage {
 
 type PaymentWorld = World<ClientState | PaymentServiceState | ServerState, PaymentServiceMessage, Data>;
 
-/** What the bank did. It does not crash in the runs that this protocol is for; while it is down, nothing is known. */
+/** The bank's payments; empty while it is down. The contract assumes that the bank does not crash. */
 function paymentsOf(world: PaymentWorld): ServerState["performed"] {
   const state = world.state(bank);
   return state?.role === "server" ? state.performed : [];

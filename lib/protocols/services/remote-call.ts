@@ -1,7 +1,7 @@
 /**
  * A remote call with retry and de-duplication.
  *
- * A client asks a server to do something that matters how often it is done: take a payment, insert a row. If no
+ * A client asks a server for something that is not idempotent: take a payment, insert a row. If no
  * reply comes, the request may be lost or only the reply may be: the client cannot tell, because its state is the
  * same in both cases. It can give up (*at most once*: perhaps never done), or ask again (*at least once*: perhaps
  * done twice). For an effect that happens *exactly once* the request carries an id, and the server remembers the
@@ -57,7 +57,7 @@ export interface RemoteCallOptions<
   Client extends NodeId = NodeId,
   Server extends NodeId = NodeId,
 > {
-  /** What to ask for, one after the other. */
+  /** The bodies of the calls, which are made one after the other. */
   readonly calls: readonly Body[];
   /** How often a call is sent before the client gives up; 1 means no retry. Default 10. */
   readonly attempts?: number;
@@ -89,7 +89,7 @@ export type RemoteCallServer<Body extends Data = Data> = Protocol<
   ServerSaved
 >;
 
-/** The two nodes, by name where the names are known. (`infer`: whoever wants other nodes cannot rename these.) */
+/** The two nodes, by name if the names are known. `infer` stops the expected type from changing these names. */
 export type RemoteCall<Body extends Data, Client extends NodeId, Server extends NodeId> = [Client, Server] extends [
   infer Caller extends NodeId,
   infer Called extends NodeId,
@@ -186,7 +186,7 @@ function remoteCallServer(options: RemoteCallOptions): RemoteCallServer {
       out.send(from, { kind: "Reply", id, result });
     },
     view: (state) => ({ role: "server", fields: { performed: state.performed.map((done) => done.body) } }),
-    // The card of a server that remembers on disk. The other two carry it, too, so that a checker shows what they break.
+    // The contract assumes ids on disk. The other two modes have it too, so that a checker shows their violations.
     contract: {
       time: "asynchronous",
       failures: "recovery",

@@ -1,12 +1,12 @@
 /**
- * Where an account lives: accounts fall into slots, slots belong to shards, a shard is a few servers of which one leads.
+ * Request routing: accounts fall into slots, slots belong to shards, a shard is a few servers of which one leads.
  *
- * Who leads is a guess that is corrected by answers and by silence; it may be wrong at any time and nothing but time is
+ * Each shard's leader is a guess that redirects and timeouts correct; it may be wrong at any time, and only time is
  * lost. Which shard owns a slot must never be guessed.
  */
 import type { NodeId } from "../../protocol";
 
-/** What a client knows about the way. Plain data: the rules below return a new one. */
+/** A client's routing table. It is plain data: the routing rules return a new table. */
 export type RoutingTable = {
   /** The shard that owns each slot. */
   readonly slots: readonly string[];
@@ -17,7 +17,7 @@ export type RoutingTable = {
 
 /** The rules of a router that can be replaced. */
 export interface RouterRules {
-  /** Whom to ask about what is in this slot. */
+  /** The server to ask about the accounts in this slot. */
   serverFor(table: RoutingTable, slot: number): NodeId;
   /** A server said that it does not lead, and who does as far as it knows. */
   afterRefusal(table: RoutingTable, server: NodeId, leader: NodeId | null): RoutingTable;
@@ -33,12 +33,12 @@ function asking(table: RoutingTable, shard: string, server: NodeId): RoutingTabl
   return { ...table, asks: { ...table.asks, [shard]: server } };
 }
 
-/** The rules as they should be. */
+/** The default rules, which are correct. */
 export const routerRules: RouterRules = {
   serverFor: (table, slot) => table.asks[table.slots[slot]!]!,
   afterRefusal(table, server, leader) {
     const shard = shardOf(table, server);
-    // What a server that is not asked any more says is old, and a leader is one of the shard's own.
+    // Ignore a stale redirect from a server that is no longer asked, and a leader from outside the shard.
     if (shard === undefined || table.asks[shard] !== server || leader === null) return table;
     return table.servers[shard]!.includes(leader) ? asking(table, shard, leader) : table;
   },

@@ -3,7 +3,7 @@
  *
  * An account can be *locked* for one transfer, which notes in the lock what it intends and where its fate is written
  * down. Money moves only when the lock is *finished* with what was *decided*; and a decision, once written, is never
- * written again: whoever comes second is told the first one.
+ * written again: a later proposal gets the first decision as its reply.
  */
 import { ownField } from "../../model/data";
 import type { Data } from "../../protocol";
@@ -11,13 +11,13 @@ import { sessionOf } from "../raft/key-value";
 import type { Command, Machine } from "../raft/key-value";
 import type { Outcome } from "../commit/atomic-commitment";
 
-/** What a transfer intends with an account, and the account at whose shard its outcome is recorded. */
+/** A transfer's lock: the intended change of the balance, and the account whose shard records the outcome. */
 export type AccountLock = { readonly transaction: string; readonly home: string; readonly amount: number };
 
 /** One account, as its shard keeps it. */
 export type Account = { balance: number; lock: AccountLock | null };
 
-/** What was asked of a lock: it is granted, or there is too little money, or somebody else's is in the way. */
+/** The reply to a lock request: granted, insufficient funds, or the conflicting lock of another transfer. */
 export type LockAnswer = "granted" | "too little" | AccountLock;
 
 /** What a shard can be asked to do; each goes through its log. */
@@ -30,9 +30,9 @@ export type ShardProcedure =
 export interface ShardRules {
   /** Locks an account for a transfer, if nobody else has and its balance allows the amount, which may be negative. */
   lock(account: Account, lock: AccountLock): LockAnswer;
-  /** What is decided now, if this was on record before (or nothing) and that is proposed. */
+  /** The transaction's outcome, given the recorded one (null if there is none) and the proposed one. */
   decide(recorded: Outcome | null, proposed: Outcome): Outcome;
-  /** Ends a transfer's lock, if it is this one's. */
+  /** Releases the lock if this transaction holds it, and applies its amount on a commit. */
   finish(account: Account, transaction: string, outcome: Outcome): void;
 }
 
@@ -44,7 +44,7 @@ function lock(account: Account, wanted: AccountLock): LockAnswer {
   return "granted";
 }
 
-/** First come, and that is final: the coordinator and whoever has lost patience with it may both decide. */
+/** The first decision is final, because both the coordinator and a blocked teller may propose one. */
 function decide(recorded: Outcome | null, proposed: Outcome): Outcome {
   return recorded ?? proposed;
 }
@@ -55,7 +55,7 @@ function finish(account: Account, transaction: string, outcome: Outcome): void {
   account.lock = null;
 }
 
-/** The rules as they should be. */
+/** The default rules, which are correct. */
 export const shardRules: ShardRules = { lock, decide, finish };
 
 /** The account in this machine; one that nobody has touched holds what it was opened with. */
@@ -95,7 +95,7 @@ function finished(account: Account, asked: ShardProcedure & { kind: "finish" }, 
   return null;
 }
 
-/** Under which key a decision stands. No account has such a name. */
+/** The key of a transaction's outcome record. No account has such a name. */
 function recordOf(transaction: string): string {
   return `outcome of ${transaction}`;
 }

@@ -11,7 +11,7 @@
  * the account the money comes from: whoever finds a lock in the way has the transfer aborted there, unless it is
  * decided already. That takes away what is worst about two-phase commit, that a dead coordinator blocks the others.
  *
- * Read in this order: `sharded-bank/shard.ts` (the state machine), `sharded-bank/routing.ts`, `sharded-bank/transfer.ts`
+ * Reading order: `sharded-bank/shard.ts` (the state machine), `sharded-bank/routing.ts`, `sharded-bank/transfer.ts`
  * (the transaction, as one function), `sharded-bank/teller.ts` (the client that carries it out).
  *
  * Source: Corbett et al., "Spanner: Google's globally distributed database", OSDI 2012, section 4.2 (two-phase commit
@@ -35,7 +35,7 @@ import { teller } from "./teller";
 import { nextStep } from "./transfer";
 import type { BankOperation, BankRules } from "./types";
 
-/** The bank's rules as they should be. */
+/** The bank's default rules. */
 export const bankRules: BankRules = {
   ...shardRules,
   ...routerRules,
@@ -56,7 +56,7 @@ export type ShardedBank = { readonly [node: NodeId]: AnyProtocol };
 const options = {
   /** How many shards (`A`, `B`, …; 1 to 26). Default 2. */
   shards: option.upTo(26).or(2),
-  /** Servers a shard: `A1`, `A2`, … Default 3. */
+  /** Servers per shard: `A1`, `A2`, … Default 3. */
   replicas: option.upTo(100).or(3),
   /** Each teller's operations, by the teller's name. */
   tellers: option.byNode<readonly BankOperation[]>(),
@@ -69,7 +69,7 @@ const options = {
   slots: option.upTo(16_384).or(16),
   /** How long a teller waits for an answer before it asks another server. Default 150 ms. */
   timeoutMs: option.delay.or(150),
-  /** How long it lets somebody's lock stand in the way. Default [200, 400] ms. */
+  /** How long a teller waits for another transfer's lock before it resolves that transfer. Default [200, 400] ms. */
   patienceMs: option.pause.or([200, 400]),
   /** The pause before each operation. Default [0, 20] ms. */
   pauseMs: option.pause.or([0, 20]),
@@ -112,7 +112,7 @@ export function shardedBankWith(replaced: ReplacedBankRules): (given: ShardedBan
   };
 }
 
-/** The map that every teller has: who owns which slot, and who serves each shard. */
+/** Every teller's initial routing table: each slot's shard, and each shard's servers. */
 export function bankMap(given: Pick<ShardedBankOptions, "shards" | "replicas" | "slots" | "ownerOf">): RoutingTable {
   const { shards, replicas, slots, ...more } = readOptions(options, { ...given, tellers: {} });
   const names = Array.from({ length: shards }, (_, index) => String.fromCharCode(65 + index));
@@ -149,7 +149,7 @@ function checkTellers(tellers: ShardedBankOptions["tellers"], table: RoutingTabl
 }
 
 /**
- * The accounts that somebody has touched, as the furthest server of each shard that is up has them.
+ * The accounts that transfers have touched, read from each shard's running server with the highest commit index.
  * @param states the nodes' states: `run.states`
  */
 export function bankAccounts(states: { readonly [node: NodeId]: Data | null }): {

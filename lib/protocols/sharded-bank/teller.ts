@@ -1,9 +1,9 @@
 /**
- * A teller: it carries out customers' wishes, one after the other, by asking the shards' leaders.
+ * A teller: the bank's client, which executes customers' operations one after the other at the shards' leaders.
  *
- * It is the coordinator of its transfers, and may crash like anybody else. What it leaves locked is freed by itself
- * when it is back, or before that by whoever finds a lock in the way: both have the transfer's record decided as an
- * abort, unless it says something else already, and finish the account with what it says.
+ * It coordinates its transfers, and may crash. Its orphaned locks are released by the teller itself after a restart,
+ * or earlier by another teller that they block. Either proposes abort for the transfer's outcome record, which keeps
+ * any earlier decision, and then finishes the account with the recorded outcome.
  */
 import type { Data, NodeId, Protocol } from "../../protocol";
 import { hash32 } from "../../structures/hash";
@@ -23,7 +23,7 @@ import type {
   TellerTimer,
 } from "./types";
 
-/** What a teller is, for hosts. */
+/** The protocol of a teller. */
 export type Teller = Protocol<TellerState, TellerMessage, TellerTimer, TellerSaved>;
 
 /** A teller of this bank. */
@@ -51,7 +51,7 @@ export function slotOf(account: string, slots: number): number {
   return hash32(account) % slots;
 }
 
-/** A teller that was interrupted does not know how its last operation ended: it tidies up, and leaves it open. */
+/** A restarted teller does not know how its last operation ended: it releases the locks, and leaves it open. */
 function boot(self: NodeId, saved: TellerSaved | null, out: TellerOut, config: TellerConfig): TellerState {
   const { serial, operation, transfer } = saved ?? { serial: 0, operation: 0, transfer: null };
   const obstacles: Obstacle[] = [];
@@ -92,7 +92,7 @@ function begin(state: TellerState, out: TellerOut, config: TellerConfig): void {
   proceed(state, out, config);
 }
 
-/** A name for the transaction that was never used before: the next serial number is in it. */
+/** Starts a transaction if the operation is a transfer. The next serial number makes its id unique. */
 function beginTransfer(state: TellerState, config: TellerConfig): void {
   const operation = config.operations[state.operation - 1]!;
   if (operation.kind !== "transfer") return;
@@ -110,7 +110,7 @@ function beginTransfer(state: TellerState, config: TellerConfig): void {
   };
 }
 
-/** What is in the way first, then what is next. */
+/** Resolves blocking locks first, then takes the operation's next step. */
 function proceed(state: TellerState, out: TellerOut, config: TellerConfig): void {
   const [obstacle] = state.obstacles;
   if (obstacle !== undefined) return clear(state, obstacle, out, config);
@@ -164,7 +164,7 @@ function answer(state: TellerState, result: Data, out: TellerOut, config: Teller
   pause(state, out, config);
 }
 
-/** Asks under a new number, which is saved first: one that is used twice would be taken for a repetition. */
+/** Sends a request with a new serial number, saved first: a reused number would be taken for a duplicate. */
 function ask(
   state: TellerState,
   purpose: Purpose,
@@ -181,7 +181,7 @@ function ask(
   send(state, out, config);
 }
 
-/** A transfer that is being tidied up after a crash, for the next crash. */
+/** The transfer that is being recovered, saved again in case of another crash. */
 function leftOver([first, second]: readonly Obstacle[]): TellerSaved["transfer"] {
   const { transaction, home, amount } = first!.lock;
   return { transaction, from: home, to: (second ?? first)!.account, amount: Math.abs(amount) };
@@ -217,7 +217,7 @@ function hear(state: TellerState, reply: ClientReply, from: NodeId, out: TellerO
   note(state, purpose, operation.key, reply.result, out, config);
 }
 
-/** Takes down what was answered, and goes on. */
+/** Records a reply, and continues the operation. */
 function note(
   state: TellerState,
   purpose: Purpose,
@@ -262,7 +262,7 @@ function read(state: TellerState, account: string, found: Account | null, out: T
   else answer(state, result, out, config);
 }
 
-/** Somebody's lock is in the way. He may be about to finish; after some time, do it for him. */
+/** Waits for another transfer's lock, whose owner may be about to finish. After the timeout this teller resolves it. */
 function wait(state: TellerState, account: string, lock: AccountLock, out: TellerOut, config: TellerConfig): void {
   state.obstacles.push({ account, lock, outcome: null });
   out.setTimer("patience", config.patienceMs);

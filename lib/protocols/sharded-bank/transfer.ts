@@ -2,11 +2,11 @@
  * A transfer between two accounts that may live in different shards: two-phase commit, whose participants are groups.
  *
  * Lock both accounts, have the outcome recorded, finish both. The record is the commit point: before it anybody may
- * still have the transfer aborted, after it nobody can. So what counts is what the record *says*, not what was proposed.
+ * still have the transfer aborted, after it nobody can. So what counts is the *recorded* outcome, not the proposal.
  */
 import type { Outcome } from "../commit/atomic-commitment";
 
-/** A transfer, and what its teller has been answered so far. */
+/** A transfer, with the replies that its teller has received so far. */
 export type Transfer = {
   readonly transaction: string;
   readonly from: string;
@@ -14,13 +14,13 @@ export type Transfer = {
   readonly amount: number;
   fromLock: null | "granted" | "too little";
   toLock: null | "granted" | "too little";
-  /** What the record says; null as long as nobody has answered. */
+  /** The recorded outcome; null until the teller has learnt it. */
   outcome: Outcome | null;
   fromFinished: boolean;
   toFinished: boolean;
 };
 
-/** What to do next: ask one of the shards, tell the customer, or begin again as a new transaction. */
+/** A transfer's next step: a request to a shard, the reply to the customer, or a retry as a new transaction. */
 export type TransferStep =
   | { readonly do: "lock from" | "lock to" }
   | { readonly do: "decide"; readonly outcome: Outcome }
@@ -38,6 +38,6 @@ export function nextStep(transfer: Transfer): TransferStep {
   if (outcome === null) return { do: "decide", outcome: "commit" };
   if (!fromFinished) return { do: "finish from" };
   if (!toFinished) return { do: "finish to" };
-  // Somebody lost patience with this transaction: its end says nothing about the customer's wish.
+  // An abort came from a blocked teller, not from a lack of money, so the transfer is retried.
   return outcome === "commit" ? { do: "answer", done: true } : { do: "begin again" };
 }

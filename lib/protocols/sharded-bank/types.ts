@@ -1,4 +1,4 @@
-/** The bank's words: what tellers ask for, keep and save, and what can be replaced. */
+/** The bank's types: operations, a teller's state, and the replaceable rules. */
 import type { Millis, NodeId, Out } from "../../protocol";
 import type { Outcome } from "../commit/atomic-commitment";
 import type { KeyValueOperation } from "../raft/key-value";
@@ -7,12 +7,12 @@ import type { RouterRules, RoutingTable } from "./routing";
 import type { Account, AccountLock, ShardRules } from "./shard";
 import type { Transfer, TransferStep } from "./transfer";
 
-/** What a customer wants: to know a balance, or to move money. */
+/** A customer's operation: reading a balance, or transferring money. */
 export type BankOperation =
   | { readonly kind: "get"; readonly key: string }
   | { readonly kind: "transfer"; readonly from: string; readonly to: string; readonly amount: number };
 
-/** What a teller can be waiting for an answer to. */
+/** The purpose of a teller's pending request. */
 export type Purpose =
   | "read"
   | "lock from"
@@ -49,7 +49,7 @@ export type TellerState = {
   asked: Asked | null;
 };
 
-/** What survives a crash: which numbers are taken, and whose locks may be lying about. */
+/** The durable state: the last serial and operation numbers, and the transfer that may still hold locks. */
 export type TellerSaved = {
   serial: number;
   operation: number;
@@ -59,13 +59,13 @@ export type TellerSaved = {
 /** The bank's rules that can be replaced one by one: shards', routers' and tellers'. */
 export interface BankRules extends ShardRules, RouterRules {
   nextStep(transfer: Transfer): TransferStep;
-  /** What a customer is told about an account: its balance, or null, if that cannot be said as long as it is locked. */
+  /** The result of reading an account: its balance, or null if the read must wait for the lock. */
   read(account: Account): number | null;
-  /** How a transfer has ended whose lock is in the way, if that is known without asking; null if it must be asked. */
+  /** The presumed outcome of a transfer whose lock blocks this teller; null to consult its outcome record. */
   presume(lock: AccountLock): Outcome | null;
 }
 
-/** What a teller needs to know. */
+/** A teller's configuration. */
 export interface TellerConfig {
   readonly operations: readonly BankOperation[];
   readonly table: RoutingTable;
@@ -76,5 +76,5 @@ export interface TellerConfig {
   readonly rules: BankRules;
 }
 
-/** The recorder that tellers get. */
+/** The `out` of a teller's handlers, which records their effects. */
 export type TellerOut = Out<TellerMessage, TellerTimer, TellerSaved>;

@@ -23,7 +23,7 @@ import type { ConfigOf, OptionsOf } from "../define";
 export type Handle = { kind: "Handle"; partition: number; generation: number; order: string };
 /** Its result: the answer of the reader. */
 export type Handled = { kind: "Handled"; partition: number; generation: number; order: string };
-/** All that crosses the network between the log and the members. */
+/** The messages between the log and the members. */
 export type GroupMessage = Handle | Handled;
 /** The reader of this partition is silent. */
 export type GroupTimer = `silent ${number}`;
@@ -32,7 +32,7 @@ export type GroupTimer = `silent ${number}`;
 export type GroupPartition = { orders: string[]; reader: NodeId; generation: number; results: string[] };
 /** The log with all its partitions. */
 export type GroupLogState = { role: "log"; partitions: GroupPartition[] };
-/** A member remembers nothing that must survive. */
+/** A member's state, none of which is saved. */
 export type GroupMemberState = { role: "member"; handled: string[] };
 /** A node's state. The log's survives a crash. */
 export type GroupState = GroupLogState | GroupMemberState;
@@ -44,7 +44,7 @@ export type ConsumerGroup = Protocol<GroupState, GroupMessage, GroupTimer, Group
 const log: NodeId = "log";
 
 const options = {
-  /** How many, or their names. Default 2: A and B. */
+  /** How many consumers, or their names. Default 2: A and B. */
   members: option.nodes.or(2),
   /** Default 2. */
   partitions: option.of<number>().by(checkCount, 1).or(2),
@@ -56,7 +56,7 @@ const options = {
   fencing: option.flag.or(true),
 };
 
-/** Who reads how much. */
+/** The options of `consumerGroup`: the consumers, the partitions and fencing. */
 export interface ConsumerGroupOptions extends OptionsOf<typeof options> {}
 
 /** A log, node `log`, whose partitions are read by a group. Throws a RangeError for a wrong option. */
@@ -69,7 +69,7 @@ export function consumerGroup(given: ConsumerGroupOptions = {}): ConsumerGroup {
 
 interface Config extends ConfigOf<typeof options> {}
 
-/** At the beginning: the orders are dealt out like cards, and so are the partitions. */
+/** The initial partitions. Orders go to partitions, and partitions to members, round robin. */
 function begin({ members, partitions, orders }: Config): GroupPartition[] {
   return Array.from({ length: partitions }, (_, partition) => ({
     orders: Array.from({ length: orders }, (__, at) => `order-${at * partitions + partition + 1}`),
@@ -105,7 +105,7 @@ function build(config: Config): ConsumerGroup {
     members: [log, ...members],
     start(self, saved, out) {
       if (self !== log) return { role: "member", handled: [] };
-      // After a crash, questions may still be on their way: a new generation makes their answers void.
+      // After a crash, requests may still be in flight: a new generation invalidates their replies.
       const given = (saved?.partitions ?? begin(config)).map((own) => ({ ...own, generation: own.generation + 1 }));
       const state: GroupLogState = { role: "log", partitions: given };
       out.save(state);

@@ -26,16 +26,16 @@ import type { ConfigOf, OptionsOf } from "../define";
 
 /** Give me the orders from this offset on. */
 export type Fetch = { kind: "Fetch"; offset: number };
-/** Some of them, the first of which stands at `offset`. */
+/** A batch of orders, the first of which is at `offset`. */
 export type Records = { kind: "Records"; offset: number; orders: string[] };
-/** Tell the customer that this order has come in. */
+/** Asks the mail service to send the confirmation of an order. */
 export type Mail = { kind: "Mail"; order: string };
-/** All that crosses the network between the log, the counter and the mail service. */
+/** The messages between the log, the counter and the mail service. */
 export type StreamMessage = Fetch | Records | Mail;
 
 /** The orders that the log keeps, in their order. */
 export type StreamLogState = { role: "log"; orders: string[] };
-/** `count` is the result, `offset` the place where the counter goes on reading. */
+/** The counter's state: `count` is the result, and `offset` is the index of the next record to read. */
 export type StreamCounterState = { role: "counter"; offset: number; count: number };
 /** How many mails each order's customer has got. */
 export type StreamMailState = { role: "mail"; mails: { [order: string]: number } };
@@ -181,7 +181,7 @@ function mailsOf(world: StreamWorld): StreamMailState["mails"] {
   return saved?.role === "mail" ? saved.mails : {};
 }
 
-/** The count and the offset tell the same story. */
+/** The count equals the offset: no order is skipped or counted twice. */
 export const eachCountedOnce: Property = always<StreamState, StreamMessage, StreamState>(
   "every order before the offset is counted exactly once",
   (world) => {

@@ -20,12 +20,12 @@ export interface Anomaly {
   };
 }
 
-/** Takes the row if there is another one. */
+/** A transaction that removes its on-call row if there is another one. */
 const leave = (row: string): Step[] => [
   count("on call/"),
   (seen): Statement | null => (seen("on call/") > 1 ? remove(row) : null),
 ];
-/** Takes the room if it is free. */
+/** A transaction that books the room if it is free. */
 const book = (row: string): Step[] => [
   count("booking/"),
   (seen): Statement | null => (seen("booking/") === 0 ? write(row, 1) : null),

@@ -2,7 +2,7 @@
 import { refuseUnknown } from "../../options/errors";
 import type { Statement } from "../../structures/row-versions";
 
-/** The statements of a transaction. A row's name may begin like others', as in `job/1` and `job/2`. */
+/** The statements of a transaction. Row names may share a prefix, as in `job/1` and `job/2`. */
 export const statements = {
   read: (row: string): Statement => ({ kind: "Read", row }),
   /** How many rows begin with `rows`. */
@@ -19,18 +19,18 @@ export const statements = {
   abort: (): Statement => ({ kind: "Abort" }),
 } as const;
 
-/** What `read` or `count` has returned in this transaction, by what was asked for; 0 where there was no row. */
+/** Looks up this transaction's last result of `read` or `count`, by its argument; 0 if there was no row. */
 export type Seen = (rows: string) => number;
 /** The row that `lock` has locked; null where there was none. */
 export type Locked = (rows: string) => string | null;
-/** A statement, or how it follows from the answers so far; null for none. */
+/** A statement, or a function that computes one from earlier results; null skips the step. */
 export type Step = Statement | ((seen: Seen, locked: Locked) => Statement | null);
 
 /** How far a transaction has come. */
 export type Progress = {
   /** How many of its steps it has begun. */
   steps: number;
-  /** All that it has found, in order, by what it asked for. */
+  /** The results so far, in order, each with the row or prefix that was queried. */
   found: { readonly by: string; readonly value: number | string | null }[];
 };
 
@@ -49,6 +49,6 @@ export function nextStatement(steps: readonly Step[], state: Progress): Statemen
   return { kind: "Commit" };
 }
 
-/** What it asks about: a row, or several. */
+/** The row or the prefix that a statement refers to. */
 export const askedBy = (statement: Statement): string =>
   "row" in statement ? statement.row : "rows" in statement ? statement.rows : "";

@@ -6,7 +6,7 @@ import type { Query, SqlValue, Sum, Table } from "./sql-syntax";
 
 export type Variables = { readonly [name: string]: SqlValue };
 
-/** What a client is told. After an error, its transaction has been aborted. */
+/** The reply to a client. After an error, its transaction has been aborted. */
 export type Reply =
   | { kind: "result"; value: SqlValue }
   | { kind: "ok" }
@@ -26,7 +26,7 @@ export type SqlServer = {
 /** The committed rows of each table, by their keys. A table without a second column has 0 in each row. */
 export type SqlTables = { [table: string]: { [key: string]: number } };
 
-/** Null where a term is null, or a text is added to something. */
+/** Evaluates a sum. The result is null if a term is null, or if a string is used in arithmetic. */
 export function evaluate(sum: Sum, variables: Variables): SqlValue {
   const values = sum.map((term) => ("value" in term ? term.value : (ownField(variables, term.name) ?? null)));
   if (sum.length === 1 && sum[0]!.sign === 1) return values[0]!;
@@ -34,7 +34,7 @@ export function evaluate(sum: Sum, variables: Variables): SqlValue {
   return sum.reduce((total, { sign }, at) => total + sign * (values[at] as number), 0);
 }
 
-// Locks are asked for by the beginning of a name, so no row's name may begin with another's.
+// Locks match by prefix, so no row's name may be a prefix of another's.
 const rowName = ({ name }: Table, key: SqlValue): string => `${name}/${JSON.stringify([key])}`;
 const keyOf = (row: string): SqlValue => (JSON.parse(row.slice(row.indexOf("/") + 1)) as [SqlValue])[0];
 
@@ -78,7 +78,7 @@ function* stepsOf(query: Query, variables: Variables, database: VersionedRows): 
   return isDuplicate ? { kind: "error", why: "duplicate key" } : { kind: "ok" };
 }
 
-/** What a statement does after these answers. It is run again from its beginning, so that the state stays plain data. */
+/** Replays a statement from its beginning with these answers, so that the state stays plain data. */
 function resume(steps: ReturnType<typeof stepsOf>, answers: readonly Answer[]): IteratorResult<Statement, Reply> {
   let next = steps.next();
   for (const answer of answers) {

@@ -1,8 +1,8 @@
 /**
- * The transactional store for transactions that are written in SQL. Each client sends one statement, waits for the reply,
+ * The transactional store for transactions written in SQL. Each client sends one statement, waits for the reply,
  * and sends the next. `begin` takes no message: a transaction begins with its first statement.
  *
- * Source: Berenson and others, "A critique of ANSI SQL isolation levels", SIGMOD 1995. Simplified: one database that does
+ * Source: Berenson et al., "A critique of ANSI SQL isolation levels", SIGMOD 1995. Simplified: one database that does
  * not crash, on a network that loses nothing.
  */
 import { ownField, sameData } from "../../model/data";
@@ -72,7 +72,7 @@ export function sqlStore(options: SqlStoreOptions): { readonly DB: SqlDatabase }
 }
 
 /**
- * `sqlStore` with your own rule for whether a transaction may write a row. It is asked once the transaction has the row's
+ * `sqlStore` with your own rule for whether a transaction may write a row. It runs once the transaction has the row's
  * lock, and false ends the transaction with a serialization failure.
  * @throws OptionError where the rule is no function
  * @example
@@ -140,7 +140,7 @@ function storeOf(options: SqlStoreOptions, mayWrite?: MayWrite): { readonly DB: 
     name,
     clientOf(lines, ownField(beginMs, name) ?? 0, attempts),
   ]);
-  // In the middle, where the lines of a diagram cross least.
+  // The database goes in the middle, where the lines of a diagram cross least.
   return Object.fromEntries(clients.toSpliced(Math.ceil(clients.length / 2), 0, ["DB", database])) as {
     DB: SqlDatabase;
   };
@@ -163,7 +163,7 @@ function holds({ left, is, right }: Branch, variables: Variables): boolean {
   return one === other ? is.includes("=") : is.includes(one < other ? "<" : ">");
 }
 
-/** Passes the `if`s before the next statement. */
+/** Evaluates any `if`s, and returns the next statement. */
 function nextQuery(lines: readonly Line[], progress: Progress): Query {
   for (;;) {
     const line = lines[progress.line]!;

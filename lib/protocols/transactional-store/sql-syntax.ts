@@ -1,4 +1,4 @@
-/** Reads the little SQL that `sqlStore` runs. Variables and `if` are written as in PostgreSQL's PL/pgSQL. */
+/** Parses the SQL subset that `sqlStore` runs. Variables and `if` are written as in PostgreSQL's PL/pgSQL. */
 
 export type SqlValue = number | string | null;
 
@@ -36,7 +36,7 @@ export type Line = Query | Branch;
 const comparisons = ["=", "<>", "<", "<=", ">", ">="] as const;
 const tokenPattern = /--.*|'(?:[^']|'')*'|\w+|<>|<=|>=|\S/g;
 
-/** A text, word by word. Each error says where it is, what is there and what may be there. */
+/** The parser's token stream. Each error says where it is, what is there and what may be there. */
 class Words {
   private readonly words: readonly string[];
   private at = 0;

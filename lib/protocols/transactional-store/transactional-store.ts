@@ -1,12 +1,12 @@
 /**
- * Transactions that run at the same time on one database, and whether anybody can tell.
+ * Concurrent transactions on one database, and whether their result is serializable.
  *
- * Each client runs one transaction: a list of statements, of which a later one may depend on what earlier ones returned.
+ * Each client runs one transaction: a list of statements, where a later one may depend on what earlier ones returned.
  * The database answers a statement, lets it wait for a lock, or refuses it. What a transaction sees of the others is
  * decided by the isolation level (`lib/structures/row-versions.ts`). The property `serialResult` says what "isolated"
  * means: the transactions that committed have read and written the same as if they had run one after the other.
  *
- * Source: Berenson and others, "A critique of ANSI SQL isolation levels", SIGMOD 1995. Simplified: one database that does
+ * Source: Berenson et al., "A critique of ANSI SQL isolation levels", SIGMOD 1995. Simplified: one database that does
  * not crash, on a network that loses nothing.
  */
 import { ownField, sameData } from "../../model/data";
@@ -35,7 +35,7 @@ export type { Locked, Seen, Step } from "./program";
 export type TransactionState = {
   role: "client";
   phase: "running" | "committed" | "aborted";
-  /** What the statement that is under way asks for. */
+  /** The row or the prefix that the pending statement refers to. */
   asked: string;
   /** How often it has been refused. */
   refused: number;
@@ -51,7 +51,7 @@ export type TransactionalDatabase = Protocol<DatabaseState, StoreMessage>;
 
 /** The rows, the transactions, and what these may see of each other. */
 export interface TransactionalStoreOptions<Client extends NodeId = NodeId> {
-  /** What a transaction may see of the others. */
+  /** The isolation level of all transactions. */
   readonly isolation: IsolationLevel;
   /** The rows at the beginning. */
   readonly rows: { readonly [row: string]: number };
@@ -99,7 +99,7 @@ export function transactionalStore<Client extends NodeId>(
   const database = databaseOf(isolation, rows, serialResult(rows, transactions));
   const clients = Object.entries<readonly Step[]>(transactions);
   for (const [index, [client, steps]] of clients.entries()) {
-    // In the middle, where the lines of a diagram cross least.
+    // The database goes in the middle, where the lines of a diagram cross least.
     if (index === Math.ceil(clients.length / 2)) nodes["DB"] = database;
     if (client === "DB")
       throw new OptionError("transactions", client, "a client with another name: DB is the database");
@@ -210,7 +210,7 @@ function runAlone(rows: Rows, steps: readonly Step[]): { readonly found: Progres
 }
 
 /**
- * Isolation: once all transactions have ended, those that committed have found and left what they would have if they had
+ * Isolation: once all transactions have ended, those that committed have found and left the same data as if they had
  * run one after the other, in some order.
  */
 function serialResult(rows: Rows, transactions: TransactionalStoreOptions["transactions"]): Property {

@@ -9,6 +9,8 @@ export interface Part {
   readonly title: string;
   /** The presenter's instructions and questions for this part. */
   readonly ask: string;
+  /** For those who finish early; the countdown shows it. */
+  readonly extraTask?: string;
   /** The chapter and anchor to show. A break has none. */
   readonly at?: { readonly chapter: string; readonly place: PlaceIn };
 }
@@ -40,6 +42,7 @@ export const lesson: readonly Part[] = [
     from: 20,
     title: "Exercise idempotent-receiver",
     ask: "Pairs have five minutes to open the page and thirty to solve the exercise. Read one failing run aloud.",
+    extraTask: "Try “Pay exactly once, despite crashes”.",
     at: { chapter: generals, place: { cell: "task-idempotent-receiver" } },
   },
   { from: 55, title: "Break", ask: "" },
@@ -56,13 +59,19 @@ export const lesson: readonly Part[] = [
     at: { chapter: election, place: { cell: "by-hand" } },
   },
   {
-    from: 74,
+    from: 73,
     title: "Exercise two-leaders",
     ask: "These servers forget their votes, and the room may crash one. What must a server save, and when?",
     at: { chapter: election, place: { cell: "task-two-leaders" } },
   },
   {
-    from: 82,
+    from: 80,
+    title: "One vote per term",
+    ask: "Why can two candidates not both have a majority? Go on to the forgotten vote: the room has just found it.",
+    at: { chapter: election, place: { section: "one-vote-per-term" } },
+  },
+  {
+    from: 84,
     title: "Sam's booking",
     ask: "What should A tell Sam at 200 ms? Count the hands, then play the run.",
     at: { chapter: log, place: { section: "one-seat" } },
@@ -72,9 +81,21 @@ export const lesson: readonly Part[] = [
 export const anchorOf = (place: PlaceIn): string =>
   "section" in place ? `section-${place.section}` : `cell-${place.cell}`;
 
-/** The part being presented: the last one whose anchor has been reached. Undefined outside the lesson. */
+/** The part being presented: the one at the chapter's last anchor reached. Undefined outside the lesson. */
 export const partAt = (chapter: string, reached: readonly string[]): Part | undefined =>
-  lesson.findLast(({ at }) => at?.chapter === chapter && reached.includes(anchorOf(at.place)));
+  reached
+    .flatMap((anchor) => lesson.filter(({ at }) => at?.chapter === chapter && anchorOf(at.place) === anchor))
+    .at(-1);
+
+export const isLessonStart = (chapter: string, section: string): boolean =>
+  partAt(chapter, [anchorOf({ section })]) === lesson[0];
+
+/** @param cells those of the section that is on the wall */
+export const extraTaskIn = (chapter: string, cells: readonly string[]): string | undefined =>
+  partAt(
+    chapter,
+    cells.map((cell) => anchorOf({ cell })),
+  )?.extraTask;
 
 /** The next part with an anchor. Breaks are skipped, since they leave the screen unchanged. */
 export const partAfter = (part: Part): Part | undefined =>

@@ -40,7 +40,7 @@ export function Hands({ question, settlement }: { question: Question; settlement
         {question.choices.map((choice, at) => (
           <li key={choice} class={!waits && choice === settlement?.right ? "is-right" : ""}>
             <button type="button" onClick={() => count(at, hands[at]! + 1)} aria-label={`Add a hand to: ${choice}`}>
-              <Words text={choice} />
+              <b>{at + 1}.</b> <Words text={choice} />
             </button>
             <input
               type="text"

@@ -34,7 +34,7 @@ interface Destination {
 }
 
 /** The course's public URL: its configured home page, or else this static site unless it is on localhost. */
-function publicAddress(): string | null {
+export function publicAddress(): string | null {
   const isPublic = isSite && aloneWith === null && !/^(?:localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
   return theCourse.peek()?.map.homepage ?? (isPublic ? new URL(".", location.href).href : null);
 }

@@ -9,6 +9,9 @@ import { notesAddress } from "../state/address";
 import { elementOf } from "../state/place";
 import { onTheWall, openChannel, present, type Shown } from "../state/presenting";
 import { go, noteSection, route } from "../state/route";
+import { later } from "./later";
+
+const RoomTools = later(async () => (await import("./room")).RoomTools);
 
 /** The navigation keys. Clickers send PageUp and PageDown. */
 const turns: Readonly<Record<string, number>> = { PageDown: 1, ArrowRight: 1, PageUp: -1, ArrowLeft: -1 };
@@ -17,17 +20,39 @@ const turns: Readonly<Record<string, number>> = { PageDown: 1, ArrowRight: 1, Pa
 const isElsewhere = ({ target, key }: KeyboardEvent): boolean =>
   target instanceof HTMLElement &&
   !(key in turns && target.matches(".hands input")) &&
-  target.closest(key.startsWith("Page") ? ".cm-editor" : "input, select, textarea, .cm-editor, .player-output") !==
-    null;
+  target.closest(
+    key.startsWith("Page")
+      ? "dialog[open], .cm-editor"
+      : "dialog[open], input, select, textarea, .cm-editor, .player-output",
+  ) !== null;
 
 const topOf = (element: Element): number => element.getBoundingClientRect().top;
+
+const wallHeight = (): number => document.querySelector(".presenter")?.getBoundingClientRect().top ?? innerHeight;
+
+const played = new WeakSet<Element>();
+
+/** Starts the run that fills the wall, once, so that a clicker does not pass it unseen. False if there is none. */
+function startedRun(): boolean {
+  for (const player of document.querySelectorAll(".cells .player-output")) {
+    const { top, bottom, height } = player.getBoundingClientRect();
+    if (played.has(player) || height === 0 || top < 0 || (bottom > wallHeight() && top > wallHeight() / 4)) continue;
+    const view = [...player.querySelectorAll("*")].find(({ shadowRoot }) => shadowRoot !== null)?.shadowRoot;
+    const play = view?.querySelector<HTMLButtonElement>('button[aria-label="Play"]:enabled');
+    if (!play) continue;
+    played.add(player);
+    play.click();
+    return true;
+  }
+  return false;
+}
 
 /**
  * Scrolls within a section that is taller than the screen: forwards to the first cell or output that is cut off.
  * Returns false if there is nothing left to scroll.
  */
 function scrolled(by: number): boolean {
-  const height = document.querySelector(".presenter")?.getBoundingClientRect().top ?? innerHeight;
+  const height = wallHeight();
   const [most, before] = [0.85 * height, scrollY];
   if (by < 0) {
     scrollBy({ top: -most });
@@ -38,7 +63,9 @@ function scrolled(by: number): boolean {
   if (cut === undefined) return false;
   // Skip an element that already starts at the top: it is taller than the screen.
   const next = [cut, ...cut.querySelectorAll(".cell-outputs")].map(topOf).find((top) => top > 60);
-  scrollBy({ top: next === undefined ? most : Math.min(most, next - 20) });
+  // No further than the last cell needs: a question stays on the wall with the picture that it asks about.
+  const rest = Math.max(...cells.map((cell) => cell.getBoundingClientRect().bottom)) - height + 20;
+  scrollBy({ top: Math.min(most, rest, (next ?? Infinity) - 20) });
   return scrollY !== before;
 }
 
@@ -111,25 +138,7 @@ function typeHands({ target }: KeyboardEvent): void {
   row?.querySelector("input")?.focus();
 }
 
-export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
-  const { document: doc } = chapter;
-  // Typing changes the notebook, and seldom its steps.
-  const text = useComputed(() => JSON.stringify(stepsOf(doc.notebook.value))).value;
-  const steps = useMemo(() => JSON.parse(text) as readonly Step[], [text]);
-  const { section, cell } = route.value;
-  const named = steps.findIndex(({ slug, cells }) => (cell === null ? slug === (section ?? "") : cells.includes(cell)));
-  const at = Math.max(0, named);
-  const cells = steps[at]?.cells ?? [];
-  const holder = [...chapter.heldBack.holders.value.values()].find((id) => cells.includes(id));
-  const turn = (by: number): void => {
-    if (scrolled(by)) return;
-    if (by > 0 && holder !== undefined) return reveal(chapter, holder);
-    const step = steps[at + by];
-    if (step === undefined) return;
-    noteSection(chapter.id, step.slug === "" ? null : step.slug);
-    route.value = { ...route.peek(), section: step.slug === "" ? null : step.slug, cell: null, text: null };
-    scrollTo({ top: 0 });
-  };
+function useKeys(turn: (by: number) => void): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       if (event.ctrlKey || event.metaKey || event.altKey || isElsewhere(event)) return;
@@ -147,6 +156,28 @@ export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
     addEventListener("keydown", onKey, true);
     return () => removeEventListener("keydown", onKey, true);
   });
+}
+
+export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
+  const { document: doc } = chapter;
+  // Typing changes the notebook, and seldom its steps.
+  const text = useComputed(() => JSON.stringify(stepsOf(doc.notebook.value))).value;
+  const steps = useMemo(() => JSON.parse(text) as readonly Step[], [text]);
+  const { section, cell } = route.value;
+  const named = steps.findIndex(({ slug, cells }) => (cell === null ? slug === (section ?? "") : cells.includes(cell)));
+  const at = Math.max(0, named);
+  const cells = steps[at]?.cells ?? [];
+  const holder = [...chapter.heldBack.holders.value.values()].find((id) => cells.includes(id));
+  const turn = (by: number): void => {
+    if ((by > 0 && startedRun()) || scrolled(by)) return;
+    if (by > 0 && holder !== undefined) return reveal(chapter, holder);
+    const step = steps[at + by];
+    if (step === undefined) return;
+    noteSection(chapter.id, step.slug === "" ? null : step.slug);
+    route.value = { ...route.peek(), section: step.slug === "" ? null : step.slug, cell: null, text: null };
+    scrollTo({ top: 0 });
+  };
+  useKeys(turn);
   useNotes(chapter, steps, at);
   const shown = cells.map((id) => `[data-cell=${JSON.stringify(id)}]`).join(",");
   return (
@@ -162,6 +193,7 @@ export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
         Next
       </button>
       <span class="grow" />
+      {steps[at] && <RoomTools chapter={chapter.id} step={steps[at]} />}
       <button type="button" class="small" onClick={() => open(notesAddress, "distlab-notes", "width=600,height=800")}>
         Notes and clock
       </button>

@@ -90,3 +90,40 @@ async function isInView(place: Locator): Promise<boolean> {
   const box = await place.boundingBox();
   return box !== null && box.y + box.height > 0 && box.y < 600;
 }
+
+test("the room gets the address, the opening run, a question with its picture, numbered choices and a countdown", async () => {
+  const page = await context.newPage();
+  await page.goto(`${server.origin}/05-two-generals.html?present#section-one-row`);
+  await page.getByRole("button", { name: "Address" }).click();
+  await page.getByLabel("Address of your site").fill("example.org/ds");
+  await page.reload();
+  const code = page.getByRole("img", { name: "QR code for https://example.org/ds" });
+  await code.waitFor();
+  await poll(() => page.evaluate('document.querySelector(".address-slide img").naturalWidth')).toBeGreaterThan(0);
+  await page.keyboard.press("ArrowRight");
+  await code.waitFor({ state: "hidden" });
+
+  const pressUntil = async (isThere: () => Promise<boolean>): Promise<void> => {
+    for (let press = 0; press < 10 && !(await isThere()); press++) {
+      await poll(() => page.locator(".player-room:visible").count()).toBe(0);
+      await page.keyboard.press("ArrowRight", { delay: 100 });
+    }
+    expect(await isThere()).toBe(true);
+  };
+  const isWhole = async (cell: string): Promise<boolean> => {
+    const box = await cellOf(page, cell).boundingBox();
+    return box !== null && box.y >= 0 && box.y + box.height <= 671;
+  };
+  await pressUntil(() => cellOf(page, "quiet-day").getByRole("button", { name: "Pause" }).isVisible());
+  await pressUntil(() => isWhole("what-is-stored"));
+  expect([await isWhole("retry-figure"), await cellOf(page, "two-bobs").count()]).toEqual([true, 0]);
+
+  await page.getByLabel("Countdown").selectOption("30");
+  await page.goto("about:blank");
+  await page.goto(`${server.origin}/05-two-generals.html?present#cell-predict-once`);
+  await poll(() => cellOf(page, "predict-once").locator(".hands button").nth(1).innerText()).toMatch(/^2\./);
+  await page.goto(`${server.origin}/05-two-generals.html?present#cell-task-idempotent-receiver`);
+  await poll(() => page.locator(".countdown").innerText()).toMatch(/^29:\d\d\s+Finished early\?/);
+  await page.clock.setFixedTime(Date.now() + 30 * 60_000);
+  await page.getByText("Time is up").waitFor();
+}, 120_000);

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { performance } from "node:perf_hooks";
 import pLimit from "p-limit";
+import { timeLimitMs } from "../../lib/grade/check-answer";
 import { exerciseFiles, exerciseIds } from "../../lib/grade/loader";
 import { textOf } from "../../lib/grade/modules";
 import type { ExerciseResult, SandboxLevel, SubmissionResult } from "../../lib/grade/result";
@@ -344,8 +345,9 @@ async function verdictOr({ judge }: Given, verdict: Promise<Verdict>): Promise<V
 function settings({ options, sandbox, scratch, turns }: Work, learner: string): JudgeSettings {
   const { root, limits = defaultLimits, checkMs = 40_000, seedFrom, stage } = options;
   const seedOffset = seedFrom === undefined ? 0 : seedOffsetOf(seedFrom, learner);
-  // A right answer with stages takes a minute or two. Twice this still fits into the 40 minutes that Gradescope allows.
-  const withStages = { limits: options.limits ?? { ...limits, wallMs: 900_000 }, checkMs: options.checkMs ?? 600_000 };
+  // The same time as in the learner's own check.
+  const wallMs = timeLimitMs({ stages: [] });
+  const withStages = { limits: options.limits ?? { ...limits, wallMs }, checkMs: options.checkMs ?? wallMs / 3 };
   return { root, scratch, sandbox, limits, seedOffset, checkMs, withStages, stage, drawings: "smallest", turns };
 }
 

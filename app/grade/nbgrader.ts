@@ -5,6 +5,7 @@
  */
 import type { Exercise } from "../../lib/grade/exercise";
 import { pointsOf } from "../../lib/grade/exercise";
+import { unjudgedNotice } from "../../lib/grade/score";
 import { formatNotebook } from "../notebook/nbformat";
 import type { Cell, Notebook } from "../notebook/nbformat";
 import type { JsonObject } from "../notebook/json";
@@ -39,13 +40,13 @@ export function assignmentNotebook(chapter: string, exercises: readonly Assignab
 }
 
 function exerciseCells(exercise: Assignable["exercise"], answer: string): readonly Cell[] {
-  const { id, title, exports } = exercise;
+  const { id, title } = exercise;
   const name = id.replaceAll("/", "--");
-  const { task, code } = parted(answer);
+  const { task, code } = parted(answer, title);
   const graded =
     `import { grading } from "distlab";\n` +
-    `// A number that is a cell's last value is what nbgrader takes for the points.\n` +
-    `grading.points("${id}", { ${exports.join(", ")} })`;
+    `// Run your answer's cell first. This cell checks it, and its value is your points.\n` +
+    `await grading.notebookPoints("${id}")`;
   return [
     cell("markdown", `${name}--task`, `## ${title}\n\n${task}`, locked(`${name}--task`)),
     cell("code", `${name}--answer`, code, { ...nothing, grade_id: `${name}--answer`, solution: true }, [id]),
@@ -75,11 +76,11 @@ function cell(
 }
 
 /** Splits a stub into its task (the opening comment) and its code without `export`. */
-function parted(answer: string): { readonly task: string; readonly code: string } {
+function parted(answer: string, title: string): { readonly task: string; readonly code: string } {
   const comment = /^\s*\/\*\*([\s\S]*?)\*\/\s*/.exec(answer);
   const task = (comment?.[1] ?? "").split("\n").map((line) => line.replace(/^\s*\* ?/, "").trimEnd());
   const told = task
-    .filter((line) => !line.startsWith("Try it:"))
+    .filter((line) => !line.startsWith("Try it:") && line.replace(/\.$/, "") !== title)
     .join("\n")
     .trim();
   const code = answer
@@ -88,8 +89,12 @@ function parted(answer: string): { readonly task: string; readonly code: string 
   return { task: told, code: code.trimEnd() };
 }
 
-/** nbgrader_config.py. Without it, nbgrader would replace the stubs with a placeholder, and has none for TypeScript. */
+/** nbgrader_config.py. It keeps the stubs, which nbgrader would replace, and gives unfinished checks no score. */
 export const nbgraderConfiguration = `# Settings for nbgrader, beside its folder "source".
+from nbgrader.converters import Autograde
+from nbgrader.preprocessors import SaveAutoGrades
+from nbgrader.utils import is_grade
+
 c = get_config()  # noqa: F821
 # The notebooks hold stubs and no solutions: nothing is to be cleared.
 c.ClearSolutions.enabled = False
@@ -97,4 +102,28 @@ c.ClearSolutions.code_stub = {"typescript": "// your code here", "python": "# yo
 c.ExecutePreprocessor.kernel_name = "tslab"
 # A check ends itself: after two minutes, or with stages after thirty.
 c.ExecutePreprocessor.timeout = 1860
+c.ExecutePreprocessor.timeout_func = lambda cell: 1860 if is_grade(cell) else 120
+
+
+class SaveFinishedGrades(SaveAutoGrades):
+    """If the clock ended a check, its cell gets no score and is marked as needing a manual grade."""
+
+    def preprocess_cell(self, cell, resources, cell_index):
+        result = super().preprocess_cell(cell, resources, cell_index)
+        if is_grade(cell) and any(
+            output.get("text", "").startswith("${unjudgedNotice}") or output.get("ename") == "CellTimeoutError"
+            for output in cell.get("outputs", [])
+        ):
+            name = cell.metadata.nbgrader.grade_id
+            grade = self.gradebook.find_grade(name, self.notebook_id, self.assignment_id, self.student_id)
+            grade.auto_score = None
+            grade.needs_manual_grade = True
+            self.gradebook.db.commit()
+            self.log.warning("%s of %s was not judged in full: grade it again", name, self.student_id)
+        return result
+
+
+c.Autograde.autograde_preprocessors = [
+    SaveFinishedGrades if step is SaveAutoGrades else step for step in Autograde.autograde_preprocessors.default()
+]
 `;

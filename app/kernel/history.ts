@@ -21,6 +21,11 @@ export class History {
     if (this.#entries.length > entriesMax) this.#entries.shift();
   }
 
+  /** The code of each entry, oldest first. */
+  inputs(): readonly string[] {
+    return this.#entries.map(({ input }) => input);
+  }
+
   /** The answer to a `history_request`. */
   reply(content: Content): Content {
     const withOutput = content["output"] === true;

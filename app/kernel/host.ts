@@ -112,6 +112,9 @@ export class Host {
     answerControls();
     recordChecks();
     answerInterrupts(() => this.#noticeInterrupt());
+    Reflect.set(globalThis, Symbol.for("distlab.answerSource"), async (id: string, exports: readonly string[]) =>
+      (await import("./answer-source")).answerSource(id, exports, this.#history.inputs()),
+    );
     prepareSurroundings({
       newest: () => this.#newest,
       onInterrupt: () => this.#guard.kernel(() => this.#interrupt()),

@@ -6,6 +6,7 @@ import { findables } from "../course/find";
 import { CourseReader } from "../course/map";
 import type { ChapterInfo } from "../course/map";
 import { homepageOf } from "../course/homepage";
+import { isReleased, type Releases } from "../course/releases";
 import { taskOf } from "../course/task";
 import type { Chapter } from "../course/contract";
 import type { SiteCourse, SiteExercise, SiteExercises, SiteFindables } from "./contents";
@@ -13,7 +14,7 @@ import type { SiteCourse, SiteExercise, SiteExercises, SiteFindables } from "./c
 /** Normalizes line endings, so that a site built on Windows is identical. */
 const textOf = (path: string): string => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 
-function exerciseFrom(root: string, id: string, withSolutions: boolean): SiteExercise {
+function exerciseFrom(root: string, id: string, withSolutions: boolean, releases?: Releases): SiteExercise {
   const { checks, kind, hints, difference, choices, stages } = grading.loadExercise(root, id);
   const { stub, solution } = grading.exerciseFiles(root, id);
   const text = existsSync(stub) ? textOf(stub) : null;
@@ -25,11 +26,13 @@ function exerciseFrom(root: string, id: string, withSolutions: boolean): SiteExe
     hints,
     difference,
     choices,
-    solution: withSolutions ? textOf(solution) : null,
+    solution: withSolutions || isReleased(releases, id) ? textOf(solution) : null,
     stages,
     stageSolutions: stages
       ?.map((_stage, at) => grading.stageSolution(root, id, at + 1))
-      .map((path) => (withSolutions && existsSync(path) ? textOf(path) : null)),
+      .map((path, at) =>
+        (withSolutions || isReleased(releases, id, at + 1)) && existsSync(path) ? textOf(path) : null,
+      ),
   };
 }
 
@@ -62,12 +65,13 @@ export async function wholeCourse(
   root: string,
   withSolutions: boolean,
   paths?: readonly string[],
+  releases?: Releases,
 ): Promise<WholeCourse> {
   const all = await new CourseReader({ course: root, learner: join(root, "app/dist/nobody") }).chapters();
   const chapters = all.filter(({ own, path }) => !own && paths?.includes(join(root, path)) !== false);
   const isThere = (id: string): boolean => chapters.some((chapter) => chapter.id === id);
   const ids = grading.exerciseIds(root).filter((id) => isThere(id.split("/")[0] ?? ""));
-  const exercises = Object.fromEntries(ids.map((id) => [id, exerciseFrom(root, id, withSolutions)]));
+  const exercises = Object.fromEntries(ids.map((id) => [id, exerciseFrom(root, id, withSolutions, releases)]));
   const map = {
     title: "Distributed systems",
     homepage: homepageOf(root),

@@ -1,6 +1,7 @@
 /** Collects a site's files other than its pages: the browser kernel, the course data and the chapters. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import type { Releases } from "../course/releases";
 import { readPublished, readSummaries } from "../course/summaries";
 import { parseNotebook } from "../notebook/nbformat";
 import { text } from "../notebook/canonical";
@@ -22,6 +23,8 @@ export interface WantedParts {
   /** The course's folder. */
   readonly root: string;
   readonly solutions: boolean;
+  /** The solutions that are included even if `solutions` is false. */
+  readonly releases?: Releases | undefined;
   /** The chapters' notebooks, absolute. Default: all. */
   readonly paths?: readonly string[] | undefined;
 }
@@ -64,14 +67,14 @@ const codeCellsOf = (notebook: string): readonly SourceCell[] =>
     .map(({ source, outputs }) => ({ code: text(source), outputs: (outputs ?? []) as RecordedOutput[] }));
 
 /** @returns the site's course data */
-export async function addParts(parts: Parts, { root, solutions, paths }: WantedParts): Promise<WholeCourse> {
+export async function addParts(parts: Parts, { root, solutions, releases, paths }: WantedParts): Promise<WholeCourse> {
   const kernel = join(root, "app/dist/browser-kernel");
   for (const name of await readdir(kernel)) {
     const isLeftOut = name === "solutions.json" && !solutions;
     if (name !== "tab.js") await parts.add(name, isLeftOut ? "{}" : await readFile(join(kernel, name)));
   }
   await parts.add(blankFile, await blankPage(join(root, "app/dist/page"), siteFrame()));
-  const whole = await wholeCourse(root, solutions, paths);
+  const whole = await wholeCourse(root, solutions, paths, releases);
   await addCourse(parts, whole);
   await addChapters(parts, root, whole);
   return whole;

@@ -30,7 +30,7 @@ export type { StagedOptions } from "./exercise";
 export type { Stage } from "./stages";
 export { measure } from "./checks/measure";
 export type { Measured, MeasureOptions } from "./checks/measure";
-export { points } from "./points";
+export { notebookPoints, points } from "./points";
 export { prediction } from "./checks/prediction";
 export type { PredictionOptions } from "./checks/prediction";
 export type { CheckKind, CheckReport, CheckResult, ExerciseResult, SandboxLevel, ShownRun } from "./result";

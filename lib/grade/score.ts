@@ -104,3 +104,6 @@ export function notJudged(what: readonly string[], during?: string): string {
     : "Look for work that never ends; if there is none, try again with nothing else running on this machine";
   return `not judged in full: ${told}${when}. This limit of the machine is no verdict on the answer. ${advice}`;
 }
+
+/** Begins a graded cell's output if the clock ended a check. The settings in app/grade/nbgrader.ts look for it. */
+export const unjudgedNotice = "Grade this cell again:";

@@ -67,6 +67,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .option("--groups <file>", "CSV file that says who hands in together, with a column group")
     .option("--assistants <name...>", "share the class among these people, for points by hand")
     .option("--deadline <time>", "mark later submissions as late (2026-03-01 or 2026-03-01T18:00)")
+    .option("--extension <who=time...>", "another deadline for a learner (ada=2026-03-08)")
     .option("--assignment <name>", "the assignment's name in the gradebook given as --roster")
     .option("--json", "print all results as in results.json")
     .addHelpText("after", notes)

@@ -1,14 +1,16 @@
 /** `distlab gradescope`: the grader as a file to upload to Gradescope. */
+import { Option } from "commander";
 import type { Command } from "commander";
 import { resolve } from "node:path";
 import { grading } from "distlab";
 import { writeAtomically } from "../../work/disk/files";
+import type { GradescopeOptions } from "../../grade/portable/gradescope";
 import type { Context } from "../context";
 import { CommandError, exitCodes } from "../errors";
 import { counted } from "../terminal";
 import { idsFrom, stageOption } from "./exercise-ids";
 
-interface Flags {
+interface Flags extends GradescopeOptions {
   readonly out: string;
   readonly stage?: number;
 }
@@ -27,16 +29,20 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .argument("[id...]", "exercises that count (05-two-generals/idempotent-receiver) or chapters (05); default: all")
     .requiredOption("--out <file>", "the archive to write, such as autograder.zip")
     .addOption(stageOption())
+    .option("--seed-from <text>", "derive seeds that learners have not seen from this text")
+    .addOption(
+      new Option("--show-results <when>", "delay points and checks").choices(["after-due-date", "after-published"]),
+    )
     .addHelpText("after", notes)
     .action(async (wanted: readonly string[], flags: Flags) => finish(await write(wanted, flags, context)));
 }
 
-async function write(wanted: readonly string[], { out, stage }: Flags, context: Context): Promise<number> {
+async function write(wanted: readonly string[], { out, stage, ...options }: Flags, context: Context): Promise<number> {
   const { gradescopeFiles } = await import("../../grade/portable/gradescope");
   const { zipOf } = await import("../../grade/zip");
   const ids = await idsFrom(context, wanted, true);
   try {
-    const archive = zipOf(gradescopeFiles(context.root, ids, undefined, stage));
+    const archive = zipOf(gradescopeFiles(context.root, ids, undefined, stage, options));
     await writeAtomically(resolve(context.cwd, out), archive);
     const size = `${Math.round(archive.length / 1024 / 1024)} MB`;
     const points = ids.reduce(
@@ -44,6 +50,10 @@ async function write(wanted: readonly string[], { out, stage }: Flags, context: 
       0,
     );
     context.out.line(`${counted(ids.length, "exercise")}, ${counted(points, "point")}: ${out} (${size})`);
+    const minutes = ids.some((id) => grading.loadExercise(context.root, id).stages !== undefined) ? 40 : 20;
+    context.out.line(
+      `In the assignment's settings, choose at least 1.5 GB of memory and a timeout of ${minutes} minutes.`,
+    );
   } catch (error) {
     throw new CommandError(error instanceof Error ? error.message : String(error));
   }

@@ -7,6 +7,8 @@ import { counted } from "../terminal";
 
 interface Flags {
   readonly out: string;
+  readonly release?: readonly string[];
+  readonly updatesFrom?: string;
 }
 
 const notes = `
@@ -19,16 +21,28 @@ checks compare an answer.`;
 
 export function define(command: Command, context: Context, finish: (exitCode: number) => void): void {
   command
-    .requiredOption("--out <folder>", "a new folder for the copy")
+    .requiredOption("--out <folder>", "a new folder for the copy, or an earlier handout")
+    .option("--release <id...>", "include only these solutions: chapters, exercises, or stages (store:3)")
+    .option("--updates-from <url>", "the git repository from which distlab update fetches the handout")
     .addHelpText("after", notes)
     .action(async (flags: Flags) => finish(await write(flags, context)));
 }
 
-async function write({ out }: Flags, { root, cwd, out: terminal }: Context): Promise<number> {
+async function write({ out, release = [], updatesFrom }: Flags, context: Context): Promise<number> {
+  const { root, cwd, out: terminal } = context;
   const { writeHandout } = await import("../../grade/portable/handout");
+  const { releasesFrom, warnOfRehearsal } = await import("./publishing");
+  const releases = await releasesFrom(release, context);
+  await warnOfRehearsal(context);
   try {
-    const files = await writeHandout(root, resolve(cwd, out));
-    terminal.line(`${counted(files, "file")} in ${out}, without solutions, known mistakes or git history.`);
+    const { changed, skipped } = await writeHandout(root, resolve(cwd, out), { releases, updatesFrom });
+    const solutions = releases.size === 0 ? "solutions" : "unreleased solutions";
+    terminal.line(
+      `${counted(changed, "file")} updated in ${out}, without ${solutions}, known mistakes or git history.`,
+    );
+    for (const [id, stage] of releases)
+      terminal.line(`  Released: ${id}${stage === Infinity ? "" : `, up to stage ${stage}`}`);
+    for (const path of skipped) terminal.line(`  ${path} was edited in the handout, and stays as it is.`);
     terminal.line(
       "Learners can still read the library (lib/) and the checks (test/exercises/). Both contain implementations of " +
         "what some exercises ask for.",

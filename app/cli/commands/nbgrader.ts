@@ -34,7 +34,7 @@ async function write(wanted: readonly string[], flags: Flags, context: Context):
   const { assignmentNotebook, nbgraderConfiguration } = await import("../../grade/nbgrader");
   const ids = await idsFrom(context, wanted, true);
   const out = resolve(context.cwd, flags.out);
-  const byChapter = grouped(ids);
+  const byChapter = grouped(await inChapterOrder(ids, context.root));
   for (const [chapter, members] of byChapter) {
     const folder = join(out, "source", chapter);
     await mkdir(folder, { recursive: true });
@@ -44,6 +44,14 @@ async function write(wanted: readonly string[], flags: Flags, context: Context):
   await writeAtomically(join(out, "nbgrader_config.py"), nbgraderConfiguration);
   context.out.line(`${counted(ids.length, "exercise")} in ${counted(byChapter.size, "assignment")}: ${flags.out}`);
   return exitCodes.done;
+}
+
+/** The order in which the chapters set the exercises. Those that no chapter lists come last. */
+async function inChapterOrder(ids: readonly string[], root: string): Promise<readonly string[]> {
+  const { CourseReader } = await import("../../course/map");
+  const chapters = await new CourseReader({ course: root, learner: root }).chapters();
+  const listed = chapters.flatMap(({ exercises }) => exercises.map(({ id }) => id));
+  return [...new Set([...listed.filter((id) => ids.includes(id)), ...ids])];
 }
 
 const chapterOf = (id: string): string => id.split("/")[0] ?? id;

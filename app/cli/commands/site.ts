@@ -8,6 +8,7 @@ interface Flags {
   readonly out?: string;
   readonly name?: string;
   readonly solutions: boolean;
+  readonly release?: readonly string[];
   readonly oneFile?: string;
 }
 
@@ -41,22 +42,39 @@ export function define(command: Command, context: Context): void {
     .argument("[chapter...]", "names or numbers of chapters (default: all)")
     .option("--out <folder>", "where to write the site")
     .option("--no-solutions", "leave the exercises' solutions out")
+    .option("--release <id...>", "include only these solutions: chapters, exercises, or stages (store:3)")
     .option("--name <name>", "keep readers' work apart from other sites on the same host", readName)
     .option("--one-file <chapter>", "write this chapter as one HTML file instead")
     .addHelpText("after", notes)
-    .action(async (chapters: readonly string[], { out, name, solutions, oneFile }: Flags) => {
+    .action(async (chapters: readonly string[], { out, name, solutions, release, oneFile }: Flags) => {
       const { findNotebook } = await import("../run/notebooks");
+      const { releasesFrom, warnOfRehearsal } = await import("./publishing");
       if (oneFile !== undefined) {
         if (chapters.length > 0)
           throw new UsageError(`--one-file takes one chapter, and you also named ${chapters[0]!}`);
         if (name !== undefined) throw new UsageError("--name is for a whole site, and --one-file writes one chapter");
+        if (release !== undefined)
+          throw new UsageError("--release is for a whole site, and --one-file writes one chapter");
+        const path = findNotebook(oneFile, context);
+        await warnOfRehearsal(context, [path]);
         const { writeOneFile } = await import("../site/write-one-file");
-        await writeOneFile({ path: findNotebook(oneFile, context), out: out ?? ".", solutions }, context);
+        await writeOneFile({ path, out: out ?? ".", solutions }, context);
         return;
       }
       if (out === undefined) throw new UsageError("--out is missing", "Name a folder: distlab site --out site");
       const { writeSite } = await import("../site/write");
       const paths = chapters.map((typed) => findNotebook(typed, context));
-      await writeSite({ out, solutions, name, ...(paths.length === 0 ? {} : { paths }) }, context);
+      const releases = await releasesFrom(release ?? [], context);
+      await warnOfRehearsal(context, paths.length === 0 ? undefined : paths);
+      await writeSite(
+        {
+          out,
+          solutions: solutions && release === undefined,
+          releases,
+          name,
+          ...(paths.length === 0 ? {} : { paths }),
+        },
+        context,
+      );
     });
 }

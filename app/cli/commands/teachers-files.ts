@@ -1,7 +1,7 @@
 /** Reads the teacher's inputs to `distlab grade`: roster, groups, deadline, manual marks and corrections. */
 import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import type { Known } from "../../grade/roster/class";
+import type { Extension, Known } from "../../grade/roster/class";
 import type { Roster } from "../../grade/roster/people";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
@@ -11,6 +11,7 @@ export interface TeachersFlags {
   readonly roster?: string;
   readonly groups?: string;
   readonly deadline?: string;
+  readonly extension?: readonly string[];
 }
 
 /** Reads all inputs before grading starts, so that a mistake in one is reported at once. */
@@ -24,13 +25,26 @@ export async function knownFrom(flags: TeachersFlags, { cwd, root }: Context): P
   if (deadline !== undefined && time === undefined) {
     throw new UsageError(`--deadline is ${deadline}; write a day, 2026-03-01, or a time, 2026-03-01T18:00`);
   }
+  const extensions = (flags.extension ?? []).map((typed): Extension => {
+    const [, learner = "", until = ""] = /^(.+)=(.+)$/.exec(typed) ?? [];
+    const extended = deadlineOf(until);
+    if (extended === undefined)
+      throw new UsageError(`--extension is ${typed}; write a learner and a day or time: "Ada Lovelace=2026-03-08"`);
+    return { learner: learner.trim(), deadline: extended };
+  });
   const roster = await rosterFrom(flags, cwd);
   const folder = resolve(cwd, out);
   try {
     const marks = await allMarks(folder);
     const ids = library.exerciseIds(root);
     const corrections = await readCorrections(join(folder, correctionsFile), ids, roster?.people);
-    return { marks, corrections, ...(roster && { roster }), ...(time === undefined ? {} : { deadline: time }) };
+    return {
+      marks,
+      corrections,
+      extensions,
+      ...(roster && { roster }),
+      ...(time === undefined ? {} : { deadline: time }),
+    };
   } catch (error) {
     throw new UsageError(wordsOf(error));
   }

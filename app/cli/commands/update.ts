@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
+import { Checkout } from "../../course/git";
 import { isInstalled } from "../../course/places";
 import type { Updated } from "../../work/disk/update";
 import type { Context } from "../context";
@@ -12,14 +13,20 @@ import { counted } from "../terminal";
 const notes = `
 Your answers stay in exercises/, also where the course has a new stub. Chapters that you
 have edited or run keep your changes; the page shows what is new. An update that is cut
-off is ended or taken back by the next command.`;
+off is ended or taken back by the next command.
+
+A handout is updated from your teacher's repository. Files that you have edited stay.`;
 
 export function define(command: Command, context: Context): void {
-  command.addHelpText("after", notes).action(() => update(context));
+  command
+    .option("--from <url>", "in a handout: your teacher's git repository, which is remembered")
+    .addHelpText("after", notes)
+    .action(({ from }: { readonly from?: string }) => update(context, from));
 }
 
-async function update(context: Context): Promise<void> {
+async function update(context: Context, from?: string): Promise<void> {
   const { root, learner, out, error } = context;
+  if (await updatedAsHandout(context, from)) return;
   if (isInstalled(root)) {
     out.line(`A newer course comes with the package:\n  ${installation(learner)}`);
     out.line(`Your answers and notebooks stay: they are in ${learner}`);
@@ -36,6 +43,37 @@ async function update(context: Context): Promise<void> {
   }
   tell(updated, context);
   if (updated.commits > 0) prepare(root);
+}
+
+/** False if this is no handout, or a clone that follows the teacher's repository by itself. */
+async function updatedAsHandout({ root, out, error }: Context, from?: string): Promise<boolean> {
+  const { readManifest, updateHandout } = await import("../../work/disk/handout-files");
+  const manifest = await readManifest(root).catch(refuse);
+  if (manifest === null && from !== undefined)
+    throw new CommandError("--from is for a handout, and this course has no handout.json");
+  if (manifest === null) return false;
+  const git = new Checkout(root);
+  const origin = (await git.isTop()) ? await git.ask("remote", "get-url", "origin") : null;
+  const repository = from ?? manifest.updatesFrom ?? origin;
+  if (repository === null)
+    throw new CommandError(
+      "this handout names no repository for updates",
+      "Ask your teacher for its address, and run: distlab update --from ADDRESS",
+    );
+  if (repository === origin) return false;
+  error.line(`Fetching the newest handout from ${repository} …`);
+  const { changed, skipped } = await updateHandout(root, repository).catch(refuse);
+  out.line(`This is the newest handout: ${counted(changed, "file")} changed.`);
+  for (const path of skipped)
+    out.line(`  ${path}: your version stays. To get your teacher's, rename yours and update again`);
+  if (changed > 0) prepare(root);
+  return true;
+}
+
+function refuse(failure: unknown): never {
+  throw new CommandError(
+    `the handout could not be updated: ${failure instanceof Error ? failure.message : String(failure)}`,
+  );
 }
 
 /** The command that reinstalls the course, from the dependency in the learner's package.json. */

@@ -6,6 +6,7 @@ import type { Context } from "../context";
 import { CommandError } from "../errors";
 import { counted } from "../terminal";
 import { failureName, galleryId, isNumbered, isShortAnswer } from "../../course/numbered";
+import type { Releases } from "../../course/releases";
 import { courseId, type SiteList } from "../../site/contents";
 import { readFailures, writeFailurePages } from "../../site/failure-pages";
 import { workerScript } from "../../site/frame";
@@ -22,6 +23,8 @@ const mark = 'name="distlab-site"';
 export interface SiteOptions {
   readonly out: string;
   readonly solutions: boolean;
+  /** The solutions that are included even if `solutions` is false. */
+  readonly releases?: Releases | undefined;
   /** Keeps readers' work apart from that of other sites on the same host. */
   readonly name?: string | undefined;
   /** The chapters' notebooks, absolute. Default: all. */
@@ -149,7 +152,7 @@ export function siteIndex(index: string, list: string, name: string | undefined)
 }
 
 export async function writeSite(
-  { out, solutions, name: ownName, paths }: SiteOptions,
+  { out, solutions, releases, name: ownName, paths }: SiteOptions,
   { root, cwd, out: writer }: Pick<Context, "root" | "cwd" | "out">,
 ): Promise<void> {
   const folder = resolve(cwd, out);
@@ -158,7 +161,7 @@ export async function writeSite(
   const pageFiles = (await readdir(page)).filter((name) => !/\.(?:gz|html)$/.test(name));
   for (const name of pageFiles) await copyFile(join(page, name), join(folder, partsFolder, name));
   const parts = new FolderParts(folder);
-  const whole = await addParts(parts, { root, solutions, paths });
+  const whole = await addParts(parts, { root, solutions, releases, paths });
   const { chapters } = whole.course.map;
   const failures = chapters.some(({ id }) => id === galleryId) ? await readFailures(root) : [];
   const list: SiteList = {

@@ -38,10 +38,11 @@ export function classroom50Files(root: string, ids: readonly string[], stage?: n
   ];
 }
 
-const autograder = (
+export const autograder = (
   ids: readonly string[],
   stage?: number,
 ): string => `"""Grades the repository in the current folder with distlab, and writes result.json and release-body.md."""
+import json
 import os
 import pathlib
 import shutil
@@ -67,10 +68,15 @@ subprocess.run(
     [*root, *grade, "--out", str(work / "reports"), "--allow-weak-sandbox", "--exercise", *EXERCISES], check=True
 )
 (learner,) = (work / "reports/learners").iterdir()
-shutil.copyfile(learner / "classroom50.json", "result.json")
 # GitHub takes up to 125,000 characters for the text of a release.
 feedback = (learner / "feedback.md").read_text(encoding="utf-8")
 pathlib.Path("release-body.md").write_text(feedback[:120_000], encoding="utf-8")
+# Classroom 50 records a grader that fails as an error, with no points out of none.
+(submission,) = json.loads((work / "reports/results.json").read_text(encoding="utf-8"))["submissions"]
+if any(exercise.get("unjudged") for exercise in submission["exercises"]):
+    pathlib.Path("result.json").unlink(missing_ok=True)
+    sys.exit("Some checks did not finish, so this submission has no score. Run the job again, or submit again.")
+shutil.copyfile(learner / "classroom50.json", "result.json")
 `;
 
 /** A GitHub Actions workflow for repositories without Classroom 50. */
@@ -83,7 +89,7 @@ permissions:
 jobs:
   grade:
     runs-on: ubuntu-latest
-    timeout-minutes: 40
+    timeout-minutes: 65
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

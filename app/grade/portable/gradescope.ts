@@ -6,16 +6,24 @@
 import type { Packed } from "../zip";
 import { graderFiles, nodeProgram } from "./course";
 
+export interface GradescopeOptions {
+  /** A secret text from which the seeds are derived. Default: the seeds of the learners' own checks. */
+  readonly seedFrom?: string;
+  /** When learners see their points and the checks. Default: at once. */
+  readonly showResults?: "after-due-date" | "after-published";
+}
+
 /** @param ids the exercises that count @param stage the last one that counts, where they have stages */
 export function gradescopeFiles(
   root: string,
   ids: readonly string[],
   node: Packed = nodeProgram(root),
   stage?: number,
+  options: GradescopeOptions = {},
 ): readonly Packed[] {
   return [
     { name: "setup.sh", bytes: setup, isProgram: true },
-    { name: "run_autograder", bytes: runAutograder(ids, stage), isProgram: true },
+    { name: "run_autograder", bytes: runAutograder(ids, stage, options), isProgram: true },
     node,
     ...graderFiles(root),
   ];
@@ -41,11 +49,25 @@ const unfinished = JSON.stringify({
   stdout_visibility: "hidden",
 });
 
+const shellQuoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
+
+/** Gradescope hides the total while tests are hidden. The text above them stays: it says if a file could not be read. */
+const copyResults = `
+const [, path, visibility] = process.argv;
+const results = require(path);
+for (const test of results.tests) test.visibility = visibility;
+require("node:fs").writeFileSync("results/results.json", JSON.stringify(results));
+`;
+
 /**
  * Containers forbid the namespaces of a strong sandbox. An answer then runs as an unprivileged user under Node's
  * permission model; the score is calculated outside, by root, whose results nobody else may open.
  */
-const runAutograder = (ids: readonly string[], stage?: number): string => `#!/usr/bin/env bash
+const runAutograder = (
+  ids: readonly string[],
+  stage: number | undefined,
+  { seedFrom, showResults }: GradescopeOptions,
+): string => `#!/usr/bin/env bash
 set -eu
 cd "$(dirname "$0")"
 chmod 700 results submission
@@ -54,7 +76,7 @@ ${unfinished}
 END
 reports=$(mktemp -d)
 source/node/bin/node source/course/app/bin/distlab.mjs grade submission --one-learner --out "$reports" \\
-  --exercise ${ids.join(" ")} --jobs 1 --allow-weak-sandbox${stage === undefined ? "" : ` --stage ${stage}`}
-cp "$reports"/learners/*/gradescope.json results/results.json
+  --exercise ${ids.join(" ")} --jobs 1 --allow-weak-sandbox${stage === undefined ? "" : ` --stage ${stage}`}${seedFrom === undefined ? "" : ` --seed-from=${shellQuoted(seedFrom)}`}
+source/node/bin/node -e ${shellQuoted(copyResults)} "$reports"/learners/*/gradescope.json ${showResults?.replaceAll("-", "_") ?? "visible"}
 rm -rf "$reports"
 `;

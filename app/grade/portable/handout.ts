@@ -3,16 +3,19 @@
  * checks that compare an answer with a reference implementation.
  */
 import { spawnSync } from "node:child_process";
-import { copyFile, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { readdir, readFile, stat } from "node:fs/promises";
 import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { exerciseFiles, exerciseIds } from "../../../lib/grade/loader";
 import { isOwn } from "../../course/map";
+import { isReleasedFile, type Releases } from "../../course/releases";
 import { readPublished } from "../../course/summaries";
 import { parseNotebook } from "../../notebook/nbformat";
+import { readManifest, replaceFiles } from "../../work/disk/handout-files";
+import type { HandoutChanges, HandoutFile } from "../../work/disk/handout-files";
 
-/** Solutions, known mistakes, and the course's own tests, which use both. The checks stay. */
-const leftOut = /^(solutions\/|test\/(?!exercises\/)|\.ci\/|bench\/)/;
+/** Solutions, known mistakes, and the course's own tests and workflows, which use both. The checks stay. */
+const leftOut = /^(solutions\/|test\/(?!exercises\/)|\.ci\/|bench\/|\.github\/workflows\/(nightly|site|systems)\.yml$)/;
 
 /** Placeholders for files that are referred to elsewhere, but would reveal answers. */
 const replaced: ReadonlyMap<string, string> = new Map([
@@ -28,24 +31,34 @@ const replaced: ReadonlyMap<string, string> = new Map([
 /** Folders of generated files and user data, which are not copied. */
 const made = /^(node_modules|dist|coverage|\.git|\.distlab|\.ipynb_checkpoints)$/;
 
+export interface HandoutOptions {
+  readonly releases?: Releases;
+  /** The git repository in which the teacher publishes the handout. Default: as in the earlier handout. */
+  readonly updatesFrom?: string | undefined;
+}
+
 /**
- * Writes the copy. Exercises are reset to their stubs.
- * @returns the number of files
- * @throws Error if the folder is not empty
+ * Writes the copy, or renews an earlier one. Exercises are reset to their stubs.
+ * @throws Error if the folder has something else in it
  */
-export async function writeHandout(root: string, out: string): Promise<number> {
-  if (existsSync(out) && (await readdir(out)).length > 0) {
-    throw new Error(`${out} is not empty; name a new folder`);
+export async function writeHandout(
+  root: string,
+  out: string,
+  { releases, updatesFrom }: HandoutOptions = {},
+): Promise<HandoutChanges> {
+  if (existsSync(out) && (await readdir(out)).some((name) => name !== ".git") && (await readManifest(out)) === null) {
+    throw new Error(`${out} is not empty; name a new folder, or one with an earlier handout`);
   }
   const stubs = new Map(exerciseIds(root).map((id) => [`exercises/${id}.ts`, exerciseFiles(root, id).stub]));
-  const paths = (await filesOf(root, stubs)).filter((path) => !leftOut.test(path));
-  for (const path of paths) {
-    await mkdir(dirname(join(out, path)), { recursive: true });
-    const instead = path.endsWith(".ipynb") ? await readPublished(join(root, path), false) : replaced.get(path);
-    if (instead !== undefined) await writeFile(join(out, path), instead);
-    else await copyFile(stubs.get(path) ?? join(root, path), join(out, path));
+  const files: HandoutFile[] = [];
+  for (const path of await filesOf(root, stubs, releases)) {
+    if (leftOut.test(path) && !isReleasedFile(releases, path)) continue;
+    const source = stubs.get(path) ?? join(root, path);
+    const instead = path.endsWith(".ipynb") ? await readPublished(source, false) : replaced.get(path);
+    const bytes = instead === undefined ? await readFile(source) : Buffer.from(instead);
+    files.push({ path, bytes, mode: (await stat(source)).mode });
   }
-  return paths.length;
+  return replaceFiles(out, files, updatesFrom);
 }
 
 /** Untracked files that are handed out too: chapters' pictures, and the files of checks. */
@@ -67,12 +80,17 @@ async function isChapter(root: string, path: string): Promise<boolean> {
  * The course's files: those tracked by git, or all files of a package. Among untracked files, only exercises and
  * chapters are included, since others may be grades or backed-up answers.
  */
-async function filesOf(root: string, stubs: ReadonlyMap<string, string>): Promise<readonly string[]> {
+async function filesOf(
+  root: string,
+  stubs: ReadonlyMap<string, string>,
+  releases?: Releases,
+): Promise<readonly string[]> {
   const known = listedByGit(root, []);
   if (known.length === 0) return await walked(root, "");
   const fresh: string[] = [];
   for (const path of listedByGit(root, ["--others", "--exclude-standard"]))
-    if (added.test(path) || stubs.has(path) || (await isChapter(root, path))) fresh.push(path);
+    if (added.test(path) || stubs.has(path) || isReleasedFile(releases, path) || (await isChapter(root, path)))
+      fresh.push(path);
   return [...known, ...fresh].filter((path) => existsSync(join(root, path)));
 }
 

@@ -19,7 +19,14 @@ export interface Known {
   readonly corrections?: Corrections;
   /** In milliseconds since 1970. */
   readonly deadline?: number;
+  readonly extensions?: readonly Extension[];
   readonly marks: readonly Mark[];
+}
+
+/** Another deadline for one learner or group. */
+export interface Extension {
+  readonly learner: string;
+  readonly deadline: number;
 }
 
 export function withKnown(batch: Batch, known: Known): Matched {
@@ -32,14 +39,13 @@ export function withKnown(batch: Batch, known: Known): Matched {
     people.length === 0 && !isComplete
       ? { ...batch, unassigned: [], personOf: new Map(), groupWork: new Map() }
       : matched(batch, { people, isComplete, ownersOf });
-  const { markOf, unused } = marksBy(known.marks, named, people, ownersOf);
+  const marks = known.marks.filter(({ points, comment }) => points !== 0 || comment !== "");
+  const { entryOf: markOf, unused } = byResult(marks, named, people, ownersOf);
+  const extensions = byResult(known.extensions ?? [], named, people, ownersOf);
   const results = named.results.map((result) => {
     const { points = 0, comment = "" } = markOf.get(result) ?? {};
-    const { late: _marked, ...given } = result;
-    const late = lateness(result, known.deadline);
     return {
-      ...given,
-      ...(late === undefined ? {} : { late }),
+      ...withLateness(result, known.deadline, extensions.entryOf.get(result)),
       ...(points === 0 && comment === "" ? {} : { byHand: { points, comment } }),
     };
   });
@@ -48,6 +54,9 @@ export function withKnown(batch: Batch, known: Known): Matched {
       handedIn === undefined && late === undefined && exercises.some(({ missing }) => !missing),
   );
   const remarks = [
+    ...extensions.unused.map(
+      ({ learner }) => `--extension was not used for ${learner}. Name each learner once, as in scores.csv`,
+    ),
     ...(roster?.table.isGuessed === true
       ? ["The class list is not UTF-8. If letters in its names are wrong, save it as CSV UTF-8"]
       : []),
@@ -74,22 +83,22 @@ export function withKnown(batch: Batch, known: Known): Matched {
   return { ...named, results, remarks: [...remarks, ...named.remarks] };
 }
 
-interface MarksOfClass {
-  readonly markOf: ReadonlyMap<SubmissionResult, Mark>;
-  /** Marks that match no learner, or a learner who already has one. */
-  readonly unused: readonly Mark[];
+interface ByResult<Entry> {
+  readonly entryOf: ReadonlyMap<SubmissionResult, Entry>;
+  /** Entries that match no learner, or a learner who already has one. */
+  readonly unused: readonly Entry[];
 }
 
 /**
- * Matches marks to results, even if a later attempt has another name or a spreadsheet has turned 00123 into 123. A
- * group's mark applies to each member.
+ * Matches marks or extensions to results, even if a later attempt has another name or a spreadsheet has turned 00123
+ * into 123. A group's entry applies to each member.
  */
-function marksBy(
-  marks: readonly Mark[],
+function byResult<Entry extends { readonly learner: string }>(
+  given: readonly Entry[],
   { results, ungraded, personOf, groupWork }: Matched,
   people: readonly Person[],
   ownersOf: (learner: string) => Owners,
-): MarksOfClass {
+): ByResult<Entry> {
   const { find } = finderOf(people);
   const groups = new Set(groupWork.values());
   const peopleOf = (learner: string): readonly Person[] => {
@@ -98,26 +107,39 @@ function marksBy(
     return found.length > 0 ? found.slice(0, found.length === 1 ? 1 : 0) : ownersOf(learner).people;
   };
   const byName = new Map(results.map((result) => [result.learner, result]));
-  const resultsOf = ({ learner }: Mark): readonly SubmissionResult[] => {
+  const resultsOf = ({ learner }: Entry): readonly SubmissionResult[] => {
     const owners = new Set<Person | undefined>(peopleOf(learner));
     if (owners.size > 0) return results.filter((result) => owners.has(personOf.get(result.learner)));
     const isShort = (result: SubmissionResult): boolean => withoutZeros(result.learner) === withoutZeros(learner);
     const short = /^\d+$/.test(learner) ? results.filter(isShort) : [];
     return short.length === 1 ? short : [];
   };
-  const given = marks.filter(({ points, comment }) => points !== 0 || comment !== "");
-  const markOf = new Map<SubmissionResult, Mark>();
-  for (const mark of given) if (byName.has(mark.learner)) markOf.set(byName.get(mark.learner)!, mark);
+  const entryOf = new Map<SubmissionResult, Entry>();
+  for (const entry of given) if (byName.has(entry.learner)) entryOf.set(byName.get(entry.learner)!, entry);
   const others = given.filter(({ learner }) => !byName.has(learner));
   const later = new Set(ungraded.flatMap((learner) => [learner, ...find(learner)]));
-  const unused = others.filter((mark) => {
-    const theirs = resultsOf(mark);
-    if (theirs.length === 0) return ![mark.learner, ...find(mark.learner)].some((one) => later.has(one));
-    const free = theirs.filter((result) => !markOf.has(result));
-    for (const result of free) markOf.set(result, mark);
+  const unused = others.filter((entry) => {
+    const theirs = resultsOf(entry);
+    if (theirs.length === 0) return ![entry.learner, ...find(entry.learner)].some((one) => later.has(one));
+    const free = theirs.filter((result) => !entryOf.has(result));
+    for (const result of free) entryOf.set(result, entry);
     return free.length === 0;
   });
-  return { markOf, unused };
+  return { entryOf, unused };
+}
+
+function withLateness(result: SubmissionResult, deadline?: number, extension?: Extension): SubmissionResult {
+  const { late: _marked, ...unmarked } = result;
+  // A platform's mark is about the class's deadline. After an extension, it stays only if there is no time to compare.
+  const late = lateness(
+    extension && result.handedIn !== undefined ? unmarked : result,
+    extension?.deadline ?? deadline,
+  );
+  const remarks = extension && [
+    ...(result.remarks ?? []),
+    `The deadline was extended to ${zonedTime(extension.deadline)}`,
+  ];
+  return { ...unmarked, ...(remarks && { remarks }), ...(late === undefined ? {} : { late }) };
 }
 
 const [minute, day] = [60_000, 86_400_000];

@@ -207,7 +207,13 @@ export function finderOf(people: readonly Person[]): Finder {
   };
 }
 
-export const foldedId = (id: string): string => id.normalize("NFC").trim().toLowerCase();
+/** An id in the form that is compared. A spreadsheet may have saved 1002 as 1002.0 or 1002,00. */
+export const foldedId = (id: string): string =>
+  id
+    .normalize("NFC")
+    .trim()
+    .toLowerCase()
+    .replace(/^(\d+)[.,]00?$/, "$1");
 export const withoutZeros = (id: string): string => id.replace(/^0+(?=.)/, "");
 
 /** Whether a submission matched only by its id, while its name looks like another person's. */

@@ -52,8 +52,13 @@ export function readTable<Column extends string>(bytes: Buffer, columns: Columns
   return { separator, cells, header, places, rows, firstLine, isGuessed };
 }
 
+/** A table that was copied from a chat or a wiki may have a Markdown fence around it. */
+const isFence = (row: readonly string[]): boolean => /^(?:`{3,}|~{3,}) ?\w*$/.test(row.join("").trim());
+
 const parsed = (text: string, separator: string): string[][] =>
-  dsvFormat(separator).parseRows(text.replaceAll(/\r\n?/g, "\n"));
+  dsvFormat(separator)
+    .parseRows(text.replaceAll(/\r\n?/g, "\n"))
+    .map((row) => (isFence(row) ? [""] : row));
 
 /** Finds the header: the first row with the most recognised column names. */
 function withHeader<Column extends string>(

@@ -2,7 +2,7 @@
 import { isUtf8 } from "node:buffer";
 import { parseNotebook } from "../../notebook/nbformat";
 import type { Cell } from "../../notebook/nbformat";
-import { fileOfCells } from "./cells";
+import { fileOfCells } from "../../notebook/answer-cells";
 import { archiveSource } from "./archive";
 import { exercisesWith } from "./functions";
 import type { ExportsOf } from "./functions";
@@ -13,6 +13,7 @@ import { isChapterCopy, joined, limits, listed, reasonOf, Unreadable, withoutLit
 import type { HandedFile, LeftOut } from "./listing";
 import { exerciseOf, fileKind } from "./names";
 import { codeCellsIn, typedText } from "./saved-text";
+import { withTimestamps } from "./timestamps";
 
 export interface Gathered extends Pick<Learner, "handedIn" | "downloaded" | "isLate" | "group"> {
   readonly learner: string;
@@ -63,7 +64,8 @@ export async function gathered(given: Learner, gathering: Gathering): Promise<Ga
   if (listing.courses.length > 0)
     pile.remarks.push("Of this copy of the course, only exercises/, notebooks/ and .distlab/notebooks/ were read");
   try {
-    await addAll(pile, listing, gathering, 0);
+    const files = await withTimestamps(listing.files, (remark) => pile.remarks.push(remark));
+    await addAll(pile, { ...listing, files }, gathering, 0);
   } catch (error) {
     // A submission over the limits is rejected as a whole, not judged in part.
     return { learner: name, ...empty, problems: [`it ${reasonOf(error)}`], remarks: pile.remarks, ...platform };

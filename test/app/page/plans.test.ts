@@ -1,5 +1,5 @@
 /** The lesson plans: every link opens a step of a chapter, and the weeks are as long as they say. */
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { anchorOf, endOf, lesson, minutesLate, partAt } from "../../../app/page/model/lesson";
@@ -11,6 +11,24 @@ import { linksIn, planOf, rowsOf } from "./plans";
 const root = join(import.meta.dirname, "../../..");
 const stepsIn = (chapter: string): readonly Step[] =>
   stepsOf(readNotebook(JSON.parse(readFileSync(join(root, `notebooks/${chapter}.ipynb`), "utf8"))));
+
+function minutesOf(number: string): number {
+  const name = readdirSync(join(root, "notebooks")).find((one) => one.startsWith(number) && one.endsWith(".ipynb"))!;
+  const { metadata } = readNotebook(JSON.parse(readFileSync(join(root, "notebooks", name), "utf8")));
+  return (metadata["distlab"] as { minutes: number }).minutes;
+}
+
+test("each of the two days has 5 to 6 hours of chapters", () => {
+  const days = rowsOf(planOf("Two days")).map((row) => linksIn(row.join(" ").replace(/ or \[\d+\]/, "")));
+  const hours = days.map((links) => Math.ceil(links.reduce((sum, { words }) => sum + minutesOf(words), 0) / 60));
+  expect(hours).toEqual([6, 6]);
+});
+
+test("the notes follow a plan that goes back in a chapter", () => {
+  const reached = ["section-the-leader-crashes", "section-one-vote-per-term"];
+  expect(partAt("14-raft-election", reached)?.title).toBe("One vote per term");
+  expect(partAt("14-raft-election", [...reached, "cell-by-hand"])?.title).toBe("Two leaders");
+});
 
 test.each(["Ninety minutes", "Half a day", "Two days", "Twelve weeks"])("%s: each link opens a step", (title) => {
   const links = linksIn(planOf(title));
@@ -64,10 +82,10 @@ test("twelve weeks and two more: 19 chapters, two weeks for chapter 15, a time f
       ([name]) => !ids.some((id) => chapters.includes(id.slice(0, 2)) && id.endsWith(`/${name}`)),
     );
     expect(unknown).toEqual([]);
-    // An hour of reading for each chapter, to the nearest half.
-    const reading = chapters.reduce((sum, chapter) => sum + 1 / weeksOf(chapter), 0);
-    const solving = exercises.reduce((sum, [, minutes]) => sum + Number(minutes) / 60, 0);
-    expect([chapters, hours]).toEqual([chapters, Math.round(2 * (reading + solving)) / 2]);
+    // To the nearest half hour.
+    const reading = chapters.reduce((sum, chapter) => sum + minutesOf(chapter) / weeksOf(chapter), 0);
+    const solving = exercises.reduce((sum, [, minutes]) => sum + Number(minutes), 0);
+    expect([chapters, hours]).toEqual([chapters, Math.round((reading + solving) / 30) / 2]);
     expect(hours).toBeLessThanOrEqual(8);
   }
 });

@@ -5,7 +5,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { gradescopeFiles } from "../../../../app/grade/portable/gradescope";
+import { readMutant } from "../../../../app/grade/mutants/read";
+import { gradescopeFiles, type GradescopeOptions } from "../../../../app/grade/portable/gradescope";
 import { runJudge } from "../../../../app/grade/process";
 import { defaultLimits, findSandbox } from "../../../../app/grade/sandbox";
 import { archiveSource } from "../../../../app/grade/submissions/archive";
@@ -18,6 +19,7 @@ afterAll(() => rmSync(machine, { recursive: true, force: true }));
 const at = (...path: string[]): string => join(machine, ...path);
 
 const node = { name: "node/bin/node", bytes: readFileSync(process.execPath), isProgram: true };
+const receiver = "05-two-generals/idempotent-receiver";
 const store = "24-build-a-store/store";
 const files = gradescopeFiles(root, [id, store], node, 1);
 
@@ -61,6 +63,7 @@ async function inContainer(program: string): Promise<{ readonly status: number |
 interface Results {
   readonly score: number;
   readonly output: string;
+  readonly tests: readonly { readonly visibility: string; readonly output: string }[];
 }
 
 async function judged(answer: string, name: string): Promise<Results> {
@@ -81,6 +84,24 @@ test("a submission gets its score", async () => {
   const { score, output } = await judged(half, "my answer.ts");
   expect(score).toBe(5);
   expect(output).toContain(isRoot ? "Sandbox: node permissions." : "Sandbox: ");
+});
+
+test("results can be delayed, and any text gives other seeds", async () => {
+  const failing = readMutant(root, receiver, "last-only").source;
+  onTestFinished(() => cpSync(at("source/run_autograder"), at("run_autograder")));
+  const testsWith = async (options: GradescopeOptions): Promise<Results["tests"]> => {
+    writeFileSync(at("run_autograder"), gradescopeFiles(root, [receiver], node, undefined, options)[1]!.bytes);
+    return (await judged(failing, "idempotent-receiver.ts")).tests;
+  };
+  const [usual, exam] = [
+    await testsWith({}),
+    await testsWith({ seedFrom: "Ada's $term", showResults: "after-due-date" }),
+  ];
+  expect([usual, exam].map((tests) => [...new Set(tests.map(({ visibility }) => visibility))])).toEqual([
+    ["visible"],
+    ["after_due_date"],
+  ]);
+  expect(exam.map(({ output }) => output)).not.toEqual(usual.map(({ output }) => output));
 });
 
 test("a store is graded up to the stage that the archive was made for", async () => {

@@ -39,7 +39,9 @@ test("it has every exercise as it was, every chapter, and no solution, known mis
     expect([id, readFileSync(join(out, `exercises/${id}.ts`), "utf8")]).toEqual([id, stub]);
   }
   expect(filesIn(join(out, "notebooks")).length).toBeGreaterThanOrEqual(20);
-  const telling = filesIn(out).filter((path) => /^(solutions|test\/(mutants|variants)|\.git)\//.test(path));
+  const telling = filesIn(out).filter((path) =>
+    /^(solutions|test\/(mutants|variants)|\.git|\.github\/workflows)\//.test(path),
+  );
   expect(telling).toEqual([]);
   // The teacher's guide has the answers to predictions.
   expect(readFileSync(join(out, "docs/instructor.md"), "utf8")).toMatch(
@@ -62,6 +64,7 @@ test("a teacher's new exercise is in it before it is committed, and a class's gr
   const own = join(folder, "own");
   const handedOut = [
     "exercises/01-new/a.ts",
+    "handout.json",
     "notebooks/01-new.ipynb",
     "notebooks/02-no-exercises.ipynb",
     "notebooks/02-pictures/ring.svg",
@@ -115,7 +118,7 @@ test("an installed package is handed out without the solutions that its page was
     writeFileSync(join(installed, path), text);
   }
   await writeHandout(installed, copy);
-  expect(filesIn(copy).toSorted()).toEqual([built, "app/dist/cli/main.js"]);
+  expect(filesIn(copy).toSorted()).toEqual([built, "app/dist/cli/main.js", "handout.json"]);
   // Without the file, the page could not run cells that ask for it.
   expect(readFileSync(join(copy, built), "utf8")).toBe("{}");
 });

@@ -229,3 +229,23 @@ test("points and comments by hand survive a regrade, also when a spreadsheet has
   writeFileSync(path, "learner,points\nZoë,two\n");
   await expect(readMarks(path)).rejects.toThrow(`${path}, line 2: "two" is not a number; write 2, -1 or 0.5`);
 });
+
+test("an extension moves one learner's deadline, also past a platform's mark, and a wrong name is reported", () => {
+  const batch = batchOf({ ...result("1", 8), late: "yes" }, result("2", 8), result("3", 8));
+  const extensions = [
+    { learner: "Lovelace, Ada", deadline: time },
+    { learner: "2", deadline: time - 60_000 },
+    { learner: "Zed", deadline: time },
+  ];
+  const { results, remarks } = withKnown(batch, { roster, marks: [], deadline: time - 3_600_000, extensions });
+  expect(results.map(({ late }) => late)).toEqual([undefined, "1 min", "1 h"]);
+  expect(remarks[0]).toContain("not used for Zed");
+});
+
+test.each(["name,id\nAda,1002.0", "name;id\nAda;1002,00", "```csv\nname,id\nAda,1002\n```\n", "~~~\nAda,1002\n~~~"])(
+  "the class list %j has one learner, with the id 1002",
+  (text) => {
+    const { results } = withKnown(batchOf(result("1002", 8)), { roster: readRoster(Buffer.from(text)), marks: [] });
+    expect(results.map(({ name, score }) => [name, score])).toEqual([["Ada", 8]]);
+  },
+);

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { bundleAnswer } from "../../../../lib/grade/compiler/bundle";
-import { fileOfCells } from "../../../../app/grade/submissions/cells";
+import { fileOfCells } from "../../../../app/notebook/answer-cells";
 import { realmAnswer } from "../../../../lib/grade/realm/realm";
 
 const root = join(import.meta.dirname, "../../../..");

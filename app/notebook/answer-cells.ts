@@ -2,7 +2,7 @@
  * Extracts an answer's source from a notebook's cells. An answer may use other cells, names may be redeclared, and
  * experiments lie in between. So it takes the last declaration of each required name, with its dependencies.
  */
-import { statementsOf } from "../../notebook/needs/cell";
+import { statementsOf } from "./needs/cell";
 
 /** A cell with code. */
 export interface AnswerCell {

@@ -1,0 +1,14 @@
+/** The solutions that a teacher has released, in a handout or a site that withholds the others. */
+
+/** By exercise: the last stage whose solution is released, or Infinity for the whole solution. */
+export type Releases = ReadonlyMap<string, number>;
+
+/** @param stage left out for the whole solution */
+export const isReleased = (releases: Releases | undefined, id: string, stage = Infinity): boolean =>
+  stage <= (releases?.get(id) ?? 0);
+
+/** @param path relative to the course, such as `solutions/24-build-a-store/store.stage-3.ts` */
+export function isReleasedFile(releases: Releases | undefined, path: string): boolean {
+  const [, id, stage] = /^solutions\/(.+?)(?:\.stage-(\d+))?\.ts$/.exec(path) ?? [];
+  return id !== undefined && isReleased(releases, id, Number(stage ?? Infinity));
+}

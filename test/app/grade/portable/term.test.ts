@@ -1,0 +1,87 @@
+/** A term with a handout: released solutions, updates from the teacher's repository, and traces of a rehearsal. */
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { rehearsalTraces } from "../../../../app/course/rehearsal";
+import { writeHandout } from "../../../../app/grade/portable/handout";
+import { readSubmissions } from "../../../../app/grade/submissions/read";
+import { predictMime } from "../../../../app/notebook/display";
+import { updateHandout } from "../../../../app/work/disk/handout-files";
+import { checkMimeType } from "../../../../lib/grade/feedback/shown-result";
+import { id, right, root } from "../submissions/class";
+
+const top = mkdtempSync(join(tmpdir(), "distlab-term-"));
+afterAll(() => rmSync(top, { recursive: true }));
+const at = (path: string): string => join(top, path);
+const read = (path: string): string => readFileSync(at(path), "utf8");
+function write(path: string, text: string): void {
+  mkdirSync(dirname(at(path)), { recursive: true });
+  writeFileSync(at(path), text);
+}
+function commit(folder: string): void {
+  for (const line of ["init", "add .", "-c user.name=x -c user.email=x@example.org commit -m x"])
+    execFileSync("git", line.split(" "), { cwd: at(folder), stdio: "pipe" });
+}
+
+test("a learner's copy gets new files and released stages, and nobody's edits are lost", async () => {
+  const solutions = ["a", "a.stage-1", "a.stage-2"].map((name) => `solutions/01-x/${name}.ts`);
+  for (const path of ["fixed", "answered", "removed", "welcome", ...solutions]) write(`course/${path}`, "week 1\n");
+  await writeHandout(at("course"), at("handout"));
+  cpSync(at("handout"), at("ada"), { recursive: true });
+  write("ada/answered", "Ada's");
+  write("ada/fixed", "week 1\r\n");
+  write("handout/welcome", "the teacher's");
+  for (const path of ["fixed", "answered", "welcome"]) write(`course/${path}`, "week 2");
+  rmSync(at("course/removed"));
+  const releases = new Map([["01-x/a", 1]]);
+  expect(await writeHandout(at("course"), at("handout"), { releases })).toEqual({ changed: 4, skipped: ["welcome"] });
+  commit("handout");
+
+  expect(await updateHandout(at("ada"), at("handout"))).toEqual({ changed: 4, skipped: ["answered"] });
+  expect(["fixed", "answered", "welcome"].map((path) => read(`ada/${path}`))).toEqual([
+    "week 2",
+    "Ada's",
+    "the teacher's",
+  ]);
+  expect(readdirSync(at("ada"))).not.toContain("removed");
+  expect(readdirSync(at("ada/solutions/01-x"))).toEqual(["a.stage-1.ts"]);
+  commit("course");
+  await expect(updateHandout(at("ada"), at("course"))).rejects.toThrow("is no handout");
+});
+
+test("a rehearsal is found, also after a commit, and the course's chapters show none", async () => {
+  const cell = (name: string, data: object): object => ({
+    cell_type: "code",
+    id: name,
+    source: name,
+    metadata: {},
+    outputs: [{ output_type: "display_data", data, metadata: {} }],
+  });
+  const save = (mine: string | null, score: number, ...more: object[]): void => {
+    const question = { id: "q", question: "?", choices: ["a", "b"], mine };
+    const cells = [cell("ask", { [predictMime]: question }), cell("check", { [checkMimeType]: { score } }), ...more];
+    write(
+      "rehearsed/notebooks/01-x.ipynb",
+      JSON.stringify({ cells, metadata: { distlab: {} }, nbformat: 4, nbformat_minor: 5 }),
+    );
+  };
+  save(null, 0);
+  commit("rehearsed");
+  save("a", 9, cell("scratch", {}));
+  const found = "notebooks/01-x.ipynb: an answered prediction (cell ask), points for an exercise (cell check)";
+  expect(await rehearsalTraces(at("rehearsed"))).toEqual([`${found}, an edit that is not committed (cell scratch)`]);
+  commit("rehearsed");
+  expect(await rehearsalTraces(at("rehearsed"))).toEqual([found]);
+  cpSync(join(root, "notebooks"), at("clean/notebooks"), { recursive: true });
+  expect(await rehearsalTraces(at("clean"))).toEqual([]);
+});
+
+test("what nbgrader collected has the time of its own assignment", async () => {
+  write(`submitted/ada/${id}.ts`, right);
+  write("submitted/ada/05-two-generals/timestamp.txt", "2026-03-04 10:00:00.000000 UTC");
+  write("submitted/ada/07-clocks/timestamp.txt", "2026-04-01 10:00:00.000000 UTC");
+  const { submissions } = await readSubmissions([at("submitted")], { root, ids: [id] });
+  expect(submissions).toMatchObject([{ learner: "ada", handedIn: Date.UTC(2026, 2, 4, 10), remarks: [] }]);
+});

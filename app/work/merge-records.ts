@@ -47,6 +47,14 @@ function mergePredictions(own: Fields, other: Fields): { readonly next: Fields; 
   return { next, older };
 }
 
+/** A hint that was opened in either copy stays open. */
+function mergeStageHints(mine: AttemptRecord, theirs: AttemptRecord): Pick<AttemptRecord, "stageHints"> {
+  const counts = Object.entries({ ...mine.stageHints, ...theirs.stageHints }).map(
+    ([stage, count]) => [stage, Math.max(count, mine.stageHints?.[stage] ?? 0)] as const,
+  );
+  return counts.length === 0 ? {} : { stageHints: Object.fromEntries(counts) };
+}
+
 /** @param isTheirs whether the other copy's answer was imported, in which case its last result is used too */
 function mergeAttempts(own: Fields, other: Fields, isTheirs: (id: string) => boolean): Fields {
   const known = Object.entries(other).filter(([, value]) => isFields(value));
@@ -58,6 +66,7 @@ function mergeAttempts(own: Fields, other: Fields, isTheirs: (id: string) => boo
       best: Math.max(mine.best, theirs.best),
       hintsShown: Math.max(mine.hintsShown, theirs.hintsShown),
       solutionShown: mine.solutionShown || theirs.solutionShown,
+      ...mergeStageHints(mine, theirs),
     };
     return [id, { ...(isTheirs(id) ? theirs : mine), ...most }] as const;
   });

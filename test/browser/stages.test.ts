@@ -163,6 +163,10 @@ test.runIf(hasServer)(
     await poll(() => page.evaluate(inView(".cm-line"))).toBeGreaterThanOrEqual(30);
     expect(await page.evaluate(inView(".broken-rule"))).toBe(1);
     expect(await page.evaluate(inView(".story-frame"))).toBeGreaterThanOrEqual(5);
+    const cutOff = await page
+      .locator(".stage-tabs, .stage-tabs span")
+      .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length);
+    expect(cutOff).toBe(0);
     await page.evaluate(readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8"));
     const violations = "axe.run('.workbench').then((all) => all.violations.map((one) => [one.id, one.nodes[0].html]))";
     expect(await page.evaluate(violations)).toEqual([]);
@@ -173,6 +177,13 @@ test.runIf(hasServer)(
     await press(page, "Open the whole run");
     await exerciseOf(page).getByRole("slider", { name: "Moment" }).waitFor();
     await marked.waitFor();
+
+    await page.evaluate("Object.defineProperty(navigator, 'clipboard', { value: undefined }), null");
+    await exerciseOf(page).getByText("Code to replay this run").click();
+    await press(page, "Copy");
+    await says(page, "The code is selected");
+    const code = await exerciseOf(page).locator(".replay pre").textContent();
+    expect(await page.evaluate("getSelection().getRangeAt(0).toString()")).toBe(code);
   },
 );
 

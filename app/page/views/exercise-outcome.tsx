@@ -35,22 +35,33 @@ interface Place {
 }
 
 export function Replay({ code, chapter, cellId }: Place & { readonly code: string }): JSX.Element {
-  const [copied, setCopied] = useState(false);
+  const [note, setNote] = useState("");
+  const text = useRef<HTMLPreElement>(null);
   const copy = async (): Promise<void> => {
-    await navigator.clipboard.writeText(code);
-    setCopied(true);
+    try {
+      await navigator.clipboard.writeText(code);
+      setNote("Copied.");
+    } catch {
+      if (text.current !== null) getSelection()?.selectAllChildren(text.current);
+      setNote("The browser did not allow copying. The code is selected: copy it yourself.");
+    }
   };
   return (
     <details class="replay">
       <summary>Code to replay this run</summary>
-      <pre tabIndex={0}>{code}</pre>
+      <pre tabIndex={0} ref={text}>
+        {code}
+      </pre>
       <div class="outcome-actions">
         <button type="button" class="small" onClick={() => chapter.document.insertCode(cellId, code)}>
           Insert below
         </button>
         <button type="button" class="small" onClick={() => void copy()}>
-          {copied ? "Copied" : "Copy"}
+          Copy
         </button>
+        <span class="soft" aria-live="polite">
+          {note}
+        </span>
       </div>
     </details>
   );

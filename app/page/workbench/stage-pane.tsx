@@ -172,11 +172,6 @@ export function StagePane({
       <div class="outcome" key={chosen} tabIndex={0} aria-busy={grading.phase.value.kind === "checking"}>
         {children}
         {checked && <Notices {...pane} checked={checked} passed={passed} />}
-        {checks.length === 0 ? (
-          <h2>{`${passed > 0 ? "Next is stage" : "Stage"} ${chosen}: ${stageTitles[chosen - 1]}`}</h2>
-        ) : null}
-        <Specification session={pane.session} stage={chosen} isBrief={failure !== undefined || hasMeasures} />
-        {failure && <StageFailure {...pane} check={failure} source={checked!.source} />}
         {isNewTask && chosen === current ? (
           <p>
             <button type="button" class="small" onClick={() => setNewTask(false)}>
@@ -184,6 +179,11 @@ export function StagePane({
             </button>
           </p>
         ) : null}
+        {checks.length === 0 ? (
+          <h2>{`${passed > 0 ? "Next is stage" : "Stage"} ${chosen}: ${stageTitles[chosen - 1]}`}</h2>
+        ) : null}
+        <Specification session={pane.session} stage={chosen} isBrief={failure !== undefined || hasMeasures} />
+        {failure && <StageFailure {...pane} check={failure} source={checked!.source} />}
         {hasMeasures ? <Measures result={result!} /> : null}
         <ul class="checks">
           {checks.map(

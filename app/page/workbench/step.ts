@@ -43,7 +43,10 @@ export function stepOf({ stepped }: CheckResult, event: number, frame?: StoryFra
   const labelled = frame ? marksOf(frame) : [];
   return {
     title: frame ? `Step ${frame.step}: ${frame.title}` : (step?.title ?? "The lines of this step were not recorded."),
-    details: [frame?.message ?? [], step?.printed?.map((line) => `printed ${line}`) ?? []].flat(),
+    details: [
+      frame?.message ? `message: ${frame.message}` : [],
+      step?.printed?.map((line) => `printed ${line}`) ?? [],
+    ].flat(),
     source: stepped?.file.text,
     ran: step ? rulesOf(files, step).flatMap(({ lines }) => lines) : [],
     marks: labelled.length > 0 ? labelled : effects.map(({ line }) => ({ line: line.number, label: "", isBad: false })),

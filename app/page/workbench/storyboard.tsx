@@ -79,9 +79,14 @@ function Row({
       </button>
     );
   };
+  const choose = ({ currentTarget }: Event): void => {
+    onChoose(frame);
+    // The chosen row grows, and its last lines may end up below the window.
+    requestAnimationFrame(() => (currentTarget as Element).scrollIntoView({ block: "nearest" }));
+  };
   const facts = [frame.when, frame.times && `${frame.times} times`].filter(Boolean);
   return (
-    <tr class={isChosen ? "story-frame is-chosen" : "story-frame"} onClick={() => onChoose(frame)}>
+    <tr class={isChosen ? "story-frame is-chosen" : "story-frame"} onClick={choose}>
       <th scope="row">{frame.step}</th>
       <td>
         <button
@@ -128,6 +133,7 @@ export function StoryboardTable(properties: Properties): JSX.Element {
       <td colSpan={columns.length + 2}>{content}</td>
     </tr>
   );
+  const hasCommitted = frames.some(({ cells }) => cells.some(({ boxes }) => boxes.some((box) => box?.isCommitted)));
   return (
     <table class="storyboard" aria-label="Storyboard" onKeyDown={onKeyDown}>
       <thead>
@@ -167,6 +173,9 @@ export function StoryboardTable(properties: Properties): JSX.Element {
           )}
         </tbody>
       )}
+      {hasCommitted ? (
+        <tfoot>{note(<span class="soft">A filled box is committed. A blue outline marks a change.</span>)}</tfoot>
+      ) : null}
     </table>
   );
 }

@@ -41,9 +41,11 @@ async function take(page: Page, name: string, top?: Locator): Promise<void> {
   await page.close();
 }
 
-test("the home page", async () => {
-  const { page } = await open(context, server, "");
-  await take(page, "home.png");
+test("a chapter's figure", async () => {
+  const { page } = await open(context, server, "15-raft-log");
+  await page.setViewportSize({ width: 1280, height: 640 });
+  await page.locator('[data-kernel="idle"]').waitFor();
+  await take(page, "chapter.png", cellOf(page, "summary-figure"));
 });
 
 test("a run in the player", async () => {
@@ -57,15 +59,16 @@ test("a run in the player", async () => {
   await take(page, "player.png", player);
 });
 
-test("an exercise with a wrong answer", async () => {
-  const id = "05-two-generals/idempotent-receiver";
-  writeFileSync(course.exercise(id), readMutant(root, id, "id-alone").source);
-  const { page } = await open(context, server, "05-two-generals");
-  const exercise = cellOf(page, "check-idempotent-receiver");
-  await scrollTo(exercise);
-  await exercise.getByRole("button", { name: "Check", exact: true }).click();
-  await exercise.locator(".failing-run .player-host").waitFor();
-  await page.setViewportSize({ width: 1280, height: 1240 });
-  await page.locator('[data-kernel="idle"]').waitFor();
-  await take(page, "exercise.png", exercise.locator(".check-bar"));
+test("the workbench with a wrong store", async () => {
+  const id = "24-build-a-store/store";
+  writeFileSync(course.exercise(id), readMutant(root, id, "no-up-to-date-check").source);
+  const page = await context.newPage();
+  await page.setViewportSize({ width: 1366, height: 860 });
+  await page.goto(`${server.origin}/24-build-a-store.html#workbench-store`);
+  const workbench = page.getByRole("main", { name: "Workbench" });
+  await workbench.getByRole("button", { name: "Check", exact: true }).click();
+  await workbench.getByRole("button", { name: /^Show how your code fails/ }).click();
+  await workbench.locator(".step-line").first().waitFor();
+  await page.mouse.move(0, 0);
+  await take(page, "workbench.png");
 });

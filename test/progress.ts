@@ -23,6 +23,10 @@ export default class ProgressReporter extends DefaultReporter {
     super.onTestModuleEnd(file);
     this.ended += 1;
     if (!file.ok()) this.failed += 1;
+    // Vitest gives the reasons at the end, which a run that is cut short never reaches.
+    for (const test of this.isTTY ? [] : file.children.allTests("failed")) {
+      this.log(`── failed: ${test.fullName}\n${test.result().errors?.[0]?.stack?.slice(0, 1500)}`);
+    }
     const part = (count: number): number => Math.floor((count * parts) / this.files);
     if (this.isTTY || this.files < parts || part(this.ended) === part(this.ended - 1)) return;
     const seconds = Math.round((Date.now() - this.since) / 1000);

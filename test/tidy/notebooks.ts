@@ -19,7 +19,8 @@ const summaryLinesMax = 90;
 const codeLinesMedianMax = 10;
 const codeWidthMax = 100;
 const shortAnswerWidthMax = 80;
-const minutesMin = 25;
+/** A lab's chapter is little more than a specification. */
+const minutesMin = 10;
 const minutesMax = 150;
 
 const isList = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);

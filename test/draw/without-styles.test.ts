@@ -28,7 +28,11 @@ function unreadable(svg: string): readonly string[] {
   const faults: string[] = [];
   const first = root.children.find(({ tag }) => !["title", "desc"].includes(tag));
   if (first?.tag !== "rect" || first.attributes["fill"] !== ground) faults.push("no ground");
-  const look = (read: Read, inherited: { readonly fill?: string; readonly stroke?: string }, before?: Read): void => {
+  const look = (
+    read: Read,
+    inherited: { readonly fill?: string; readonly stroke?: string },
+    before: readonly Read[] = [],
+  ): void => {
     const { fill = inherited.fill, stroke = inherited.stroke } = read.attributes;
     const isShape = ["path", "rect", "circle", "line", "text"].includes(read.tag);
     // A line without a fill is one that encloses nothing.
@@ -40,19 +44,27 @@ function unreadable(svg: string): readonly string[] {
       if (stroke !== undefined && stroke !== "none") faults.push(`letters under a stroke: ${read.text}`);
     }
     for (const [at, child] of read.children.entries())
-      look(child, { ...(fill && { fill }), ...(stroke && { stroke }) }, read.children[at - 1]);
+      look(
+        child,
+        { ...(fill && { fill }), ...(stroke && { stroke }) },
+        child.tag === "text" ? read.children.slice(0, at) : [],
+      );
   };
   look(root, {});
   return faults;
 }
 
-/** The colour that a text stands on: that of an opaque box around it which is drawn just before it, or the ground. */
-function behind(text: Read, box: Read | undefined): string {
-  if (box?.tag !== "rect") return ground;
-  const { x, y, width, height, fill = "none", opacity, "fill-opacity": fillOpacity } = box.attributes;
-  const [across, down] = [Number(text.attributes["x"]) - Number(x), Number(text.attributes["y"]) - Number(y)];
-  const isInside = across >= 0 && across <= Number(width) && down >= 0 && down <= Number(height);
-  return isInside && fill.startsWith("#") && (opacity ?? fillOpacity) === undefined ? fill : ground;
+/** The colour that a text stands on: that of the last opaque box or circle around it in its group, or the ground. */
+function behind(text: Read, before: readonly Read[]): string {
+  const [textX, textY] = [Number(text.attributes["x"]), Number(text.attributes["y"])];
+  const shape = before.findLast(({ tag, attributes }) => {
+    const { x, y, width, height, cx, cy, r, fill = "none", opacity, "fill-opacity": fillOpacity } = attributes;
+    if (!fill.startsWith("#") || (opacity ?? fillOpacity) !== undefined) return false;
+    if (tag === "circle") return Math.hypot(textX - Number(cx), textY - Number(cy)) <= Number(r);
+    const [across, down] = [textX - Number(x), textY - Number(y)];
+    return tag === "rect" && across >= 0 && across <= Number(width) && down >= 0 && down <= Number(height);
+  });
+  return shape?.attributes["fill"] ?? ground;
 }
 
 function describeShape({ tag, attributes, text }: Read): string {

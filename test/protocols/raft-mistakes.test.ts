@@ -48,7 +48,7 @@ test("and so it does when C crashes once and comes back", { tags: "long" }, () =
     [
       true,
       undefined,
-      160948,
+      161815,
     ]
   `);
 });

@@ -6,7 +6,7 @@ import { noSnapshots } from "./ledger";
 import { fewMessages, onlyReads, smallDisk } from "./situations/budgets";
 import { blackout, lostReply, tornSteps } from "./situations/crashes";
 import { lateRival, lateVotes, loneMinority, lostLeader, steadyLeader, twoCandidates } from "./situations/elections";
-import { deposedLeader, freshLeader } from "./situations/reads";
+import { deposedLeader, freshLeader, retriedRead } from "./situations/reads";
 import {
   afterLongLog,
   figure8,
@@ -19,6 +19,7 @@ import {
   troubledReturn,
   withBacklog,
 } from "./situations/replication";
+import { answerBeforeSnapshot, messagesBeforeSnapshot, voteAfterSnapshot } from "./situations/snapshots";
 import { succession } from "./situations/succession";
 import type { TinyCluster } from "./tiny";
 import type { Conditions, Trial } from "./trial";
@@ -79,6 +80,10 @@ const scripts = {
   "retries with an unusual mix of operations": (director) => director.random.pick([lostReply, lateCopies])(director),
   "leaders change under an unusual mix of operations": (director) =>
     director.random.pick([succession, freshLeader])(director),
+  "a server is asked for its vote right after a snapshot": voteAfterSnapshot,
+  "a leader's first messages arrive after a snapshot": messagesBeforeSnapshot,
+  "a follower's old answer arrives after a snapshot": withBacklog(answerBeforeSnapshot, 1),
+  "a read is retried at a deposed leader": retriedRead,
 } satisfies Record<string, Trial["script"]>;
 
 function trial(
@@ -91,7 +96,7 @@ function trial(
   return { title, script: scripts[title], sizes, workloads: some, runs: [quick, thorough] };
 }
 
-const { none, usual, slow, reading, crowd, busy, writesThenReads, readerAndWriter } = workloads;
+const { none, usual, single, slow, reading, crowd, busy, writesThenReads, readerAndWriter } = workloads;
 const mostlyThree = [3, 3, 3, 5];
 const append = { kind: "append", key: "x", value: "a1;" } as const;
 const get = { kind: "get", key: "x" } as const;
@@ -207,6 +212,9 @@ export const stages: readonly Stage[] = [
       { ...trial("one leader after another is cut off with a backlog", [3], [slow], 2, 40), backlogs: [6, 20, 60] },
       trial("retries with an unusual mix of operations", [1, 3], unusualMixes, 4, 40),
       trial("the leader depends on a server that has just received a snapshot", [3], [usual, crowd], 8, 80),
+      trial("a server is asked for its vote right after a snapshot", [3], [single], 4, 20),
+      trial("a leader's first messages arrive after a snapshot", [3], [single], 3, 20),
+      { ...trial("a follower's old answer arrives after a snapshot", [3], [usual], 4, 20), backlogs: [12, 30] },
     ],
   },
   {
@@ -224,6 +232,7 @@ export const stages: readonly Stage[] = [
       trial("one leader after another is cut off", mostlyThree, [reading], 10, 200),
       trial("random faults", mostlyThree, [reading], 5, 150),
       trial("leaders change under an unusual mix of operations", [3], unusualMixes, 3, 40),
+      trial("a read is retried at a deposed leader", [3], [readerAndWriter], 4, 20),
     ],
   },
 ];

@@ -42,6 +42,7 @@ const bystanders = ["dan", "eve", "fay", "gus", "hal", "ivy", "jo", "kim", "lee"
 export const workloads = {
   none: {},
   usual: three(usual),
+  single: { ann: { operations: mixed, thinkMs: [0, 10] } },
   slow: { ann: { ...usual, thinkMs: [0, 300] }, bob: { ...usual, thinkMs: [0, 300] } },
   reading: three({ ...usual, operations: mostlyReads, thinkMs: [0, 80] }),
   crowd: { ann: usual, bob: usual, ...Object.fromEntries(bystanders.map((name) => [name, bystander])) },

@@ -51,16 +51,20 @@ function* readAtOnce(director: Director, server: NodeId): Steps {
 }
 
 /** A new read reaches the old leader, and then the answers that its followers sent before they elected another. */
-function* lateConfirmation(director: Director, leader: NodeId): Steps {
+function* lateConfirmation(director: Director, leader: NodeId, readers: readonly NodeId[] = ["cy"]): Steps {
   const rest = director.others(leader);
   const old = director.history.length;
   yield* director.until(() => director.history.slice(old).some(({ client }) => client === "cy"), 800);
   director.cut(["cy"], rest);
-  director.heal(["cy"], [leader]);
-  yield* director.until(() => {
-    const { node, input } = director.step ?? {};
-    return node === leader && input?.kind === "message" && input.from === "cy" && kindOf(input.message) === "Request";
-  }, 800);
+  for (const reader of readers) {
+    director.heal([reader], [leader]);
+    yield* director.until(() => {
+      const { node, input } = director.step ?? {};
+      return (
+        node === leader && input?.kind === "message" && input.from === reader && kindOf(input.message) === "Request"
+      );
+    }, 800);
+  }
   director.heal(rest, [leader]);
   director.release(rest, [leader]);
   yield* director.wait(30);
@@ -82,4 +86,26 @@ export function* freshLeader(director: Director): Steps {
   director.connect(rest);
   director.hasReached = (yield* director.newLeader(rest)) !== undefined;
   yield* calm(director, [leader]);
+}
+
+/**
+ * The reply to ann's read is lost, and one follower's answers from that time are late. They reach the leader when it has
+ * been deposed, after a new read and ann's retry. The clients are those of the workload `readerAndWriter`.
+ */
+export function* retriedRead(director: Director): Steps {
+  const { random, servers } = director;
+  const leader = yield* director.establishedLeader();
+  if (leader === undefined) return yield* calm(director);
+  const rest = director.others(leader);
+  director.hold([random.pick(rest)], [leader]);
+  yield* director.wait(100);
+  director.cut(servers, ["ann"]);
+  yield* director.wait(60);
+  director.cut(["ann"], servers);
+  director.cut(["bob", "cy"], [leader]);
+  director.connect(rest);
+  if ((yield* director.newLeader(rest)) === undefined) return yield* calm(director);
+  director.hasReached = (yield* director.acknowledgement()) !== undefined;
+  yield* lateConfirmation(director, leader, ["cy", "ann"]);
+  yield* calm(director);
 }

@@ -49,7 +49,7 @@ export interface StoryFrame {
   readonly title: string;
   /** The fields of the message, for example `term=1 prevIndex=0`. */
   readonly message?: string;
-  /** For example `326 ms`. Missing in a run without times. */
+  /** The time, and the cut links if they have changed: `326 ms, links cut: A ↔ B, C`. */
   readonly when?: string;
   readonly actions: readonly StoryAction[];
   /** The columns after this step. */

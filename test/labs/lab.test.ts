@@ -144,3 +144,27 @@ test("a misspelt rule is refused, and not left unchecked", { tags: "long" }, asy
   expect(message).toMatch(/saftey.*safety/s);
   expect(() => grading.lab({ difference: "", stages: [{ ...stage, trials: [] }] })).toThrow(/trials.length is 0/);
 });
+
+test("a scene that throws with fewer clients keeps its failure", { tags: "long" }, async () => {
+  const faults = adversary({ untilMs: 500, servers: ["A"], spared: ["pay", "ann", "bob", "cy"] });
+  const { message } = await checked(
+    "",
+    labOf((draw) => ({ ...scene(draw), faults })),
+  );
+  expect(message).toBe("ann is never charged");
+});
+
+test("a reply is shown with its result", { tags: "long" }, async () => {
+  expect(grading.explainCheck(await checked("return 7;"))).toContain("sends ok result=7 to ann");
+});
+
+test("a shrunk run shows clock readings without its new times", { tags: "long" }, async () => {
+  const body = `const now = yield* node.local((_, out) => out.localTime); ${charging("order + now")}`;
+  const { evidence } = await checked(
+    body,
+    labOf((draw) => ({ ...scene(draw), isAsynchronous: false })),
+  );
+  const times = evidence!.storyboard!.frames.map(({ when }) => when).join();
+  expect(times).toContain("its clock shows");
+  expect(times).not.toContain(" ms");
+});

@@ -154,3 +154,19 @@ test("the deep imports of earlier releases still find, shrink and replay a failu
   expect(finding!.kind).toBe("safety");
   expect(replayed(cast, shrunk(cast, run, finding!)!)!.size).toBeLessThan(20);
 });
+
+test("a storyboard says which links are cut", { tags: "long" }, () => {
+  const majority = "hasMajority(state, (peer) => state.votes.includes(peer))";
+  const store = storeFrom(solution, [majority, "(state.votes.length >= state.peers.length / 2)"]);
+  const { frames } = judgeStoreStage(systemsOf(store), 2).evidence!.storyboard!;
+  expect(frames.map(({ when }) => when).join()).toMatch(/links cut: \w, \w ↔ \w, \w, \w/);
+});
+
+test("a voter that forgets its snapshot's term is found in a store that compacts late", () => {
+  const store = storeFrom(solution, [
+    "const lastTerm = termAt(state, last);",
+    "const lastTerm = state.log.at(-1)?.term ?? 0;",
+  ]);
+  const late = (config: StoreConfig) => systemOf(store, { ...config, snapshotEvery: 3 * config.snapshotEvery });
+  expect(judgeStoreStage(late, 5, { seed: 1513, shrink: false }).rule).toBe("one command per position");
+});

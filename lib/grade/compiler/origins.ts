@@ -5,7 +5,10 @@
 import type ts from "@tslab/typescript-for-tslab";
 import type { Compiler } from "./types";
 
-/** For each of `effect 0`, `state.log`, `view.leads` and `error`: the site that did it, its caller, and when. */
+/**
+ * For each of `effect 0`, `state.log`, `view.leads` and `error`: the site that did it last, its caller, and when. For a
+ * list, `state.log+` is the first site that added or replaced an item, and `state.log-` the first that truncated it.
+ */
 export type Origins = { [what: string]: readonly [site: number, caller: number, order?: number] };
 
 /** Samples a node: its number of effects so far, and the values whose fields are watched. */
@@ -56,7 +59,13 @@ export function makeOrigins() {
     const fields = typeof value === "object" && !Array.isArray(value) ? (value ?? {}) : { state: value };
     for (const [field, part] of Object.entries(fields)) {
       const [what, text = ""] = [`${name}.${field}`, JSON.stringify(part) as string | undefined];
-      if (text !== now.texts.get(what)) now.found[what] = origin;
+      const old = now.texts.get(what);
+      if (text !== old) now.found[what] = origin;
+      if (text !== old && old !== undefined && Array.isArray(part)) {
+        const items = text.slice(1, -1);
+        if (!old.includes(items)) now.found[`${what}+`] ??= origin;
+        else if (old.startsWith(items, 1)) now.found[`${what}-`] ??= origin;
+      }
       now.texts.set(what, text);
       now.left -= text.length + 200;
     }

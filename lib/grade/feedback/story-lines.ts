@@ -24,8 +24,12 @@ export function withLines(
     const rule = typeof site === "number" ? rules[sites[site]?.rule ?? -1] : undefined;
     return rule !== undefined && rule.to - rule.from < helperLines;
   };
-  const foundFor = (origin: StoryAction["origin"]): unknown =>
-    origin && (origins as { [event: number]: { [what: string]: unknown } } | undefined)?.[origin[0]]?.[origin[1]];
+  const foundFor = (origin: StoryAction["origin"]): unknown => {
+    if (origin === undefined) return undefined;
+    const [event, what] = origin;
+    const inStep = (origins as { [event: number]: { [what: string]: unknown } } | undefined)?.[event];
+    return inStep?.[what] ?? inStep?.[what.replace(/[+-]$/, "")];
+  };
   /** Whether a save came before a change matters, so actions are put in the order in which they happened. */
   const orderOf = ({ origin, kind }: StoryAction): number => {
     const order = (foundFor(origin) as readonly unknown[] | undefined)?.[2];

@@ -7,6 +7,7 @@ import { viewOf } from "../../trace/replay";
 import type { Traced } from "../../trace/replay";
 import type { LabEvidence } from "../evidence";
 import type { LabScore, LabStall } from "../scene";
+import { cutsOf } from "../story/cuts";
 import { Frames } from "../story/frames";
 import { readSteps } from "../story/steps";
 import type { RunStep } from "../story/steps";
@@ -82,9 +83,12 @@ export function shownFailure(staged: Staged, replayed: Replayed, isShrunk: boole
   const finding = error ? errorFinding(error, scene) : replayed.finding;
   const { kind, about, sentence } = finding;
   const own = kind === "error" || kind === "flood" ? undefined : scene.story?.(finding, steps);
-  const story = own ?? { subject: about === undefined ? "" : briefData(about, 60) };
-  const frames = new Frames(traced.trace, steps, story);
-  const storyboard = storyboardOf({ steps, story, frames, clients, kind, about, needed: replayed.moves });
+  const story = own ?? {
+    subject: about === undefined ? "" : `${typeof about === "number" ? "the value " : ""}${briefData(about, 60)}`,
+  };
+  const frames = new Frames(traced.trace, steps, story, hasTrueTimes(replayed));
+  const cutsAt = cutsOf(traced.trace, clients, { afterStep: replayed.moves ?? 0, links: replayed.cut ?? [] });
+  const storyboard = storyboardOf({ steps, story, frames, cutsAt, clients, kind, about, needed: replayed.moves });
   const size = replayed.size ?? storyboard.steps;
   const run = { traced, sentence, lines: runLines(steps, frames), size, wrongAt: storyboard.frames.at(-1)?.event ?? 0 };
   const brief = briefFailure(staged, finding);
@@ -134,4 +138,13 @@ function runLines(all: readonly RunStep[], frames: Frames): readonly string[] {
   if (steps.length <= stepsMax) return linesOf(steps);
   const gap = `      … ${steps.length - stepsMax} more steps …`;
   return [...linesOf(steps.slice(0, stepsMax - 100)), gap, ...linesOf(steps.slice(-100))];
+}
+
+/**
+ * Except in a stall, shrinking gives the steps new times but keeps their clock readings. Side by side, the two would look
+ * like a clock fault, so only the readings are shown.
+ */
+function hasTrueTimes({ traced: { trace }, moves, finding }: Replayed): boolean {
+  const isRetimed = moves !== undefined && finding.kind !== "stall";
+  return trace.time === "ms" && !(isRetimed && trace.events.some((event) => "clockMs" in event));
 }

@@ -2,7 +2,6 @@
  * Shrinks a lab's failing run. Fewer requests and fewer faults give another simulation, which the specification allows
  * as it allowed the first. Single steps are left out only where the broken rule does not depend on times.
  */
-import { OptionError } from "../../options/errors";
 import { always } from "../../protocol";
 import type { AnyProtocol, Property, World } from "../../protocol";
 import { shrinkRun } from "../../seeds";
@@ -12,6 +11,7 @@ import type { SimulateOptions } from "../../sim";
 import type { Traced } from "../../trace/replay";
 import { fewest } from "../../verify/fewest";
 import type { LabRule, LabStall } from "../scene";
+import type { Links } from "../story/cuts";
 import { deadlineOf, errorRule, play, simulationOf } from "./play";
 import type { Finding, Played, Staged } from "./play";
 
@@ -27,9 +27,9 @@ class Effort {
   }
 
   /** Whether the other run breaks the same rule in the same way. */
-  failsAlike({ finding }: Played, other: Played): boolean {
-    this.left -= other.run.events + 50;
-    return other.finding?.kind === finding!.kind && other.finding.rule === finding!.rule;
+  failsAlike({ finding }: Played, other: Played | undefined): other is Played {
+    this.left -= (other?.run.events ?? 0) + 50;
+    return other?.finding?.kind === finding!.kind && other.finding.rule === finding!.rule;
   }
 }
 
@@ -39,11 +39,23 @@ export function similarFailures(first: Played, seedStep: number): readonly Playe
   const found = [first];
   for (let later = 1; later <= Math.min(80, 4 * (first.trial.runs[1] - 1)); later++) {
     if (effort.isSpent || found.length === 8) break;
-    const other = play({ ...first, seed: first.seed + later * seedStep });
+    const other = tryToPlay({ ...first, seed: first.seed + later * seedStep });
     if (effort.failsAlike(first, other)) found.push(other);
   }
   const size = ({ scene, run }: Played): number => scene.config.servers.length * 10_000 + run.events;
   return found.toSorted((one, other) => size(one) - size(other));
+}
+
+/**
+ * Undefined if the variant cannot be played: a scene may name a client that was left out, and a restart may have lost
+ * its crash. The failure that was found still stands.
+ */
+function tryToPlay(...variant: Parameters<typeof play>): Played | undefined {
+  try {
+    return play(...variant);
+  } catch {
+    return undefined;
+  }
 }
 
 export function withLessWork(first: Played): Played {
@@ -54,7 +66,7 @@ export function withLessWork(first: Played): Played {
     const kept = new Set(remaining);
     const omitted = all.filter((place) => !kept.has(place));
     if (kept.size === 0) return false;
-    const other = play({ ...first, omitted }, { eventsMax: Math.ceil(1.1 * first.run.events) + 20 });
+    const other = tryToPlay({ ...first, omitted }, { eventsMax: Math.ceil(1.1 * first.run.events) + 20 });
     if (effort.failsAlike(first, other)) best = other;
     return best === other;
   };
@@ -70,15 +82,9 @@ export function withFewerFaults(first: Played): Played {
   fewest(
     (first.run.options.faults ?? []).toReversed(),
     (faults) => {
-      try {
-        const other = play(first, { faults: faults.toReversed(), eventsMax: 2 * first.run.events + 20 });
-        if (effort.failsAlike(first, other)) best = other;
-        return best === other;
-      } catch (error) {
-        // The remaining faults contradict each other, as a restart without its crash does.
-        if (error instanceof OptionError) return false;
-        throw error;
-      }
+      const other = tryToPlay(first, { faults: faults.toReversed(), eventsMax: 2 * first.run.events + 20 });
+      if (effort.failsAlike(first, other)) best = other;
+      return best === other;
     },
     effort,
   );
@@ -125,6 +131,8 @@ export interface Replayed {
   /** The numbers of events and moves; for a stall, only those before the faults end. */
   readonly size?: number;
   readonly moves?: number;
+  /** The links that stay cut after those moves. */
+  readonly cut?: Links;
 }
 
 /** Replays a schedule. Undefined if it cannot be played, or no longer fails. */
@@ -147,7 +155,15 @@ function replayOf(source: SimulateOptions | Traced, rules: Rules, more: ShrinkOp
   const { kind, run, size, sentence } = failure;
   const finding: Finding | undefined =
     kind === "fail" ? { kind: "error", rule: errorRule, sentence } : rules.found(kind);
-  return finding && { traced: run, finding, size, moves: failure.schedule.moves.length };
+  return (
+    finding && {
+      traced: run,
+      finding,
+      size,
+      moves: failure.schedule.moves.length,
+      cut: failure.schedule.calm?.cut ?? [],
+    }
+  );
 }
 
 /**

@@ -59,7 +59,9 @@ export function disputeOf(about: About, steps: readonly LabStep[], servers: read
   const lagging = about.connected && laggard(steps.at(-1)!, about.connected);
   const position = about.position ?? lagging?.position ?? (own[0] && positionOf(own[0], steps));
   const rivals = steps.flatMap(({ view }) => sent.get(entryAt(asView(view), position ?? 0)?.name ?? "") ?? []);
-  const commands = [...new Map([...own, ...rivals].map((one) => [nameOf(one), one])).values()];
+  // In a stall, the progress of other commands says nothing about the one that waits.
+  const disputed = about.connected && own.length > 0 ? own : [...own, ...rivals];
+  const commands = [...new Map(disputed.map((one) => [nameOf(one), one])).values()];
   return { position, commands, servers: about.servers ?? lagging?.servers ?? answered?.servers ?? [] };
 }
 

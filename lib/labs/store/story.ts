@@ -18,6 +18,9 @@ export function storeStory(problem: LabProblem, steps: readonly LabStep[], serve
   ];
   const named = dispute.servers.length > 0 ? dispute.servers : servers;
   const latest = steps.filter(({ node, before, after }) => named.includes(node) && before !== after).slice(-8);
+  // A stall has less room, so only its last two elections come first.
+  const epochs = [...new Set(steps.flatMap(({ view }) => asView(view).leads ?? []))];
+  const recentEpoch = about.connected ? (epochs.at(-2) ?? 0) : 0;
   const positions =
     position === undefined ? [] : position > 1 && servers.length <= 3 ? [position - 1, position] : [position];
   return {
@@ -26,7 +29,7 @@ export function storeStory(problem: LabProblem, steps: readonly LabStep[], serve
     notes: (step) =>
       servers.includes(step.node) && step.number > 0
         ? [
-            ...leaderNotes(step),
+            ...leaderNotes(step, recentEpoch),
             ...oldMessageNotes(step, servers),
             ...positionNotes(step, dispute),
             ...commandNotes(step, dispute),
@@ -73,10 +76,16 @@ function oldMessageNotes(step: LabStep, servers: readonly NodeId[]): readonly La
   return [{ text: `acts on a message from before it led epoch ${leads}` }];
 }
 
-function leaderNotes({ view, viewBefore, kind }: LabStep): readonly LabNote[] {
+function leaderNotes({ view, viewBefore, kind }: LabStep, recentEpoch: number): readonly LabNote[] {
   const [old, now] = [asView(viewBefore).leads, asView(view).leads];
   if (old === now || (now === null && kind === "start")) return [];
-  return [{ text: now === null ? "stops leading" : `leads epoch ${now}`, field: "view.leads", isMinor: now === null }];
+  return [
+    {
+      text: now === null ? "stops leading" : `leads epoch ${now}`,
+      field: "view.leads",
+      isMinor: now === null || now < recentEpoch,
+    },
+  ];
 }
 
 function positionNotes(step: LabStep, { position }: Dispute): readonly LabNote[] {
@@ -90,10 +99,13 @@ function positionNotes(step: LabStep, { position }: Dispute): readonly LabNote[]
   // A view without its uncommitted log says nothing about an entry that is not committed.
   if (isOther && !isCompacted && (now.uncommitted !== undefined || (was && is))) {
     const text = was && is ? `replaces ${was.name} by ${is.name}` : is ? `adds ${is.name}` : `loses ${was!.name}`;
-    notes.push({ text: `${text} at ${position}`, field: wasCommitted ? "view.committed" : "view.uncommitted" });
+    notes.push({
+      text: `${text} at ${position}`,
+      field: `view.${wasCommitted ? "committed" : "uncommitted"}${is ? "+" : "-"}`,
+    });
   }
   if (isCommitted && !wasCommitted && !isCompacted)
-    notes.push({ text: `commits ${is!.name} at ${position}`, field: "view.committed" });
+    notes.push({ text: `commits ${is!.name} at ${position}`, field: "view.committed+" });
   if (wasCommitted && !isCommitted && step.kind !== "start")
     notes.push({ text: `no longer shows ${position} as committed`, field: "view.committed" });
   return notes;
@@ -124,12 +136,12 @@ function commandNotes(step: LabStep, { commands, position = 0 }: Dispute): reado
       if (gain < 0 && isRead) continue;
       notes.push({
         text: gain > 0 ? `adds ${name} to ${field}` : `drops ${name} from ${field}`,
-        field: `state.${field}`,
+        field: `state.${field}${gain > 0 ? "+" : ""}`,
       });
     }
     for (let at = Math.max(topOf(old), now.compacted) + 1; at <= topOf(now); at++) {
       if (at !== position && entryAt(now, at)?.name === name)
-        notes.push({ text: `commits ${name}`, field: "view.committed" });
+        notes.push({ text: `commits ${name}`, field: "view.committed+" });
     }
     for (const sent of step.sent) {
       const { kind, seq, value = null } = fieldsOf(sent.message);

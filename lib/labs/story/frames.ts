@@ -27,6 +27,7 @@ export class Frames {
     private readonly trace: Trace,
     private readonly steps: readonly RunStep[],
     private readonly story: LabStory,
+    private readonly showsTimes = trace.time === "ms",
   ) {
     this.places = new Map(trace.events.map((event, place) => [event, place]));
   }
@@ -43,9 +44,7 @@ export class Frames {
       .slice(kindOf(step.message).length)
       .trim();
     const clock = "clockMs" in first && isAtServer ? [this.clockText(step)] : [];
-    const when = [...(this.trace.time === "ms" && first.at > 0 ? [`${Math.round(first.at)} ms`] : []), ...clock].join(
-      ", ",
-    );
+    const when = [...(this.showsTimes && first.at > 0 ? [`${Math.round(first.at)} ms`] : []), ...clock].join(", ");
     // At a restart, what the node has lost is the evidence.
     const room = step.kind === "start" ? 2 * width.changes : width.changes;
     const isExplained = notes.length > 0 && !isAtServer;
@@ -153,7 +152,10 @@ function changesOf(step: RunStep, event: number, width: number, notes: readonly 
   const [old, now] = [fieldsOf(step.before), fieldsOf(step.after)];
   const saved = fieldsOf(step.first.kind === "start" ? step.first.saved : null);
   const changes = Object.keys({ ...old, ...now })
-    .filter((field) => old[field] !== now[field] && !notes.some((note) => note.field === `state.${field}`))
+    .filter(
+      (field) =>
+        old[field] !== now[field] && !notes.some((note) => note.field?.replace(/[+-]$/, "") === `state.${field}`),
+    )
     .map((field) => {
       const text = changeText(field, old[field], now[field], Math.max(48, width / 2));
       return {
@@ -189,7 +191,7 @@ function effectsOf(step: RunStep, event: number, width: number, notes: readonly 
   for (const [place, effect] of effects.slice(0, effectsKept).entries()) {
     const origin = [event, `effect ${place}`] as const;
     if (effect.kind === "send" && !notes.some(({ sent }) => sent === effect)) {
-      const what = width === 0 ? kindOf(effect.message).slice(0, 40) : briefMessage(effect.message, width);
+      const what = width === 0 ? labelOf(effect.message) : briefMessage(effect.message, width);
       const same = what === lastSent && actions.at(-1)!.kind === "send" ? actions.pop() : undefined;
       const text = same ? `${same.text}, ${effect.to}` : `sends ${what} to ${effect.to}`;
       actions.push({ kind: "send", origin, ...same, text: cutShort(text, width + 60) });
@@ -208,11 +210,17 @@ function effectsOf(step: RunStep, event: number, width: number, notes: readonly 
   return effectsKept === Infinity ? actions : [...actions, crashOf(effects, effectsKept, event)];
 }
 
+/** A message's kind. Every reply of sequential code has the kind `ok`, so its result is added. */
+function labelOf(message: Data): string {
+  const { kind, result } = fieldsOf(message);
+  return kind === "ok" && result !== undefined ? `ok result=${briefData(result, 32)}` : kindOf(message).slice(0, 40);
+}
+
 function crashOf(effects: readonly Effect[], kept: number, event: number): StoryAction {
   const place = effects.findIndex(({ kind }, at) => at >= kept && (kind === "save" || kind === "send"));
   const lost = effects[place];
   if (lost === undefined) return { kind: "crash", text: "crashes" };
-  const what = lost.kind === "send" ? `sends ${kindOf(lost.message)} to ${lost.to}` : "saves";
+  const what = lost.kind === "send" ? `sends ${labelOf(lost.message)} to ${lost.to}` : "saves";
   return { kind: "crash", text: `crashes before it ${what}`, origin: [event, `effect ${place}`] };
 }
 

@@ -36,7 +36,7 @@ export interface LabNote {
   readonly text: string;
   /** Links the note to the line that sent this item of `step.sent`. */
   readonly sent?: LabStep["sent"][number];
-  /** Links the note to the line that changed this field, for example `view.leads` or `state.log`. */
+  /** Links the note to the line that changed this field, for example `view.leads` or `state.log`; `state.log+` added to the list. */
   readonly field?: string;
   /** Whether the step may be left out if there is little room. */
   readonly isMinor?: boolean;

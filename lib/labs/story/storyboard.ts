@@ -4,6 +4,8 @@
 import type { Data, NodeId } from "../../protocol";
 import { kindOf } from "../../step";
 import type { LabEvidence, Storyboard, StoryFrame } from "../evidence";
+import { withCuts } from "./cuts";
+import type { CutsAt } from "./cuts";
 import { endingOf, originsOfRepeats, repeatsOf } from "./ending";
 import { goesBack } from "./frames";
 import type { Frames } from "./frames";
@@ -19,7 +21,7 @@ const unusual = 12;
 /** The share of a step's weight that the sender of its message gets. */
 const inherited = 0.5;
 /** Lines of text for all frames, and for those before an ending. */
-const room = { frames: 34, beforeEnding: 24 };
+const room = { frames: 34, beforeEnding: { min: 12, max: 24 } };
 const framesMax = 16;
 /** In a run with more steps than this, only steps related to the subject are shown. */
 const shortRun = 80;
@@ -29,6 +31,7 @@ export interface StorySource {
   readonly steps: readonly RunStep[];
   readonly story: LabStory;
   readonly frames: Frames;
+  readonly cutsAt: CutsAt;
   readonly clients: ReadonlySet<NodeId>;
   readonly kind: LabEvidence["kind"];
   readonly about: Data | undefined;
@@ -37,7 +40,7 @@ export interface StorySource {
 }
 
 export function storyboardOf(source: StorySource): Storyboard {
-  const { steps, story, frames, kind, needed } = source;
+  const { steps, story, frames, cutsAt, kind, needed } = source;
   const notes = new Map(steps.map((step) => [step, notesOf(story, step)]));
   const lastProgress = lastProgressOf(source, notes);
   const hasEnding = kind === "stall" || kind === "flood";
@@ -55,9 +58,11 @@ export function storyboardOf(source: StorySource): Storyboard {
     .slice(0, framesMax)
     .map(([step, weight]) => ({ weight, frame: frames.of(step, notes.get(step)!, "brief") }));
   const columns = (story.columns ?? []).map(({ cell: _cell, ...column }) => column);
-  const chosen = fitted(candidates, columns, hasEnding ? room.beforeEnding : room.frames);
-  const ending = hasEnding && {
-    ...endingOf(steps, repeats, story.nodes ?? [], frames),
+  const end = hasEnding && endingOf(steps, repeats, story.nodes ?? [], frames);
+  const chosen = fitted(candidates, columns, cutsAt, end ? roomBefore(end.repeats) : room.frames);
+  const ending = end && {
+    ...end,
+    repeats: withCuts(end.repeats, cutsAt, chosen.map(cutsAt).at(-1)),
     ...(lastProgress !== undefined && { lastProgress }),
     ...(needed !== undefined && needed > 0 && { lastFaulty: needed }),
   };
@@ -70,6 +75,7 @@ export function storyboardOf(source: StorySource): Storyboard {
 function fitted(
   candidates: readonly { readonly frame: StoryFrame; readonly weight: number }[],
   columns: Storyboard["columns"],
+  cutsAt: CutsAt,
   lines: number,
 ): readonly StoryFrame[] {
   let chosen: readonly StoryFrame[] = [];
@@ -77,17 +83,26 @@ function fitted(
     const more = [...chosen.filter(({ event }) => event !== frame.event), frame].toSorted(
       (one, other) => one.event - other.event,
     );
-    if (framesLines({ frames: more.map(withAnyLines), columns, file: "store.ts" }).length <= lines) chosen = more;
+    if (lineCount(withCuts(more, cutsAt), columns) <= lines) chosen = more;
   };
   for (const { frame, weight } of candidates) offer(weight >= weights.last ? frame : shortened(frame));
   for (const { frame } of candidates) offer(frame);
-  return chosen;
+  return withCuts(chosen, cutsAt);
 }
+
+const lineCount = (frames: readonly StoryFrame[], columns: Storyboard["columns"]): number =>
+  framesLines({ frames: frames.map(withAnyLines), columns, file: "store.ts" }).length;
 
 /** A frame without the message's fields, and with only the first two actions and the notes. */
 function shortened({ message: _message, actions, ...frame }: StoryFrame): StoryFrame {
   const main = actions.filter(({ kind }) => kind === "note" || kind === "crash" || kind === "error");
   return { ...frame, actions: actions.filter((action, place) => place < 2 || main.includes(action)), isShort: true };
+}
+
+/** The repeating steps, and the two lines that introduce them, belong on the first screen too. */
+function roomBefore(repeats: readonly StoryFrame[]): number {
+  const { min, max } = room.beforeEnding;
+  return Math.max(min, Math.min(max, room.frames - 2 - lineCount(repeats, [])));
 }
 
 const notesOf = (story: LabStory, step: RunStep): readonly LabNote[] =>

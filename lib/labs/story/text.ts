@@ -36,7 +36,7 @@ function storyboardLines(storyboard: Storyboard): readonly string[] {
   const { subject, steps, frames, ending } = storyboard;
   const hasTicks = frames.some(({ cells }) => cells.some(({ boxes }) => boxes.some((box) => box?.isCommitted)));
   const shown = frames.filter(({ step }) => step > 0).length;
-  const title = `${shown} of ${counted(steps, "step")}${subject && `, about ${subject}`}${hasTicks ? " (✓ is committed)" : ""}:`;
+  const title = `${shown} of ${counted(steps, "step")}${subject && `, concerning ${subject}`}${hasTicks ? " (✓ is committed)" : ""}:`;
   const lines = frames.length === 0 ? [] : [...paragraph(title), ...framesLines(storyboard)];
   if (ending === undefined) return lines;
   const { lastProgress, lastFaulty, repeats, states } = ending;
@@ -78,7 +78,8 @@ export function framesLines({
   });
 }
 
-const boxText = (box: StoryBox | null): string => `[${box?.text ?? " "}]${box?.isCommitted === true ? "✓" : ""}`;
+const boxText = (box: StoryBox | null): string =>
+  `[${box?.text ?? " "}${box?.detail === undefined ? "" : `, ${box.detail}`}]${box?.isCommitted === true ? "✓" : ""}`;
 
 function frameLines({ step, title, message, when, actions, times, isShort }: StoryFrame, file: string): string[] {
   const facts = [...(times === undefined ? [] : [`${times} times`]), ...(when === undefined ? [] : [when])];

@@ -112,7 +112,7 @@ function bookNotes({ node, before, after, message, sent }: LabStep, order: strin
   const { result } = fieldsOf(sent[0]?.message);
   const concerns = JSON.stringify(message).includes(order) || old.some(({ key }) => key === fieldsOf(message)["key"]);
   if (concerns && (result === "unknown" || result === "conflict" || result === "not found"))
-    notes.push(`answers "${result}"`);
+    notes.push(`answers the ${fieldsOf(message)["kind"] as string} request with "${result}"`);
   return notes;
 }
 
@@ -136,6 +136,9 @@ export function orderStory({ about }: LabProblem): LabStory {
       if (step.number === 0 || (step.kind !== "deliver" && step.kind !== "timer")) return [];
       if (books.includes(step.node)) return bookNotes(step, about);
       if (step.node === "db") return rowNotes(step, about);
+      const { kind, status } = fieldsOf(step.message);
+      if (kind === "webhook" && JSON.stringify(step.message).includes(about))
+        return [{ text: `is told "${status as string}"`, isMinor: true }];
       if (step.node !== browserOf(about)) return [];
       return (step.after as Customer).heard
         .slice((step.before as Customer).heard.length)

@@ -187,13 +187,17 @@ function changeText(field: string, before: Data | undefined, after: Data | undef
 function effectsOf(step: RunStep, event: number, width: number, notes: readonly LabNote[]): readonly StoryAction[] {
   const { effects, effectsKept = Infinity } = step;
   const actions: StoryAction[] = [];
+  const receivers = new Map<string, number>();
   let lastSent: string | undefined;
   for (const [place, effect] of effects.slice(0, effectsKept).entries()) {
     const origin = [event, `effect ${place}`] as const;
     if (effect.kind === "send" && !notes.some(({ sent }) => sent === effect)) {
       const what = width === 0 ? labelOf(effect.message) : briefMessage(effect.message, width);
       const same = what === lastSent && actions.at(-1)!.kind === "send" ? actions.pop() : undefined;
-      const text = same ? `${same.text}, ${effect.to}` : `sends ${what} to ${effect.to}`;
+      if (!same) receivers.clear();
+      receivers.set(effect.to, (receivers.get(effect.to) ?? 0) + 1);
+      const names = [...receivers].map(([to, times]) => (times === 1 ? to : `${to} ${times} times`));
+      const text = `sends ${what} to ${names.join(", ")}`;
       actions.push({ kind: "send", origin, ...same, text: cutShort(text, width + 60) });
       lastSent = what;
     } else if (effect.kind === "save" && step.isAtServer) {

@@ -15,7 +15,17 @@ import type { LabNote, LabStory } from "./story";
 import { framesLines } from "./text";
 
 /** The priorities with which steps are chosen as frames. */
-const weights = { last: 100, note: 70, restart: 60, involved: 40, minor: 35, linked: 20, change: 15, other: 5 };
+const weights = {
+  last: 100,
+  progress: 90,
+  note: 70,
+  restart: 60,
+  involved: 40,
+  minor: 35,
+  linked: 20,
+  change: 15,
+  other: 5,
+};
 /** The extra weight of a step whose message is duplicated or reordered, or in whose state a value decreases. */
 const unusual = 12;
 /** The share of a step's weight that the sender of its message gets. */
@@ -48,7 +58,10 @@ export function storyboardOf(source: StorySource): Storyboard {
   const total = steps.at(-1)!.number;
   const isInShortPart = ({ number }: RunStep): boolean => (needed ?? total) <= shortRun && number <= (needed ?? total);
   const least = kind === "flood" ? weights.minor : story.subject === "" ? weights.change : weights.linked;
-  const candidates = [...weigh(source, notes, originsOfRepeats(steps, repeats))]
+  const weighed = new Map(weigh(source, notes, originsOfRepeats(steps, repeats)));
+  const cited = hasEnding && steps.findLast(({ number }) => number > 0 && number === lastProgress);
+  if (cited) weighed.set(cited, weights.progress);
+  const candidates = [...weighed]
     .filter(
       ([step, weight]) =>
         weight >=
@@ -59,7 +72,8 @@ export function storyboardOf(source: StorySource): Storyboard {
     .map(([step, weight]) => ({ weight, frame: frames.of(step, notes.get(step)!, "brief") }));
   const columns = (story.columns ?? []).map(({ cell: _cell, ...column }) => column);
   const end = hasEnding && endingOf(steps, repeats, story.nodes ?? [], frames);
-  const chosen = fitted(candidates, columns, cutsAt, end ? roomBefore(end.repeats) : room.frames);
+  const exchanges = repeats.filter(({ last }) => last.sentIn?.isAtServer === true).length;
+  const chosen = fitted(candidates, columns, cutsAt, end ? roomBefore(end.repeats, exchanges) : room.frames);
   const ending = end && {
     ...end,
     repeats: withCuts(end.repeats, cutsAt, chosen.map(cutsAt).at(-1)),
@@ -99,9 +113,13 @@ function shortened({ message: _message, actions, ...frame }: StoryFrame): StoryF
   return { ...frame, actions: actions.filter((action, place) => place < 2 || main.includes(action)), isShort: true };
 }
 
-/** The repeating steps, and the two lines that introduce them, belong on the first screen too. */
-function roomBefore(repeats: readonly StoryFrame[]): number {
+/**
+ * Repeating steps that are mostly messages between servers belong on the first screen, with the two lines that introduce
+ * them. Timers and polling say less than the steps before them.
+ */
+function roomBefore(repeats: readonly StoryFrame[], exchanges: number): number {
   const { min, max } = room.beforeEnding;
+  if (2 * exchanges <= repeats.length) return max;
   return Math.max(min, Math.min(max, room.frames - 2 - lineCount(repeats, [])));
 }
 

@@ -138,7 +138,7 @@ export function orderStory({ about }: LabProblem): LabStory {
       if (step.node === "db") return rowNotes(step, about);
       const { kind, status } = fieldsOf(step.message);
       if (kind === "webhook" && JSON.stringify(step.message).includes(about))
-        return [{ text: `is told "${status as string}"`, isMinor: true }];
+        return [{ text: `the webhook says "${status as string}"`, isMinor: true }];
       if (step.node !== browserOf(about)) return [];
       return (step.after as Customer).heard
         .slice((step.before as Customer).heard.length)

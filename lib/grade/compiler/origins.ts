@@ -42,13 +42,11 @@ export function withCallStack(typescript: Compiler, code: string, observer: stri
 
 /** Embedded in the compiled answer as source text, so it must be self-contained. */
 export function makeOrigins() {
-  // `left` is a budget in characters of JSON: tracking stops in a long loop over a large state, to bound the check's
-  // time.
+  // `left` is a budget in characters of JSON: tracking stops in a long loop over a large state.
+  const counters = { site: -1, effects: 0, left: 50_000_000 };
   const fresh = (probe?: Probe) => ({
     probe,
-    site: -1,
-    effects: 0,
-    left: 50_000_000,
+    ...counters,
     callers: [] as number[],
     texts: new Map<string, string>(),
     found: {} as Origins,
@@ -59,13 +57,11 @@ export function makeOrigins() {
     const fields = typeof value === "object" && !Array.isArray(value) ? (value ?? {}) : { state: value };
     for (const [field, part] of Object.entries(fields)) {
       const [what, text = ""] = [`${name}.${field}`, JSON.stringify(part) as string | undefined];
-      const old = now.texts.get(what);
+      const [old, items] = [now.texts.get(what), text.slice(1, -1)];
       if (text !== old) now.found[what] = origin;
-      if (text !== old && old !== undefined && Array.isArray(part)) {
-        const items = text.slice(1, -1);
-        if (!old.includes(items)) now.found[`${what}+`] ??= origin;
-        else if (old.startsWith(items, 1)) now.found[`${what}-`] ??= origin;
-      }
+      const isListChange = text !== old && old !== undefined && Array.isArray(part);
+      if (isListChange && !old.includes(items)) now.found[`${what}+`] ??= origin;
+      if (isListChange && old.startsWith(items, 1)) now.found[`${what}-`] ??= origin;
       now.texts.set(what, text);
       now.left -= text.length + 200;
     }

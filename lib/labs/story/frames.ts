@@ -24,7 +24,7 @@ export class Frames {
   private readonly places: ReadonlyMap<TraceEvent, number>;
 
   constructor(
-    private readonly trace: Trace,
+    trace: Trace,
     private readonly steps: readonly RunStep[],
     private readonly story: LabStory,
     private readonly showsTimes = trace.time === "ms",

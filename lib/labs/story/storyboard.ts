@@ -164,7 +164,14 @@ function weigh(source: StorySource, notes: Notes, clues: ReadonlySet<RunStep>): 
     const isUnusual = base > weights.other && (step.arrival !== undefined || goesBack(step.before, step.after));
     // A step that only repeats an earlier one gets less weight each time.
     const input = [step.node, clients.has(step.from ?? "") || step.from, kindOf(step.message)];
-    const key = JSON.stringify([step.kind, base, isUnusual, isNoted ? own.map(({ text }) => text) : input]);
+    const isNotedCopy = isNoted && step.arrival === "again";
+    const key = JSON.stringify([
+      step.kind,
+      base,
+      isUnusual,
+      isNotedCopy,
+      isNoted ? own.map(({ text }) => text) : input,
+    ]);
     const count = counts.get(key) ?? 0;
     counts.set(key, count + 1);
     const fading = count < 2 || (step.kind === "start" && count < 4) ? 1 : 1.2 / count;

@@ -106,7 +106,7 @@ describe("a notebook's player", () => {
     await page.locator(".dlp").nth(1).press("ArrowRight");
     expect(await page.locator(".dlp-now").allInnerTexts()).toEqual([
       expect.stringContaining("all nodes start"),
-      expect.stringContaining("timer boot"),
+      expect.stringContaining("timer “boot” fires"),
     ]);
   });
 

@@ -22,6 +22,8 @@ const kept = keptPrograms.flatMap(({ release, solutions }) =>
 
 /** A solution that does what today's does is played by `npm run mutants`. Schedules are quick, and played here too. */
 const played = kept.filter(({ id, code }, place) => {
+  // A lab's whole solution stands for those of its stages.
+  if (id.includes(".stage-")) return false;
   if (kept.findIndex((other) => other.id === id && other.code === code) < place) return false;
   return code.includes("nth:") || code !== codeOf(readFileSync(grading.exerciseFiles(root, id).solution, "utf8"));
 });
@@ -40,7 +42,7 @@ const mistakes: { readonly [solution: string]: readonly string[] } = {
 
 test.each(played)("$id of $release", { tags: "long" }, async ({ release, id, source }) => {
   const failing = mistakes[`${release} ${id}`] ?? [];
-  const result = await grading.checkFile({ root, id, source, types: false, drawings: "none" });
+  const result = await grading.checkFile({ root, id, source, isQuick: true, types: false, drawings: "none" });
   expect(result.problems).toEqual([]);
   expect(result.checks.filter(({ passed }) => !passed).map(({ name }) => name)).toEqual(failing);
   expect(result.passed).toBe(failing.length === 0);

@@ -131,7 +131,12 @@ const options = {
 /** The options of `chandyLamport`: the balances, the payments and the start of the snapshot. */
 export interface ChandyLamportOptions extends OptionsOf<typeof options> {}
 
-/** The snapshot with some of its rules replaced: `chandyLamportWith({ marker: mine })({ members: 3 })`. */
+/**
+ * The snapshot with some of its rules replaced.
+ * @example
+ * const ignoresMarkers = chandyLamportWith({ marker() {} })({ members: 3 });
+ * simulate({ protocol: ignoresMarkers, network: { ordered: true } }).states["A"]?.recorded?.awaiting; // → ["B", "C"]
+ */
 export const chandyLamportWith: With<ChandyLamportHandlers, ChandyLamportOptions, ChandyLamport> = protocolWith(
   options,
   chandyLamportHandlers,

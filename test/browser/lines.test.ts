@@ -141,7 +141,7 @@ test.for([desk, phone])("at $width px a line and a guard answer within the windo
   await buttonOf(cell, oncePerTerm).tap();
   await cell.getByRole("heading", { name: "What if the guard “votes once per term” is switched off?" }).waitFor();
   await cell.locator(".code-lines").waitFor();
-  expect(await answerIsInWindow(cell)).toEqual([true, true, true, true]);
+  await poll(() => answerIsInWindow(cell)).toEqual([true, true, true, true]);
   await buttonOf(cell, "Undo").tap();
 });
 

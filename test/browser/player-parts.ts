@@ -1,7 +1,7 @@
 /** What a reader does with a player, and sees of it. `place` is the cell that shows the run. */
 import type { Locator } from "playwright-core";
 import { expect } from "vitest";
-import { scrollTo } from "./harness";
+import { poll, scrollTo } from "./harness";
 
 export const buttonOf = (place: Locator, name: string | RegExp): Locator =>
   place.getByRole("button", { name, exact: true });
@@ -47,9 +47,19 @@ export async function clickBeside(place: Locator, node: string, aside: number, h
   const pane = place.locator(".dlp-pane.is-chosen");
   await pane.waitFor();
   await scrollTo(pane);
-  const name = (await pane.locator(".dlp-head").getByText(node, { exact: true }).boundingBox())!;
-  const view = (await pane.locator(".dlp-scroll").boundingBox())!;
-  await place.page().mouse.click(name.x + name.width / 2 + aside, view.y + view.height * height);
+  // The page may still move, and the player may redraw. So the point is relative to the drawing, both boxes are read in
+  // one frame, and the click waits until the drawing stands still.
+  const name = pane.locator(".dlp-head").getByText(node, { exact: true });
+  let lane = { x: 0, height: 0 };
+  await poll(async () => {
+    lane = await name.evaluate((element) => {
+      const box = element.getBoundingClientRect();
+      const view = element.closest(".dlp-scroll")!.getBoundingClientRect();
+      return { x: box.x + box.width / 2 - view.x, height: view.height };
+    });
+    return lane.height;
+  }).toBeGreaterThan(0);
+  await pane.locator(".dlp-scroll").click({ position: { x: lane.x + aside, y: lane.height * height } });
 }
 
 /** Whether all of it is in the window, between the bars at its top and its bottom. */

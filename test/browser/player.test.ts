@@ -131,7 +131,7 @@ test("on a phone, a still diagram is seen whole, a message is lost by its name, 
   expect(await firstDifference(cell).innerText()).toBe(
     "Clients get the same answers as before, but main and spare no longer agree on “value”: spare ends with value = none instead of x.",
   );
-  expect(await answerIsInWindow(cell)).toEqual([true, true, true, true]);
+  await poll(() => answerIsInWindow(cell)).toEqual([true, true, true, true]);
 });
 
 test("one link is cut, one way, for as long as the reader says", async () => {
@@ -158,7 +158,7 @@ test("both futures stand side by side and move together; a second change is comp
   const cell = await runOf("own");
   await clickBeside(cell, "spare", 0, 0.25);
   await chooseFromMenu(cell, "crashes");
-  expect(await answerIsInWindow(cell)).toEqual([true, true, true, true]);
+  await poll(() => answerIsInWindow(cell)).toEqual([true, true, true, true]);
   const first = await firstDifference(cell).innerText();
   await clickBeside(cell, "client", 0, 0.3);
   expect(await chooseFromMenu(cell, "pauses")).toMatch(/^What if spare crashes at 1 ms, then client pauses at/);

@@ -95,7 +95,7 @@ test("a long run is told by its beginning and its end, and whole with --full", a
     / \d+ more (?:lines|times) … \(distlab check 05-two-generals\/idempotent-receiver --full shows all\)/,
   );
   const whole = (await type("check", id, "--no-types", "--full")).out;
-  expect(whole).not.toContain("like these");
+  expect(whole).not.toContain("--full shows all");
   expect(whole.split("\n").length).toBeGreaterThan(brief.split("\n").length + 100);
 });
 

@@ -61,7 +61,7 @@ describe.each([
     expect(await cell.locator(".future-first").innerText()).toContain(
       "Now: Bob is stored twice. Before: Bob is stored once.",
     );
-    expect(await answerIsInWindow(cell)).toEqual(allInView);
+    await poll(() => answerIsInWindow(cell)).toEqual(allInView);
   }, 180_000);
 
   test.each([
@@ -74,7 +74,7 @@ describe.each([
       await scrollTo(cell);
       await clickBeside(cell, node, 0, 0.3);
       expect(await chooseFromMenu(cell, verb)).toContain(`What if ${node} ${verb} at`);
-      expect(await answerIsInWindow(cell)).toEqual(allInView);
+      await poll(() => answerIsInWindow(cell)).toEqual(allInView);
     },
     180_000,
   );
@@ -113,7 +113,7 @@ test("on a wall of 1280 × 720, keys step through a run, and drawing and choices
   expect(await smallestLetters(election)).toBeGreaterThanOrEqual(18);
   await clickBeside(election, "B", 0, 0.4);
   await chooseFromMenu(election, "crashes");
-  expect(await answerIsInWindow(election)).toEqual(allInView);
+  await poll(() => answerIsInWindow(election)).toEqual(allInView);
   expect(await smallestLetters(election)).toBeGreaterThanOrEqual(18);
 
   const byHand = await present("by-hand");

@@ -60,6 +60,7 @@ test("a changed cell that the run needs travels with it, once it has run", { tim
   const withThree = await seen(cell);
   await scrollTo(cellOf(page, "cut"));
   await cellOf(page, "cut").locator(".fold-line").click();
+  await poll(() => textOf(page, "cut")).toContain("seed: 3");
   await type(page, "cut", (await textOf(page, "cut")).replace("seed: 3", "seed: 11"));
   await button(await openMore(cell), "Copy link").click();
   await page.locator(".banner", { hasText: "a link would show another one" }).getByText("Run the cell").click();

@@ -100,6 +100,7 @@ test("by key a machine crashes, and the diagram shows the same moment", async ()
   await buttonOf(cell, "Machines").press("Enter");
   await buttonOf(cell, "worker: down").waitFor();
   await buttonOf(cell, "Undo").click();
+  await buttonOf(cell, "More").click();
 });
 
 test("on a phone all of it is in the window, and a finger loses a message and cuts a link", async () => {

@@ -150,7 +150,8 @@ test.runIf(hasServer)(
     const page = await context.newPage();
     await page.goto(`${server.origin}/24-build-a-store.html#workbench-store`);
     await press(page, "Check");
-    await press(page, "Show how your code fails stage 4");
+    // Four stages are judged, and a failure is shrunk.
+    await exerciseOf(page).getByText("Show how your code fails stage 4").click({ timeout: 120_000 });
     await page.locator(".story-frame", { hasText: "gets Request from" }).first().click();
     const marked = page.locator(".step-line", { hasText: "state.log.push" });
     await marked.hover({ position: { x: 80, y: 8 } });
@@ -185,6 +186,7 @@ test.runIf(hasServer)(
     const code = await exerciseOf(page).locator(".replay pre").textContent();
     expect(await page.evaluate("getSelection().getRangeAt(0).toString()")).toBe(code);
   },
+  180_000,
 );
 
 // It brings its own site, so one place is enough.
@@ -210,7 +212,7 @@ test.runIf(hasServer)(
     await says(page, "the check was stopped before its end");
 
     await page.goto(files.address);
-    await page.locator(".map-row").getByText("25 min + several evenings").waitFor();
+    await page.locator(".map-row").getByText("30 min + several evenings").waitFor();
     if (pictures !== undefined) await page.screenshot({ path: `${pictures}/stages-home.png` });
     expect(faults).toEqual([]);
     await context.close();

@@ -48,7 +48,7 @@ export async function seen(place: Locator): Promise<readonly (string | null)[]> 
   await button(place, "Before").click();
   const before = await place.locator(".dlp-side").textContent();
   await button(place, "After").click();
-  return [...head, moment, nodes, before];
+  return [...head, moment, nodes, before, ...drawings];
 }
 
 export async function change(place: Locator, choice: string | RegExp): Promise<void> {

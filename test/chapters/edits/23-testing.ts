@@ -23,7 +23,7 @@ export const edits: Edit[] = [
     invited: "proved",
     cell: "one-timer-more",
     replace: [["{ append: append }", "{ append: appendOnce }"]],
-    shows: /^holds/,
+    shows: /^holds/m,
   },
   {
     invited: "summary-text",

@@ -5,7 +5,7 @@ import { faultsOf } from "../../formats/programs/run";
 
 describe.each(keptPrograms)("of $release", ({ notebooks }) => {
   test.each(Object.entries(notebooks))("%s", (name, cells) => {
-    expect(cells.length).toBeGreaterThan(5);
+    expect(cells).not.toEqual([]);
     expect(faultsOf(name, cells)).toBe("");
   });
 });

@@ -65,6 +65,10 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const ids = all
     .filter((id) => positionals.length === 0 || positionals.some((word) => id.startsWith(word)))
     .filter((id) => values.only === undefined || values.only === groupOf(id));
+  if (ids.length === 0 && values.only !== undefined) {
+    console.error(`--only ${values.only} leaves nothing of "${positionals.join(" ")}" to test; leave --only out`);
+    return 2;
+  }
   const examined = await examineAll(root, ids, values);
   const total = totals(examined);
   if (values.json) console.log(JSON.stringify(total));

@@ -6,37 +6,34 @@ import { EditorView } from "@codemirror/view";
 import { look } from "./theme";
 import { wrapCode } from "./wrap";
 
-const added = "color-mix(in srgb, var(--good) 13%, transparent)";
-const removed = "color-mix(in srgb, var(--bad) 11%, transparent)";
+const addedBackground = "color-mix(in srgb, var(--good) 13%, transparent)";
+const removedBackground = "color-mix(in srgb, var(--bad) 11%, transparent)";
 
-const sign = { position: "absolute", left: "7px", textIndent: "0" };
+const signStyle = { position: "absolute", left: "7px", textIndent: "0" };
 
 /** The page's colours, with + and − signs for colour-blind readers. */
-const colours = EditorView.theme({
-  "&.cm-merge-b .cm-changedLine, & .cm-changedLine": { backgroundColor: added },
-  "& .cm-deletedChunk": { backgroundColor: removed, padding: "0" },
+const diffTheme = EditorView.theme({
+  "&.cm-merge-b .cm-changedLine, & .cm-changedLine": { backgroundColor: addedBackground },
+  "& .cm-deletedChunk": { backgroundColor: removedBackground, padding: "0" },
   "& .cm-deletedLine": { padding: "0 8px 0 calc(22px + 4ch)", textIndent: "-4ch" },
   "& .cm-changedLine, & .cm-deletedLine": { position: "relative" },
-  "& .cm-changedLine::before": { content: '"+"', color: "var(--good)", ...sign },
-  "& .cm-deletedLine::before": { content: '"−"', color: "var(--bad)", ...sign },
+  "& .cm-changedLine::before": { content: '"+"', color: "var(--good)", ...signStyle },
+  "& .cm-deletedLine::before": { content: '"−"', color: "var(--bad)", ...signStyle },
   "&.cm-merge-b .cm-changedText, &.cm-merge-b .cm-deletedText, & .cm-deletedChunk .cm-deletedText": {
     background: "none",
   },
   "& .cm-collapsedLines": { background: "var(--tint) !important", color: "var(--soft) !important", fontSize: "13px" },
 });
 
-/**
- * @param before the old text of the diff
- * @param label the accessible name
- */
+/** Creates a read-only view of the changes from `before` to `after`. `label` is its accessible name. */
 export function showDifference(parent: HTMLElement, before: string, after: string, label: string): EditorView {
   return new EditorView({
     parent,
     state: EditorState.create({
       doc: after,
       extensions: [
-        // Theme order affects all editors and the first theme wins, so use the same order as they do.
-        colours,
+        // CodeMirror's themes share one style sheet, in which order matters, so use the same order as editor.ts.
+        diffTheme,
         wrapCode,
         typescriptLanguage,
         look,

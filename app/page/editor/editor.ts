@@ -49,6 +49,7 @@ export interface EditorOptions {
   readonly lineNumbers?: boolean;
   /** The exercise's task, shown beside the editor. The comment that repeats it is folded. */
   readonly task?: string | null;
+  /** The source of completions and hover tooltips. */
   readonly help?: KernelHelp;
   readonly extensions?: Extension;
   /** Key bindings that take precedence over the editor's own. */
@@ -58,19 +59,19 @@ export interface EditorOptions {
 }
 
 /** Makes a key handler that closes the completion list, runs the action and consumes the key. */
-export function perform(act: () => void): (view: EditorView) => boolean {
+export function perform(action: () => void): (view: EditorView) => boolean {
   return (view) => {
     leaveAlone(view);
-    act();
+    action();
     return true;
   };
 }
 
-/** Marks changes that come from outside, which must not be reported as typed. */
-const fromOutside = Annotation.define<boolean>();
+/** Marks changes made by `replaceText`, which must not be reported to `onChange` as the reader's edits. */
+const externalChange = Annotation.define<boolean>();
 
 /** Accepts the selected completion, or the first one. */
-function takeCompletion(view: EditorView): boolean {
+function acceptSelectedOrFirst(view: EditorView): boolean {
   if (selectedCompletionIndex(view.state) === null) moveCompletionSelection(true)(view);
   acceptCompletion(view);
   return true;
@@ -80,13 +81,13 @@ function takeCompletion(view: EditorView): boolean {
 const tabKey: KeyBinding = {
   key: "Tab",
   run: (view) => {
-    if (completionStatus(view.state) === "active") return takeCompletion(view);
+    if (completionStatus(view.state) === "active") return acceptSelectedOrFirst(view);
     const { from, empty } = view.state.selection.main;
     if (!empty) return indentMore(view);
     const line = view.state.doc.lineAt(from);
-    const behindWord = /[\w$.]$/.test(line.text.slice(0, from - line.from));
-    if (behindWord && completionStatus(view.state) === null) return startCompletion(view);
-    return behindWord ? false : insertTab(view);
+    const isAfterWord = /[\w$.]$/.test(line.text.slice(0, from - line.from));
+    if (isAfterWord && completionStatus(view.state) === null) return startCompletion(view);
+    return isAfterWord ? false : insertTab(view);
   },
   shift: indentLess,
 };
@@ -100,8 +101,11 @@ function languageOf(options: EditorOptions): Extension {
   ];
 }
 
-/** Find and replace is loaded when a file first gets the focus. Without it, the browser's own search still works. */
-const forFiles: Extension = [
+/**
+ * Line numbers, and find and replace, for exercise files. The latter is loaded on first focus; if that fails, the
+ * browser's own search still works.
+ */
+const fileExtensions: Extension = [
   lineNumbers(),
   EditorView.domEventObservers({
     focus: (_event, view) => void import("./find").then(({ addFind }) => addFind(view)).catch(() => undefined),
@@ -123,7 +127,7 @@ function extensionsOf(options: EditorOptions): Extension {
     look,
     visibleCaret,
     options.extensions ?? [],
-    options.lineNumbers === true ? forFiles : [],
+    options.lineNumbers === true ? fileExtensions : [],
     typeof options.task === "string" ? canFoldTask : [],
     options.help === undefined ? [] : kernelHelp(options.help),
     options.hint === undefined ? [] : placeholder(options.hint),
@@ -143,8 +147,8 @@ function extensionsOf(options: EditorOptions): Extension {
     ]),
     EditorView.updateListener.of((update) => {
       if (update.focusChanged && update.view.hasFocus) options.onFocus?.();
-      const outside = update.transactions.some((transaction) => transaction.annotation(fromOutside) === true);
-      if (update.docChanged && !outside) options.onChange(update.state.doc.toString());
+      const isExternal = update.transactions.some((transaction) => transaction.annotation(externalChange) === true);
+      if (update.docChanged && !isExternal) options.onChange(update.state.doc.toString());
     }),
   ];
 }
@@ -159,16 +163,24 @@ export function createEditor(options: EditorOptions): EditorView {
 
 /** Applies an external change, replacing only the differing range so that the caret stays put. */
 export function replaceText(view: EditorView, text: string): void {
-  const old = view.state.doc.toString();
-  if (old === text) return;
-  const shorter = Math.min(old.length, text.length);
-  let start = 0;
-  while (start < shorter && old[start] === text[start]) start += 1;
-  let same = 0;
-  while (same < shorter - start && old[old.length - 1 - same] === text[text.length - 1 - same]) same += 1;
+  const oldText = view.state.doc.toString();
+  if (oldText === text) return;
+  const minLength = Math.min(oldText.length, text.length);
+  let prefixLength = 0;
+  while (prefixLength < minLength && oldText[prefixLength] === text[prefixLength]) prefixLength += 1;
+  let suffixLength = 0;
+  while (
+    suffixLength < minLength - prefixLength &&
+    oldText[oldText.length - 1 - suffixLength] === text[text.length - 1 - suffixLength]
+  )
+    suffixLength += 1;
   view.dispatch({
-    changes: { from: start, to: old.length - same, insert: text.slice(start, text.length - same) },
-    annotations: fromOutside.of(true),
+    changes: {
+      from: prefixLength,
+      to: oldText.length - suffixLength,
+      insert: text.slice(prefixLength, text.length - suffixLength),
+    },
+    annotations: externalChange.of(true),
   });
 }
 
@@ -186,10 +198,12 @@ function diagnosticsOf(view: EditorView, marks: readonly Mark[]): readonly Diagn
 }
 
 /** The lint module, loaded with the first error. If it fails to load, the error message still gives the position. */
-let lint: Promise<typeof import("@codemirror/lint") | null> | undefined;
+let lintModule: Promise<typeof import("@codemirror/lint") | null> | undefined;
 
 /** Underlines errors. An empty list clears the marks. */
 export function showMarks(view: EditorView, marks: readonly Mark[]): void {
-  if (marks.length > 0) lint ??= import("@codemirror/lint").catch(() => null);
-  void lint?.then((loaded) => loaded && view.dispatch(loaded.setDiagnostics(view.state, diagnosticsOf(view, marks))));
+  if (marks.length > 0) lintModule ??= import("@codemirror/lint").catch(() => null);
+  void lintModule?.then(
+    (loaded) => loaded && view.dispatch(loaded.setDiagnostics(view.state, diagnosticsOf(view, marks))),
+  );
 }

@@ -1,4 +1,6 @@
-/** For an exercise's file: find and replace, go to line, and highlighting of the selected name's other occurrences. */
+/**
+ * Editor extensions for exercise files: find and replace, go to line, and highlighting of the selected word's matches.
+ */
 import { highlightSelectionMatches, search, searchKeymap } from "@codemirror/search";
 import { Prec, StateEffect } from "@codemirror/state";
 import { keymap, type EditorView } from "@codemirror/view";
@@ -8,9 +10,9 @@ const extensions = [
   highlightSelectionMatches({ wholeWords: true }),
   Prec.highest(keymap.of(searchKeymap)),
 ];
-const equipped = new WeakSet<EditorView>();
+const viewsWithSearch = new WeakSet<EditorView>();
 
 export function addFind(view: EditorView): void {
-  if (!equipped.has(view)) view.dispatch({ effects: StateEffect.appendConfig.of(extensions) });
-  equipped.add(view);
+  if (!viewsWithSearch.has(view)) view.dispatch({ effects: StateEffect.appendConfig.of(extensions) });
+  viewsWithSearch.add(view);
 }

@@ -1,4 +1,6 @@
-/** Completion and hover from the running kernel: it has the types of everything that the chapter has defined so far. */
+/**
+ * The editor's completion and hover tooltips. Both come from the kernel, which knows the types of the cells run so far.
+ */
 import {
   autocompletion,
   closeCompletion,
@@ -16,61 +18,61 @@ export interface KernelHelp {
   inspect(code: string, position: number): Promise<string | null>;
 }
 
-const leftAlone = new WeakMap<EditorView, Text>();
+const suppressedDocuments = new WeakMap<EditorView, Text>();
 
 /** Closes the completion list and suppresses it until the next edit. Used when a cell is run. */
 export function leaveAlone(view: EditorView): void {
-  leftAlone.set(view, view.state.doc);
+  suppressedDocuments.set(view, view.state.doc);
   closeCompletion(view);
 }
 
 /** Whether to skip completion: in numbers, comments, regular expressions and new names, and right after a string. */
-function needsNoHelp(state: EditorState, position: number): boolean {
+function shouldSkipCompletion(state: EditorState, position: number): boolean {
   const { name, from, to } = syntaxTree(state).resolveInner(position, -1);
   if (name !== "String") return /^(?:Number|LineComment|BlockComment|RegExp|(?:Variable|Type)Definition)$/.test(name);
   const text = state.sliceDoc(from, to);
   return to === position && text.length > 1 && text.endsWith(text[0]!);
 }
 
-async function complete(help: KernelHelp, context: CompletionContext): Promise<CompletionResult | null> {
+async function fetchCompletions(help: KernelHelp, context: CompletionContext): Promise<CompletionResult | null> {
   const { explicit, pos, state, view } = context;
-  const untouched = view !== undefined && leftAlone.get(view) === state.doc;
-  if ((untouched || needsNoHelp(state, pos)) && !explicit) return null;
-  const before = context.matchBefore(/[\w$]+|\.[\w$]*|["'`/][\w@./-]*/);
-  if (before === null && !explicit) return null;
+  const isSuppressed = view !== undefined && suppressedDocuments.get(view) === state.doc;
+  if ((isSuppressed || shouldSkipCompletion(state, pos)) && !explicit) return null;
+  const prefix = context.matchBefore(/[\w$]+|\.[\w$]*|["'`/][\w@./-]*/);
+  if (prefix === null && !explicit) return null;
   const reply = await help.complete(state.doc.toString(), pos).catch(() => null);
   if (context.aborted || reply === null || reply.matches.length === 0) return null;
   // A word that is complete needs no list, even if longer ones begin with it.
-  const isWhole = (text: string): boolean => !explicit && reply.matches.includes(text);
-  if (isWhole(state.sliceDoc(reply.from, pos))) return null;
+  const isCompleteWord = (text: string): boolean => !explicit && reply.matches.includes(text);
+  if (isCompleteWord(state.sliceDoc(reply.from, pos))) return null;
   return {
     from: Math.min(reply.from, pos),
     to: Math.max(reply.to, pos),
-    options: reply.matches.map((label, at) => {
-      const type = reply.types[at] ?? "";
+    options: reply.matches.map((label, index) => {
+      const type = reply.types[index] ?? "";
       return type === "" ? { label } : { label, detail: type };
     }),
-    validFor: (text) => /^[\w$]*$/.test(text) && !isWhole(text),
+    validFor: (text) => /^[\w$]*$/.test(text) && !isCompleteWord(text),
   };
 }
 
-function tooltipDom(text: string): HTMLElement {
+function createTooltipElement(text: string): HTMLElement {
   const dom = document.createElement("div");
   dom.className = "hover-help";
   dom.textContent = text.trim();
   return dom;
 }
 
-async function hover(help: KernelHelp, code: string, position: number, start: number): Promise<Tooltip | null> {
+async function fetchTooltip(help: KernelHelp, code: string, position: number, start: number): Promise<Tooltip | null> {
   const text = await help.inspect(code, position).catch(() => null);
   if (text === null || text.trim() === "") return null;
-  return { pos: start, above: true, create: () => ({ dom: tooltipDom(text) }) };
+  return { pos: start, above: true, create: () => ({ dom: createTooltipElement(text) }) };
 }
 
 export function kernelHelp(help: KernelHelp): Extension {
   return [
     autocompletion({
-      override: [(context) => complete(help, context)],
+      override: [(context) => fetchCompletions(help, context)],
       activateOnTypingDelay: 120,
       icons: false,
       // Enter inserts a line break unless the reader has selected a completion.
@@ -81,7 +83,7 @@ export function kernelHelp(help: KernelHelp): Extension {
       (view, position) => {
         const word = view.state.wordAt(position);
         if (word === null) return null;
-        return hover(help, view.state.doc.toString(), word.to, word.from);
+        return fetchTooltip(help, view.state.doc.toString(), word.to, word.from);
       },
       { hoverTime: 350 },
     ),

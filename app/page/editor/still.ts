@@ -12,17 +12,17 @@ export function stillCode({
   task,
 }: Pick<EditorOptions, "text" | "lineNumbers" | "task">): HTMLElement {
   const isFolded = typeof task === "string" && taskOf(text) === task;
-  const shown = isFolded ? text.replace(/\/\*\*[^]*?\*\//, "/** the task, as above */") : text;
-  const still = document.createElement("div");
-  still.className = lineNumbers === true ? "still-code is-numbered" : "still-code";
-  still.setAttribute("translate", "no");
-  still.append(
-    ...shown.split("\n").map((line) => {
+  const visibleText = isFolded ? text.replace(/\/\*\*[^]*?\*\//, "/** the task, as above */") : text;
+  const placeholder = document.createElement("div");
+  placeholder.className = lineNumbers === true ? "still-code is-numbered" : "still-code";
+  placeholder.setAttribute("translate", "no");
+  placeholder.append(
+    ...visibleText.split("\n").map((line) => {
       const element = document.createElement("div");
       element.style.setProperty("--hang", `${hangOf(line)}ch`);
       element.textContent = line;
       return element;
     }),
   );
-  return still;
+  return placeholder;
 }

@@ -1,19 +1,19 @@
 /**
- * An exercise's file begins with its task as a comment, for those who open it in an editor or grade it. The page shows
- * the task as text, so here the comment is one line, and a click opens it.
+ * Folds the opening comment of an exercise's file. The comment states the task for anyone who reads the file outside
+ * the page. The page shows the task already, so its editor folds the comment into one line, which a click opens.
  */
 import { codeFolding, foldEffect } from "@codemirror/language";
 import type { EditorState } from "@codemirror/state";
 import { taskOf } from "../../course/task";
 
 export const canFoldTask = codeFolding({
-  placeholderDOM: (view, open) => {
+  placeholderDOM: (view, unfold) => {
     const button = document.createElement("button");
     button.type = "button";
     button.className = "task-fold";
     button.textContent = view.dom.closest(".workbench") === null ? "the task, as above" : "the task";
     button.title = "Show the comment";
-    button.addEventListener("click", open);
+    button.addEventListener("click", unfold);
     return button;
   },
 });

@@ -1,4 +1,6 @@
-/** How code looks: the page's own colours (style/tokens.css), so that light and dark need no second theme here. */
+/**
+ * The editor's theme and syntax highlighting. It uses the variables of style/tokens.css, so it suits light and dark.
+ */
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { EditorView } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
@@ -14,7 +16,7 @@ export const codeColours = HighlightStyle.define([
   { tag: [tags.invalid], class: "tok-invalid" },
 ]);
 
-const shape = EditorView.theme({
+const baseTheme = EditorView.theme({
   "&": { backgroundColor: "transparent", color: "var(--ink)", fontSize: "var(--code-size)" },
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: "var(--font-code)", lineHeight: "1.6", overflowX: "auto" },
@@ -77,4 +79,4 @@ const shape = EditorView.theme({
   ".cm-tooltip.cm-tooltip-lint": { maxWidth: "min(38rem, 90vw)" },
 });
 
-export const look = [shape, syntaxHighlighting(codeColours)];
+export const look = [baseTheme, syntaxHighlighting(codeColours)];

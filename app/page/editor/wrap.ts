@@ -1,35 +1,35 @@
 /**
- * Long lines of code are wrapped, not cut off: a reader must see all of a line without scrolling sideways. What is
- * wrapped is indented more than its beginning, so that it does not look like a line of its own.
+ * Wraps long lines in the editor, so that nobody has to scroll sideways. Continuation lines get a hanging indent, so
+ * that they do not look like new lines of code.
  */
 import { RangeSetBuilder } from "@codemirror/state";
 import { Decoration, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate } from "@codemirror/view";
 
-const extra = 4;
+const extraIndentColumns = 4;
 
 /** The hanging indent of a wrapped line, in columns. */
 export function hangOf(line: string): number {
-  return Math.min(/^ */.exec(line)![0].length, 40) + extra;
+  return Math.min(/^ */.exec(line)![0].length, 40) + extraIndentColumns;
 }
 
-const byColumns = new Map<number, Decoration>();
+const decorationCache = new Map<number, Decoration>();
 
-function hanging(columns: number): Decoration {
-  let decoration = byColumns.get(columns);
+function indentDecoration(columns: number): Decoration {
+  let decoration = decorationCache.get(columns);
   if (decoration === undefined) {
     decoration = Decoration.line({ attributes: { style: `--hang: ${columns}ch` } });
-    byColumns.set(columns, decoration);
+    decorationCache.set(columns, decoration);
   }
   return decoration;
 }
 
-function decorate({ state, visibleRanges }: EditorView): DecorationSet {
+function decorateVisibleLines({ state, visibleRanges }: EditorView): DecorationSet {
   const builder = new RangeSetBuilder<Decoration>();
   for (const { from, to } of visibleRanges) {
-    for (let at = from; at <= to;) {
-      const line = state.doc.lineAt(at);
-      builder.add(line.from, line.from, hanging(hangOf(line.text)));
-      at = line.to + 1;
+    for (let offset = from; offset <= to;) {
+      const line = state.doc.lineAt(offset);
+      builder.add(line.from, line.from, indentDecoration(hangOf(line.text)));
+      offset = line.to + 1;
     }
   }
   return builder.finish();
@@ -40,11 +40,11 @@ const hangingIndent = ViewPlugin.fromClass(
     decorations: DecorationSet;
 
     constructor(view: EditorView) {
-      this.decorations = decorate(view);
+      this.decorations = decorateVisibleLines(view);
     }
 
     update(update: ViewUpdate): void {
-      if (update.docChanged || update.viewportChanged) this.decorations = decorate(update.view);
+      if (update.docChanged || update.viewportChanged) this.decorations = decorateVisibleLines(update.view);
     }
   },
   { decorations: (plugin) => plugin.decorations },

@@ -10,57 +10,65 @@ import type { WhatIf } from "../state/what-if";
 import { LinesPanel } from "./panel";
 import { readProtocol } from "./reader";
 
-/** The lines, or a sentence that says why there are none. */
-function linesIn(answer: WhatIfAnswer): RunLines | string {
-  if (answer.kind === "refused") return answer.reason;
-  if (answer.kind !== "lines") return "This run is not in memory. Run the cell, and show the code again.";
-  const known = answer.files.map((file) => (typeof file === "string" ? files[file] : file));
-  return known.every((file) => file !== undefined)
-    ? { ...answer, files: known }
+/** The executed lines in the kernel's reply, or a message that says why there are none. */
+function linesFromReply(reply: WhatIfAnswer): RunLines | string {
+  if (reply.kind === "refused") return reply.reason;
+  if (reply.kind !== "lines") return "This run is not in memory. Run the cell, and show the code again.";
+  const resolvedFiles = reply.files.map((file) => (typeof file === "string" ? files[file] : file));
+  return resolvedFiles.every((file) => file !== undefined)
+    ? { ...reply, files: resolvedFiles }
     : "This run comes from another version of the course. Reload the page, then choose “Restart and run all”.";
 }
 
 /** The kernel's reply, and the run that it is for. */
-interface Asked {
+interface CachedLines {
   readonly run: unknown;
   readonly lines: RunLines | string;
 }
 
 /**
- * Fetches a run's executed lines. Returns null while loading.
- * @param run a key that changes when the player shows another run
+ * Fetches a run's executed lines, again if `event` lies outside the part that was fetched. Returns null while loading,
+ * and a message on failure. `runKey` changes when the player shows another run.
  */
-function useLines(whatIf: WhatIf | undefined, run: unknown, event: number): RunLines | string | null {
-  const [asked, setAsked] = useState<Asked | null>(null);
-  const lines = asked !== null && asked.run === run ? asked.lines : null;
-  const part = typeof lines === "string" ? undefined : lines?.part;
-  const isMissing = lines === null || (part !== undefined && (event < part[0] || event > part[1]));
+function useExecutedLines(whatIf: WhatIf | undefined, runKey: unknown, event: number): RunLines | string | null {
+  const [cache, setCache] = useState<CachedLines | null>(null);
+  const lines = cache !== null && cache.run === runKey ? cache.lines : null;
+  const coveredRange = typeof lines === "string" ? undefined : lines?.part;
+  const isMissing =
+    lines === null || (coveredRange !== undefined && (event < coveredRange[0] || event > coveredRange[1]));
   useLayoutEffect(() => {
     if (!isMissing || !whatIf) return;
-    let isWanted = true;
-    void whatIf.lines(event).then((answer) => isWanted && setAsked({ run, lines: linesIn(answer) }));
-    return () => void (isWanted = false);
-  }, [run, isMissing, asked]);
+    let isCurrent = true;
+    void whatIf.lines(event).then((reply) => isCurrent && setCache({ run: runKey, lines: linesFromReply(reply) }));
+    return () => void (isCurrent = false);
+  }, [runKey, isMissing, cache]);
   return isMissing ? null : lines;
 }
 
 export interface BesideProperties {
   readonly player: PagePlayer;
-  /** The event that the player shows. */
+  /** The index in the trace of the event that the player shows. */
   readonly shown: ReadonlySignal<number>;
-  /** The lines come from `given`, or else are fetched through `whatIf`. */
+  /** The run's "What if?" state, through which the lines are fetched unless `recordedLines` supplies them. */
   readonly whatIf: WhatIf | undefined;
   readonly given: RunLines | undefined;
+  /** Whether the run has simulated time. Only such a run can be repeated with a guard (a named condition) off. */
   readonly isSimulated: boolean;
 }
 
-export function CodeBeside({ player, shown, whatIf, given, isSimulated }: BesideProperties): JSX.Element {
-  const event = shown.value;
-  const future = whatIf?.side.value === "after" ? whatIf.future.value : null;
-  const asked = useLines(given ? undefined : whatIf, future ?? player, event);
-  const lines = given ?? asked;
+export function CodeBeside({
+  player,
+  shown: currentEvent,
+  whatIf,
+  given: recordedLines,
+  isSimulated,
+}: BesideProperties): JSX.Element {
+  const event = currentEvent.value;
+  const changedRun = whatIf?.side.value === "after" ? whatIf.future.value : null;
+  const fetchedLines = useExecutedLines(recordedLines ? undefined : whatIf, changedRun ?? player, event);
+  const lines = recordedLines ?? fetchedLines;
   const onMark = useCallback((steps: readonly StepLines[]) => player.markEvents(steps), [player]);
-  const [wanted, setWanted] = useState(-1);
+  const [selectedEvent, setSelectedEvent] = useState(-1);
   if (lines === null || typeof lines === "string") {
     return (
       <div role="group" class="code-panel" aria-label="The code of this step" aria-busy={lines === null}>
@@ -70,28 +78,30 @@ export function CodeBeside({ player, shown, whatIf, given, isSimulated }: Beside
       </div>
     );
   }
-  const without = (guard: string): void => {
-    const isGone = future?.changes.some((change) => change.kind === "without" && change.guard === guard);
-    if (isGone) whatIf!.refuse(`The guard “${guard}” is already switched off in this run.`);
+  const disableGuard = (guard: string): void => {
+    const isAlreadyDisabled = changedRun?.changes.some((change) => change.kind === "without" && change.guard === guard);
+    if (isAlreadyDisabled) whatIf!.refuse(`The guard “${guard}” is already switched off in this run.`);
     else void whatIf!.change({ kind: "without", guard }, whatIf!.momentAt());
   };
-  // All nodes start in one step of the player.
-  const { last } = player.here();
-  const together = lines.steps.filter((step) => event <= step.event && step.event <= last);
-  const step = together.find((one) => one.event === wanted) ?? together.find((one) => one.event === event);
-  const go = (to: number): void => {
-    setWanted(to);
-    player.goToEvent(to);
+  // One step of the player can span several events, such as the start of all nodes.
+  const { last: lastEvent } = player.here();
+  const simultaneousSteps = lines.steps.filter((step) => event <= step.event && step.event <= lastEvent);
+  const step =
+    simultaneousSteps.find((candidate) => candidate.event === selectedEvent) ??
+    simultaneousSteps.find((candidate) => candidate.event === event);
+  const goToEvent = (targetEvent: number): void => {
+    setSelectedEvent(targetEvent);
+    player.goToEvent(targetEvent);
   };
   return (
     <LinesPanel
       lines={lines}
       step={step}
       event={step?.event ?? event}
-      together={together}
-      onGo={go}
+      together={simultaneousSteps}
+      onGo={goToEvent}
       onMark={onMark}
-      onGuard={whatIf && !given && isSimulated ? without : undefined}
+      onGuard={whatIf && !recordedLines && isSimulated ? disableGuard : undefined}
       onRead={(file, onLine) => readProtocol({ first: file ?? lines.files[0], lines, onLine })}
     />
   );

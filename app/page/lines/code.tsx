@@ -1,4 +1,8 @@
-/** Highlighted source lines, marked with what ran. Executable lines are buttons, navigable with the arrow keys. */
+/**
+ * Renders source lines with syntax highlighting and coverage, for the code panel and the "Read the protocol" dialog.
+ * Coverage is recorded per site: an instrumented statement or condition. Executable lines have buttons, navigable with
+ * the arrow keys.
+ */
 import { typescriptLanguage } from "@codemirror/lang-javascript";
 import { highlightTree } from "@lezer/highlight";
 import { signal, type ReadonlySignal } from "@preact/signals";
@@ -8,22 +12,22 @@ import { linesOf, type Line } from "../../../lib/lines/reading";
 import { codeColours } from "../editor/theme";
 import { whenIdle } from "../near";
 
-const knownColours = new WeakMap<CodeFile, ReadonlySignal<readonly string[]>>();
+const tokenClassCache = new WeakMap<CodeFile, ReadonlySignal<readonly string[]>>();
 
 /** The CSS class of each character. Parsing is slow, so the classes are filled in when the browser is idle. */
-function coloursOf(file: CodeFile): readonly string[] {
-  const known = knownColours.get(file);
-  if (known) return known.value;
-  const colours = signal<readonly string[]>([]);
+function tokenClassesOf(file: CodeFile): readonly string[] {
+  const cachedClasses = tokenClassCache.get(file);
+  if (cachedClasses) return cachedClasses.value;
+  const tokenClasses = signal<readonly string[]>([]);
   const parse = (): void => {
-    const found = Array.from({ length: file.text.length }, () => "");
+    const classByOffset = Array.from({ length: file.text.length }, () => "");
     const tree = typescriptLanguage.parser.parse(file.text);
-    highlightTree(tree, codeColours, (from, to, classes) => void found.fill(classes, from, to));
-    colours.value = found;
+    highlightTree(tree, codeColours, (from, to, classes) => void classByOffset.fill(classes, from, to));
+    tokenClasses.value = classByOffset;
   };
-  knownColours.set(file, colours);
+  tokenClassCache.set(file, tokenClasses);
   whenIdle(parse);
-  return colours.value;
+  return tokenClasses.value;
 }
 
 /** The outcome of an instrumented statement or condition. `both`: it was true once and false another time. */
@@ -32,8 +36,8 @@ export type Outcome = "ran" | "true" | "false" | "both";
 /** The outcomes in one file, by site index. */
 export function outcomesOf(hits: readonly Hit[], file: number): ReadonlyMap<number, Outcome> {
   const outcomes = new Map<number, Outcome>();
-  for (const [, site, truth] of hits.filter(([of]) => of === file)) {
-    const outcome = truth === undefined ? "ran" : truth === 1 ? "true" : "false";
+  for (const [, site, conditionValue] of hits.filter(([fileIndex]) => fileIndex === file)) {
+    const outcome = conditionValue === undefined ? "ran" : conditionValue === 1 ? "true" : "false";
     outcomes.set(site, (outcomes.get(site) ?? outcome) === outcome ? outcome : "both");
   }
   return outcomes;
@@ -47,9 +51,11 @@ export interface Reading {
   /** The numbers of the lines that changed state, sent or saved something. */
   readonly effects?: readonly number[] | undefined;
   readonly chosen?: number | undefined;
-  /** In how many steps of the run a line ran, where the whole run is shown at once. */
+  /** Counts the steps in which a line ran. Set only when the coverage of a whole run is shown. */
   readonly timesOf?: ((line: number) => number) | undefined;
+  /** Called when the reader clicks an executable line. */
   readonly onLine?: ((line: number) => void) | undefined;
+  /** Called when the reader clicks a guard (a named condition in a handler), to rerun with it switched off. */
   readonly onGuard?: ((name: string) => void) | undefined;
 }
 
@@ -60,26 +66,33 @@ export const inSteps = (steps: number): string => `ran in ${steps} ${steps === 1
 
 const signs = { true: "✓", false: "✗", both: "✓✗" } as const;
 
-/** A guard's name says what happens when its condition is false: a ✗ beside that name would read backwards. */
+/**
+ * Shows a condition's outcome as ✓ or ✗. A guard (a named condition) gets words instead: its name states the rule that
+ * applies when the condition is false, so a ✗ beside it would suggest the opposite.
+ */
 function OutcomeSign({ outcome, isGuard }: { outcome: keyof typeof signs; isGuard: boolean }): JSX.Element {
-  const words = outcome === "both" ? "true and false" : outcome;
+  const label = outcome === "both" ? "true and false" : outcome;
   if (isGuard) {
     const isPassed = outcome === "true";
     return (
-      <span class={`code-outcome is-guard is-${isPassed}`} title={`Its condition was ${words}`}>
+      <span class={`code-outcome is-guard is-${isPassed}`} title={`Its condition was ${label}`}>
         {isPassed ? "passed" : "rule applied"}
       </span>
     );
   }
   return (
-    <span class={`code-outcome is-${outcome}`} role="img" aria-label={`(${words})`} title={words}>
+    <span class={`code-outcome is-${outcome}`} role="img" aria-label={`(${label})`} title={label}>
       {signs[outcome]}
     </span>
   );
 }
 
-function Guard({ name, onGuard, children }: { name: string; children: ComponentChildren } & Reading): JSX.Element {
-  const act = (event: Event): void => {
+function GuardButton({
+  name,
+  onGuard,
+  children,
+}: { name: string; children: ComponentChildren } & Reading): JSX.Element {
+  const activate = (event: Event): void => {
     event.preventDefault();
     event.stopPropagation();
     onGuard!(name);
@@ -93,8 +106,8 @@ function Guard({ name, onGuard, children }: { name: string; children: ComponentC
       class="code-guard"
       aria-label={label}
       title={label}
-      onClick={act}
-      onKeyDown={(event) => (event.key === " " || event.key === "Enter") && act(event)}
+      onClick={activate}
+      onKeyDown={(event) => (event.key === " " || event.key === "Enter") && activate(event)}
     >
       {children}
     </span>
@@ -102,65 +115,64 @@ function Guard({ name, onGuard, children }: { name: string; children: ComponentC
 }
 
 /** Renders a line's highlighted tokens and outcome marks, without its indentation. */
-export function piecesOf(line: Line, reading: Reading): JSX.Element[] {
-  const { file, outcomes, timesOf, onGuard } = reading;
-  const colours = coloursOf(file);
+export function piecesOf(line: Line, view: Reading): JSX.Element[] {
+  const { file, outcomes, timesOf: runCountOf, onGuard } = view;
+  const tokenClasses = tokenClassesOf(file);
   const end = line.start + line.text.trimEnd().length;
-  const isMarked = hasRun(line, outcomes);
-  // Exclude the enclosing statement that defines this rule.
+  const hasLineRun = hasRun(line, outcomes);
+  // Exclude the sites of enclosing functions, such as the statement that defines this line's function.
   const rule = file.sites[line.sites[0] ?? -1]?.rule ?? Infinity;
-  const here = [...file.sites.entries()].filter(
+  const sitesInLine = [...file.sites.entries()].filter(
     ([, site]) => site.rule >= rule && site.start < end && site.end > line.start,
   );
-  const classOf = (at: number): string => {
-    const around = isMarked ? here.filter(([, site]) => site.start <= at && at < site.end) : [];
-    const isSkipped = around.length > 0 && !outcomes!.has(around.at(-1)![0]);
-    return isSkipped ? "is-skipped" : (colours[at] ?? "");
+  const classOf = (offset: number): string => {
+    const enclosingSites = hasLineRun
+      ? sitesInLine.filter(([, site]) => site.start <= offset && offset < site.end)
+      : [];
+    const isSkipped = enclosingSites.length > 0 && !outcomes!.has(enclosingSites.at(-1)![0]);
+    return isSkipped ? "is-skipped" : (tokenClasses[offset] ?? "");
   };
-  const ends = new Set(here.map(([, site]) => site.end));
-  const pieces: JSX.Element[] = [];
+  const siteEnds = new Set(sitesInLine.map(([, site]) => site.end));
+  const tokens: JSX.Element[] = [];
   for (let from = end - line.text.trim().length, to = from + 1; from < end; from = to++) {
     const classes = classOf(from);
-    while (to < end && !ends.has(to) && classOf(to) === classes) to += 1;
+    while (to < end && !siteEnds.has(to) && classOf(to) === classes) to += 1;
     const text = file.text.slice(from, to);
-    const piece = <span class={classes || undefined}>{text}</span>;
-    const name = onGuard && here.find(([, { guard }]) => guard === text.slice(1, -1))?.[1].guard;
-    pieces.push(
+    const token = <span class={classes || undefined}>{text}</span>;
+    const name = onGuard && sitesInLine.find(([, { guard }]) => guard === text.slice(1, -1))?.[1].guard;
+    tokens.push(
       name ? (
-        <Guard {...reading} name={name}>
-          {piece}
-        </Guard>
+        <GuardButton {...view} name={name}>
+          {token}
+        </GuardButton>
       ) : (
-        piece
+        token
       ),
     );
-    for (const [number, site] of timesOf ? [] : here) {
-      const outcome = site.end === to ? outcomes?.get(number) : undefined;
+    for (const [siteIndex, site] of runCountOf ? [] : sitesInLine) {
+      const outcome = site.end === to ? outcomes?.get(siteIndex) : undefined;
       if (outcome === undefined || outcome === "ran") continue;
-      pieces.push(<OutcomeSign outcome={outcome} isGuard={site.guard !== undefined} />);
+      tokens.push(<OutcomeSign outcome={outcome} isGuard={site.guard !== undefined} />);
     }
   }
-  return pieces;
+  return tokens;
 }
 
-/**
- * @param outdent how many leading spaces to remove
- * @param isFirst whether this line is the tab stop
- */
+/** One line of code with its number. `outdent` leading spaces are removed, and `isFirst` makes it the tab stop. */
 export function CodeLine(properties: Reading & { line: Line; outdent?: number; isFirst: boolean }): JSX.Element {
-  const { line, outcomes, chosen, timesOf, onLine, outdent = 0, isFirst } = properties;
+  const { line, outcomes, chosen: selectedLine, timesOf: runCountOf, onLine, outdent = 0, isFirst } = properties;
   const { number, sites, text } = line;
   const canRun = outcomes !== undefined && sites.length > 0;
   const ran = hasRun(line, outcomes);
-  const times = canRun ? timesOf?.(number) : undefined;
-  const words = times === undefined ? (ran ? "ran" : "did not run") : ran ? inSteps(times) : "never ran";
+  const runCount = canRun ? runCountOf?.(number) : undefined;
+  const label = runCount === undefined ? (ran ? "ran" : "did not run") : ran ? inSteps(runCount) : "never ran";
   const indent = Math.max(0, text.length - text.trimStart().length - outdent);
   // Selecting text to copy it does not choose a line.
   const choose = (event: MouseEvent): void =>
     void ((event.detail === 0 || getSelection()?.isCollapsed !== false) && onLine?.(number));
   return (
     <div
-      class={`code-line${canRun ? (ran ? " has-run" : " has-not-run") : ""}${chosen === number ? " is-chosen" : ""}`}
+      class={`code-line${canRun ? (ran ? " has-run" : " has-not-run") : ""}${selectedLine === number ? " is-chosen" : ""}`}
       data-line={number}
       data-effect={properties.effects?.includes(number) || undefined}
       onClick={canRun ? choose : undefined}
@@ -170,8 +182,8 @@ export function CodeLine(properties: Reading & { line: Line; outdent?: number; i
           type="button"
           class="code-number"
           tabIndex={isFirst ? 0 : -1}
-          aria-label={`Line ${number}, ${words}`}
-          aria-pressed={chosen === number}
+          aria-label={`Line ${number}, ${label}`}
+          aria-pressed={selectedLine === number}
           title="When did this line run?"
         >
           {number}
@@ -182,23 +194,23 @@ export function CodeLine(properties: Reading & { line: Line; outdent?: number; i
         </span>
       )}
       <code style={{ "--indent": `${indent}ch` }}>{piecesOf(line, properties)}</code>
-      {times === undefined ? null : (
+      {runCount === undefined ? null : (
         <span class="code-times" aria-hidden="true">
-          {ran ? `${times}×` : "never ran"}
+          {ran ? `${runCount}×` : "never ran"}
         </span>
       )}
     </div>
   );
 }
 
-/** The whole file. */
-export function CodeFileView(reading: Reading): JSX.Element {
-  const lines = linesOf(reading.file);
+/** Renders all lines of a file. */
+export function CodeFileView(view: Reading): JSX.Element {
+  const lines = linesOf(view.file);
   const first = lines.find(({ sites }) => sites.length > 0);
   return (
     <>
       {lines.map((line) => (
-        <CodeLine key={line.number} {...reading} line={line} isFirst={line === first} />
+        <CodeLine key={line.number} {...view} line={line} isFirst={line === first} />
       ))}
     </>
   );
@@ -206,13 +218,13 @@ export function CodeFileView(reading: Reading): JSX.Element {
 
 /** The key handler of the lines' container: up and down move the focus between line buttons. */
 export function moveAmongLines(event: KeyboardEvent): void {
-  const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  const direction = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   const buttons = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>("button.code-number")];
-  const at = buttons.indexOf(event.target as HTMLElement);
-  if (by === undefined) return;
-  // The page would go to another cell.
+  const index = buttons.indexOf(event.target as HTMLElement);
+  if (direction === undefined) return;
+  // Otherwise the chapter's own handler would move to another cell.
   event.stopPropagation();
-  if (at < 0) return;
+  if (index < 0) return;
   event.preventDefault();
-  buttons[at + by]?.focus();
+  buttons[index + direction]?.focus();
 }

@@ -1,4 +1,7 @@
-/** The code that ran in one step: the lines that had an effect, its rules in full, and the fields that changed. */
+/**
+ * The panel that shows the code of one step of a run: the key lines (those with an effect, and their conditions), each
+ * rule (named function) that ran, and the state fields that changed. It appears beside players and failing checks.
+ */
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { keyLinesOf, type KeyLine } from "../../../lib/lines/effects";
@@ -16,70 +19,79 @@ export interface LinesProperties {
   readonly lines: RunLines;
   /** The step to show. Undefined if no code ran. */
   readonly step: StepLines | undefined;
-  /** The event that is shown, where it has no step. */
+  /** The index of the current event in the trace. Needed only if `step` is undefined. */
   readonly event?: number;
-  /** The steps that are shown as one moment, where the reader can choose among them. */
+  /** The steps that the player shows at once, such as the start of all nodes. The reader can switch between them. */
   readonly together?: readonly StepLines[];
   readonly onGo: (event: number) => void;
   /** Receives the steps in which the chosen line ran; an empty list if no line is chosen. */
   readonly onMark?: (steps: readonly StepLines[]) => void;
-  /** Reruns without a guard. Undefined if guards cannot be switched off. */
+  /** Reruns with this guard (a named condition in a handler) switched off. Undefined if that is not possible. */
   readonly onGuard?: ((name: string) => void) | undefined;
-  /** Opens a whole file. Missing where that is not offered. */
-  readonly onRead?: (file: CodeFile | undefined, choose: (chosen: ChosenLine) => void) => void;
+  /** Opens a whole file in the "Read the protocol" dialog. Without this callback, the button is hidden. */
+  readonly onRead?: (file: CodeFile | undefined, choose: (selectedLine: ChosenLine) => void) => void;
 }
 
-/** More lines than this in a row that did not run are folded. */
-const unrunMost = 5;
-const momentsMost = 8;
+/** If more consecutive lines than this did not run, they are folded. */
+const maxUnfoldedLines = 5;
+const maxListedSteps = 8;
 
 /** A rule's lines, with each long stretch of lines to fold grouped into an array. */
-function grouped(lines: readonly Line[], isKept: (line: Line) => boolean): readonly (Line | readonly Line[])[] {
+function groupFoldedLines(
+  lines: readonly Line[],
+  staysVisible: (line: Line) => boolean,
+): readonly (Line | readonly Line[])[] {
   const groups: (Line | readonly Line[])[] = [];
-  let row: Line[] = [];
-  for (const [at, line] of lines.entries()) {
-    const isShown = at === 0 || at === lines.length - 1 || isKept(line);
-    if (!isShown) row.push(line);
+  let foldableLines: Line[] = [];
+  for (const [index, line] of lines.entries()) {
+    const isShown = index === 0 || index === lines.length - 1 || staysVisible(line);
+    if (!isShown) foldableLines.push(line);
     else {
-      groups.push(...(row.length > unrunMost ? [row[0]!, row.slice(1, -1), row.at(-1)!] : row), line);
-      row = [];
+      groups.push(
+        ...(foldableLines.length > maxUnfoldedLines
+          ? [foldableLines[0]!, foldableLines.slice(1, -1), foldableLines.at(-1)!]
+          : foldableLines),
+        line,
+      );
+      foldableLines = [];
     }
   }
   return groups;
 }
 
-function RuleView({ run, isFirst, ...reading }: Reading & { run: RuleRun; isFirst: boolean }): JSX.Element {
-  const [isWhole, setWhole] = useState(false);
-  const { file, outcomes, chosen } = reading;
-  const { name, from, to, about } = file.rules[run.rule]!;
+function RuleView({ run, isFirst, ...view }: Reading & { run: RuleRun; isFirst: boolean }): JSX.Element {
+  const [isExpanded, setExpanded] = useState(false);
+  const { file, outcomes, chosen: selectedLine } = view;
+  const { name, from, to, about: description } = file.rules[run.rule]!;
   const lines = linesOf(file).slice(from - 1, to);
   const outdent = lines[0]!.text.search(/\S/);
   return (
     <div class="code-rule" role="group" aria-label={`${name} in ${file.name}`} data-file={file.name}>
       <p class="code-about">
         <span class="code-file">{file.name}</span>
-        {about?.replaceAll("`", "")}
+        {description?.replaceAll("`", "")}
       </p>
-      {grouped(lines, (line) => isWhole || line.number === chosen || hasRun(line, outcomes)).map((line) =>
-        "number" in line ? (
-          <CodeLine
-            key={line.number}
-            {...reading}
-            line={line}
-            outdent={outdent}
-            isFirst={isFirst && line.number === run.lines[0]}
-          />
-        ) : (
-          <button type="button" key={line[0]!.number} class="link code-fold" onClick={() => setWhole(true)}>
-            Show {line.length} lines that did not run
-          </button>
-        ),
+      {groupFoldedLines(lines, (line) => isExpanded || line.number === selectedLine || hasRun(line, outcomes)).map(
+        (line) =>
+          "number" in line ? (
+            <CodeLine
+              key={line.number}
+              {...view}
+              line={line}
+              outdent={outdent}
+              isFirst={isFirst && line.number === run.lines[0]}
+            />
+          ) : (
+            <button type="button" key={line[0]!.number} class="link code-fold" onClick={() => setExpanded(true)}>
+              Show {line.length} lines that did not run
+            </button>
+          ),
       )}
     </div>
   );
 }
 
-/** The first guard that prevented something in this step. */
+/** Names the first guard whose condition was false in this step, if any. */
 function AppliedGuard({ files, step }: { files: RunLines["files"]; step: StepLines }): JSX.Element | null {
   const guard = step.hits
     .map(([file, site, outcome]) => outcome === 0 && files[file]!.sites[site]!.guard)
@@ -91,28 +103,33 @@ function AppliedGuard({ files, step }: { files: RunLines["files"]; step: StepLin
   ) : null;
 }
 
-/** Functions with more lines than this, all together, do not fit in the panel. */
-const linesInView = 14;
+/** How many lines fit in the panel. A step with more code gets a summary. */
+const maxVisibleLines = 14;
 
-/** A long step opens on its key lines; its functions follow in full. */
-function Summary({
+/** Shows the key lines of a step above its full code, if that code is too long to fit in the panel. */
+function KeyLineSummary({
   files,
   step,
-  keys,
+  keys: keyLines,
 }: {
   files: RunLines["files"];
   step: StepLines;
   keys: readonly KeyLine[];
 }): JSX.Element | null {
   const rules = rulesOf(files, step).map(({ file, rule }) => files[file]!.rules[rule]!);
-  if (keys.length === 0 || rules.reduce((sum, { from, to }) => sum + to - from + 3, 0) <= linesInView) return null;
+  if (keyLines.length === 0 || rules.reduce((sum, { from, to }) => sum + to - from + 3, 0) <= maxVisibleLines)
+    return null;
   return (
     <div class="code-summary" role="group" aria-label="Lines with an effect, and their conditions">
-      {keys.map(({ file, rule, line, isEffect }, at) => {
-        const first = keys.findIndex((key) => key.file === file && key.rule === rule);
-        const indent = Math.max(0, line.text.search(/\S/) - keys[first]!.line.text.search(/\S/));
+      {keyLines.map(({ file, rule, line, isEffect }, index) => {
+        const firstIndexOfRule = keyLines.findIndex((keyLine) => keyLine.file === file && keyLine.rule === rule);
+        const indent = Math.max(0, line.text.search(/\S/) - keyLines[firstIndexOfRule]!.line.text.search(/\S/));
         return (
-          <div key={at} class={first === at ? "key-line is-first" : "key-line"} data-effect={isEffect || undefined}>
+          <div
+            key={index}
+            class={firstIndexOfRule === index ? "key-line is-first" : "key-line"}
+            data-effect={isEffect || undefined}
+          >
             <span class="code-number">{line.number}</span>
             <code style={{ "--indent": `${indent}ch` }}>
               {piecesOf(line, { file: files[file]!, outcomes: outcomesOf(step.hits, file) })}
@@ -126,13 +143,13 @@ function Summary({
 }
 
 /** The message shown for a step in which no code ran. */
-function NoCode({ lines, step, event, onGo }: LinesProperties & { event: number }): JSX.Element {
-  const next = lines.steps.find((one) => one.event > event && one.hits.length > 0);
+function NoCode({ lines, step, event, onGo: onGoToEvent }: LinesProperties & { event: number }): JSX.Element {
+  const next = lines.steps.find((otherStep) => otherStep.event > event && otherStep.hits.length > 0);
   return (
     <p class="code-silence">
-      {silenceOf(lines, step, event)}{" "}
+      {noCodeMessageOf(lines, step, event)}{" "}
       {next === undefined ? null : (
-        <button type="button" class="link" onClick={() => onGo(next.event)}>
+        <button type="button" class="link" onClick={() => onGoToEvent(next.event)}>
           Skip to the next code
         </button>
       )}
@@ -140,7 +157,7 @@ function NoCode({ lines, step, event, onGo }: LinesProperties & { event: number 
   );
 }
 
-function Changes({ changes }: StepLines): JSX.Element {
+function FieldChanges({ changes }: StepLines): JSX.Element {
   if (changes.length === 0) return <p class="code-changes soft">No field changed.</p>;
   return (
     <ul class="code-changes" aria-label="Fields that changed" tabIndex={0}>
@@ -162,12 +179,12 @@ function Changes({ changes }: StepLines): JSX.Element {
 }
 
 /** A step's inputs and, for a learner's node, its printed lines and local variables. */
-function Values({ printed = [], locals = [] }: StepLines): JSX.Element | null {
+function StepValues({ printed = [], locals = [] }: StepLines): JSX.Element | null {
   if (printed.length + locals.length === 0) return null;
   return (
     <ul class="code-changes code-values" aria-label="Printed lines and local variables" tabIndex={0}>
-      {printed.map((line, at) => (
-        <li key={at}>
+      {printed.map((line, index) => (
+        <li key={index}>
           <b>printed</b> {line}
         </li>
       ))}
@@ -181,7 +198,7 @@ function Values({ printed = [], locals = [] }: StepLines): JSX.Element | null {
   );
 }
 
-interface MomentsProperties extends Pick<LinesProperties, "lines" | "onGo"> {
+interface LineExecutionsProperties extends Pick<LinesProperties, "lines" | "onGo"> {
   readonly chosen: ChosenLine;
   readonly moments: readonly StepLines[];
   readonly event: number;
@@ -189,26 +206,29 @@ interface MomentsProperties extends Pick<LinesProperties, "lines" | "onGo"> {
 }
 
 /** Lists the steps in which the chosen line ran. If there are many, only those near the current step are listed. */
-function Moments({
-  lines: { part },
+function LineExecutions({
+  lines: { part: coveredRange },
   chosen: { file, line },
-  moments,
+  moments: executions,
   event,
-  onGo,
+  onGo: onGoToEvent,
   onClose,
-}: MomentsProperties): JSX.Element {
-  const [previous, next] = [moments.findLast((one) => one.event < event), moments.find((one) => one.event > event)];
-  const here = moments.findLastIndex((one) => one.event <= event);
-  const from = Math.floor(Math.max(0, here) / momentsMost) * momentsMost;
-  const run = part ? `this part of the run (events ${part[0]} to ${part[1]})` : "this run";
-  const way = (to: StepLines | undefined, label: string, sign: string): JSX.Element => (
+}: LineExecutionsProperties): JSX.Element {
+  const [previous, next] = [
+    executions.findLast((otherStep) => otherStep.event < event),
+    executions.find((otherStep) => otherStep.event > event),
+  ];
+  const currentIndex = executions.findLastIndex((otherStep) => otherStep.event <= event);
+  const pageStart = Math.floor(Math.max(0, currentIndex) / maxListedSteps) * maxListedSteps;
+  const runLabel = coveredRange ? `this part of the run (events ${coveredRange[0]} to ${coveredRange[1]})` : "this run";
+  const jumpButton = (to: StepLines | undefined, label: string, sign: string): JSX.Element => (
     <button
       type="button"
       class="small"
       aria-label={label}
       title={label}
       aria-disabled={!to}
-      onClick={() => to && onGo(to.event)}
+      onClick={() => to && onGoToEvent(to.event)}
     >
       {sign}
     </button>
@@ -218,26 +238,29 @@ function Moments({
       <p role="status">
         <b>
           Line {line} of {file.name}{" "}
-          {moments.length === 0 ? `never ran in a step of ${run}` : `${inSteps(moments.length)} of ${run}`}.
+          {executions.length === 0
+            ? `never ran in a step of ${runLabel}`
+            : `${inSteps(executions.length)} of ${runLabel}`}
+          .
         </b>{" "}
         <code>{linesOf(file)[line - 1]!.text.trim()}</code>
       </p>
       <button type="button" class="small" onClick={onClose}>
         Unmark
       </button>
-      {moments.length === 0 ? null : (
+      {executions.length === 0 ? null : (
         <div>
-          {way(previous, "Previous time it ran", "‹")}
-          {way(next, "Next time it ran", "›")}
-          {moments.slice(from, from + momentsMost).map((one) => (
+          {jumpButton(previous, "Previous time it ran", "‹")}
+          {jumpButton(next, "Next time it ran", "›")}
+          {executions.slice(pageStart, pageStart + maxListedSteps).map((otherStep) => (
             <button
               type="button"
-              key={one.event}
+              key={otherStep.event}
               class="small"
-              aria-current={one.event === event}
-              onClick={() => onGo(one.event)}
+              aria-current={otherStep.event === event}
+              onClick={() => onGoToEvent(otherStep.event)}
             >
-              {[one.node, one.when ?? `call ${one.event + 1}`].filter(Boolean).join(" · ")}
+              {[otherStep.node, otherStep.when ?? `call ${otherStep.event + 1}`].filter(Boolean).join(" · ")}
             </button>
           ))}
         </div>
@@ -246,8 +269,8 @@ function Moments({
   );
 }
 
-/** Why a step shows no code. */
-function silenceOf({ differsAt, silence }: RunLines, step: StepLines | undefined, event: number): string {
+/** The message that explains why a step shows no code. */
+function noCodeMessageOf({ differsAt, silence }: RunLines, step: StepLines | undefined, event: number): string {
   if (silence !== undefined) return silence;
   if (differsAt !== undefined && event >= differsAt)
     return "This run behaved differently when it was replayed, so the lines that ran cannot be shown from here on. A handler probably uses something that is not in its state.";
@@ -258,99 +281,126 @@ function silenceOf({ differsAt, silence }: RunLines, step: StepLines | undefined
 }
 
 /** Scrolls the code so that what matters most is in view: the chosen line, or else the first effect. */
-function bringIntoView(code: HTMLElement): void {
-  const wanted = code.querySelector(".is-chosen") ?? code.querySelector("[data-effect]");
-  code.scrollTop = 0;
-  const below = (wanted?.getBoundingClientRect().bottom ?? 0) - code.getBoundingClientRect().bottom;
-  if (wanted && below > -8) code.scrollTop = below + code.clientHeight / 3;
+function scrollToKeyLine(codeElement: HTMLElement): void {
+  const targetLine = codeElement.querySelector(".is-chosen") ?? codeElement.querySelector("[data-effect]");
+  codeElement.scrollTop = 0;
+  const overflowPx = (targetLine?.getBoundingClientRect().bottom ?? 0) - codeElement.getBoundingClientRect().bottom;
+  if (targetLine && overflowPx > -8) codeElement.scrollTop = overflowPx + codeElement.clientHeight / 3;
 }
 
-function Together({
-  together,
+function NodePicker({
+  together: simultaneousSteps,
   step,
-  onGo,
+  onGo: onGoToEvent,
 }: Required<Pick<LinesProperties, "together" | "step" | "onGo">>): JSX.Element {
   return (
     <div class="code-together" role="group" aria-label="Whose code is shown">
-      {together.map((one) => (
-        <button type="button" key={one.event} class="small" aria-current={one === step} onClick={() => onGo(one.event)}>
-          {one.node}
+      {simultaneousSteps.map((otherStep) => (
+        <button
+          type="button"
+          key={otherStep.event}
+          class="small"
+          aria-current={otherStep === step}
+          onClick={() => onGoToEvent(otherStep.event)}
+        >
+          {otherStep.node}
         </button>
       ))}
     </div>
   );
 }
 
-/** The steps in which the chosen line ran. They are marked for as long as it is chosen. */
-function useMoments({ lines, onMark }: LinesProperties, chosen: ChosenLine | null): readonly StepLines[] {
-  const moments = useMemo(() => {
+/** Returns the steps in which the selected line ran, and reports them to `onMark` so that the player marks them. */
+function useLineExecutions({ lines, onMark }: LinesProperties, selectedLine: ChosenLine | null): readonly StepLines[] {
+  const executions = useMemo(() => {
     // Compare by text, since each kernel reply has a new object for a cell's file.
-    const file = lines.files.findIndex(({ text }) => text === chosen?.file.text);
-    return file < 0 ? [] : momentsOf(lines, file, chosen!.line);
-  }, [lines, chosen]);
+    const file = lines.files.findIndex(({ text }) => text === selectedLine?.file.text);
+    return file < 0 ? [] : momentsOf(lines, file, selectedLine!.line);
+  }, [lines, selectedLine]);
   useLayoutEffect(() => {
-    onMark?.(moments);
+    onMark?.(executions);
     return () => onMark?.([]);
-  }, [moments, onMark]);
-  return moments;
+  }, [executions, onMark]);
+  return executions;
 }
 
 export function LinesPanel(properties: LinesProperties): JSX.Element {
-  const { lines, step, event = step?.event ?? 0, together = [], onGo, onGuard, onRead } = properties;
+  const {
+    lines,
+    step,
+    event = step?.event ?? 0,
+    together: simultaneousSteps = [],
+    onGo: onGoToEvent,
+    onGuard,
+    onRead: onOpenFile,
+  } = properties;
   const { files } = lines;
-  const [chosen, setChosen] = useState<ChosenLine | null>(null);
-  const code = useRef<HTMLDivElement>(null);
-  const moments = useMoments(properties, chosen);
-  // The line with the focus may be gone in the next step; the keys must go on working.
-  const hadFocus = code.current?.parentElement?.contains(document.activeElement) === true;
+  const [selectedLine, setSelectedLine] = useState<ChosenLine | null>(null);
+  const codeElement = useRef<HTMLDivElement>(null);
+  const executions = useLineExecutions(properties, selectedLine);
+  // If the focused line disappears in the next step, focus its container, so that the keyboard still works.
+  const hadFocus = codeElement.current?.parentElement?.contains(document.activeElement) === true;
   useLayoutEffect(() => {
-    if (hadFocus && document.activeElement === document.body) code.current!.focus({ preventScroll: true });
+    if (hadFocus && document.activeElement === document.body) codeElement.current!.focus({ preventScroll: true });
   });
-  useLayoutEffect(() => bringIntoView(code.current!), [step]);
+  useLayoutEffect(() => scrollToKeyLine(codeElement.current!), [step]);
   const rules = step ? rulesOf(files, step) : [];
-  const keys = step ? keyLinesOf(files, step) : [];
-  const first = rules[0] && files[rules[0].file]!;
-  const onKeyDown = (key: KeyboardEvent): void => {
-    if (key.key !== "Escape" || chosen === null) return moveAmongLines(key);
-    key.stopPropagation();
-    setChosen(null);
+  const keyLines = step ? keyLinesOf(files, step) : [];
+  const firstFile = rules[0] && files[rules[0].file]!;
+  const onKeyDown = (keyEvent: KeyboardEvent): void => {
+    if (keyEvent.key !== "Escape" || selectedLine === null) return moveAmongLines(keyEvent);
+    keyEvent.stopPropagation();
+    setSelectedLine(null);
   };
   return (
     <div role="group" class="code-panel" aria-label="The code of this step" data-event={event} onKeyDown={onKeyDown}>
       <div class="code-head">
-        <strong>{[step?.node, first?.rules[rules[0]!.rule]!.name].filter(Boolean).join(" · ")}</strong>
-        {onRead && files.length > 0 ? (
-          <button type="button" class="link" onClick={() => onRead(first, setChosen)}>
+        <strong>{[step?.node, firstFile?.rules[rules[0]!.rule]!.name].filter(Boolean).join(" · ")}</strong>
+        {onOpenFile && files.length > 0 ? (
+          <button type="button" class="link" onClick={() => onOpenFile(firstFile, setSelectedLine)}>
             Read the protocol
           </button>
         ) : null}
-        {together.length > 1 ? <Together {...{ together, step, onGo }} /> : null}
+        {simultaneousSteps.length > 1 ? (
+          <NodePicker {...{ together: simultaneousSteps, step, onGo: onGoToEvent }} />
+        ) : null}
         {step ? <AppliedGuard files={files} step={step} /> : null}
         {step?.note ? <p class="bad">{step.note}</p> : null}
       </div>
-      <div class="code-lines" ref={code} tabIndex={0} role="group" aria-label="Lines" translate={false}>
-        {rules.length === 0 ? <NoCode {...properties} event={event} /> : <Summary {...{ files, keys }} step={step!} />}
-        {rules.map((run, at) => {
+      <div class="code-lines" ref={codeElement} tabIndex={0} role="group" aria-label="Lines" translate={false}>
+        {rules.length === 0 ? (
+          <NoCode {...properties} event={event} />
+        ) : (
+          <KeyLineSummary {...{ files, keys: keyLines }} step={step!} />
+        )}
+        {rules.map((run, index) => {
           const file = files[run.file]!;
-          const line = chosen?.file.text === file.text ? chosen.line : undefined;
+          const line = selectedLine?.file.text === file.text ? selectedLine.line : undefined;
           return (
             <RuleView
               key={`${run.file} ${run.rule}`}
               run={run}
-              isFirst={at === 0}
+              isFirst={index === 0}
               file={file}
               outcomes={outcomesOf(step!.hits, run.file)}
-              effects={keys.filter((key) => key.isEffect && key.file === run.file).map((key) => key.line.number)}
+              effects={keyLines
+                .filter((keyLine) => keyLine.isEffect && keyLine.file === run.file)
+                .map((keyLine) => keyLine.line.number)}
               chosen={line}
-              onLine={(number) => setChosen(number === line ? null : { file, line: number })}
+              onLine={(number) => setSelectedLine(number === line ? null : { file, line: number })}
               onGuard={onGuard}
             />
           );
         })}
       </div>
-      {step && (step.node !== "" || step.changes.length > 0) ? <Changes {...step} /> : null}
-      {step ? <Values {...step} /> : null}
-      {chosen ? <Moments {...{ lines, chosen, moments, event, onGo }} onClose={() => setChosen(null)} /> : null}
+      {step && (step.node !== "" || step.changes.length > 0) ? <FieldChanges {...step} /> : null}
+      {step ? <StepValues {...step} /> : null}
+      {selectedLine ? (
+        <LineExecutions
+          {...{ lines, chosen: selectedLine, moments: executions, event, onGo: onGoToEvent }}
+          onClose={() => setSelectedLine(null)}
+        />
+      ) : null}
     </div>
   );
 }

@@ -8,22 +8,24 @@ import { momentsOf } from "../../../lib/lines/reading";
 import { CodeFileView, moveAmongLines, outcomesOf, type Reading } from "./code";
 import type { ChosenLine } from "./panel";
 
-const all = Object.values(library);
+const protocolFiles = Object.values(library);
 
-interface Wanted {
+interface ProtocolDialogOptions {
   readonly first: CodeFile | undefined;
   /** The group of files that is listed first, with its title. */
   readonly near?: readonly [title: string, files: readonly CodeFile[]];
+  /** The lines that a run executed, shown as coverage. */
   readonly lines?: RunLines;
-  readonly onLine?: (chosen: ChosenLine) => void;
+  /** Called with the line that the reader clicks, after the dialog has closed. */
+  readonly onLine?: (selectedLine: ChosenLine) => void;
 }
 
 /** A file's coverage in a run. */
-function inRun(file: CodeFile, lines: RunLines | undefined): Pick<Reading, "outcomes" | "timesOf"> {
-  const number = lines?.files.indexOf(file) ?? -1;
-  if (!lines || number < 0) return {};
+function coverageOf(file: CodeFile, lines: RunLines | undefined): Pick<Reading, "outcomes" | "timesOf"> {
+  const fileIndex = lines?.files.indexOf(file) ?? -1;
+  if (!lines || fileIndex < 0) return {};
   const hits = lines.steps.flatMap((step) => step.hits);
-  return { outcomes: outcomesOf(hits, number), timesOf: (line) => momentsOf(lines, number, line).length };
+  return { outcomes: outcomesOf(hits, fileIndex), timesOf: (line) => momentsOf(lines, fileIndex, line).length };
 }
 
 function onKeyDown(event: KeyboardEvent): void {
@@ -32,21 +34,27 @@ function onKeyDown(event: KeyboardEvent): void {
   event.stopPropagation();
 }
 
-function Reader({ first, lines, onLine, onClose, ...wanted }: Wanted & { onClose: () => void }): JSX.Element {
-  const [title, near] = wanted.near ?? ["In this run", lines?.files ?? []];
-  const offered = [...near, ...all.filter((one) => !near.includes(one))];
-  const [file, setFile] = useState(first ?? offered[0]!);
+function ProtocolDialog({
+  first: initialFile,
+  lines,
+  onLine,
+  onClose,
+  ...dialogOptions
+}: ProtocolDialogOptions & { onClose: () => void }): JSX.Element {
+  const [title, relatedFiles] = dialogOptions.near ?? ["In this run", lines?.files ?? []];
+  const listedFiles = [...relatedFiles, ...protocolFiles.filter((codeFile) => !relatedFiles.includes(codeFile))];
+  const [file, setFile] = useState(initialFile ?? listedFiles[0]!);
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => dialog.current!.showModal(), []);
-  const counted = useMemo(() => inRun(file, lines), [file]);
-  const choose = (line: number): void => {
+  const coverage = useMemo(() => coverageOf(file, lines), [file]);
+  const selectLine = (line: number): void => {
     dialog.current!.close();
     onLine?.({ file, line });
   };
-  const options = (files: readonly CodeFile[]): JSX.Element[] =>
-    files.map((one) => (
-      <option key={offered.indexOf(one)} value={offered.indexOf(one)}>
-        {one.name}
+  const renderOptions = (files: readonly CodeFile[]): JSX.Element[] =>
+    files.map((codeFile) => (
+      <option key={listedFiles.indexOf(codeFile)} value={listedFiles.indexOf(codeFile)}>
+        {codeFile.name}
       </option>
     ));
   return (
@@ -61,16 +69,16 @@ function Reader({ first, lines, onLine, onClose, ...wanted }: Wanted & { onClose
       <div class="code-head">
         <select
           aria-label="File"
-          value={offered.indexOf(file)}
-          onChange={({ currentTarget: { value } }) => setFile(offered[Number(value)]!)}
+          value={listedFiles.indexOf(file)}
+          onChange={({ currentTarget: { value } }) => setFile(listedFiles[Number(value)]!)}
         >
-          {near.length > 0 ? <optgroup label={title}>{options(near)}</optgroup> : null}
-          <optgroup label="The course's protocols">{options(offered.slice(near.length))}</optgroup>
+          {relatedFiles.length > 0 ? <optgroup label={title}>{renderOptions(relatedFiles)}</optgroup> : null}
+          <optgroup label="The course's protocols">{renderOptions(listedFiles.slice(relatedFiles.length))}</optgroup>
         </select>
         <button type="button" class="small" onClick={() => dialog.current!.close()}>
           Close
         </button>
-        {counted.timesOf ? (
+        {coverage.timesOf ? (
           <p class="soft">
             Beside each line is the number of steps in which it ran{lines!.part ? " in this part of the run" : ""}.
             Choose a line to mark these steps in the diagram.
@@ -78,35 +86,35 @@ function Reader({ first, lines, onLine, onClose, ...wanted }: Wanted & { onClose
         ) : null}
       </div>
       <div
-        key={offered.indexOf(file)}
+        key={listedFiles.indexOf(file)}
         class="code-lines"
         tabIndex={0}
         role="group"
         aria-label={file.name}
         translate={false}
       >
-        <CodeFileView file={file} {...counted} onLine={choose} />
+        <CodeFileView file={file} {...coverage} onLine={selectLine} />
       </div>
     </dialog>
   );
 }
 
-export function readProtocol(wanted: Wanted): void {
-  const place = document.body.appendChild(document.createElement("div"));
+export function readProtocol(dialogOptions: ProtocolDialogOptions): void {
+  const container = document.body.appendChild(document.createElement("div"));
   const onClose = (): void => {
-    render(null, place);
-    place.remove();
+    render(null, container);
+    container.remove();
   };
-  render(<Reader {...wanted} onClose={onClose} />, place);
+  render(<ProtocolDialog {...dialogOptions} onClose={onClose} />, container);
 }
 
-/** @param name as `distlab read` takes it */
+/** Opens the dialog at a protocol. `name` is its file's name without `.ts`, as in `distlab read`. */
 export function readNamed(name: string): void {
-  readProtocol({ first: all.find((file) => file.name === `${name}.ts`) });
+  readProtocol({ first: protocolFiles.find((file) => file.name === `${name}.ts`) });
 }
 
-/** Offers first the files that a chapter's code uses, and opens the first. */
+/** Opens the dialog with the protocols that a chapter's code uses at the top of the list, and shows the first. */
 export function readOfChapter(code: string): void {
-  const used = filesUsedBy(code, all);
-  readProtocol({ first: used[0], near: ["In this chapter", used] });
+  const usedFiles = filesUsedBy(code, protocolFiles);
+  readProtocol({ first: usedFiles[0], near: ["In this chapter", usedFiles] });
 }

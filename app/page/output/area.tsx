@@ -40,25 +40,30 @@ export interface OutputContext {
   readonly settlement: Settlement | null;
   /** Puts the caret at an error's line. */
   readonly onGo: (mark: Mark) => void;
-  /** Called when the control in output `at` changes. Without it, controls are shown as text. */
-  readonly onMove?: (at: number, ...moved: Parameters<OnMove>) => void;
-  /** The what-if state of the run in output `at`. Without it, runs can only be played. */
-  readonly whatIf?: (at: number) => WhatIf;
+  /** Called when the slider or choice in an output changes. Without this callback, controls are shown as text. */
+  readonly onMove?: (outputIndex: number, ...change: Parameters<OnMove>) => void;
+  /**
+   * Returns the "What if?" state, with which the reader changes an output's run. If absent, runs can only be played.
+   */
+  readonly whatIf?: (outputIndex: number) => WhatIf;
 }
 
 /** The bundle without these MIME types, as a fallback. */
-function without(bundle: MimeBundle, ...mimes: string[]): MimeBundle {
+function omitMimeTypes(bundle: MimeBundle, ...mimes: string[]): MimeBundle {
   return Object.fromEntries(Object.entries(bundle).filter(([mime]) => !mimes.includes(mime)));
 }
 
-/** The run that a player shows, which the kernel knows by the name in the player's HTML. */
-function runBehind(
+/**
+ * Identifies the run in an output, so that the reader can change it: the kernel's name for the run, which is taken from
+ * the output, and its "What if?" state.
+ */
+function editableRunOf(
   data: MimeBundle,
   { whatIf }: OutputContext,
-  at: number,
+  outputIndex: number,
 ): { readonly player: string; readonly whatIf: WhatIf } | undefined {
   const [player] = runNamesIn({ data });
-  return player === undefined || whatIf === undefined ? undefined : { player, whatIf: whatIf(at) };
+  return player === undefined || whatIf === undefined ? undefined : { player, whatIf: whatIf(outputIndex) };
 }
 
 function Svg({ source, label }: { source: string; label: string }): JSX.Element {
@@ -69,7 +74,7 @@ function Picture({ mime, data, label }: { mime: string; data: Json; label: strin
   return <img class="picture" src={`data:${mime};base64,${joined(data).replace(/\s/g, "")}`} alt={label} />;
 }
 
-function Unknown({ kinds }: { kinds: readonly string[] }): JSX.Element | null {
+function UnsupportedOutput({ kinds }: { kinds: readonly string[] }): JSX.Element | null {
   return kinds.length === 0 ? null : <p class="soft">An output that this page cannot show ({kinds.join(", ")})</p>;
 }
 
@@ -80,37 +85,37 @@ interface BundleProperties {
   readonly at?: number;
 }
 
-export function Bundle({ data, context, at = 0 }: BundleProperties): JSX.Element | null {
+export function Bundle({ data, context, at: outputIndex = 0 }: BundleProperties): JSX.Element | null {
   const mime = preferred(data);
-  if (mime === null) return <Unknown kinds={Object.keys(data)} />;
+  if (mime === null) return <UnsupportedOutput kinds={Object.keys(data)} />;
   const value = data[mime] ?? null;
   const label = (textOf(data) ?? "").split("\n", 1)[0]!.slice(0, 200);
-  const poorer = (...mimes: string[]): JSX.Element => (
-    <Bundle data={without(data, ...mimes)} context={context} at={at} />
+  const renderWithout = (...mimes: string[]): JSX.Element => (
+    <Bundle data={omitMimeTypes(data, ...mimes)} context={context} at={outputIndex} />
   );
   switch (mime) {
     case playerMime:
       return (
-        <PlayerOutput value={value} run={runBehind(data, context, at)}>
-          {poorer(playerMime, "text/html")}
+        <PlayerOutput value={value} run={editableRunOf(data, context, outputIndex)}>
+          {renderWithout(playerMime, "text/html")}
         </PlayerOutput>
       );
     case figureMime:
-      return <FigureOutput value={value}>{poorer(figureMime)}</FigureOutput>;
+      return <FigureOutput value={value}>{renderWithout(figureMime)}</FigureOutput>;
     case tableMime:
-      return <VerdictTable value={value} whatIf={context.whatIf?.(at)} still={poorer(tableMime)} />;
+      return <VerdictTable value={value} whatIf={context.whatIf?.(outputIndex)} still={renderWithout(tableMime)} />;
     case predictMime:
       return (
         <PredictOutput value={value} settlement={context.settlement}>
-          {poorer(predictMime)}
+          {renderWithout(predictMime)}
         </PredictOutput>
       );
     case controlMime: {
       const { onMove } = context;
-      if (onMove === undefined) return poorer(controlMime);
+      if (onMove === undefined) return renderWithout(controlMime);
       return (
-        <ControlOutput value={value} onMove={(...moved) => onMove(at, ...moved)}>
-          {poorer(controlMime)}
+        <ControlOutput value={value} onMove={(...change) => onMove(outputIndex, ...change)}>
+          {renderWithout(controlMime)}
         </ControlOutput>
       );
     }
@@ -119,7 +124,7 @@ export function Bundle({ data, context, at = 0 }: BundleProperties): JSX.Element
       if (!isObject(value)) return <TextOutput text={JSON.stringify(value)} />;
       return (
         <Chart spec={value} mode={mime === vegaMime ? "vega" : "vega-lite"} description={label}>
-          {poorer(vegaLiteMime, vegaMime)}
+          {renderWithout(vegaLiteMime, vegaMime)}
         </Chart>
       );
     case "text/html":
@@ -130,7 +135,9 @@ export function Bundle({ data, context, at = 0 }: BundleProperties): JSX.Element
     case "image/svg+xml": {
       const [source, name] = [joined(value), label || "Drawing"];
       if (data[runMime] === undefined) return <Svg source={source} label={name} />;
-      return <StillRun source={source} label={name} size={sizeOf(source)} run={runBehind(data, context, at)} />;
+      return (
+        <StillRun source={source} label={name} size={sizeOf(source)} run={editableRunOf(data, context, outputIndex)} />
+      );
     }
     case "application/json":
       return <TextOutput text={JSON.stringify(value, null, 2)} />;
@@ -141,14 +148,22 @@ export function Bundle({ data, context, at = 0 }: BundleProperties): JSX.Element
   }
 }
 
-function OneOutput({ output, context, at }: { output: Output; context: OutputContext; at: number }): JSX.Element {
+function OutputItem({
+  output,
+  context,
+  at: outputIndex,
+}: {
+  output: Output;
+  context: OutputContext;
+  at: number;
+}): JSX.Element {
   switch (output.kind) {
     case "stream":
       return <TextOutput text={output.text} tone={output.name === "stderr" ? "warning" : "plain"} />;
     case "error":
       return <ErrorOutput error={output} executionCount={context.executionCount} onGo={context.onGo} />;
     default:
-      return <>{Bundle({ data: output.data, context, at })}</>;
+      return <>{Bundle({ data: output.data, context, at: outputIndex })}</>;
   }
 }
 
@@ -162,9 +177,9 @@ export function OutputArea({
   if (outputs.length === 0) return null;
   return (
     <div class="outputs" role="group" aria-label="Output">
-      {outputs.map((output, at) => (
-        <div class={`output output-${output.kind}`} key={at}>
-          <OneOutput output={output} context={context} at={at} />
+      {outputs.map((output, outputIndex) => (
+        <div class={`output output-${output.kind}`} key={outputIndex}>
+          <OutputItem output={output} context={context} at={outputIndex} />
         </div>
       ))}
     </div>

@@ -9,18 +9,18 @@ import { useNear } from "./use-near";
 import type { Room } from "./vega";
 import type { JsonObject } from "../../notebook/json";
 
-type Drawn = "waiting" | "drawn" | { readonly failed: string };
+type DrawStatus = "waiting" | "drawn" | { readonly failed: string };
 
 /** The height in pixels of what surrounds the plot: the cell's bar, a slider, the axes and the caption. */
-const aroundPlot = 250;
+const reservedHeight = 250;
 
 /** The space for a chart, less padding. In presentation mode, the chart and its slider must fit the screen. */
-function roomIn(figure: HTMLElement): Room {
+function availableSpaceIn(figure: HTMLElement): Room {
   const { clientWidth } = figure;
   const zoom = figure.getBoundingClientRect().width / clientWidth;
   return {
     width: clientWidth - 2 * Number.parseFloat(getComputedStyle(figure).getPropertyValue("--cell-pad-x")),
-    plotHeight: presenting.peek() ? Math.max(200, innerHeight / zoom - aroundPlot) : Infinity,
+    plotHeight: presenting.peek() ? Math.max(200, innerHeight / zoom - reservedHeight) : Infinity,
   };
 }
 
@@ -37,41 +37,41 @@ export function Chart({
   children: ComponentChildren;
 }): JSX.Element {
   const figure = useRef<HTMLElement>(null);
-  const place = useRef<HTMLDivElement>(null);
-  const near = useNear(figure);
-  const [drawn, setDrawn] = useState<Drawn>("waiting");
+  const container = useRef<HTMLDivElement>(null);
+  const isNearViewport = useNear(figure);
+  const [status, setStatus] = useState<DrawStatus>("waiting");
   const currentTheme = theme.value;
   useEffect(() => {
-    if (!near) return;
-    let stop: (() => void) | null = null;
+    if (!isNearViewport) return;
+    let dispose: (() => void) | null = null;
     let cancelled = false;
     const draw = async (): Promise<void> => {
       const { drawChart } = await loadCharts();
-      if (cancelled || place.current === null) return;
-      stop = await drawChart(place.current, spec, mode, description, roomIn(figure.current!));
-      if (cancelled) stop();
-      else setDrawn("drawn");
+      if (cancelled || container.current === null) return;
+      dispose = await drawChart(container.current, spec, mode, description, availableSpaceIn(figure.current!));
+      if (cancelled) dispose();
+      else setStatus("drawn");
     };
     draw().catch((error: unknown) => {
-      if (!cancelled) setDrawn({ failed: error instanceof Error ? error.message : String(error) });
-      // Rethrow a load failure, so that ../missing-part.ts shows its banner.
+      if (!cancelled) setStatus({ failed: error instanceof Error ? error.message : String(error) });
+      // Rethrow a failure to load Vega, so that the page's global handler shows its banner for missing scripts.
       if (isNotLoaded(error)) throw error;
     });
     return () => {
       cancelled = true;
-      stop?.();
+      dispose?.();
     };
-  }, [near, spec, mode, description, currentTheme, presenting.value]);
+  }, [isNearViewport, spec, mode, description, currentTheme, presenting.value]);
   return (
     <figure class="chart" ref={figure}>
       <div
-        ref={place}
-        class={drawn === "drawn" ? "chart-place" : "chart-place unseen"}
-        tabIndex={drawn === "drawn" ? 0 : -1}
+        ref={container}
+        class={status === "drawn" ? "chart-place" : "chart-place unseen"}
+        tabIndex={status === "drawn" ? 0 : -1}
       />
-      {drawn === "drawn" ? null : children}
-      {typeof drawn === "object" ? (
-        <figcaption class="soft">This chart cannot be drawn: {drawn.failed}</figcaption>
+      {status === "drawn" ? null : children}
+      {typeof status === "object" ? (
+        <figcaption class="soft">This chart cannot be drawn: {status.failed}</figcaption>
       ) : null}
     </figure>
   );

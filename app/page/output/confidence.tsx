@@ -1,32 +1,37 @@
-/** How sure a reader is of a prediction, in a chapter's question or an exercise: one scale for both. */
+/** The buttons with which a reader says how sure they are of a prediction, in a chapter's question or an exercise. */
 import type { JSX } from "preact";
 import { percentsFor } from "../../course/calibration";
 
 interface Properties {
   readonly label: string;
-  /** How many answers there are. */
+  /** The number of possible answers, which determines the lowest confidence: that of a guess. */
   readonly choices: number;
   /** The chosen confidence in per cent, or 0 for none. Omitted if choosing submits the answer. */
   readonly chosen?: number;
   readonly onChoose: (percent: number) => void;
 }
 
-export function Confidence({ label, choices, chosen, onChoose }: Properties): JSX.Element {
-  const offered = percentsFor(choices);
+export function Confidence({
+  label,
+  choices: choiceCount,
+  chosen: selectedPercent,
+  onChoose,
+}: Properties): JSX.Element {
+  const scale = percentsFor(choiceCount);
   // An exercise's file may hold a value that is not on the scale.
-  const steps = [...new Set(chosen ? [...offered, chosen] : offered)].toSorted((one, other) => one - other);
+  const percents = [...new Set(selectedPercent ? [...scale, selectedPercent] : scale)].toSorted((a, b) => a - b);
   return (
     <div class="choices" role="group" aria-label="How sure are you?">
       <span class="choices-label">{label}</span>
-      {steps.map((step) => (
+      {percents.map((percent) => (
         <button
           type="button"
-          key={step}
-          class={step === chosen ? "primary" : ""}
-          aria-pressed={chosen === undefined ? undefined : step === chosen}
-          onClick={() => onChoose(step)}
+          key={percent}
+          class={percent === selectedPercent ? "primary" : ""}
+          aria-pressed={selectedPercent === undefined ? undefined : percent === selectedPercent}
+          onClick={() => onChoose(percent)}
         >
-          {step === offered[0] ? `${step}% (a guess)` : `${step}%`}
+          {percent === scale[0] ? `${percent}% (a guess)` : `${percent}%`}
         </button>
       ))}
     </div>

@@ -6,20 +6,20 @@ import { readControl, type Choice, type Control, type Slider } from "../model/co
 import type { Json } from "../../notebook/json";
 import { replayInputs, unhandledInputs } from "../state/early-events";
 
-/** Called when a control changes. `isHeld` is true while the reader is still dragging. */
-export type OnMove = (value: Control["value"], isHeld: boolean) => void;
+/** Called when a control changes. `isDragging` is true while the reader is still dragging. */
+export type OnMove = (value: Control["value"], isDragging: boolean) => void;
 
 const markHandled = ({ target }: Event): void => void unhandledInputs.delete(target);
 
-function written(value: Control["value"], unit?: string): string {
+function formatValue(value: Control["value"], unit?: string): string {
   const text = typeof value === "number" ? value.toLocaleString("en-US", { maximumSignificantDigits: 6 }) : `${value}`;
   return withUnit(text, unit);
 }
 
 /** A button that restores the control's default, which the surrounding text assumes. */
-function Reset({ control, onMove }: { control: Control; onMove: OnMove }): JSX.Element | null {
+function ResetButton({ control, onMove }: { control: Control; onMove: OnMove }): JSX.Element | null {
   if (control.value === control.initial) return null;
-  const value = written(control.initial, control.kind === "slider" ? control.unit : undefined);
+  const value = formatValue(control.initial, control.kind === "slider" ? control.unit : undefined);
   return (
     <button type="button" class="small control-reset" onClick={() => onMove(control.initial, false)}>
       Reset to {value}
@@ -30,8 +30,8 @@ function Reset({ control, onMove }: { control: Control; onMove: OnMove }): JSX.E
 function SliderControl({ control, onMove }: { control: Slider; onMove: OnMove }): JSX.Element {
   const id = useId();
   // The value during a drag. The notebook's state lags, and the handle must not jump back.
-  const [held, setHeld] = useState<number | null>(null);
-  const value = held ?? control.value;
+  const [dragValue, setDragValue] = useState<number | null>(null);
+  const value = dragValue ?? control.value;
   const { min, max, step, unit, label } = control;
   return (
     <div class="control" onInput={markHandled}>
@@ -43,18 +43,18 @@ function SliderControl({ control, onMove }: { control: Slider; onMove: OnMove })
         max={max}
         step={step}
         value={value}
-        aria-valuetext={written(value, unit)}
+        aria-valuetext={formatValue(value, unit)}
         onInput={({ currentTarget }) => {
-          setHeld(currentTarget.valueAsNumber);
+          setDragValue(currentTarget.valueAsNumber);
           onMove(currentTarget.valueAsNumber, true);
         }}
         onChange={({ currentTarget }) => {
-          setHeld(null);
+          setDragValue(null);
           onMove(currentTarget.valueAsNumber, false);
         }}
       />
-      <output for={id}>{written(value, unit)}</output>
-      <Reset control={control} onMove={onMove} />
+      <output for={id}>{formatValue(value, unit)}</output>
+      <ResetButton control={control} onMove={onMove} />
     </div>
   );
 }
@@ -68,11 +68,11 @@ function ChoiceControl({ control, onMove }: { control: Choice; onMove: OnMove })
         {control.options.map((option) => (
           <label key={option}>
             <input type="radio" name={name} checked={option === control.value} onChange={() => onMove(option, false)} />
-            {written(option)}
+            {formatValue(option)}
           </label>
         ))}
       </div>
-      <Reset control={control} onMove={onMove} />
+      <ResetButton control={control} onMove={onMove} />
     </fieldset>
   );
 }

@@ -10,21 +10,27 @@ interface Properties {
   readonly onGo: (mark: Mark) => void;
 }
 
-function LineButton({ mark, onGo }: { mark: Mark; onGo: Properties["onGo"] }): JSX.Element {
+function LineButton({ mark, onGo: onGoToError }: { mark: Mark; onGo: Properties["onGo"] }): JSX.Element {
   return (
-    <button type="button" class="link" onClick={() => onGo(mark)}>
+    <button type="button" class="link" onClick={() => onGoToError(mark)}>
       Line {mark.line}
     </button>
   );
 }
 
 /** The compiler's errors, each with a button that jumps to its line. */
-function Faults({ marks, onGo }: { marks: readonly Mark[]; onGo: Properties["onGo"] }): JSX.Element {
+function CompilerErrors({
+  marks,
+  onGo: onGoToError,
+}: {
+  marks: readonly Mark[];
+  onGo: Properties["onGo"];
+}): JSX.Element {
   return (
     <ul class="error-faults">
-      {marks.map((mark, at) => (
-        <li key={at}>
-          <LineButton mark={mark} onGo={onGo} />
+      {marks.map((mark, index) => (
+        <li key={index}>
+          <LineButton mark={mark} onGo={onGoToError} />
           <span class="error-message">{mark.message}</span>
         </li>
       ))}
@@ -32,36 +38,36 @@ function Faults({ marks, onGo }: { marks: readonly Mark[]; onGo: Properties["onG
   );
 }
 
-function Thrown({ error, executionCount, onGo }: Properties): JSX.Element | null {
+function RuntimeError({ error, executionCount, onGo: onGoToError }: Properties): JSX.Element | null {
   const message = stripAnsi(error.message);
   const [mark] = marksOf(error, executionCount);
   return (
     <div class="error-thrown">
       {message === "" ? null : <pre class="error-message">{message}</pre>}
-      {mark === undefined ? null : <LineButton mark={mark} onGo={onGo} />}
+      {mark === undefined ? null : <LineButton mark={mark} onGo={onGoToError} />}
     </div>
   );
 }
 
-const titles: Readonly<Record<string, string>> = { "": "Error", TypeScriptError: "Type errors" };
+const titleByErrorName: Readonly<Record<string, string>> = { "": "Error", TypeScriptError: "Type errors" };
 
-export function ErrorOutput({ error, executionCount, onGo }: Properties): JSX.Element {
-  const faults = compilerMarks(error.message);
-  const trace = error.traceback.join("\n").trim();
-  const more = trace !== "" && stripAnsi(trace) !== stripAnsi(error.message).trim();
+export function ErrorOutput({ error, executionCount, onGo: onGoToError }: Properties): JSX.Element {
+  const compilerErrors = compilerMarks(error.message);
+  const stackTrace = error.traceback.join("\n").trim();
+  const hasStackTrace = stackTrace !== "" && stripAnsi(stackTrace) !== stripAnsi(error.message).trim();
   return (
     <div class="error-output">
-      <p class="error-name">{titles[error.name] ?? error.name}</p>
-      {faults.length > 0 ? (
-        <Faults marks={faults} onGo={onGo} />
+      <p class="error-name">{titleByErrorName[error.name] ?? error.name}</p>
+      {compilerErrors.length > 0 ? (
+        <CompilerErrors marks={compilerErrors} onGo={onGoToError} />
       ) : (
-        <Thrown error={error} executionCount={executionCount} onGo={onGo} />
+        <RuntimeError error={error} executionCount={executionCount} onGo={onGoToError} />
       )}
-      {more ? (
+      {hasStackTrace ? (
         <details class="error-trace">
           <summary>Show stack trace</summary>
           <pre tabIndex={0}>
-            <Ansi text={trace} />
+            <Ansi text={stackTrace} />
           </pre>
         </details>
       ) : null}

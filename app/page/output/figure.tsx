@@ -5,23 +5,23 @@ import { surroundings } from "../surroundings";
 import { ShadowContent, sizeOf } from "./shadow";
 import { Words } from "./words";
 
-function Layout({ svg, only }: { svg: string; only: "wide" | "narrow" | undefined }): JSX.Element {
+function FigureLayout({ svg, only: variant }: { svg: string; only: "wide" | "narrow" | undefined }): JSX.Element {
   return (
-    <div class="figure-layout" data-only={only} style={`--own-width:${sizeOf(svg)?.width ?? 600}px`}>
+    <div class="figure-layout" data-only={variant} style={`--own-width:${sizeOf(svg)?.width ?? 600}px`}>
       <ShadowContent content={svg} make={surroundings.safeSvg} label="Figure" />
     </div>
   );
 }
 
-/** @param children what is shown if the value is not a figure */
+/** Renders a figure, or `children` as a fallback if `value` is not a valid figure. */
 export function FigureOutput({ value, children }: { value: unknown; children?: ComponentChildren }): JSX.Element {
   const { wide, narrow, caption } = isObject(value) ? value : {};
   if (typeof wide !== "string") return <>{children}</>;
   const hasNarrow = typeof narrow === "string";
   return (
     <figure class="figure">
-      <Layout svg={wide} only={hasNarrow ? "wide" : undefined} />
-      {hasNarrow ? <Layout svg={narrow} only="narrow" /> : null}
+      <FigureLayout svg={wide} only={hasNarrow ? "wide" : undefined} />
+      {hasNarrow ? <FigureLayout svg={narrow} only="narrow" /> : null}
       {typeof caption === "string" ? (
         <figcaption>
           <Words text={caption} />

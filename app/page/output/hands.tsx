@@ -6,41 +6,52 @@ import { ownKey } from "../state/own-key";
 import { isOpen, passOver } from "../state/predictions";
 import { Words } from "./words";
 
-/** The counts last as long as the tab: a reload keeps them, and the next lesson begins without them. */
-function useHands({ id, choices }: Question): readonly [readonly number[], (at: number, hands: number) => void] {
-  const key = ownKey(`hands:${id}`);
-  const read = (): readonly number[] => {
-    const kept = (sessionStorage.getItem(key) ?? "").split(",");
-    return choices.map((_, at) => Number(kept[at]) || 0);
+/**
+ * Returns the votes for each choice, and a setter. They are in session storage, so that they survive a reload but not
+ * the closing of the tab.
+ */
+function useVoteCounts({
+  id,
+  choices,
+}: Question): readonly [readonly number[], (index: number, votes: number) => void] {
+  const storageKey = ownKey(`hands:${id}`);
+  const loadVotes = (): readonly number[] => {
+    const storedCounts = (sessionStorage.getItem(storageKey) ?? "").split(",");
+    return choices.map((_, index) => Number(storedCounts[index]) || 0);
   };
-  const [hands, setHands] = useState(read);
-  const count = (at: number, number: number): void => {
-    const next = hands.with(at, Math.max(0, number));
-    setHands(next);
-    sessionStorage.setItem(key, next.join(","));
+  const [votes, setVotes] = useState(loadVotes);
+  const setVoteCount = (index: number, voteCount: number): void => {
+    const nextVotes = votes.with(index, Math.max(0, voteCount));
+    setVotes(nextVotes);
+    sessionStorage.setItem(storageKey, nextVotes.join(","));
   };
-  return [hands, count];
+  return [votes, setVoteCount];
 }
 
-/** Enter goes on to the next choice. */
+/** Moves the focus to the next choice's count when Enter is pressed. */
 function onEnter({ key, currentTarget }: KeyboardEvent & { readonly currentTarget: HTMLInputElement }): void {
   if (key === "Enter") currentTarget.closest("li")?.nextElementSibling?.querySelector("input")?.focus();
 }
 
+/** The question with its vote counts. `settlement` holds the correct answer and its explanation, if they are known. */
 export function Hands({ question, settlement }: { question: Question; settlement: Settlement | null }): JSX.Element {
-  const [hands, count] = useHands(question);
-  const waits = isOpen(question);
-  const all = hands.reduce((sum, number) => sum + number, 0);
+  const [votes, setVoteCount] = useVoteCounts(question);
+  const isResultHidden = isOpen(question);
+  const totalVotes = votes.reduce((sum, voteCount) => sum + voteCount, 0);
   return (
     <section class="predict" aria-label="Prediction">
       <p class="predict-question">
         <Words text={question.question} />
       </p>
       <ul class="hands">
-        {question.choices.map((choice, at) => (
-          <li key={choice} class={!waits && choice === settlement?.right ? "is-right" : ""}>
-            <button type="button" onClick={() => count(at, hands[at]! + 1)} aria-label={`Add a hand to: ${choice}`}>
-              <b>{at + 1}.</b> <Words text={choice} />
+        {question.choices.map((choice, index) => (
+          <li key={choice} class={!isResultHidden && choice === settlement?.right ? "is-right" : ""}>
+            <button
+              type="button"
+              onClick={() => setVoteCount(index, votes[index]! + 1)}
+              aria-label={`Add a hand to: ${choice}`}
+            >
+              <b>{index + 1}.</b> <Words text={choice} />
             </button>
             <input
               type="text"
@@ -48,16 +59,16 @@ export function Hands({ question, settlement }: { question: Question; settlement
               maxLength={4}
               placeholder="0"
               aria-label={`Hands for: ${choice}`}
-              value={hands[at] || ""}
+              value={votes[index] || ""}
               onFocus={({ currentTarget }) => currentTarget.select()}
-              onInput={({ currentTarget }) => count(at, Number(currentTarget.value.replaceAll(/\D/g, "")))}
+              onInput={({ currentTarget }) => setVoteCount(index, Number(currentTarget.value.replaceAll(/\D/g, "")))}
               onKeyDown={onEnter}
             />
-            <meter min={0} max={Math.max(1, all)} value={hands[at] ?? 0} aria-hidden="true" />
+            <meter min={0} max={Math.max(1, totalVotes)} value={votes[index] ?? 0} aria-hidden="true" />
           </li>
         ))}
       </ul>
-      {waits ? (
+      {isResultHidden ? (
         <button type="button" class="primary" onClick={() => passOver(question.id)}>
           Show the result
         </button>

@@ -10,30 +10,30 @@ import { theCourse } from "../state/course";
 import { theme } from "../theme";
 import { ShadowContent } from "./shadow";
 
-const [heightAtFirst, heightMax] = [40, 4000];
+const [initialHeight, maxHeight] = [40, 4000];
 /** How long to wait, when offline, for the iframe to report its height. */
-const tellsMs = 1000;
+const offlineTimeoutMs = 1000;
 
 /** The page's font and colours, as CSS for the iframe. */
 function frameStyle(): string {
   const style = getComputedStyle(document.documentElement);
-  const value = (name: string): string => style.getPropertyValue(name);
-  return `:root { color-scheme: ${value("color-scheme")}; }
+  const cssValue = (name: string): string => style.getPropertyValue(name);
+  return `:root { color-scheme: ${cssValue("color-scheme")}; }
     html { overflow-y: hidden; }
-    body { margin: 0; padding: 14px 18px; background: ${value("--bg")}; color: ${value("--ink")};
+    body { margin: 0; padding: 14px 18px; background: ${cssValue("--bg")}; color: ${cssValue("--ink")};
       font: 14.5px/1.55 "Segoe UI", system-ui, sans-serif; }
     body > :first-child { margin-top: 0; } body > :last-child { margin-bottom: 0; }
-    a { color: ${value("--accent")}; } pre, code { font-family: ui-monospace, monospace; font-size: 0.92em; }`;
+    a { color: ${cssValue("--accent")}; } pre, code { font-family: ui-monospace, monospace; font-size: 0.92em; }`;
 }
 
 function frameDocument(html: string): string {
   return `<!doctype html><html lang="en"><meta charset="utf-8"><style>${frameStyle()}</style><body>${html}</body></html>`;
 }
 
-function Frame({ html }: { html: string }): JSX.Element {
+function ScriptFrame({ html }: { html: string }): JSX.Element {
   const frame = useRef<HTMLIFrameElement>(null);
   const [height, setHeight] = useState(0);
-  const [isMissing, setMissing] = useState(false);
+  const [hasLoadFailed, setLoadFailed] = useState(false);
   const currentTheme = theme.value;
   useEffect(() => {
     const onMessage = (event: MessageEvent): void => {
@@ -41,21 +41,21 @@ function Frame({ html }: { html: string }): JSX.Element {
       const data: unknown = event.data;
       if (typeof data !== "object" || data === null || !("kind" in data) || data.kind !== "height") return;
       const pixels = "pixels" in data ? Number(data.pixels) : Number.NaN;
-      if (Number.isFinite(pixels)) setHeight(Math.min(heightMax, Math.max(20, Math.ceil(pixels))));
+      if (Number.isFinite(pixels)) setHeight(Math.min(maxHeight, Math.max(20, Math.ceil(pixels))));
     };
     addEventListener("message", onMessage);
     return () => removeEventListener("message", onMessage);
   }, []);
   // An opaque origin requires the target "*". The message holds nothing secret.
-  const show = (): void =>
+  const sendContent = (): void =>
     frame.current?.contentWindow?.postMessage({ kind: "show", html: frameDocument(html), theme: currentTheme }, "*");
   useEffect(() => {
     // Sandboxed iframes bypass the service worker, so they do not load offline.
     if (navigator.onLine || height > 0) return;
-    const timer = setTimeout(() => setMissing(true), tellsMs);
+    const timer = setTimeout(() => setLoadFailed(true), offlineTimeoutMs);
     return () => clearTimeout(timer);
   }, [height > 0]);
-  if (isMissing) return <StillFrame html={html} />;
+  if (hasLoadFailed) return <StaticFrame html={html} />;
   return (
     <iframe
       key={`${currentTheme}:${html}`}
@@ -64,14 +64,14 @@ function Frame({ html }: { html: string }): JSX.Element {
       title="HTML output"
       sandbox="allow-scripts"
       src={surroundings.frameAddress}
-      style={{ height: `${height || heightAtFirst}px` }}
-      onLoad={show}
+      style={{ height: `${height || initialHeight}px` }}
+      onLoad={sendContent}
     />
   );
 }
 
-/** The fallback if the course's frame document is unavailable: an iframe in which scripts do not run. */
-function StillFrame({ html }: { html: string }): JSX.Element {
+/** An iframe in which scripts do not run: the fallback if the host page that `ScriptFrame` loads is unavailable. */
+function StaticFrame({ html }: { html: string }): JSX.Element {
   const currentTheme = theme.value;
   return (
     <iframe
@@ -85,7 +85,8 @@ function StillFrame({ html }: { html: string }): JSX.Element {
 }
 
 export function HtmlOutput({ html }: { html: string }): JSX.Element {
-  const harmless = useMemo(() => surroundings.harmlessHtml(html) !== null, [html]);
-  if (!harmless) return theCourse.value?.isCourse === true ? <Frame html={html} /> : <StillFrame html={html} />;
+  const isSafeInline = useMemo(() => surroundings.harmlessHtml(html) !== null, [html]);
+  if (!isSafeInline)
+    return theCourse.value?.isCourse === true ? <ScriptFrame html={html} /> : <StaticFrame html={html} />;
   return <ShadowContent content={html} make={(source) => surroundings.harmlessHtml(source)} />;
 }

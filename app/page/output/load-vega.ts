@@ -1,31 +1,31 @@
-/** Loads Vega. On a static site, the page shares the file with the tab's kernel, so that it is downloaded once. */
+/** Loads Vega on demand. On a static site, the page and the in-browser kernel share one file, to download it once. */
 import { isSite, siteText } from "../client/site/site";
 
-interface Vega {
+interface VegaModules {
   readonly vega: unknown;
   readonly vegaLite: unknown;
 }
 
-async function load(): Promise<Vega> {
+async function loadVega(): Promise<VegaModules> {
   if (!isSite) return import("./own-vega");
   const script = await siteText("vega.js");
   // oxlint-disable-next-line no-implied-eval -- the site's own file, which cells are sent as a text
-  return (new Function(`${script};return part`) as () => Vega)();
+  return (new Function(`${script};return part`) as () => VegaModules)();
 }
 
-let loading: Promise<void> | null = null;
+let installPromise: Promise<void> | null = null;
 
-/** The build lets vega-embed find Vega in the global scope. */
-async function provide(): Promise<void> {
-  Reflect.set(globalThis, "distlabVega", await load());
+/** Puts Vega in a global variable, to which the build redirects vega-embed's imports. */
+async function installVegaGlobal(): Promise<void> {
+  Reflect.set(globalThis, "distlabVega", await loadVega());
 }
 
-/** After a failure, for instance without a connection, the next call tries again. */
+/** Loads Vega and the module that draws charts. After a failure, for instance offline, the next call tries again. */
 export async function loadCharts(): Promise<typeof import("./vega")> {
-  loading ??= provide().catch((error: unknown) => {
-    loading = null;
+  installPromise ??= installVegaGlobal().catch((error: unknown) => {
+    installPromise = null;
     throw error;
   });
-  await loading;
+  await installPromise;
   return import("./vega");
 }

@@ -16,33 +16,40 @@ import { Hands } from "./hands";
 import { Words } from "./words";
 import type { Json } from "../../notebook/json";
 
-interface Given {
+interface ReaderAnswer {
   readonly answer: string;
-  /** 0 to 1; null when the cell itself gives the answer and does not say it. */
+  /** Between 0 and 1. Null if the answer is written in the cell's code without a confidence. */
   readonly confidence: number | null;
 }
 
 /** The reader's answer, given in the page or in the cell's code. */
-function givenTo(question: Question, made: course.Prediction | undefined): Given | null {
-  if (made !== undefined) return { answer: String(made.answer), confidence: made.confidence };
+function readerAnswerTo(question: Question, storedPrediction: course.Prediction | undefined): ReaderAnswer | null {
+  if (storedPrediction !== undefined)
+    return { answer: String(storedPrediction.answer), confidence: storedPrediction.confidence };
   return question.mine === null ? null : { answer: question.mine, confidence: question.confidence };
 }
 
 /** Shows the reader's answer, whether it was right, and why. */
-function Verdict({ given, settlement }: { given: Given; settlement: Settlement | null }): JSX.Element {
-  const said = todaysWords(given.answer, settlement);
-  const tone = settlement === null ? "" : said === settlement.right ? " is-right" : " is-wrong";
+function Verdict({
+  given: readerAnswer,
+  settlement,
+}: {
+  given: ReaderAnswer;
+  settlement: Settlement | null;
+}): JSX.Element {
+  const answerText = todaysWords(readerAnswer.answer, settlement);
+  const verdictClass = settlement === null ? "" : answerText === settlement.right ? " is-right" : " is-wrong";
   return (
-    <div class={`predict-answered${tone}`} role="group" aria-label="Your prediction">
+    <div class={`predict-answered${verdictClass}`} role="group" aria-label="Your prediction">
       <p>
         You said{" "}
         <strong>
-          <Words text={said} />
+          <Words text={answerText} />
         </strong>
-        {given.confidence === null ? "" : `, ${Math.round(given.confidence * 100)}% sure`}.{" "}
+        {readerAnswer.confidence === null ? "" : `, ${Math.round(readerAnswer.confidence * 100)}% sure`}.{" "}
         {settlement === null ? (
           "The result is below."
-        ) : said === settlement.right ? (
+        ) : answerText === settlement.right ? (
           <b>That is right.</b>
         ) : (
           <>
@@ -63,36 +70,37 @@ function Verdict({ given, settlement }: { given: Given; settlement: Settlement |
   );
 }
 
-function spoken(answer: string, settlement: Settlement | null): string {
+/** The verdict for screen readers. `settlement` holds the correct answer and its explanation, if they are known. */
+function formatAnnouncement(answer: string, settlement: Settlement | null): string {
   if (settlement === null) return "Your prediction is saved. The result is below.";
   const isRight = todaysWords(answer, settlement) === settlement.right;
   return `${isRight ? "That is right." : `The answer is: ${settlement.right}.`} ${settlement.why}`;
 }
 
 /** Answers that still await a confidence, by question. Module state, since rerunning a cell recreates its output. */
-const chosen = signal<ReadonlyMap<string, string>>(new Map());
+const pendingAnswers = signal<ReadonlyMap<string, string>>(new Map());
 
-function Ask({ question, settlement }: { question: Question; settlement: Settlement | null }): JSX.Element {
-  const answer = question.choices.find((choice) => choice === chosen.value.get(question.id)) ?? null;
-  const [failed, setFailed] = useState("");
-  const made = predictionsMade.value.get(question.id);
-  const send = async (confidence: number): Promise<void> => {
+function QuestionForm({ question, settlement }: { question: Question; settlement: Settlement | null }): JSX.Element {
+  const answer = question.choices.find((choice) => choice === pendingAnswers.value.get(question.id)) ?? null;
+  const [errorMessage, setErrorMessage] = useState("");
+  const storedPrediction = predictionsMade.value.get(question.id);
+  const submit = async (confidence: number): Promise<void> => {
     if (answer === null) return;
     try {
-      const kept = await course.predict(question.id, { answer, confidence });
-      notePrediction(kept);
-      announce(spoken(String(kept.answer), settlement));
+      const savedPrediction = await course.predict(question.id, { answer, confidence });
+      notePrediction(savedPrediction);
+      announce(formatAnnouncement(String(savedPrediction.answer), settlement));
     } catch (error) {
-      setFailed(error instanceof Error ? error.message : String(error));
+      setErrorMessage(error instanceof Error ? error.message : String(error));
     }
   };
-  const given = givenTo(question, made);
+  const readerAnswer = readerAnswerTo(question, storedPrediction);
   return (
     <section class="predict" aria-label="Prediction">
       <p class="predict-question">
         <b>Predict.</b> <Words text={question.question} />
       </p>
-      {given === null ? (
+      {readerAnswer === null ? (
         <>
           <div class="choices" role="group" aria-label="Your answer">
             {question.choices.map((choice) => (
@@ -101,7 +109,7 @@ function Ask({ question, settlement }: { question: Question; settlement: Settlem
                 key={choice}
                 class={choice === answer ? "primary" : ""}
                 aria-pressed={choice === answer}
-                onClick={() => (chosen.value = new Map(chosen.peek()).set(question.id, choice))}
+                onClick={() => (pendingAnswers.value = new Map(pendingAnswers.peek()).set(question.id, choice))}
               >
                 <Words text={choice} />
               </button>
@@ -111,13 +119,13 @@ function Ask({ question, settlement }: { question: Question; settlement: Settlem
             <Confidence
               label="To see the result, say how sure you are:"
               choices={question.choices.length}
-              onChoose={(percent) => void send(percent / 100)}
+              onChoose={(percent) => void submit(percent / 100)}
             />
           )}
-          {failed === "" ? null : <p class="bad">Your answer could not be kept: {failed}</p>}
+          {errorMessage === "" ? null : <p class="bad">Your answer could not be kept: {errorMessage}</p>}
         </>
       ) : (
-        <Verdict given={given} settlement={settlement} />
+        <Verdict given={readerAnswer} settlement={settlement} />
       )}
     </section>
   );
@@ -132,6 +140,6 @@ interface Properties {
 export function PredictOutput({ value, settlement, children }: Properties): JSX.Element {
   const question = readPrediction(value);
   if (question === null) return <>{children}</>;
-  const Form = presenting.value ? Hands : Ask;
+  const Form = presenting.value ? Hands : QuestionForm;
   return <Form question={question} settlement={settlement} />;
 }

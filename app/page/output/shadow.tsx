@@ -6,7 +6,7 @@ import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { useNear } from "./use-near";
 
-const inner = `
+const shadowCss = `
   :host { display: block; }
   svg, .room { display: block; max-width: 100%; height: auto; cursor: var(--drawing-cursor, auto); }
   :host > svg { min-width: var(--drawing-width, 0); }
@@ -28,13 +28,13 @@ const inner = `
 `;
 
 /** A placeholder with the size of a picture that is not rendered yet. */
-function roomFor({ width, height }: Size): HTMLElement {
-  const room = document.createElement("div");
-  room.className = "room";
-  room.style.width = `${width}px`;
-  room.style.setProperty("--height", `${height}px`);
-  room.style.aspectRatio = `${width} / ${height}`;
-  return room;
+function createPlaceholder({ width, height }: Size): HTMLElement {
+  const placeholder = document.createElement("div");
+  placeholder.className = "room";
+  placeholder.style.width = `${width}px`;
+  placeholder.style.setProperty("--height", `${height}px`);
+  placeholder.style.aspectRatio = `${width} / ${height}`;
+  return placeholder;
 }
 
 export interface Size {
@@ -51,7 +51,7 @@ export function sizeOf(svg: string): Size | null {
 
 export function ShadowContent({
   content,
-  make,
+  make: render,
   label,
   size,
 }: {
@@ -62,18 +62,18 @@ export function ShadowContent({
   size?: Size | null;
 }): JSX.Element {
   const host = useRef<HTMLDivElement>(null);
-  const near = useNear(host);
+  const isNearViewport = useNear(host);
   useLayoutEffect(() => {
     const element = host.current;
     if (element === null) return;
     const root = element.shadowRoot ?? element.attachShadow({ mode: "open" });
     const style = document.createElement("style");
-    style.textContent = inner;
-    const node = near || !size ? make(content) : roomFor(size);
+    style.textContent = shadowCss;
+    const node = isNearViewport || !size ? render(content) : createPlaceholder(size);
     root.replaceChildren(style, ...(node === null ? [] : [node]));
-  }, [content, make, near || !size]);
+  }, [content, render, isNearViewport || !size]);
   // A picture shrinks to fit the window. A tap toggles its natural size, with scrolling.
-  const enlarge = (): void => void host.current?.toggleAttribute("data-enlarged");
+  const toggleEnlarged = (): void => void host.current?.toggleAttribute("data-enlarged");
   return (
     <div
       ref={host}
@@ -81,7 +81,7 @@ export function ShadowContent({
       tabIndex={0}
       role="group"
       aria-label={label ?? "Output"}
-      onClick={size ? enlarge : undefined}
+      onClick={size ? toggleEnlarged : undefined}
     />
   );
 }

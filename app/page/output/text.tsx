@@ -1,4 +1,4 @@
-/** Text output with terminal colours; a long one shows its beginning and end until the rest is asked for. */
+/** A text output with ANSI colours. Long text shows only its beginning and end until the reader expands it. */
 import { useMemo, useState } from "preact/hooks";
 import type { JSX } from "preact";
 import { parseAnsi, type Span } from "../../notebook/ansi";
@@ -21,35 +21,37 @@ export function Ansi({ text }: { text: string }): JSX.Element {
   const spans = useMemo(() => parseAnsi(text), [text]);
   return (
     <>
-      {spans.map((span, at) => (
-        <AnsiSpan key={at} span={span} />
+      {spans.map((span, index) => (
+        <AnsiSpan key={index} span={span} />
       ))}
     </>
   );
 }
 
-const count = new Intl.NumberFormat("en");
+const numberFormat = new Intl.NumberFormat("en");
 
 export function TextOutput({ text, tone = "plain" }: { text: string; tone?: "plain" | "warning" }): JSX.Element {
-  const [whole, setWhole] = useState(false);
-  const parts = useMemo(() => clip(text), [text]);
+  const [isExpanded, setExpanded] = useState(false);
+  const clippedText = useMemo(() => clip(text), [text]);
   const className = tone === "warning" ? "text-output text-warning" : "text-output";
-  if (parts.hidden === 0) {
+  if (clippedText.hidden === 0) {
     return (
       <pre class={className} tabIndex={0}>
-        <Ansi text={parts.head.replace(/\n$/, "")} />
+        <Ansi text={clippedText.head.replace(/\n$/, "")} />
       </pre>
     );
   }
-  const toggle = (
-    <button type="button" class="quiet show-more" aria-expanded={whole} onClick={() => setWhole(!whole)}>
-      {whole ? "Show less" : `Show all: ${count.format(parts.hidden)} more ${parts.hidden === 1 ? "line" : "lines"}`}
+  const toggleButton = (
+    <button type="button" class="quiet show-more" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+      {isExpanded
+        ? "Show less"
+        : `Show all: ${numberFormat.format(clippedText.hidden)} more ${clippedText.hidden === 1 ? "line" : "lines"}`}
     </button>
   );
-  if (whole) {
+  if (isExpanded) {
     return (
       <>
-        {toggle}
+        {toggleButton}
         <pre class={`${className} text-whole`} tabIndex={0}>
           <Ansi text={text} />
         </pre>
@@ -59,12 +61,12 @@ export function TextOutput({ text, tone = "plain" }: { text: string; tone?: "pla
   return (
     <>
       <pre class={className} tabIndex={0}>
-        <Ansi text={parts.head} />
+        <Ansi text={clippedText.head} />
       </pre>
-      {toggle}
-      {parts.tail === "" ? null : (
+      {toggleButton}
+      {clippedText.tail === "" ? null : (
         <pre class={className} tabIndex={0}>
-          <Ansi text={parts.tail.replace(/\n$/, "")} />
+          <Ansi text={clippedText.tail.replace(/\n$/, "")} />
         </pre>
       )}
     </>

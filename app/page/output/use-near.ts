@@ -1,4 +1,6 @@
-/** A hook for lazy rendering: becomes true, for good, when the element nears the viewport or the browser is idle. */
+/**
+ * A hook for lazy rendering. It turns true, and stays so, when an element nears the viewport or the browser is idle.
+ */
 import { createContext, type RefObject } from "preact";
 import { useContext, useLayoutEffect, useState } from "preact/hooks";
 import { whenNear } from "../near";
@@ -6,11 +8,11 @@ import { whenNear } from "../near";
 /** Disables lazy rendering, for example in a cell that replaces a prerendered one whose drawings are visible. */
 export const MadeAtOnce = createContext(false);
 
-export function useNear(place: RefObject<Element | null>): boolean {
-  const [near, setNear] = useState(useContext(MadeAtOnce));
+export function useNear(element: RefObject<Element | null>): boolean {
+  const [isNear, setNear] = useState(useContext(MadeAtOnce));
   useLayoutEffect(
-    () => (near || place.current === null ? undefined : whenNear(place.current, () => setNear(true))),
+    () => (isNear || element.current === null ? undefined : whenNear(element.current, () => setNear(true))),
     [],
   );
-  return near;
+  return isNear;
 }

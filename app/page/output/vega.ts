@@ -8,7 +8,7 @@ import { wrapped } from "../../../lib/draw/measure";
 import { isObject, type Json, type JsonObject } from "../../notebook/json";
 
 /** A Vega loader that refuses to load, and records the attempt. Links must be HTTP(S), and open in a new tab. */
-class NoLoader {
+class BlockingLoader {
   asked = false;
 
   load = (): Promise<never> => {
@@ -28,24 +28,24 @@ class NoLoader {
   };
 }
 
-function colour(name: string): string {
+function cssVariable(name: string): string {
   return getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 }
 
 function fontOf(name: string): string {
-  return colour(name).replaceAll('"', "'");
+  return cssVariable(name).replaceAll('"', "'");
 }
 
 /** Vega defaults with the page's fonts and colours. */
 function pageConfig(): JsonObject {
-  const [ink, soft, line] = [colour("--ink"), colour("--soft"), colour("--line")];
+  const [ink, soft, line] = [cssVariable("--ink"), cssVariable("--soft"), cssVariable("--line")];
   const font = fontOf("--font-ui");
-  const label = { labelColor: soft, titleColor: ink, labelFont: font, titleFont: font };
+  const labelStyle = { labelColor: soft, titleColor: ink, labelFont: font, titleFont: font };
   return {
     background: "transparent",
     font,
     axis: {
-      ...label,
+      ...labelStyle,
       labelFontSize: 12,
       titleFontSize: 13,
       titleFontWeight: 600,
@@ -53,8 +53,8 @@ function pageConfig(): JsonObject {
       domainColor: line,
       tickColor: line,
     },
-    legend: { ...label, labelFontSize: 12, titleFontSize: 12 },
-    header: label,
+    legend: { ...labelStyle, labelFontSize: 12, titleFontSize: 12 },
+    header: labelStyle,
     title: {
       color: ink,
       subtitleColor: soft,
@@ -67,8 +67,8 @@ function pageConfig(): JsonObject {
     text: { color: ink, font },
     view: { stroke: "transparent" },
     rule: { color: soft },
-    mark: { color: colour("--n1") },
-    range: { category: ["--n1", "--n2", "--n3", "--n4", "--n5"].map((name) => colour(name)) },
+    mark: { color: cssVariable("--n1") },
+    range: { category: ["--n1", "--n2", "--n3", "--n4", "--n5"].map((name) => cssVariable(name)) },
   };
 }
 
@@ -78,19 +78,22 @@ export interface Room {
   readonly plotHeight: number;
 }
 
-/** Lays out a library chart for its container's width, so that text is not scaled down on a phone and titles wrap. */
-function fitted(spec: JsonObject, { width: room, plotHeight }: Room): JsonObject {
+/**
+ * Fits a chart made by the course's library to the available space, so that its text is not scaled down on a phone and
+ * its titles wrap.
+ */
+function fitToSpace(spec: JsonObject, { width: availableWidth, plotHeight }: Room): JsonObject {
   const { width, height, layer, autosize, title } = spec;
-  if (typeof width !== "number" || layer === undefined || autosize !== undefined || room <= 0) return spec;
-  const broken = (text: Json | undefined, size: number): readonly string[] =>
-    wrapped([text].flat().join(" "), room - 16, size);
+  if (typeof width !== "number" || layer === undefined || autosize !== undefined || availableWidth <= 0) return spec;
+  const wrapTitle = (text: Json | undefined, fontSize: number): readonly string[] =>
+    wrapped([text].flat().join(" "), availableWidth - 16, fontSize);
   const titles =
-    isObject(title) && room < width + 60
+    isObject(title) && availableWidth < width + 60
       ? {
           title: {
             ...title,
-            text: broken(title["text"], Number(title["fontSize"] ?? 16)),
-            ...(title["subtitle"] === undefined ? {} : { subtitle: broken(title["subtitle"], 12) }),
+            text: wrapTitle(title["text"], Number(title["fontSize"] ?? 16)),
+            ...(title["subtitle"] === undefined ? {} : { subtitle: wrapTitle(title["subtitle"], 12) }),
           },
         }
       : {};
@@ -98,25 +101,25 @@ function fitted(spec: JsonObject, { width: room, plotHeight }: Room): JsonObject
     ...spec,
     ...titles,
     ...(typeof height === "number" && { height: Math.min(height, plotHeight) }),
-    width: room,
+    width: availableWidth,
     autosize: { type: "fit-x", contains: "padding" },
   } as JsonObject;
 }
 
-/** Draws a chart into `place`, and returns a cleanup function. */
+/** Draws a chart into `container`, and returns a cleanup function. */
 export async function drawChart(
-  place: HTMLElement,
+  container: HTMLElement,
   spec: JsonObject,
   mode: "vega-lite" | "vega",
   description: string,
-  room: Room,
+  space: Room,
 ): Promise<() => void> {
-  const { usermeta: _, ...chart } = mode === "vega-lite" ? fitted(spec, room) : spec;
-  const loader = new NoLoader();
-  const described = chart["description"] === undefined && description !== "" ? { ...chart, description } : chart;
+  const { usermeta: _, ...chart } = mode === "vega-lite" ? fitToSpace(spec, space) : spec;
+  const loader = new BlockingLoader();
+  const describedSpec = chart["description"] === undefined && description !== "" ? { ...chart, description } : chart;
   // Replace the library's colours, which suit any background, with the theme's.
-  const themed = recoloured(described, (name) => colour(`--${name}`));
-  const { finalize } = await embed(place, structuredClone(themed) as unknown as VisualizationSpec, {
+  const themedSpec = recoloured(describedSpec, (name) => cssVariable(`--${name}`));
+  const { finalize } = await embed(container, structuredClone(themedSpec) as unknown as VisualizationSpec, {
     mode,
     ast: true,
     actions: false,
@@ -128,7 +131,7 @@ export async function drawChart(
   });
   if (loader.asked) {
     finalize();
-    place.replaceChildren();
+    container.replaceChildren();
     throw new Error("its data comes from an address, and charts in notebooks may not load anything");
   }
   return finalize;

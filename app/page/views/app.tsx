@@ -17,25 +17,31 @@ const Evening = later(async () => (await import("./evening")).Evening);
 const Summaries = later(async () => (await import("./summaries")).Summaries);
 const StagePage = later(async () => (await import("./stage")).StagePage);
 
-const pages = { predictions: Predictions, questions: Questions, evening: Evening, summaries: Summaries, home: Home };
+const pageByView = {
+  predictions: Predictions,
+  questions: Questions,
+  evening: Evening,
+  summaries: Summaries,
+  home: Home,
+};
 
 export function App(): JSX.Element {
   const [menuOpen, setMenuOpen] = useState(false);
   const { view, chapter } = route.value;
-  const ready = theCourse.value !== null || courseFailed.value !== null;
+  const hasCourseSettled = theCourse.value !== null || courseFailed.value !== null;
   // Until the course has loaded, a chapter's `#main` is a placeholder.
-  const shown = ready || chapter === null;
-  const first = useRef(true);
+  const isMainRendered = hasCourseSettled || chapter === null;
+  const isFirstRender = useRef(true);
   useEffect(() => {
-    if (!shown) return;
+    if (!isMainRendered) return;
     // After navigation, move the focus to the main content rather than the side bar.
-    const came = first.current ? hasFollowed() && document.activeElement === document.body : true;
-    if (came) document.querySelector<HTMLElement>("#main")?.focus({ preventScroll: true });
-    first.current = false;
-  }, [view, chapter, shown]);
+    const hasNavigated = isFirstRender.current ? hasFollowed() && document.activeElement === document.body : true;
+    if (hasNavigated) document.querySelector<HTMLElement>("#main")?.focus({ preventScroll: true });
+    isFirstRender.current = false;
+  }, [view, chapter, isMainRendered]);
   if (view === "notes") return <Notes />;
   if (view === "stage") return <StagePage />;
-  const Page = pages[view === "chapter" ? "home" : view];
+  const Page = pageByView[view === "chapter" ? "home" : view];
   const openMenu = (): void => setMenuOpen(true);
   return (
     <div class={view === "home" ? "app app-home" : "app"}>
@@ -53,7 +59,7 @@ export function App(): JSX.Element {
       <Sidebar open={menuOpen} onClose={() => setMenuOpen(false)} />
       {chapter === null ? (
         <Page onMenu={openMenu} />
-      ) : ready ? (
+      ) : hasCourseSettled ? (
         <ChapterView key={chapter} id={chapter} onMenu={openMenu} />
       ) : (
         <div class="page">

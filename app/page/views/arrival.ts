@@ -1,4 +1,7 @@
-/** Scrolls to the URL's target or the last reading position, clear of the toolbar, and records the position. */
+/**
+ * A chapter's scroll position: on opening, scrolls to the URL's target or to where the reader left off, and afterwards
+ * saves the position as the reader scrolls.
+ */
 import { useEffect } from "preact/hooks";
 import type { OpenChapter } from "../state/chapter";
 import { layOutTo } from "../state/far";
@@ -8,36 +11,36 @@ import { presenting } from "../state/presenting";
 import { route } from "../state/route";
 
 /** How long the scroll position is held: longer than it takes to render everything above it. */
-const settleMs = 4000;
-const lookAfterMs = 120;
-/** How long words that were searched for are marked. */
-const foundMs = 4000;
+const holdDurationMs = 4000;
+const saveThrottleMs = 120;
+/** How long a search result stays highlighted. */
+const highlightDurationMs = 4000;
 
-let release = (): void => {};
+let releaseHold = (): void => {};
 
 /**
- * Holds an element's top `below` pixels below the toolbar while content above it loads, until the reader interacts.
- * @param find looks the element up each time, since its cell may be re-rendered
+ * Holds an element's top `offset` pixels below the toolbar while content above it loads, until the reader interacts.
+ * `findElement` looks the element up each time, since its cell may be re-rendered.
  */
-function holdInView(find: () => HTMLElement | null, below?: number): void {
-  release();
-  const put = (): void => {
-    const element = find();
+function holdInView(findElement: () => HTMLElement | null, offset?: number): void {
+  releaseHold();
+  const scrollToElement = (): void => {
+    const element = findElement();
     if (element === null) return;
     layOutTo(element);
-    putInView(element, below);
+    putInView(element, offset);
   };
-  const observer = new ResizeObserver(put);
+  const observer = new ResizeObserver(scrollToElement);
   const events = ["wheel", "touchstart", "pointerdown", "keydown"] as const;
-  const timer = setTimeout(() => release(), settleMs);
-  release = () => {
+  const timer = setTimeout(() => releaseHold(), holdDurationMs);
+  releaseHold = () => {
     observer.disconnect();
     clearTimeout(timer);
-    for (const event of events) removeEventListener(event, release, true);
-    release = () => {};
+    for (const event of events) removeEventListener(event, releaseHold, true);
+    releaseHold = () => {};
   };
-  for (const event of events) addEventListener(event, release, { capture: true, passive: true });
-  put();
+  for (const event of events) addEventListener(event, releaseHold, { capture: true, passive: true });
+  scrollToElement();
   const cells = document.querySelector(".cells");
   if (cells !== null) observer.observe(cells);
 }
@@ -47,56 +50,61 @@ export function usePlace(chapter: OpenChapter, ready: boolean): void {
   useEffect(() => {
     if (!ready) return;
     let timer: ReturnType<typeof setTimeout> | null = null;
-    const look = (): void => {
+    const savePosition = (): void => {
       timer = null;
-      const place = topCell();
-      if (place !== null) chapter.progress.notePlace(place.cell, place.below);
+      const position = topCell();
+      if (position !== null) chapter.progress.notePlace(position.cell, position.below);
     };
     const onScroll = (): void => {
-      timer ??= setTimeout(look, lookAfterMs);
+      timer ??= setTimeout(savePosition, saveThrottleMs);
     };
     addEventListener("scroll", onScroll, { passive: true });
-    addEventListener("pagehide", look);
+    addEventListener("pagehide", savePosition);
     return () => {
       removeEventListener("scroll", onScroll);
-      removeEventListener("pagehide", look);
+      removeEventListener("pagehide", savePosition);
       if (timer !== null) clearTimeout(timer);
-      release();
+      releaseHold();
     };
   }, [chapter, ready]);
 }
 
-const lettersOf = (text: string | null): string => (text ?? "").replaceAll(/[^\p{L}\p{N}]/gu, "");
+const alphanumericsOf = (text: string | null): string => (text ?? "").replaceAll(/[^\p{L}\p{N}]/gu, "");
 
-/** Highlights and returns the matching bold words, or the paragraph that begins with them; else returns the cell. */
-function wordsIn(cell: HTMLElement, text: string | null): HTMLElement {
+/**
+ * Highlights and returns the bold term that equals `text`, or else the paragraph that begins with `text`. Returns the
+ * cell if nothing matches.
+ */
+function highlightText(cell: HTMLElement, text: string | null): HTMLElement {
   if (text === null) return cell;
-  const all = (selector: string): readonly HTMLElement[] => [
+  const queryProse = (selector: string): readonly HTMLElement[] => [
     ...cell.querySelectorAll<HTMLElement>(`.prose ${selector}`),
   ];
-  const found =
-    all("strong").find((one) => one.textContent === text) ??
-    all(":is(p, li, tr, summary)").find((one) => lettersOf(one.textContent).startsWith(lettersOf(text)));
-  if (found === undefined) return cell;
-  if (found.tagName !== "SUMMARY") found.closest("details")?.setAttribute("open", "");
-  found.classList.add("is-found");
-  setTimeout(() => found.classList.remove("is-found"), foundMs);
-  return found;
+  const match =
+    queryProse("strong").find((element) => element.textContent === text) ??
+    queryProse(":is(p, li, tr, summary)").find((element) =>
+      alphanumericsOf(element.textContent).startsWith(alphanumericsOf(text)),
+    );
+  if (match === undefined) return cell;
+  if (match.tagName !== "SUMMARY") match.closest("details")?.setAttribute("open", "");
+  match.classList.add("is-found");
+  setTimeout(() => match.classList.remove("is-found"), highlightDurationMs);
+  return match;
 }
 
 function goToCell(chapter: OpenChapter, id: string, text: string | null): boolean {
   if (chapter.document.cell(id) === undefined) return false;
   chapter.heldBack.reveal(id);
   chapter.document.select(id, { scroll: false });
-  // A cell that was held back is drawn by the next frame.
-  const arrive = (): void => {
+  // A cell that was hidden until a prediction is made is in the DOM by the next frame.
+  const scrollToTarget = (): void => {
     const element = elementOf(id);
     if (element === null) return;
-    const words = wordsIn(element, text);
-    if (words === element) holdInView(() => elementOf(id));
-    else holdInView(() => words, 90);
+    const target = highlightText(element, text);
+    if (target === element) holdInView(() => elementOf(id));
+    else holdInView(() => target, 90);
   };
-  requestAnimationFrame(arrive);
+  requestAnimationFrame(scrollToTarget);
   return true;
 }
 
@@ -110,39 +118,43 @@ export function goToSection(slug: string): boolean {
 }
 
 /** Jumps to the replacement of a cell or section that the chapter no longer has. */
-async function goToFormerPlace(chapter: OpenChapter, { section, cell }: Route): Promise<void> {
+async function goToLegacyAnchor(chapter: OpenChapter, { section, cell }: Route): Promise<void> {
   const { cellInPlaceOf } = await import("../model/earlier-chapters");
-  const place = section === null ? `cell-${cell}` : `section-${section}`;
-  const id = cellInPlaceOf(chapter.id, place, chapter.document.notebook.peek());
+  const anchor = section === null ? `cell-${cell}` : `section-${section}`;
+  const id = cellInPlaceOf(chapter.id, anchor, chapter.document.notebook.peek());
   if (id !== null) goToCell(chapter, id, null);
 }
 
-/** Whether ../arrive.ts has already positioned the chapter, and whether the reader has interacted since. */
-function takeEarlier(): { readonly arrived: boolean; readonly acted: boolean } {
+/**
+ * Reads whether the early script, which runs before hydration, has already scrolled the chapter, and whether the reader
+ * has interacted since. Only the first call can report such a scroll.
+ */
+function consumeEarlyScroll(): { readonly arrived: boolean; readonly acted: boolean } {
   const { dataset } = document.documentElement;
-  const arrived = dataset["arrived"] !== undefined;
+  const hasScrolled = dataset["arrived"] !== undefined;
   delete dataset["arrived"];
-  return { arrived, acted: arrived && dataset["acted"] !== undefined };
+  return { arrived: hasScrolled, acted: hasScrolled && dataset["acted"] !== undefined };
 }
 
-/** Goes to the section or the cell of the address, or to where the reader left off. */
+/** Scrolls to the section or cell in the URL, or else to where the reader left off. */
 export function useArrival(chapter: OpenChapter, ready: boolean): void {
-  const arrival = route.value;
+  const currentRoute = route.value;
   useEffect(() => {
     if (!ready) return;
-    const { arrived, acted } = takeEarlier();
-    if (acted || arrival.workbench !== undefined) return;
-    const { section, cell, text } = arrival;
-    const left = takePlaceLeft();
-    if (left !== null && elementOf(left.cell) !== null) return holdInView(() => elementOf(left.cell), left.below);
+    const { arrived: hasScrolled, acted: hasInteracted } = consumeEarlyScroll();
+    if (hasInteracted || currentRoute.workbench !== undefined) return;
+    const { section, cell, text } = currentRoute;
+    const historyPosition = takePlaceLeft();
+    if (historyPosition !== null && elementOf(historyPosition.cell) !== null)
+      return holdInView(() => elementOf(historyPosition.cell), historyPosition.below);
     if (section !== null && goToSection(section)) return;
     if (cell !== null && goToCell(chapter, cell, text)) return;
-    if (section !== null || cell !== null) void goToFormerPlace(chapter, arrival);
+    if (section !== null || cell !== null) void goToLegacyAnchor(chapter, currentRoute);
     // A chapter is presented from its beginning, wherever the teacher has read last.
-    const reads = section === null && cell === null && !presenting.peek();
-    const place = reads ? chapter.progress.place() : null;
-    const element = place === null ? null : elementOf(place.cell);
-    if (place === null || element === null) return void (arrived || scrollTo(0, 0));
-    holdInView(() => elementOf(place.cell), place.below);
-  }, [chapter, ready, arrival]);
+    const shouldResume = section === null && cell === null && !presenting.peek();
+    const position = shouldResume ? chapter.progress.place() : null;
+    const element = position === null ? null : elementOf(position.cell);
+    if (position === null || element === null) return void (hasScrolled || scrollTo(0, 0));
+    holdInView(() => elementOf(position.cell), position.below);
+  }, [chapter, ready, currentRoute]);
 }

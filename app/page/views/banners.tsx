@@ -10,11 +10,19 @@ function Banner({ tone, children }: { tone: "bad" | "warn" | "plain"; children: 
 }
 
 /** An error banner with a retry button, for content that failed to load. */
-export function NotLoaded({ what, reason, load }: { what: string; reason: string; load: () => unknown }): JSX.Element {
+export function NotLoaded({
+  what: subject,
+  reason,
+  load,
+}: {
+  what: string;
+  reason: string;
+  load: () => unknown;
+}): JSX.Element {
   return (
     <div class="banner banner-bad" role="alert">
       <p>
-        <strong>{what} cannot be loaded:</strong> {reason}
+        <strong>{subject} cannot be loaded:</strong> {reason}
       </p>
       <button type="button" class="small" onClick={() => void load()}>
         Try again
@@ -23,6 +31,7 @@ export function NotLoaded({ what, reason, load }: { what: string; reason: string
   );
 }
 
+/** Reports that the kernel, which runs the cells, has crashed, cannot start or cannot be reached. */
 function KernelBanner({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
   const state = chapter.kernel.state.value;
   if (state.kind === "dead") {

@@ -1,50 +1,52 @@
 /**
- * Calibration: how often the reader's predictions are right at each confidence, as a table and, given enough, a curve.
+ * The calibration section of the predictions page: how often the reader was right at each level of confidence, as a
+ * table and, if there are enough answers, as a curve.
  */
 import type { JSX } from "preact";
 import { calibrationInWords, calibrationOf, confidences, type Calibration, type Level } from "../../course/calibration";
 import type { SettledPrediction } from "../client/course";
 
-const percent = (share: number): string => `${Math.round(share * 100)}%`;
-const shareOf = ({ right, answers }: Level): number => right / answers;
+const formatPercent = (fraction: number): string => `${Math.round(fraction * 100)}%`;
+const accuracyOf = ({ right, answers }: Level): number => right / answers;
 
-const box = { left: 44, right: 408, top: 14, bottom: 234 };
-const xOf = (sure: number): number => box.left + ((sure - 0.2) / 0.82) * (box.right - box.left);
-const yOf = (share: number): number => box.bottom - share * (box.bottom - box.top);
+const plotArea = { left: 44, right: 408, top: 14, bottom: 234 };
+const xOf = (confidence: number): number =>
+  plotArea.left + ((confidence - 0.2) / 0.82) * (plotArea.right - plotArea.left);
+const yOf = (fraction: number): number => plotArea.bottom - fraction * (plotArea.bottom - plotArea.top);
 
-function Curve({ curve }: { curve: readonly Level[] }): JSX.Element {
-  const points = curve.map((level) => `${xOf(level.sure)},${yOf(shareOf(level))}`).join(" ");
+function CalibrationCurve({ curve }: { curve: readonly Level[] }): JSX.Element {
+  const points = curve.map((level) => `${xOf(level.sure)},${yOf(accuracyOf(level))}`).join(" ");
   return (
     <svg class="calibration-curve" viewBox="0 0 420 276" aria-hidden="true">
-      {[0, 0.25, 0.5, 0.75, 1].map((share) => (
-        <g key={share}>
-          <line class="grid" x1={box.left} x2={box.right} y1={yOf(share)} y2={yOf(share)} />
-          <text x={box.left - 8} y={yOf(share) + 4} text-anchor="end">
-            {percent(share)}
+      {[0, 0.25, 0.5, 0.75, 1].map((fraction) => (
+        <g key={fraction}>
+          <line class="grid" x1={plotArea.left} x2={plotArea.right} y1={yOf(fraction)} y2={yOf(fraction)} />
+          <text x={plotArea.left - 8} y={yOf(fraction) + 4} text-anchor="end">
+            {formatPercent(fraction)}
           </text>
         </g>
       ))}
-      {confidences.map((sure) => (
-        <text key={sure} x={xOf(sure)} y={box.bottom + 18} text-anchor="middle">
-          {percent(sure)}
+      {confidences.map((confidence) => (
+        <text key={confidence} x={xOf(confidence)} y={plotArea.bottom + 18} text-anchor="middle">
+          {formatPercent(confidence)}
         </text>
       ))}
-      <text x={(box.left + box.right) / 2} y={box.bottom + 38} text-anchor="middle">
+      <text x={(plotArea.left + plotArea.right) / 2} y={plotArea.bottom + 38} text-anchor="middle">
         how sure you were
       </text>
       <line class="ideal" x1={xOf(0.25)} y1={yOf(0.25)} x2={xOf(0.99)} y2={yOf(0.99)} />
-      {curve.map(({ sure, from, to }) => (
-        <line key={sure} class="spread" x1={xOf(sure)} x2={xOf(sure)} y1={yOf(from)} y2={yOf(to)} />
+      {curve.map(({ sure: confidence, from, to }) => (
+        <line key={confidence} class="spread" x1={xOf(confidence)} x2={xOf(confidence)} y1={yOf(from)} y2={yOf(to)} />
       ))}
       <polyline class="mine" points={points} />
       {curve.map((level) => (
-        <circle key={level.sure} class="mine" cx={xOf(level.sure)} cy={yOf(shareOf(level))} r="4.5" />
+        <circle key={level.sure} class="mine" cx={xOf(level.sure)} cy={yOf(accuracyOf(level))} r="4.5" />
       ))}
     </svg>
   );
 }
 
-function Figures({ levels }: Pick<Calibration, "levels">): JSX.Element {
+function CalibrationTable({ levels }: Pick<Calibration, "levels">): JSX.Element {
   return (
     <table class="calibration-figures">
       <thead>
@@ -54,9 +56,9 @@ function Figures({ levels }: Pick<Calibration, "levels">): JSX.Element {
         </tr>
       </thead>
       <tbody>
-        {levels.map(({ sure, answers, right }) => (
-          <tr key={sure}>
-            <th scope="row">{percent(sure)}</th>
+        {levels.map(({ sure: confidence, answers, right }) => (
+          <tr key={confidence}>
+            <th scope="row">{formatPercent(confidence)}</th>
             <td>
               {right} of {answers}
             </td>
@@ -77,14 +79,14 @@ export function CalibrationOf({ answers }: { answers: readonly SettledPrediction
         <div class="calibration-parts">
           {curve.length === 0 ? null : (
             <figure>
-              <Curve curve={curve} />
+              <CalibrationCurve curve={curve} />
               <figcaption>
                 The share that was right. On the dashed line you are as often right as you are sure. A vertical bar
                 shows how much chance there is in so few answers.
               </figcaption>
             </figure>
           )}
-          <Figures levels={levels} />
+          <CalibrationTable levels={levels} />
         </div>
       )}
     </section>

@@ -1,4 +1,4 @@
-/** A chapter: bar, banners, cells, and where to go next. */
+/** The view of a chapter: its toolbar, banners and cells, and the links to the previous and next chapters. */
 import { Fragment, type JSX } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { cellAfter, evening } from "../../course/evening";
@@ -32,38 +32,46 @@ import { Toolbar } from "./toolbar";
 const ReportDialog = later(async () => (await import("./report")).ReportDialog);
 const EndOfStep = later(async () => (await import("./evening")).EndOfStep);
 
-/** For each step of "One evening", the cell of this chapter before which it ends. */
-function eveningEnds({ id, document }: OpenChapter): readonly (string | undefined)[] {
+/**
+ * For each step of the guided route "One evening", the id of the cell before which the step ends. Undefined for the
+ * steps in other chapters.
+ */
+function eveningStepEnds({ id, document }: OpenChapter): readonly (string | undefined)[] {
   if (!isOnEveningRoute(id) || presenting.value) return [];
   return evening.stops.map((stop) => (stop.chapter === id ? cellAfter(stop, document.notebook.peek()) : undefined));
 }
 
 function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
-  const [code, closeCode] = useLinkedCode(chapter);
-  const keyed = chapter.document.shape.value
+  const [linkedCode, closeLinkedCode] = useLinkedCode(chapter);
+  const cellEntries = chapter.document.shape.value
     .split("\n")
     .map((entry, position) => ({ key: entry, id: entry.replace(/:\w+$/, ""), position }));
-  const held = chapter.heldBack.holders.value;
-  const codeBelow = (keyed.find(({ id }) => id === code?.below) ?? keyed.at(-1))?.id;
-  const ends = eveningEnds(chapter);
-  const show = ({ key, id, position }: (typeof keyed)[number]): JSX.Element => (
+  // For each cell that is hidden until the reader answers a question, the id of that question's cell.
+  const blockerByCell = chapter.heldBack.holders.value;
+  const linkedCodeAnchor = (cellEntries.find(({ id }) => id === linkedCode?.below) ?? cellEntries.at(-1))?.id;
+  const stepEnds = eveningStepEnds(chapter);
+  const renderCell = ({ key, id, position }: (typeof cellEntries)[number]): JSX.Element => (
     <Fragment key={key}>
-      {ends.includes(id) ? <EndOfStep step={ends.indexOf(id)} /> : null}
+      {stepEnds.includes(id) ? <EndOfStep step={stepEnds.indexOf(id)} /> : null}
       <OneCell chapter={chapter} id={id} position={position} />
       {chapter.id === galleryId ? <BelowInGallery chapter={chapter} id={id} /> : null}
-      {code !== null && id === codeBelow ? <LinkedCell chapter={chapter} code={code} onClose={closeCode} /> : null}
+      {linkedCode !== null && id === linkedCodeAnchor ? (
+        <LinkedCell chapter={chapter} code={linkedCode} onClose={closeLinkedCode} />
+      ) : null}
       <InsertHere chapter={chapter} above={id} />
     </Fragment>
   );
   return (
     <div class="cells" onKeyDown={useCommandKeys(chapter)}>
-      {keyed.map((entry) => {
-        const holder = held.get(entry.id);
-        if (holder === undefined) return show(entry);
-        if (held.get(keyed[entry.position - 1]?.id ?? "") === holder) return null;
+      {cellEntries.map((entry) => {
+        const blockerId = blockerByCell.get(entry.id);
+        if (blockerId === undefined) return renderCell(entry);
+        if (blockerByCell.get(cellEntries[entry.position - 1]?.id ?? "") === blockerId) return null;
         return (
-          <HeldBack key={entry.key} chapter={chapter} holder={holder}>
-            {isPrerendering ? keyed.filter(({ id }) => held.get(id) === holder).map(show) : null}
+          <HeldBack key={entry.key} chapter={chapter} holder={blockerId}>
+            {isPrerendering
+              ? cellEntries.filter(({ id }) => blockerByCell.get(id) === blockerId).map(renderCell)
+              : null}
           </HeldBack>
         );
       })}
@@ -72,61 +80,65 @@ function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
 }
 
 /**
- * ↓ goes from a cell to each run that it shows, and from the last on to the next cell; ↑ and Esc go back to the cell.
+ * Moves the focus through the players in a cell's output: ↓ goes from the cell to each player, and then to the next
+ * cell; ↑ goes back, and Esc returns to the cell. Returns whether the key was handled.
  */
-function walksThroughRun(event: KeyboardEvent, target: HTMLElement, chapter: OpenChapter): boolean {
+function handlePlayerFocusKey(event: KeyboardEvent, target: HTMLElement, chapter: OpenChapter): boolean {
   const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
   const cell = target.closest<HTMLElement>(".cell");
   if (cell === null || altKey || ctrlKey || metaKey || shiftKey) return false;
   if (key !== "ArrowDown" && key !== "ArrowUp" && key !== "Escape") return false;
-  const runs = [...cell.querySelectorAll<HTMLElement>(".player-host, .still-run > button")]
-    .flatMap((run) => (run.matches("button") ? run : (run.shadowRoot?.querySelector<HTMLElement>(".dlp") ?? [])))
-    .filter((run) => run.offsetParent !== null);
-  const at = runs.indexOf(event.composedPath()[0] as HTMLElement);
-  if (at < 0 && (target !== cell || key !== "ArrowDown" || runs.length === 0)) return false;
+  const players = [...cell.querySelectorAll<HTMLElement>(".player-host, .still-run > button")]
+    .flatMap((player) =>
+      player.matches("button") ? player : (player.shadowRoot?.querySelector<HTMLElement>(".dlp") ?? []),
+    )
+    .filter((player) => player.offsetParent !== null);
+  const index = players.indexOf(event.composedPath()[0] as HTMLElement);
+  if (index < 0 && (target !== cell || key !== "ArrowDown" || players.length === 0)) return false;
   event.preventDefault();
-  const next = key === "ArrowDown" ? runs[at + 1] : (key === "ArrowUp" && runs[at - 1]) || cell;
+  const next = key === "ArrowDown" ? players[index + 1] : (key === "ArrowUp" && players[index - 1]) || cell;
   (next ?? cell).focus({ preventScroll: next === undefined });
   if (next === undefined) chapter.perform("next");
   return true;
 }
 
-/** Command mode: keys that were pressed while a cell itself has the focus. */
+/** Returns the key handler for command mode, in which a cell has the focus rather than its editor. */
 function useCommandKeys(chapter: OpenChapter): (event: KeyboardEvent) => void {
-  const pending = useRef<string | null>(null);
+  const pendingKey = useRef<string | null>(null);
   return (event) => {
     const target = event.target;
-    if (!(target instanceof HTMLElement) || walksThroughRun(event, target, chapter)) return;
+    if (!(target instanceof HTMLElement) || handlePlayerFocusKey(event, target, chapter)) return;
     if (!target.classList.contains("cell")) return;
     if (["Shift", "Control", "Alt", "Meta"].includes(event.key)) return;
     const { shiftKey: shift, altKey: alt } = event;
     const mod = event.ctrlKey || event.metaKey;
-    const pressed = press(pending.current, nameOf({ key: letterOf(event), shift, alt, mod }));
-    pending.current = pressed.pending;
-    if (pressed.command !== null && chapter.perform(pressed.command)) event.preventDefault();
+    const keyResult = press(pendingKey.current, nameOf({ key: letterOf(event), shift, alt, mod }));
+    pendingKey.current = keyResult.pending;
+    if (keyResult.command !== null && chapter.perform(keyResult.command)) event.preventDefault();
   };
 }
 
-function kindOf({ id, own }: Chapter): string {
-  if (own) return "Your notebook";
+function kindLabelOf({ id, own: isOwnNotebook }: Chapter): string {
+  if (isOwnNotebook) return "Your notebook";
   if (isShortAnswer(id)) return "Short answer";
   return isNumbered(id) ? `Chapter ${Number(numberOf(id))}` : "Gallery";
 }
 
-function Kicker({ chapter }: { chapter: Chapter | undefined }): JSX.Element | null {
+/** The line above the title: the chapter's number, reading time and prerequisites. */
+function ChapterFacts({ chapter }: { chapter: Chapter | undefined }): JSX.Element | null {
   if (chapter === undefined) return null;
-  const parts = [kindOf(chapter)];
-  const needs = nearestNeeds(chapter, theCourse.value?.map.chapters ?? []);
+  const parts = [kindLabelOf(chapter)];
+  const prerequisites = nearestNeeds(chapter, theCourse.value?.map.chapters ?? []);
   if (chapter.minutes !== null) parts.push(`${chapter.minutes} minutes`);
   return (
     <p class="kicker">
       {parts.join(" · ")}
-      {needs.length === 0 || isShortAnswer(chapter.id) ? null : (
+      {prerequisites.length === 0 || isShortAnswer(chapter.id) ? null : (
         <>
           {" · needs "}
-          {needs.map((id, at) => (
+          {prerequisites.map((id, index) => (
             <Fragment key={id}>
-              {at === 0 ? "" : ", "}
+              {index === 0 ? "" : ", "}
               <a href={addressOf(id)} title={chapterOf(id)?.title ?? titleFromId(id)}>
                 {numberOf(id)}
               </a>
@@ -138,25 +150,25 @@ function Kicker({ chapter }: { chapter: Chapter | undefined }): JSX.Element | nu
   );
 }
 
-function NextChapter({ id }: { id: string }): JSX.Element | null {
+function ChapterPager({ id }: { id: string }): JSX.Element | null {
   const chapters = chaptersOf(theCourse.value);
-  const at = chapters.findIndex((chapter) => chapter.id === id);
-  const [before, after] = [chapters[at - 1], chapters[at + 1]];
-  if (at < 0) return null;
+  const index = chapters.findIndex((chapter) => chapter.id === id);
+  const [previous, next] = [chapters[index - 1], chapters[index + 1]];
+  if (index < 0) return null;
   return (
     <nav class="next-chapter" aria-label="Next and previous chapter">
-      {before === undefined ? (
+      {previous === undefined ? (
         <span />
       ) : (
-        <a href={addressOf(before.id)}>
+        <a href={addressOf(previous.id)}>
           <small>Previous</small>
-          {before.title}
+          {previous.title}
         </a>
       )}
-      {after === undefined ? null : (
-        <a class="to-next" href={addressOf(after.id)}>
+      {next === undefined ? null : (
+        <a class="to-next" href={addressOf(next.id)}>
           <small>Next</small>
-          {after.title}
+          {next.title}
         </a>
       )}
     </nav>
@@ -164,9 +176,9 @@ function NextChapter({ id }: { id: string }): JSX.Element | null {
 }
 
 export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }): JSX.Element {
-  const known = chapterOf(id);
+  const chapterInfo = chapterOf(id);
   const course = theCourse.value;
-  const path = known?.path ?? `notebooks/${id}.ipynb`;
+  const path = chapterInfo?.path ?? `notebooks/${id}.ipynb`;
   const chapter = useMemo(() => {
     const { chapter: ready } = prepared;
     prepared.chapter = null;
@@ -178,8 +190,8 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
   }, [chapter]);
   const loading = chapter.loading.value;
   const ready = loading === "ready";
-  const reported = chapter.reported.value;
-  const title = known?.title ?? titleFromId(id);
+  const reportTarget = chapter.reported.value;
+  const title = chapterInfo?.title ?? titleFromId(id);
   useEffect(() => {
     document.title = `${title} · distlab`;
   }, [title]);
@@ -198,13 +210,15 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
             <a href={homeAddress}>Back to all chapters</a>
           </div>
         ) : null}
-        <Kicker chapter={known} />
+        <ChapterFacts chapter={chapterInfo} />
         {ready ? <Cells chapter={chapter} /> : null}
-        {ready && known !== undefined && !known.own ? <LeftToDo chapter={chapter} known={known} /> : null}
-        {ready && known?.own === false ? <RelatedAnswers chapter={known} /> : null}
-        {ready ? <NextChapter id={id} /> : null}
+        {ready && chapterInfo !== undefined && !chapterInfo.own ? (
+          <LeftToDo chapter={chapter} known={chapterInfo} />
+        ) : null}
+        {ready && chapterInfo?.own === false ? <RelatedAnswers chapter={chapterInfo} /> : null}
+        {ready ? <ChapterPager id={id} /> : null}
         {chapter.keySheetShown.value ? <KeySheet onClose={() => (chapter.keySheetShown.value = false)} /> : null}
-        {reported === null ? null : <ReportDialog chapter={chapter} about={reported} />}
+        {reportTarget === null ? null : <ReportDialog chapter={chapter} about={reportTarget} />}
       </main>
       {ready ? <LabWorkbench chapter={chapter} /> : null}
       <Outline chapter={chapter} />

@@ -23,7 +23,7 @@ import { OtherVersion } from "./other-version";
 import { OutdatedNote, useReason } from "./outdated";
 import { click } from "./second-click";
 
-function Ticking({ since }: { since: number }): JSX.Element {
+function ElapsedTime({ since }: { since: number }): JSX.Element {
   const [now, setNow] = useState(() => performance.now());
   useEffect(() => {
     const timer = setInterval(() => setNow(performance.now()), 100);
@@ -32,7 +32,7 @@ function Ticking({ since }: { since: number }): JSX.Element {
   return <>running · {duration(Math.max(0, now - since))}</>;
 }
 
-function RunNote({ run }: { run: Run | undefined }): JSX.Element | null {
+function RunStatus({ run }: { run: Run | undefined }): JSX.Element | null {
   if (run === undefined) return null;
   switch (run.kind) {
     case "queued":
@@ -40,7 +40,7 @@ function RunNote({ run }: { run: Run | undefined }): JSX.Element | null {
     case "running":
       return (
         <span class="run-note running" aria-hidden="true">
-          <Ticking since={run.since} />
+          <ElapsedTime since={run.since} />
         </span>
       );
     case "done":
@@ -50,23 +50,31 @@ function RunNote({ run }: { run: Run | undefined }): JSX.Element | null {
   }
 }
 
-/** What a folded cell does, in one line; a click opens and closes its code. */
-function FoldButton({ line, open, onToggle }: { line: string; open: boolean; onToggle: () => void }): JSX.Element {
+/** A button with a one-line summary of a cell's code, which folds and unfolds the code. */
+function FoldButton({
+  line: summary,
+  open,
+  onToggle,
+}: {
+  line: string;
+  open: boolean;
+  onToggle: () => void;
+}): JSX.Element {
   return (
     <button type="button" class="fold-line" aria-expanded={open} onClick={onToggle}>
-      {line}
+      {summary}
     </button>
   );
 }
 
 /** The fold's label in presentation mode, where code is folded if it is long or has a drawing below it. */
-function lineOnTheWall(cell: Cell): string | null {
+function presentationFoldLabel(cell: Cell): string | null {
   const isLong = cell.source.trim().split("\n").length > 3;
-  const draws = cell.outputs.some((output) => "data" in output && "image/svg+xml" in output.data);
-  return presenting.value && (isLong || draws) && !onlyAsks(cell) ? "Code" : null;
+  const hasDrawing = cell.outputs.some((output) => "data" in output && "image/svg+xml" in output.data);
+  return presenting.value && (isLong || hasDrawing) && !onlyAsks(cell) ? "Code" : null;
 }
 
-interface BarProperties {
+interface CellBarProperties {
   readonly chapter: OpenChapter;
   readonly cell: Cell;
   readonly run: Run | undefined;
@@ -74,19 +82,19 @@ interface BarProperties {
   readonly children: ComponentChildren;
 }
 
-function Bar({ chapter, cell, run, children }: BarProperties): JSX.Element {
+function CellBar({ chapter, cell, run, children }: CellBarProperties): JSX.Element {
   const running = run?.kind === "running";
-  const isNumbered = chapter.runner.isNumbered(cell.id);
-  const reason = useReason(chapter, cell.id);
-  const isOutdated = reason !== null && !running && run?.kind !== "queued";
+  const hasRunNumber = chapter.runner.isNumbered(cell.id);
+  const outdatedReason = useReason(chapter, cell.id);
+  const isOutdated = outdatedReason !== null && !running && run?.kind !== "queued";
   return (
     <div class="cell-bar">
       <span class="run-number" aria-hidden="true">
-        {running ? "[∗]" : cell.executionCount === null ? "[ ]" : isNumbered ? `[${cell.executionCount}]` : ""}
+        {running ? "[∗]" : cell.executionCount === null ? "[ ]" : hasRunNumber ? `[${cell.executionCount}]` : ""}
       </span>
       {children}
       <span class="grow" />
-      {isOutdated ? <OutdatedNote chapter={chapter} reason={reason} /> : <RunNote run={run} />}
+      {isOutdated ? <OutdatedNote chapter={chapter} reason={outdatedReason} /> : <RunStatus run={run} />}
       {running ? (
         <button type="button" class="small" onClick={click(cell.id, "stop", () => void chapter.runner.interrupt())}>
           <Icon name="stop" /> Interrupt
@@ -105,28 +113,28 @@ function Bar({ chapter, cell, run, children }: BarProperties): JSX.Element {
   );
 }
 
-/** Whether a cell's code is folded, and what stands in its place. */
+/** Decides whether a cell's code is folded. Returns the CSS classes, the bar's heading and whether to hide outputs. */
 function useFolding(chapter: OpenChapter, cell: Cell, exercise: string | null) {
   const { id } = cell;
   const { document } = chapter;
-  const opened = useComputed(() => document.sourcesShown.value.has(id)).value;
-  const isCheck = useComputed(() => exercise !== null && gradedExercises.value.has(exercise)).value;
-  // A cell that grows while the teacher types in it stays open.
-  const onTheWall = useMemo(() => lineOnTheWall(cell), [presenting.value]);
+  const isUnfoldedByReader = useComputed(() => document.sourcesShown.value.has(id)).value;
+  const isExerciseCheck = useComputed(() => exercise !== null && gradedExercises.value.has(exercise)).value;
+  // Not recomputed on edits, so that a cell does not fold while the teacher types in it.
+  const presentationLabel = useMemo(() => presentationFoldLabel(cell), [presenting.value]);
   const warning = spoilerWarning(cell);
-  const line = isCheck ? checkLine(cell) : (warning ?? foldedLine(cell) ?? onTheWall);
+  const summary = isExerciseCheck ? checkLine(cell) : (warning ?? foldedLine(cell) ?? presentationLabel);
   // "Show all code" does not reveal spoilers.
   const isAlwaysOpen = codeShown.value && warning === null;
-  const shown = opened || (line !== null && isAlwaysOpen);
-  const asks = onlyAsks(cell) && !shown;
-  const folded = line !== null && !shown;
-  // A mistake in an edit must not move the code to the other side of the output.
+  const isCodeShown = isUnfoldedByReader || (summary !== null && isAlwaysOpen);
+  const showsOnlyQuestion = onlyAsks(cell) && !isCodeShown;
+  const isFolded = summary !== null && !isCodeShown;
+  // A figure's code is shown below its output. The flag stays set, so that a failed edit does not move the editor.
   const isFigure = useRef(false);
   isFigure.current ||= showsOnlyFigures(cell);
   const flags = {
-    "only-asks": asks,
-    "is-folded": folded,
-    "is-check": isCheck,
+    "only-asks": showsOnlyQuestion,
+    "is-folded": isFolded,
+    "is-check": isExerciseCheck,
     "is-figure": isFigure.current,
     "is-spoiler": warning !== null,
   };
@@ -134,12 +142,12 @@ function useFolding(chapter: OpenChapter, cell: Cell, exercise: string | null) {
     classes: Object.entries(flags)
       .map(([name, isSet]) => (isSet ? ` ${name}` : ""))
       .join(""),
-    hidesOutputs: isCheck && folded,
+    hidesOutputs: isExerciseCheck && isFolded,
     heading:
-      line === null || isAlwaysOpen ? (
-        <span class="cell-language">{line ?? "TypeScript"}</span>
+      summary === null || isAlwaysOpen ? (
+        <span class="cell-language">{summary ?? "TypeScript"}</span>
       ) : (
-        <FoldButton line={line} open={shown} onToggle={() => document.showSource(id, !opened)} />
+        <FoldButton line={summary} open={isCodeShown} onToggle={() => document.showSource(id, !isUnfoldedByReader)} />
       ),
   };
 }
@@ -152,34 +160,34 @@ interface Properties {
 
 export function CodeCell({ chapter, cell, position }: Properties): JSX.Element {
   const { id, executionCount } = cell;
-  const place = useRef<HTMLDivElement>(null);
+  const editorContainer = useRef<HTMLDivElement>(null);
   const run = useComputed(() => chapter.runner.runs.value.get(id)).value;
-  const view = useCodeEditor(place, chapter, cell, position);
+  const editor = useCodeEditor(editorContainer, chapter, cell, position);
   const context = useMemo(
     () => ({
       cellId: id,
       folder: chapter.folder,
       executionCount,
       settlement: settlementOf(cell),
-      onGo: (mark: Mark) => goTo(view.open(), mark),
-      whatIf: (at: number) => chapter.whatIfs.of(id, at),
-      onMove: (...moved: Parameters<NonNullable<OutputContext["onMove"]>>) => chapter.redraw.move(id, ...moved),
+      onGo: (mark: Mark) => goTo(editor.open(), mark),
+      whatIf: (outputIndex: number) => chapter.whatIfs.of(id, outputIndex),
+      onMove: (...change: Parameters<NonNullable<OutputContext["onMove"]>>) => chapter.redraw.move(id, ...change),
     }),
     [id, executionCount, chapter, cell.metadata],
   );
   const exercise = chapter.isCourse ? exerciseOf(cell) : null;
   const { heading, classes, hidesOutputs } = useFolding(chapter, cell, exercise);
   const running = run?.kind === "running";
-  const isNumbered = executionCount !== null && chapter.runner.isNumbered(id);
-  const number = isNumbered ? `, run number ${executionCount}` : "";
-  const label = `Code cell ${position + 1}${number}`;
+  const hasRunNumber = executionCount !== null && chapter.runner.isNumbered(id);
+  const runNumberSuffix = hasRunNumber ? `, run number ${executionCount}` : "";
+  const label = `Code cell ${position + 1}${runNumberSuffix}`;
   return (
     <CellFrame chapter={chapter} cell={cell} label={label}>
       <div class={`code-cell${running ? " is-running" : ""}${classes}`}>
-        <Bar chapter={chapter} cell={cell} run={run}>
+        <CellBar chapter={chapter} cell={cell} run={run}>
           {heading}
-        </Bar>
-        <div class="cell-editor" ref={place} />
+        </CellBar>
+        <div class="cell-editor" ref={editorContainer} />
         {otherVersionOf(cell) === null ? null : <OtherVersion chapter={chapter} cell={cell} />}
         <div class={running && cell.outputs.length > 0 ? "cell-outputs is-stale" : "cell-outputs"}>
           {hidesOutputs ? null : <OutputArea outputs={cell.outputs} context={context} />}

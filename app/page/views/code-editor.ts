@@ -1,4 +1,4 @@
-/** The editor of a code cell: Jupyter's keys, the focus that was requested, and the marks of errors. */
+/** The hook for a code cell's editor, with Jupyter's shortcuts, focus handling and underlined errors. */
 import { EditorSelection } from "@codemirror/state";
 import type { EditorView, KeyBinding } from "@codemirror/view";
 import { useComputed } from "@preact/signals";
@@ -13,21 +13,21 @@ import type { OpenChapter } from "../state/chapter";
 import type { FocusRequest } from "../state/document";
 import { useEditor, type LazyEditor } from "./use-editor";
 
-/** The request for the focus that is meant for this cell. */
+/** The notebook's current focus request, if it is for this cell. */
 export function useFocusRequest(chapter: OpenChapter, id: string): FocusRequest | null {
   const { focusRequest } = chapter.document;
   return useComputed(() => (focusRequest.value?.id === id ? focusRequest.value : null)).value;
 }
 
 /** Whether the caret is in the first or last line, where an arrow key leaves the cell. */
-function atEdge(view: EditorView, edge: "first" | "last"): boolean {
+function isCaretAtEdge(view: EditorView, edge: "first" | "last"): boolean {
   const { main } = view.state.selection;
   const line = view.state.doc.lineAt(main.head).number;
   return main.empty && line === (edge === "first" ? 1 : view.state.doc.lines);
 }
 
-/** Keys of the editor that concern the cell, as in Jupyter. */
-function editKeys(chapter: OpenChapter, id: string): KeyBinding[] {
+/** The editor's shortcuts for running, saving, splitting and leaving the cell, as in Jupyter. */
+function cellKeyBindings(chapter: OpenChapter, id: string): KeyBinding[] {
   const { document } = chapter;
   return [
     { key: "Shift-Enter", run: perform(() => chapter.runAndNext()) },
@@ -45,8 +45,8 @@ function editKeys(chapter: OpenChapter, id: string): KeyBinding[] {
         return true;
       },
     },
-    { key: "ArrowUp", run: (view) => atEdge(view, "first") && chapter.heldBack.walk(-1, "edit") },
-    { key: "ArrowDown", run: (view) => atEdge(view, "last") && chapter.heldBack.walk(1, "edit") },
+    { key: "ArrowUp", run: (view) => isCaretAtEdge(view, "first") && chapter.heldBack.walk(-1, "edit") },
+    { key: "ArrowDown", run: (view) => isCaretAtEdge(view, "last") && chapter.heldBack.walk(1, "edit") },
   ];
 }
 
@@ -71,54 +71,57 @@ export function goTo(view: EditorView | null, mark: Mark): void {
   if (view === null) return;
   const { doc } = view.state;
   const line = doc.line(Math.min(Math.max(1, mark.line), doc.lines));
-  const at = Math.min(line.to, line.from + (mark.column ?? 1) - 1);
-  view.dispatch({ selection: EditorSelection.cursor(at), scrollIntoView: true });
+  const offset = Math.min(line.to, line.from + (mark.column ?? 1) - 1);
+  view.dispatch({ selection: EditorSelection.cursor(offset), scrollIntoView: true });
   view.focus();
 }
 
-/** Errors are looked for this long after the last key. */
-const lookAfterMs = 700;
+/** How long after the last keystroke the code is checked for errors. */
+const diagnosticsDelayMs = 700;
 
 /** A cell's compiler errors; null if the kernel is unavailable or busy. */
-async function objectionsTo({ kernel, freshness }: OpenChapter, { id, source }: Cell): Promise<readonly Mark[] | null> {
+async function fetchDiagnostics(
+  { kernel, freshness }: OpenChapter,
+  { id, source }: Cell,
+): Promise<readonly Mark[] | null> {
   await freshness.load();
   if (!kernel.canAsk) return null;
   const { imports, cells } = freshness.plan([id], []);
-  const answer = await kernel.ask(objectionsTarget, { code: source, imports });
-  const { found } = (answer ?? {}) as { readonly found?: readonly Objection[] };
-  // The types of cells that have not run yet are not known.
-  const knowsTypes = cells.every((other) => other === id);
-  return found?.filter(({ isSyntax }) => knowsTypes || isSyntax) ?? null;
+  const reply = await kernel.ask(objectionsTarget, { code: source, imports });
+  const { found: diagnostics } = (reply ?? {}) as { readonly found?: readonly Objection[] };
+  // If this cell depends on cells that have not run yet, their types are unknown, so only syntax errors are reported.
+  const areTypesKnown = cells.every((other) => other === id);
+  return diagnostics?.filter(({ isSyntax }) => areTypesKnown || isSyntax) ?? null;
 }
 
 /** Underlines errors while the reader writes, as soon as the kernel has nothing else to do. */
-function useObjections(chapter: OpenChapter, cell: Cell, editor: LazyEditor): void {
-  const written = useRef(cell.source);
+function useDiagnostics(chapter: OpenChapter, cell: Cell, editor: LazyEditor): void {
+  const checkedSource = useRef(cell.source);
   const isIdle = useComputed(() => chapter.kernel.state.value.kind === "idle").value;
   const isRunning = useComputed(() => chapter.runner.runs.value.get(cell.id)?.kind === "running").value;
-  // Do not check text that is being run: the run's result supplies its marks.
-  useEffect(() => void (isRunning && (written.current = cell.source)), [isRunning]);
+  // Do not check text that is being run: the run itself reports the errors.
+  useEffect(() => void (isRunning && (checkedSource.current = cell.source)), [isRunning]);
   useEffect(() => {
-    if (written.current === cell.source || !isIdle || editor.current?.hasFocus !== true) return;
-    const look = async (): Promise<void> => {
-      written.current = cell.source;
-      const marks = await objectionsTo(chapter, cell).catch(() => null);
+    if (checkedSource.current === cell.source || !isIdle || editor.current?.hasFocus !== true) return;
+    const updateDiagnostics = async (): Promise<void> => {
+      checkedSource.current = cell.source;
+      const marks = await fetchDiagnostics(chapter, cell).catch(() => null);
       if (marks !== null && editor.current?.state.doc.toString() === cell.source) showMarks(editor.current, marks);
     };
-    const timer = setTimeout(() => void look(), lookAfterMs);
+    const timer = setTimeout(() => void updateDiagnostics(), diagnosticsDelayMs);
     return () => clearTimeout(timer);
   }, [cell.source, isIdle]);
 }
 
 export function useCodeEditor(
-  place: RefObject<HTMLDivElement | null>,
+  container: RefObject<HTMLDivElement | null>,
   chapter: OpenChapter,
   cell: Cell,
   position: number,
 ): LazyEditor {
   const { id } = cell;
-  const keys = useMemo(() => editKeys(chapter, id), [chapter, id]);
-  const view = useEditor(place, cell.source, () => chapter.document.cell(id)?.source ?? "", {
+  const keys = useMemo(() => cellKeyBindings(chapter, id), [chapter, id]);
+  const editor = useEditor(container, cell.source, () => chapter.document.cell(id)?.source ?? "", {
     language: "typescript",
     label: `Code of cell ${position + 1}`,
     hint: cell.source === "" ? "TypeScript" : "",
@@ -127,11 +130,12 @@ export function useCodeEditor(
     onChange: (text) => chapter.document.change((notebook) => setSource(notebook, id, text)),
     onFocus: () => chapter.document.noteFocus(id, "edit"),
   });
-  useEditorFocus(chapter, id, view);
-  useObjections(chapter, cell, view);
+  useEditorFocus(chapter, id, editor);
+  useDiagnostics(chapter, cell, editor);
   const error = cell.outputs.find((output) => output.kind === "error");
   useEffect(() => {
-    if (view.current !== null) showMarks(view.current, error === undefined ? [] : marksOf(error, cell.executionCount));
-  }, [error, cell.executionCount, view.current]);
-  return view;
+    if (editor.current !== null)
+      showMarks(editor.current, error === undefined ? [] : marksOf(error, cell.executionCount));
+  }, [error, cell.executionCount, editor.current]);
+  return editor;
 }

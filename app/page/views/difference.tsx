@@ -1,29 +1,29 @@
-/** A line-by-line diff of two versions of an answer. */
+/** A line-by-line diff of two versions of some code, such as an answer and the solution. */
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 
-interface Side {
+interface DiffSide {
   /** This side's name in the legend: "your text". */
   readonly name: string;
   readonly text: string;
 }
 
-export function Difference({ before, after }: { readonly before: Side; readonly after: Side }): JSX.Element {
-  const place = useRef<HTMLDivElement>(null);
+export function Difference({ before, after }: { readonly before: DiffSide; readonly after: DiffSide }): JSX.Element {
+  const container = useRef<HTMLDivElement>(null);
   const label = `The difference between ${before.name} and ${after.name}`;
   useEffect(() => {
-    let close: (() => void) | null = null;
-    let gone = false;
-    const show = async (): Promise<void> => {
+    let destroyView: (() => void) | null = null;
+    let isCancelled = false;
+    const renderDiff = async (): Promise<void> => {
       const { showDifference } = await import("../editor/difference");
-      if (gone || place.current === null) return;
-      const view = showDifference(place.current, before.text, after.text, label);
-      close = () => view.destroy();
+      if (isCancelled || container.current === null) return;
+      const view = showDifference(container.current, before.text, after.text, label);
+      destroyView = () => view.destroy();
     };
-    if (before.text !== after.text) void show();
+    if (before.text !== after.text) void renderDiff();
     return () => {
-      gone = true;
-      close?.();
+      isCancelled = true;
+      destroyView?.();
     };
   }, [before.text, after.text, label]);
   if (before.text === after.text) return <p class="difference-view">There is no difference.</p>;
@@ -32,7 +32,7 @@ export function Difference({ before, after }: { readonly before: Side; readonly 
       <p class="difference-key">
         <span class="only-before">− only in {before.name}</span> <span class="only-after">+ only in {after.name}</span>
       </p>
-      <div class="difference-text" ref={place} />
+      <div class="difference-text" ref={container} />
     </div>
   );
 }

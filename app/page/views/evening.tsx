@@ -1,4 +1,7 @@
-/** The route "One evening": its page, and in a chapter the progress and the card that leads to the next step. */
+/**
+ * "One evening", a short guided route through parts of several chapters: its overview page, and the progress badge and
+ * next-step card that those chapters show.
+ */
 import type { ComponentChildren, JSX } from "preact";
 import { evening } from "../../course/evening";
 import { numberOf } from "../client/course";
@@ -9,24 +12,25 @@ import { PlainPage } from "./plain-page";
 
 const { stops } = evening;
 
-/** After the last step comes the route's page, which has the ending. */
+/** The URL of a step. Past the last step, the URL of the overview page, which has the closing text. */
 const addressOfStep = (step: number): string =>
   stops[step] ? addressOf(stops[step].chapter, stops[step].place) : eveningAddress;
 
 function StepCard({
   step,
-  finishes,
+  finishes: completedStep,
   children,
 }: {
   step: number;
   finishes?: number;
   children: ComponentChildren;
 }): JSX.Element {
-  const done = new Set([...eveningProgress.value.done, ...(finishes === undefined ? [] : [finishes])]).size;
+  const doneCount = new Set([...eveningProgress.value.done, ...(completedStep === undefined ? [] : [completedStep])])
+    .size;
   const { title = "Finish the evening", why = "See what you have learned, and where to go on." } = stops[step] ?? {};
   return (
-    <a class="continue" href={addressOfStep(step)} onClick={() => goToStep(step, finishes)}>
-      <Ring share={done / stops.length} size={44} label={`${done} of ${stops.length} steps done`} />
+    <a class="continue" href={addressOfStep(step)} onClick={() => goToStep(step, completedStep)}>
+      <Ring share={doneCount / stops.length} size={44} label={`${doneCount} of ${stops.length} steps done`} />
       <span class="continue-words">
         <small>{children}</small>
         <strong>{title}</strong>
@@ -62,26 +66,26 @@ export function EveningBadge(): JSX.Element {
 }
 
 export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
-  const { current, done } = eveningProgress.value;
-  const next = current ?? stops.findIndex((_, step) => !done.includes(step));
-  const minutes = stops.reduce((sum, stop, step) => sum + (done.includes(step) ? 0 : stop.minutes), 0);
+  const { current: currentStep, done: doneSteps } = eveningProgress.value;
+  const nextStep = currentStep ?? stops.findIndex((_, step) => !doneSteps.includes(step));
+  const minutesLeft = stops.reduce((sum, stop, step) => sum + (doneSteps.includes(step) ? 0 : stop.minutes), 0);
   return (
     <PlainPage name="evening" title={evening.title} onMenu={onMenu}>
-      <p>{next < 0 ? `You have finished all ${stops.length} steps.` : evening.summary}</p>
-      {next < 0 ? null : (
-        <StepCard step={next}>
-          {next === 0 ? "Start" : "Continue"} with step {next + 1} · {minutes} minutes to go
+      <p>{nextStep < 0 ? `You have finished all ${stops.length} steps.` : evening.summary}</p>
+      {nextStep < 0 ? null : (
+        <StepCard step={nextStep}>
+          {nextStep === 0 ? "Start" : "Continue"} with step {nextStep + 1} · {minutesLeft} minutes to go
         </StepCard>
       )}
       <ol>
         {stops.map((stop, step) => (
-          <li key={stop.title} aria-current={step === current ? "step" : undefined}>
+          <li key={stop.title} aria-current={step === currentStep ? "step" : undefined}>
             <a href={addressOfStep(step)} onClick={() => goToStep(step)}>
               {stop.title}
             </a>
             . {stop.why}
             <small>
-              Chapter {numberOf(stop.chapter)} · {stop.minutes} min {done.includes(step) ? <b>✓ done</b> : null}
+              Chapter {numberOf(stop.chapter)} · {stop.minutes} min {doneSteps.includes(step) ? <b>✓ done</b> : null}
             </small>
           </li>
         ))}

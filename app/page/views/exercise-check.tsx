@@ -8,45 +8,49 @@ import { chapterOf, chaptersOf, theCourse } from "../state/course";
 import type { ExerciseGrading } from "../state/grading";
 import { addressOf } from "../state/route";
 
-interface Next {
+interface LinkTarget {
   readonly what: "exercise" | "chapter";
   readonly title: string;
   readonly address: string;
 }
 
-/** After a chapter's last exercise comes the next chapter. */
-function nextChapter(id: string): Next | null {
+/** The link to the next chapter, which is shown at a chapter's last exercise. */
+function nextChapter(id: string): LinkTarget | null {
   const chapters = chaptersOf(theCourse.peek());
-  const at = chapters.findIndex((chapter) => chapter.id === id);
-  const next = at < 0 ? undefined : chapters[at + 1];
+  const index = chapters.findIndex((chapter) => chapter.id === id);
+  const next = index < 0 ? undefined : chapters[index + 1];
   return next === undefined ? null : { what: "chapter", title: next.title, address: addressOf(next.id) };
 }
 
 /** The exercise after this one in the chapter: its title, and the address of the heading above it. */
-function nextExercise({ document, id }: OpenChapter, cellId: string): Next | null {
+function nextExercise({ document, id }: OpenChapter, cellId: string): LinkTarget | null {
   const notebook = document.notebook.peek();
   const { cells } = notebook;
-  const here = cells.findIndex((cell) => cell.id === cellId);
-  const at = cells.findIndex((cell, index) => index > here && exerciseOf(cell) !== null);
-  const next = cells[at];
+  const currentIndex = cells.findIndex((cell) => cell.id === cellId);
+  const nextIndex = cells.findIndex((cell, index) => index > currentIndex && exerciseOf(cell) !== null);
+  const next = cells[nextIndex];
   if (next === undefined) return nextChapter(id);
-  const before = new Set(cells.slice(here, at).map((cell) => cell.id));
-  const heading = outline(notebook).findLast((one) => before.has(one.cellId));
+  const cellsBetween = new Set(cells.slice(currentIndex, nextIndex).map((cell) => cell.id));
+  const heading = outline(notebook).findLast((candidate) => cellsBetween.has(candidate.cellId));
   if (heading === undefined) return null;
-  const known = chapterOf(id)?.exercises.find((exercise) => exercise.id === exerciseOf(next));
-  return { what: "exercise", title: known?.title ?? heading.text, address: addressOf(id, { section: heading.slug }) };
+  const exerciseInfo = chapterOf(id)?.exercises.find((exercise) => exercise.id === exerciseOf(next));
+  return {
+    what: "exercise",
+    title: exerciseInfo?.title ?? heading.text,
+    address: addressOf(id, { section: heading.slug }),
+  };
 }
 
 export function Points({ grading }: { grading: ExerciseGrading }): JSX.Element | null {
   const state = grading.state.value;
   if (state === null) return null;
-  const { best, maxScore, passed, last } = state;
+  const { best, maxScore, passed, last: lastCheck } = state;
   // Label the score "best" if the last check, shown below, scored less.
-  const isEarlier = last?.result.isQuick !== true && (last?.result.score ?? best) < best;
+  const isLastBelowBest = lastCheck?.result.isQuick !== true && (lastCheck?.result.score ?? best) < best;
   return (
     <span class={passed ? "points is-full" : "points"} title="Your best score">
       {passed ? "✓ " : ""}
-      {isEarlier ? "best: " : ""}
+      {isLastBelowBest ? "best: " : ""}
       {best} of {maxScore} points
     </span>
   );

@@ -1,4 +1,4 @@
-/** Above an exercise's editor: its file, whether it is saved, and its other versions. */
+/** The bar above an exercise's editor: the file's name, its save status, its earlier versions and any save conflict. */
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import * as course from "../client/course";
@@ -10,7 +10,7 @@ import { Difference } from "./difference";
 import { Icon } from "./icons";
 import { useSlowSave } from "./use-slow-save";
 
-function SaveNote({ state }: { state: SaveState }): JSX.Element | null {
+function SaveStatus({ state }: { state: SaveState }): JSX.Element | null {
   const isSlow = useSlowSave(state.kind === "saving");
   switch (state.kind) {
     case "saving":
@@ -30,7 +30,8 @@ function SaveNote({ state }: { state: SaveState }): JSX.Element | null {
   }
 }
 
-function Choose({ exercise }: { exercise: OpenExercise }): JSX.Element | null {
+/** Lets the reader choose a version when the file was changed both here and elsewhere. */
+function ConflictResolver({ exercise }: { exercise: OpenExercise }): JSX.Element | null {
   const state = exercise.state.value;
   if (state.kind !== "newer") return null;
   return (
@@ -53,15 +54,15 @@ function Choose({ exercise }: { exercise: OpenExercise }): JSX.Element | null {
   );
 }
 
-/** The workbench's labels and shortcut for a lab's earlier versions. */
-interface History {
+/** Options with which a lab's workbench customises the list of earlier versions. */
+interface VersionHistoryOptions {
   /** The suffix for a version's label, after its date. */
   readonly labelOf: (content: string) => string;
   /** A version that gets its own button. */
   readonly shortcut?: { readonly label: string; readonly matches: (content: string) => boolean } | undefined;
 }
 
-interface EarlierProperties {
+interface VersionPickerProperties {
   readonly exercise: OpenExercise;
   readonly texts: readonly (course.KeptText & { readonly label: string })[];
   /** The index of the version that is shown first. */
@@ -70,31 +71,36 @@ interface EarlierProperties {
 }
 
 /** A picker for earlier versions: those replaced by a reset or a conflict and, in a lab, those that were checked. */
-function Earlier({ exercise, texts, first, onClose }: EarlierProperties): JSX.Element {
-  const [at, setAt] = useState(first);
-  const chosen = texts[at];
+function VersionPicker({
+  exercise,
+  texts: versions,
+  first: initialIndex,
+  onClose,
+}: VersionPickerProperties): JSX.Element {
+  const [selectedIndex, setSelectedIndex] = useState(initialIndex);
+  const selectedVersion = versions[selectedIndex];
   return (
     <div class="other-version" role="group" aria-label="Earlier versions">
       <label>
         Earlier version{" "}
-        <select value={at} onChange={(event) => setAt(Number(event.currentTarget.value))}>
-          {texts.map((text, index) => (
-            <option key={text.at} value={index}>
-              {text.label}
+        <select value={selectedIndex} onChange={(event) => setSelectedIndex(Number(event.currentTarget.value))}>
+          {versions.map((version, index) => (
+            <option key={version.at} value={index}>
+              {version.label}
             </option>
           ))}
         </select>
       </label>
-      {chosen === undefined ? null : (
+      {selectedVersion === undefined ? null : (
         <>
           <Difference
-            before={{ name: "the earlier version", text: chosen.content }}
+            before={{ name: "the earlier version", text: selectedVersion.content }}
             after={{ name: "your text", text: exercise.text.value }}
           />
           <button
             type="button"
             class="small"
-            onClick={() => void exercise.goBackTo(chosen.content).then((done) => done && onClose())}
+            onClick={() => void exercise.goBackTo(selectedVersion.content).then((done) => done && onClose())}
           >
             Use this version
           </button>
@@ -107,24 +113,29 @@ function Earlier({ exercise, texts, first, onClose }: EarlierProperties): JSX.El
   );
 }
 
-interface BarProperties {
+interface FileBarProperties {
   readonly exercise: OpenExercise;
   /** Default: the file's path. */
   readonly name?: string;
-  readonly history?: History | undefined;
+  readonly history?: VersionHistoryOptions | undefined;
   readonly children?: ComponentChildren;
 }
 
-export function FileBar({ exercise, name, history, children }: BarProperties): JSX.Element {
-  const [earlier, setEarlier] = useState<Pick<EarlierProperties, "texts" | "first"> | null>(null);
-  const { path = "", keptCount = 0, pristine = true } = exercise.file.value ?? {};
-  const shortcut = earlier === null ? history?.shortcut : undefined;
-  const open = async (matches = (content: string): boolean => content !== exercise.text.peek()): Promise<void> => {
+export function FileBar({ exercise, name, history, children }: FileBarProperties): JSX.Element {
+  const [picker, setPicker] = useState<Pick<VersionPickerProperties, "texts" | "first"> | null>(null);
+  const { path = "", keptCount: backupCount = 0, pristine = true } = exercise.file.value ?? {};
+  const shortcut = picker === null ? history?.shortcut : undefined;
+  const openPicker = async (
+    matches = (content: string): boolean => content !== exercise.text.peek(),
+  ): Promise<void> => {
     try {
-      const kept = await course.keptTexts(exercise.id);
-      const texts = kept.map((one) => ({ ...one, label: when(one.at) + (history?.labelOf(one.content) ?? "") }));
-      const found = texts.findIndex(({ content }) => matches(content));
-      setEarlier({ texts, first: Math.max(0, found) });
+      const backups = await course.keptTexts(exercise.id);
+      const versions = backups.map((backup) => ({
+        ...backup,
+        label: when(backup.at) + (history?.labelOf(backup.content) ?? ""),
+      }));
+      const matchIndex = versions.findIndex(({ content }) => matches(content));
+      setPicker({ texts: versions, first: Math.max(0, matchIndex) });
       exercise.trouble.value = null;
     } catch (error) {
       exercise.trouble.value = `The earlier versions cannot be read: ${reasonOf(error)}.`;
@@ -137,15 +148,15 @@ export function FileBar({ exercise, name, history, children }: BarProperties): J
           {name ?? path}
         </span>
         <span class="grow" />
-        <SaveNote state={exercise.state.value} />
+        <SaveStatus state={exercise.state.value} />
         {children}
         {shortcut === undefined ? null : (
-          <button type="button" class="small" onClick={() => void open(shortcut.matches)}>
+          <button type="button" class="small" onClick={() => void openPicker(shortcut.matches)}>
             {shortcut.label}
           </button>
         )}
-        {(keptCount === 0 && history === undefined) || earlier !== null ? null : (
-          <button type="button" class="small" onClick={() => void open()}>
+        {(backupCount === 0 && history === undefined) || picker !== null ? null : (
+          <button type="button" class="small" onClick={() => void openPicker()}>
             Earlier versions
           </button>
         )}
@@ -163,8 +174,8 @@ export function FileBar({ exercise, name, history, children }: BarProperties): J
           {exercise.trouble.value}
         </p>
       )}
-      <Choose exercise={exercise} />
-      {earlier === null ? null : <Earlier exercise={exercise} {...earlier} onClose={() => setEarlier(null)} />}
+      <ConflictResolver exercise={exercise} />
+      {picker === null ? null : <VersionPicker exercise={exercise} {...picker} onClose={() => setPicker(null)} />}
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** An answer's measurements as text, and a chart of the learner's attempts. */
+/** Shows the quantities that an exercise's checks measure in an answer, as text and as a chart over all attempts. */
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { measureHistories, measureText } from "../../../lib/grade/feedback/measures";
@@ -8,13 +8,13 @@ import { Chart } from "../output/chart";
 
 export function Measures({ result }: { readonly result: ExerciseResult }): JSX.Element | null {
   const spec = useMemo(() => attemptsChart(result), [result]);
-  const texts = measureHistories(result).map(measureText);
+  const descriptions = measureHistories(result).map(measureText);
   return spec === null ? null : (
     <div class="measures" role="group" aria-label="Your figures">
-      <Chart spec={spec} mode="vega-lite" description={texts.join(". ")}>
+      <Chart spec={spec} mode="vega-lite" description={descriptions.join(". ")}>
         {null}
       </Chart>
-      {texts.map((text) => (
+      {descriptions.map((text) => (
         <p key={text}>{text}</p>
       ))}
     </div>

@@ -29,27 +29,28 @@ const Measures = later(async () => (await import("./exercise-measures")).Measure
 
 export type Check = ExerciseResult["checks"][number];
 
-interface Place {
+interface CellContext {
   readonly chapter: OpenChapter;
   readonly cellId: string;
 }
 
-export function Replay({ code, chapter, cellId }: Place & { readonly code: string }): JSX.Element {
+/** Code that reproduces a failing run, with buttons to copy it or insert it as a cell. */
+export function Replay({ code, chapter, cellId }: CellContext & { readonly code: string }): JSX.Element {
   const [note, setNote] = useState("");
-  const text = useRef<HTMLPreElement>(null);
+  const codeElement = useRef<HTMLPreElement>(null);
   const copy = async (): Promise<void> => {
     try {
       await navigator.clipboard.writeText(code);
       setNote("Copied.");
     } catch {
-      if (text.current !== null) getSelection()?.selectAllChildren(text.current);
+      if (codeElement.current !== null) getSelection()?.selectAllChildren(codeElement.current);
       setNote("The browser did not allow copying. The code is selected: copy it yourself.");
     }
   };
   return (
     <details class="replay">
       <summary>Code to replay this run</summary>
-      <pre tabIndex={0} ref={text}>
+      <pre tabIndex={0} ref={codeElement}>
         {code}
       </pre>
       <div class="outcome-actions">
@@ -67,15 +68,15 @@ export function Replay({ code, chapter, cellId }: Place & { readonly code: strin
   );
 }
 
-/** The heading of a check's run. A learner's schedule is replayed as it is, without shrinking. */
+/** The heading of a failing run. A schedule that the learner wrote is not shrunk, so it is not called "smallest". */
 const runName = (kind: Check["kind"]): string =>
   kind === "schedule"
     ? "Your schedule, replayed"
     : `The ${kind === "example" ? "" : "smallest "}run that shows the problem`;
 
-function runTitle(size: number, kind: Check["kind"]): string {
-  if (size === 0 && kind !== "schedule") return "Fails at start-up";
-  return `${runName(kind)} · ${size} event${size === 1 ? "" : "s"}`;
+function runTitle(eventCount: number, kind: Check["kind"]): string {
+  if (eventCount === 0 && kind !== "schedule") return "Fails at start-up";
+  return `${runName(kind)} · ${eventCount} event${eventCount === 1 ? "" : "s"}`;
 }
 
 /** A failing case as text. */
@@ -89,7 +90,7 @@ export function Lines({ title, lines }: { readonly title: string; readonly lines
 }
 
 /** The failing run as a drawing, as steps beside the learner's code, or as both. */
-function FailingRun({ check, chapter, cellId }: Place & { readonly check: Check }): JSX.Element | null {
+function FailingRun({ check, chapter, cellId }: CellContext & { readonly check: Check }): JSX.Element | null {
   const { kind, run, stepped } = check;
   if (run === undefined) return null;
   const title = runTitle(run.size, kind);
@@ -104,7 +105,7 @@ function FailingRun({ check, chapter, cellId }: Place & { readonly check: Check 
   );
 }
 
-export function Failure({ check, chapter, cellId }: Place & { readonly check: Check }): JSX.Element {
+export function Failure({ check, chapter, cellId }: CellContext & { readonly check: Check }): JSX.Element {
   const { kind, message, expected, happened, calls, note, run, replay, hint, stepped } = check;
   const isCaseWithCode = stepped?.kind === "calls" || stepped?.kind === "retold";
   return (
@@ -143,12 +144,12 @@ export function Failure({ check, chapter, cellId }: Place & { readonly check: Ch
 }
 
 /** A collapsed failure. It is rendered only when opened, since its run is slow to draw. */
-function Why(place: Place & { readonly check: Check }): JSX.Element {
-  const [opened, setOpened] = useState(false);
+function CollapsedFailure(cellContext: CellContext & { readonly check: Check }): JSX.Element {
+  const [wasOpened, setWasOpened] = useState(false);
   return (
-    <details class="why" onToggle={(event) => event.currentTarget.open && setOpened(true)}>
+    <details class="why" onToggle={(event) => event.currentTarget.open && setWasOpened(true)}>
       <summary>Why?</summary>
-      {opened ? <Failure {...place} /> : null}
+      {wasOpened ? <Failure {...cellContext} /> : null}
     </details>
   );
 }
@@ -156,12 +157,12 @@ function Why(place: Place & { readonly check: Check }): JSX.Element {
 export function CheckRow({
   check,
   result,
-  ...place
-}: Place & { readonly check: Check; readonly result: ExerciseResult }): JSX.Element {
+  ...cellContext
+}: CellContext & { readonly check: Check; readonly result: ExerciseResult }): JSX.Element {
   const { name, passed, points, maxPoints, coverage, note } = check;
   if (isStopped(check)) return <li class="check soft">{name} · stopped</li>;
-  // The workbench shows a stage's first failure above these rows.
-  const open =
+  // In a lab, all rows start collapsed, since the workbench shows the first failure above them.
+  const isExpanded =
     result.stages === undefined &&
     tellingFailures(result.checks).includes(check) &&
     !result.problems.includes(check.message);
@@ -182,7 +183,11 @@ export function CheckRow({
         </span>
       </div>
       {passed && note !== undefined ? <p class="failure">{note}</p> : null}
-      {passed ? null : open ? <Failure check={check} {...place} /> : <Why check={check} {...place} />}
+      {passed ? null : isExpanded ? (
+        <Failure check={check} {...cellContext} />
+      ) : (
+        <CollapsedFailure check={check} {...cellContext} />
+      )}
     </li>
   );
 }
@@ -198,7 +203,7 @@ export function Remarks({ title, lines }: { title: string; lines: readonly strin
 }
 
 /** A prediction's result: whether it was right. Points are omitted, since any complete prediction earns them all. */
-function Predicted({ result }: { result: ExerciseResult }): JSX.Element {
+function PredictionResult({ result }: { result: ExerciseResult }): JSX.Element {
   const { prediction, difference = "" } = result;
   return (
     <div class="result">
@@ -212,16 +217,16 @@ function Predicted({ result }: { result: ExerciseResult }): JSX.Element {
   );
 }
 
-function Result({ result, ...place }: Place & { readonly result: ExerciseResult }): JSX.Element {
+function GradingResult({ result, ...cellContext }: CellContext & { readonly result: ExerciseResult }): JSX.Element {
   const { passed, checks, problems, typeErrors, printed, difference } = result;
-  const counted = `${checks.filter((check) => check.passed).length} of ${checks.length} checks passed`;
-  if (result.prediction !== undefined) return <Predicted result={result} />;
+  const passedSummary = `${checks.filter((check) => check.passed).length} of ${checks.length} checks passed`;
+  if (result.prediction !== undefined) return <PredictionResult result={result} />;
   return (
     <div class="result">
       <p class={passed ? "verdict is-right" : "verdict"}>
         <strong>{standing(result)}</strong>
         {" · "}
-        {passed ? "everything holds" : counted}
+        {passed ? "everything holds" : passedSummary}
       </p>
       {problems.map((problem) => (
         <p key={problem} class="bad">
@@ -230,7 +235,7 @@ function Result({ result, ...place }: Place & { readonly result: ExerciseResult 
       ))}
       <ul class="checks">
         {checks.map((check) => (
-          <CheckRow key={check.name} check={check} result={result} {...place} />
+          <CheckRow key={check.name} check={check} result={result} {...cellContext} />
         ))}
       </ul>
       {checks.some(({ measures }) => measures !== undefined) ? <Measures result={result} /> : null}
@@ -251,12 +256,12 @@ export function Solution({
   grading,
   chapter,
   cellId,
-}: Place & { exercise: OpenExercise; grading: ExerciseGrading }): JSX.Element | null {
+}: CellContext & { exercise: OpenExercise; grading: ExerciseGrading }): JSX.Element | null {
   const solution = grading.solution.value;
   if (solution === null) return null;
   const { paragraphs, code } = openingComment(solution.content);
   const { stage } = solution;
-  const goOn = async (text: string): Promise<void> => {
+  const continueFromSolution = async (text: string): Promise<void> => {
     if (await exercise.goBackTo(text)) grading.solution.value = null;
   };
   return (
@@ -274,7 +279,7 @@ export function Solution({
       </p>
       {stage === undefined ? null : (
         <p class="outcome-actions">
-          <button type="button" class="small" onClick={() => void goOn(stage.continued)}>
+          <button type="button" class="small" onClick={() => void continueFromSolution(stage.continued)}>
             Go on from this solution
           </button>
           <span class="soft">
@@ -289,14 +294,14 @@ export function Solution({
   );
 }
 
-function Sure({ onNo, onYes }: { onNo: () => void; onYes: () => void }): JSX.Element {
-  const no = useRef<HTMLButtonElement>(null);
-  useEffect(() => no.current?.focus(), []);
+function ConfirmSolution({ onNo, onYes }: { onNo: () => void; onYes: () => void }): JSX.Element {
+  const cancelButton = useRef<HTMLButtonElement>(null);
+  useEffect(() => cancelButton.current?.focus(), []);
   return (
     <div class="sure" role="group" aria-label="Show the solution?">
       <p>Another try teaches you more. Show the solution anyway?</p>
       <div class="outcome-actions">
-        <button type="button" class="small" ref={no} onClick={onNo}>
+        <button type="button" class="small" ref={cancelButton} onClick={onNo}>
           Not yet
         </button>
         <button type="button" class="small" onClick={onYes}>
@@ -308,27 +313,27 @@ function Sure({ onNo, onYes }: { onNo: () => void; onYes: () => void }): JSX.Ele
 }
 
 export function Help({ grading, onReport }: { grading: ExerciseGrading; onReport: () => void }): JSX.Element | null {
-  const [asking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   // The number of hints opened in presentation mode, which hides those that the teacher opened earlier.
-  const [onTheWall, setOnTheWall] = useState(0);
+  const [presentedHintCount, setPresentedHintCount] = useState(0);
   const state = grading.state.value;
   if (state === null) return null;
   const { hintCount, passed } = state;
-  const ofStage = state.stage === undefined || passed ? "" : ` for stage ${state.stage.number}`;
-  const hints = state.hints.slice(0, presenting.value ? onTheWall : undefined);
+  const stageSuffix = state.stage === undefined || passed ? "" : ` for stage ${state.stage.number}`;
+  const hints = state.hints.slice(0, presenting.value ? presentedHintCount : undefined);
   const openHint = (): void => {
-    setOnTheWall(hints.length + 1);
+    setPresentedHintCount(hints.length + 1);
     if (hints.length === state.hints.length) void grading.openHint();
   };
-  const show = (): void => void grading.showSolution().then(() => setAsking(false));
+  const showSolution = (): void => void grading.showSolution().then(() => setConfirming(false));
   return (
     <div class="help">
       {hints.length === 0 ? null : (
         <ol class="hints" aria-label="Hints">
-          {hints.map((text, at) => (
+          {hints.map((text, index) => (
             <li key={text}>
               <span class="kicker">
-                Hint {at + 1} of {hintCount}
+                Hint {index + 1} of {hintCount}
               </span>
               <p>
                 <Words text={text} />
@@ -341,48 +346,51 @@ export function Help({ grading, onReport }: { grading: ExerciseGrading; onReport
         {hints.length < hintCount ? (
           <button type="button" class="small" onClick={openHint}>
             Hint {hints.length + 1} of {hintCount}
-            {ofStage}
+            {stageSuffix}
           </button>
         ) : null}
-        {grading.solution.value !== null || asking || state.hasSolution === false ? null : (
-          <button type="button" class="link" onClick={passed ? show : () => setAsking(true)}>
-            {passed ? "Compare with the solution" : `Show the solution${ofStage}`}
+        {grading.solution.value !== null || isConfirming || state.hasSolution === false ? null : (
+          <button type="button" class="link" onClick={passed ? showSolution : () => setConfirming(true)}>
+            {passed ? "Compare with the solution" : `Show the solution${stageSuffix}`}
           </button>
         )}
         <button type="button" class="link report-link" onClick={onReport}>
           Something wrong here?
         </button>
       </div>
-      {asking ? <Sure onNo={() => setAsking(false)} onYes={show} /> : null}
+      {isConfirming ? <ConfirmSolution onNo={() => setConfirming(false)} onYes={showSolution} /> : null}
       {grading.trouble.value === null ? null : <p class="bad">{grading.trouble.value}</p>}
     </div>
   );
 }
 
 /** The stored result of the last check, for a returning reader. */
-function Last({
-  last,
-  changed,
-  ...place
-}: Place & { readonly last: LastCheck; readonly changed: boolean }): JSX.Element {
-  const { checks, problems } = last.result;
+function LastCheckResult({
+  last: lastCheck,
+  changed: hasAnswerChanged,
+  ...cellContext
+}: CellContext & { readonly last: LastCheck; readonly changed: boolean }): JSX.Element {
+  const { checks, problems } = lastCheck.result;
   const hasFailure = problems.length === 0 && checks.some(({ passed, kind }) => !passed && kind !== "prediction");
   return (
     <section aria-label="The last check">
       <p class="soft">
-        Last checked on {when(last.at)}.{changed ? " Your answer has changed since." : ""}
+        Last checked on {when(lastCheck.at)}.{hasAnswerChanged ? " Your answer has changed since." : ""}
       </p>
       {hasFailure ? <p class="soft">Failing runs are not kept here. Press “Check” to see them again.</p> : null}
-      <Result result={last.result} {...place} />
+      <GradingResult result={lastCheck.result} {...cellContext} />
     </section>
   );
 }
 
-/** Brings a result into view that begins below the window, or so low that only its first line is seen. */
-function useInView(element: { readonly current: HTMLElement | null }, phase: ExerciseGrading["phase"]["value"]): void {
+/** Scrolls a new result into view, unless it already begins in the upper part of the window. */
+function useScrollToResult(
+  element: { readonly current: HTMLElement | null },
+  phase: ExerciseGrading["phase"]["value"],
+): void {
   useEffect(() => {
-    const wanted = phase.kind === "failed" || (phase.kind === "checked" && phase.asked);
-    if (element.current === null || !wanted) return;
+    const shouldScroll = phase.kind === "failed" || (phase.kind === "checked" && phase.asked);
+    if (element.current === null || !shouldScroll) return;
     const { top } = element.current.getBoundingClientRect();
     if (top > 0 && top < innerHeight * 0.6) return;
     // A smooth scroll would end at the wrong place if cells above grow meanwhile.
@@ -393,32 +401,39 @@ function useInView(element: { readonly current: HTMLElement | null }, phase: Exe
 export function ExerciseOutcome({
   exercise,
   grading,
-  ...place
-}: Place & { readonly exercise: OpenExercise; readonly grading: ExerciseGrading }): JSX.Element | null {
+  ...cellContext
+}: CellContext & { readonly exercise: OpenExercise; readonly grading: ExerciseGrading }): JSX.Element | null {
   const phase = grading.phase.value;
   const state = grading.state.value;
   const element = useRef<HTMLDivElement>(null);
-  useInView(element, phase);
+  useScrollToResult(element, phase);
   if (state === null && phase.kind === "idle") return null;
-  const report = (): void => {
-    place.chapter.reported.value = { cell: place.cellId, answer: { id: exercise.id, text: exercise.text.peek() } };
+  const openReportDialog = (): void => {
+    cellContext.chapter.reported.value = {
+      cell: cellContext.cellId,
+      answer: { id: exercise.id, text: exercise.text.peek() },
+    };
   };
   // Presentation mode hides results from before the lesson.
-  const last = phase.kind === "idle" && !presenting.value ? state?.last : null;
+  const lastCheck = phase.kind === "idle" && !presenting.value ? state?.last : null;
   return (
     <div class="outcome" aria-busy={phase.kind === "checking"} ref={element}>
       {phase.kind === "checking" ? <div class="checking" role="progressbar" aria-label="Checking" /> : null}
       {phase.kind === "failed" ? <p class="bad">The check failed: {phase.reason}</p> : null}
       {phase.kind === "checked" ? (
         <section aria-label={verdict(phase.result)}>
-          <Result result={phase.result} {...place} />
+          <GradingResult result={phase.result} {...cellContext} />
         </section>
       ) : null}
-      {last === null || last === undefined ? null : (
-        <Last last={last} changed={last.version !== exercise.file.value?.version} {...place} />
+      {lastCheck === null || lastCheck === undefined ? null : (
+        <LastCheckResult
+          last={lastCheck}
+          changed={lastCheck.version !== exercise.file.value?.version}
+          {...cellContext}
+        />
       )}
-      <Help grading={grading} onReport={report} />
-      <Solution exercise={exercise} grading={grading} {...place} />
+      <Help grading={grading} onReport={openReportDialog} />
+      <Solution exercise={exercise} grading={grading} {...cellContext} />
     </div>
   );
 }

@@ -1,4 +1,4 @@
-/** A prediction exercise is answered with buttons and one line of text, which write its file. */
+/** The form for a prediction exercise: a choice, a confidence and a reason, which it writes into the answer's file. */
 import type { JSX } from "preact";
 import { isSameChoice } from "../../../lib/draw/units";
 import { withPredicted, type Predicted } from "../model/predicted";
@@ -12,8 +12,8 @@ interface Properties {
   readonly onCheck: () => void;
 }
 
-function Choice({
-  chosen,
+function ChoiceButton({
+  chosen: isSelected,
   onChoose,
   children,
 }: {
@@ -22,41 +22,41 @@ function Choice({
   children: string;
 }): JSX.Element {
   return (
-    <button type="button" class={chosen ? "primary" : ""} aria-pressed={chosen} onClick={onChoose}>
+    <button type="button" class={isSelected ? "primary" : ""} aria-pressed={isSelected} onClick={onChoose}>
       {children}
     </button>
   );
 }
 
-export function PredictionForm({ exercise, choices, given, onCheck }: Properties): JSX.Element {
-  const write = (name: keyof Predicted, value: string | number): void =>
+export function PredictionForm({ exercise, choices, given: values, onCheck }: Properties): JSX.Element {
+  const writeField = (name: keyof Predicted, value: string | number): void =>
     exercise.edit(withPredicted(exercise.text.peek(), name, value));
   return (
     <div class="prediction-form">
       <div class="choices" role="group" aria-label="Your answer">
         {choices.map((choice) => (
-          <Choice
+          <ChoiceButton
             key={choice}
-            chosen={isSameChoice(given.prediction, choice)}
-            onChoose={() => write("prediction", choice)}
+            chosen={isSameChoice(values.prediction, choice)}
+            onChoose={() => writeField("prediction", choice)}
           >
             {choice}
-          </Choice>
+          </ChoiceButton>
         ))}
       </div>
       <Confidence
         label="How sure?"
         choices={choices.length}
-        chosen={given.confidence}
-        onChoose={(percent) => write("confidence", percent)}
+        chosen={values.confidence}
+        onChoose={(percent) => writeField("confidence", percent)}
       />
       <label class="choices">
         <span class="choices-label">Why?</span>
         <input
           type="text"
           placeholder="Your reason, in four words or more"
-          value={given.because}
-          onInput={({ currentTarget }) => write("because", currentTarget.value)}
+          value={values.because}
+          onInput={({ currentTarget }) => writeField("because", currentTarget.value)}
           onKeyDown={({ key, isComposing }) => key === "Enter" && !isComposing && onCheck()}
         />
       </label>

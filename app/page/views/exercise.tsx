@@ -18,19 +18,19 @@ import { LabBar } from "./lab";
 import { Prose } from "./prose";
 import { useAnswerEditor, type Parts } from "./use-answer-editor";
 
-function Editor({ onCheck, ...parts }: Parts & { readonly onCheck: () => void }): JSX.Element {
-  const { document } = parts.chapter;
-  const place = useRef<HTMLDivElement>(null);
+function AnswerEditor({ onCheck, ...context }: Parts & { readonly onCheck: () => void }): JSX.Element {
+  const { document } = context.chapter;
+  const container = useRef<HTMLDivElement>(null);
   const onLeave = (): void => {
     const id = document.selected.peek();
     if (id !== null) document.select(id, { scroll: false });
   };
-  useAnswerEditor(place, parts, { onCheck, onLeave });
-  return <div class="cell-editor exercise-editor" ref={place} />;
+  useAnswerEditor(container, context, { onCheck, onLeave });
+  return <div class="cell-editor exercise-editor" ref={container} />;
 }
 
 /** The placeholder that hides the teacher's prepared answer in presentation mode. */
-function Rehearsed({ exercise, onShow }: { exercise: OpenExercise; onShow: () => void }): JSX.Element {
+function HiddenAnswerNotice({ exercise, onShow }: { exercise: OpenExercise; onShow: () => void }): JSX.Element {
   return (
     <div class="outcome outcome-actions rehearsed">
       <span class="grow">Your own answer is hidden. If you start again, it is kept under “Earlier versions”.</span>
@@ -45,41 +45,44 @@ function Rehearsed({ exercise, onShow }: { exercise: OpenExercise; onShow: () =>
 }
 
 /** Whether the answer is hidden because it predates the presentation, and a function that shows it. */
-function useRehearsed(exercise: OpenExercise): readonly [boolean, () => void] {
-  const [, update] = useState({});
+function useHiddenAnswer(exercise: OpenExercise): readonly [boolean, () => void] {
+  const [, forceRender] = useState({});
   const isShown = useRef(false);
   if (!presenting.value) isShown.current = false;
   else if (exercise.file.value?.pristine === true) isShown.current = true;
   const show = (): void => {
     isShown.current = true;
-    update({});
+    forceRender({});
   };
   return [presenting.value && !isShown.current, show];
 }
 
 /** The task and the answer's input: an editor, or buttons for a prediction. */
-function Answer({ cellId, ...parts }: Parts & { readonly cellId: string; readonly onCheck: () => void }): JSX.Element {
-  const { exercise, grading, chapter, onCheck } = parts;
-  const [asFile, setAsFile] = useState(false);
+function AnswerInput({
+  cellId,
+  ...context
+}: Parts & { readonly cellId: string; readonly onCheck: () => void }): JSX.Element {
+  const { exercise, grading, chapter, onCheck } = context;
+  const [isEditingFile, setEditingFile] = useState(false);
   const choices = grading.state.value?.choices;
-  const given = choices === undefined ? null : predictedIn(exercise.text.value);
-  // A reader who has begun in the editor stays there, whatever she types.
-  if (choices !== undefined && given === null && !asFile) setAsFile(true);
-  const hasButtons = choices !== undefined && given !== null && !asFile;
+  const prediction = choices === undefined ? null : predictedIn(exercise.text.value);
+  // If the file cannot be read as a prediction, switch to the editor, and stay there even once the file is valid.
+  if (choices !== undefined && prediction === null && !isEditingFile) setEditingFile(true);
+  const hasButtons = choices !== undefined && prediction !== null && !isEditingFile;
   return (
     <>
-      <Task exercise={exercise} chapter={chapter} cellId={cellId} hasButtons={hasButtons} />
+      <TaskDescription exercise={exercise} chapter={chapter} cellId={cellId} hasButtons={hasButtons} />
       <FileBar exercise={exercise}>
-        {given === null ? null : (
-          <button type="button" class="small" onClick={() => setAsFile(!asFile)}>
-            {asFile ? "Use buttons" : "Edit the file"}
+        {prediction === null ? null : (
+          <button type="button" class="small" onClick={() => setEditingFile(!isEditingFile)}>
+            {isEditingFile ? "Use buttons" : "Edit the file"}
           </button>
         )}
       </FileBar>
       {hasButtons ? (
-        <PredictionForm exercise={exercise} choices={choices} given={given} onCheck={onCheck} />
+        <PredictionForm exercise={exercise} choices={choices} given={prediction} onCheck={onCheck} />
       ) : (
-        <Editor {...parts} />
+        <AnswerEditor {...context} />
       )}
     </>
   );
@@ -90,14 +93,14 @@ interface TaskProperties extends Omit<Parts, "grading"> {
   readonly hasButtons?: boolean;
 }
 
-function Task({ exercise, chapter, cellId, hasButtons = false }: TaskProperties): JSX.Element | null {
+function TaskDescription({ exercise, chapter, cellId, hasButtons = false }: TaskProperties): JSX.Element | null {
   const task = exercise.file.value?.task ?? null;
   if (task === null) return null;
   const prose = (
     <Prose source={hasButtons ? taskForButtons(task) : task} cellId={`${cellId}-task`} folder={chapter.folder} />
   );
   if (hasButtons) return <div class="task">{prose}</div>;
-  // The chapter has just stated the task in short.
+  // Collapsed, because the chapter's text above already summarises the task.
   return (
     <details class="task">
       <summary>Before you start: the exact rules</summary>
@@ -117,39 +120,43 @@ export function ExerciseEditor({
 }): JSX.Element | null {
   const session = sessionOf(chapter, cellId, id);
   const { exercise, grading } = session;
-  const played = useMemo(() => new PlayedExercise(exercise, chapter), [exercise, chapter]);
+  const playableExercise = useMemo(() => new PlayedExercise(exercise, chapter), [exercise, chapter]);
   useEffect(() => session.open(), [session]);
-  const check = (asked = true): Promise<void> => {
-    if (asked) played.handIn();
-    return session.check(asked);
+  const check = (isUserRequest = true): Promise<void> => {
+    if (isUserRequest) playableExercise.handIn();
+    return session.check(isUserRequest);
   };
-  // Running the check cell also triggers a check here, so that the points are recorded.
-  const ran = useComputed(() => chapter.runner.runs.value.get(cellId)?.kind === "done").value;
+  // Running the cell that calls `check` also triggers a check here, so that the points are recorded.
+  const hasCellRun = useComputed(() => chapter.runner.runs.value.get(cellId)?.kind === "done").value;
   useEffect(() => {
     const { version, pristine = true } = exercise.file.peek() ?? {};
     const state = grading.state.peek();
-    if (ran && !pristine && state !== null && state.last?.version !== version) void check(false);
-  }, [ran]);
-  const [isRehearsed, showAnswer] = useRehearsed(exercise);
+    if (hasCellRun && !pristine && state !== null && state.last?.version !== version) void check(false);
+  }, [hasCellRun]);
+  const [isAnswerHidden, showAnswer] = useHiddenAnswer(exercise);
   const file = exercise.file.value;
   if (file === null) {
     const reason = exercise.trouble.value;
     return reason === null ? null : <NotLoaded what="This exercise" reason={reason} load={session.reload} />;
   }
   const isLab = grading.state.value?.stage !== undefined;
-  const parts = { exercise, grading, chapter, onCheck: () => void check() };
+  const context = { exercise, grading, chapter, onCheck: () => void check() };
   return (
     <div class="code-cell exercise" role="group" aria-label={`Exercise file ${file.path}`} data-exercise={id}>
-      {isRehearsed || isLab ? (
+      {isAnswerHidden || isLab ? (
         <>
-          <Task exercise={exercise} chapter={chapter} cellId={cellId} />
-          {isRehearsed ? <Rehearsed exercise={exercise} onShow={showAnswer} /> : <LabBar session={session} />}
+          <TaskDescription exercise={exercise} chapter={chapter} cellId={cellId} />
+          {isAnswerHidden ? (
+            <HiddenAnswerNotice exercise={exercise} onShow={showAnswer} />
+          ) : (
+            <LabBar session={session} />
+          )}
         </>
       ) : (
         <>
-          <Answer {...parts} cellId={cellId} />
-          {isSchedule(file.content) ? <PlayExercise played={played} /> : null}
-          <CheckBar {...parts} cellId={cellId} />
+          <AnswerInput {...context} cellId={cellId} />
+          {isSchedule(file.content) ? <PlayExercise played={playableExercise} /> : null}
+          <CheckBar {...context} cellId={cellId} />
           <ExerciseOutcome exercise={exercise} grading={grading} chapter={chapter} cellId={cellId} />
         </>
       )}

@@ -1,27 +1,30 @@
-/** The home page's demo, a ring of servers. It animates only while visible, and pauses when left alone. */
+/**
+ * The home page's demo: a ring of servers that the reader can crash and restart. It animates only while visible, and
+ * pauses some time after the last click.
+ */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { firstRun, sentenceFor, servers, type Flight } from "../model/first-run";
 
 /** How many times slower than real time the demo plays. */
-const slowness = 12;
+const slowdownFactor = 12;
 /** How long the demo continues after the last click, in simulated time. */
-const aheadMs = 4000;
+const playDurationMs = 4000;
 /** The cap on the time between two frames, so that the run does not jump after the tab was hidden. */
-const gapMostMs = 250;
+const maxFrameGapMs = 250;
 
 /** The servers' positions, in per cent of the picture. */
-const places = servers.map((_, place) => {
-  const angle = (2 * Math.PI * place) / servers.length;
+const serverPositions = servers.map((_, serverIndex) => {
+  const angle = (2 * Math.PI * serverIndex) / servers.length;
   return { x: 50 + 37 * Math.sin(angle), y: 50 - 37 * Math.cos(angle) };
 });
 
-const colourOf = (place: number): string => `var(--n${place + 1})`;
-const isCalm = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
+const colourOf = (serverIndex: number): string => `var(--n${serverIndex + 1})`;
+const prefersReducedMotion = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
-function Message({ from, to, share }: Flight): JSX.Element {
-  const [start, end] = [places[from]!, places[to]!];
-  const [x, y] = [start.x + (end.x - start.x) * share, start.y + (end.y - start.y) * share];
+function MessageInFlight({ from, to, share: progress }: Flight): JSX.Element {
+  const [start, end] = [serverPositions[from]!, serverPositions[to]!];
+  const [x, y] = [start.x + (end.x - start.x) * progress, start.y + (end.y - start.y) * progress];
   return (
     <g fill={colourOf(from)} stroke={colourOf(from)}>
       <line x1={start.x} y1={start.y} x2={x} y2={y} stroke-width="0.35" opacity="0.4" />
@@ -30,16 +33,16 @@ function Message({ from, to, share }: Flight): JSX.Element {
   );
 }
 
-/** The run's time, which passes while `plays` and the element is in the window. */
-function useTime(element: { readonly current: HTMLElement | null }, plays: boolean): number {
+/** The simulated time, which advances while `isPlaying` is true and the element is in the viewport. */
+function useSimulatedTime(element: { readonly current: HTMLElement | null }, isPlaying: boolean): number {
   const [atMs, setAtMs] = useState(0);
   useEffect(() => {
-    if (!plays) return;
+    if (!isPlaying) return;
     let frame = 0;
-    const tick = (before: number): void => {
+    const tick = (previousFrameTime: number): void => {
       frame = requestAnimationFrame(() => {
         const now = performance.now();
-        setAtMs((at) => at + Math.min(now - before, gapMostMs) / slowness);
+        setAtMs((previousMs) => previousMs + Math.min(now - previousFrameTime, maxFrameGapMs) / slowdownFactor);
         tick(now);
       });
     };
@@ -52,54 +55,58 @@ function useTime(element: { readonly current: HTMLElement | null }, plays: boole
       observer.disconnect();
       cancelAnimationFrame(frame);
     };
-  }, [plays]);
+  }, [isPlaying]);
   return atMs;
 }
 
 export function FirstRun(): JSX.Element {
   const ring = useRef<HTMLDivElement>(null);
-  const [run, setRun] = useState(() => firstRun([], aheadMs));
-  const [plays, setPlays] = useState(() => !isCalm());
-  const atMs = useTime(ring, plays);
+  const [run, setRun] = useState(() => firstRun([], playDurationMs));
+  const [isPlaying, setPlaying] = useState(() => !prefersReducedMotion());
+  const atMs = useSimulatedTime(ring, isPlaying);
   useEffect(() => {
-    if (atMs >= run.untilMs) setPlays(false);
+    if (atMs >= run.untilMs) setPlaying(false);
   }, [atMs, run]);
   const roles = run.rolesAt(atMs + 1);
-  const goOn = (faults = run.faults): void => {
-    setRun(firstRun(faults, atMs + aheadMs));
-    setPlays(true);
+  const resume = (faults = run.faults): void => {
+    setRun(firstRun(faults, atMs + playDurationMs));
+    setPlaying(true);
   };
-  const strike = (place: number): void => {
-    const kind = roles[place] === "down" ? "restart" : "crash";
+  const crashOrRestart = (serverIndex: number): void => {
+    const kind = roles[serverIndex] === "down" ? "restart" : "crash";
     // Two clicks in the same frame still need distinct times.
-    const last = run.faults.at(-1);
-    const earliest = last !== undefined && "atMs" in last ? Number(last.atMs) + 0.001 : 0;
-    goOn([...run.faults, { kind, node: servers[place]!, atMs: Math.max(atMs + 0.5, earliest) }]);
+    const lastFault = run.faults.at(-1);
+    const earliestMs = lastFault !== undefined && "atMs" in lastFault ? Number(lastFault.atMs) + 0.001 : 0;
+    resume([...run.faults, { kind, node: servers[serverIndex]!, atMs: Math.max(atMs + 0.5, earliestMs) }]);
   };
   return (
     <>
       <div class="first-ring" ref={ring}>
         <svg viewBox="0 0 100 100" aria-hidden="true">
-          {run.flightsAt(atMs).map((flight, at) => (
-            <Message key={at} {...flight} />
+          {run.flightsAt(atMs).map((flight, index) => (
+            <MessageInFlight key={index} {...flight} />
           ))}
         </svg>
-        {servers.map((server, place) => (
+        {servers.map((server, serverIndex) => (
           <button
             key={server}
             type="button"
-            data-role={roles[place]}
-            style={{ left: `${places[place]!.x}%`, top: `${places[place]!.y}%`, "--own": colourOf(place) }}
-            onClick={() => strike(place)}
+            data-role={roles[serverIndex]}
+            style={{
+              left: `${serverPositions[serverIndex]!.x}%`,
+              top: `${serverPositions[serverIndex]!.y}%`,
+              "--own": colourOf(serverIndex),
+            }}
+            onClick={() => crashOrRestart(serverIndex)}
           >
-            <span class="unseen">{roles[place] === "down" ? "Restart" : "Crash"}</span> <b>{server}</b>{" "}
-            <small>{roles[place]}</small>
+            <span class="unseen">{roles[serverIndex] === "down" ? "Restart" : "Crash"}</span> <b>{server}</b>{" "}
+            <small>{roles[serverIndex]}</small>
           </button>
         ))}
       </div>
       <p role="status">{sentenceFor(roles)}</p>
-      <button type="button" class="small first-pause" onClick={() => (plays ? setPlays(false) : goOn())}>
-        {plays ? "Pause" : "Play"}
+      <button type="button" class="small first-pause" onClick={() => (isPlaying ? setPlaying(false) : resume())}>
+        {isPlaying ? "Pause" : "Play"}
       </button>
     </>
   );

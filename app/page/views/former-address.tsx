@@ -1,22 +1,25 @@
-/** A banner that links to unsaved drafts at a port that the course used before. */
+/**
+ * A banner that links to unsaved drafts at a port that the course's server used before. Browser storage is separate for
+ * each port, so only a page at that port can save them.
+ */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { waitingElsewhere } from "../state/former-address";
 
 export function FormerAddress(): JSX.Element {
-  const [waiting, setWaiting] = useState(waitingElsewhere);
+  const [portsWithDrafts, setPortsWithDrafts] = useState(waitingElsewhere);
   useEffect(() => {
-    const look = (): void => setWaiting(waitingElsewhere());
-    const timer = setInterval(look, 3000);
-    addEventListener("focus", look);
+    const refresh = (): void => setPortsWithDrafts(waitingElsewhere());
+    const timer = setInterval(refresh, 3000);
+    addEventListener("focus", refresh);
     return () => {
       clearInterval(timer);
-      removeEventListener("focus", look);
+      removeEventListener("focus", refresh);
     };
   }, []);
   return (
     <>
-      {waiting.map(({ port, address }) => (
+      {portsWithDrafts.map(({ port, address }) => (
         <div class="banner banner-warn" key={port}>
           <p>
             <strong>You have unsaved text at the course's former address.</strong> Open it there to save it. If that

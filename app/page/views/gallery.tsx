@@ -1,4 +1,4 @@
-/** The gallery's additions to its cells: the list of failures with thumbnails, and a button to share each. */
+/** Extras for the gallery, the notebook of famous failures: a list with thumbnails, and a share button for each. */
 import type { JSX } from "preact";
 import { failuresIn, type Failure } from "../../course/failures";
 import { slug } from "../../notebook/outline";
@@ -6,15 +6,15 @@ import { failureAddress } from "../state/address";
 import type { OpenChapter } from "../state/chapter";
 import { withClipboard } from "../state/clipboard";
 
-const addressOfPicture = (svg: string): string =>
-  `data:image/svg+xml,${svg.replaceAll(/[%#\n]/g, (letter) => encodeURIComponent(letter))}`;
+const svgDataUrl = (svg: string): string =>
+  `data:image/svg+xml,${svg.replaceAll(/[%#\n]/g, (character) => encodeURIComponent(character))}`;
 
 function FailureList({ failures }: { failures: readonly Failure[] }): JSX.Element {
   return (
     <nav class="failure-list" aria-label="Failures">
       {failures.map((failure) => (
         <a key={failure.id} href={failureAddress(failure.id, slug(failure.title))}>
-          {failure.picture === "" ? null : <img src={addressOfPicture(failure.picture)} alt="" />}
+          {failure.picture === "" ? null : <img src={svgDataUrl(failure.picture)} alt="" />}
           {failure.title}
         </a>
       ))}
@@ -27,9 +27,9 @@ export function BelowInGallery({ chapter, id }: { chapter: OpenChapter; id: stri
   const { cells } = chapter.document;
   const failures = failuresIn(cells);
   if (id === cells[0]?.id) return <FailureList failures={failures} />;
-  const failure = failures.find((one) => one.id === id);
+  const failure = failures.find((candidate) => candidate.id === id);
   if (failure === undefined) return null;
-  const send = (): Promise<void> =>
+  const share = (): Promise<void> =>
     withClipboard(async (copy) => (await import("../state/copy-link")).sendFailure(chapter, copy, id));
   return (
     <p class="failure-actions">
@@ -37,7 +37,7 @@ export function BelowInGallery({ chapter, id }: { chapter: OpenChapter; id: stri
         type="button"
         class="small"
         aria-label={`Send this failure: ${failure.title}`}
-        onClick={() => void send()}
+        onClick={() => void share()}
       >
         Send this failure
       </button>

@@ -7,19 +7,19 @@ import { leftAlone } from "./still-cell";
 
 interface Properties {
   readonly chapter: OpenChapter;
-  /** The cell with the question. */
+  /** The id of the cell whose unanswered question hides these cells. */
   readonly holder: string;
   /** The hidden cells, prerendered for readers without JavaScript. */
   readonly children: ComponentChildren;
 }
 
-export function HeldBack({ chapter, holder, children }: Properties): JSX.Element {
-  const cell = chapter.document.cell(holder);
+export function HeldBack({ chapter, holder: blockerId, children }: Properties): JSX.Element {
+  const cell = chapter.document.cell(blockerId);
   return (
     <details
       class="held-back"
       data-question={cell === undefined ? "" : questionOf(cell)?.id}
-      onToggle={({ currentTarget }) => currentTarget.open && chapter.heldBack.letGo(holder)}
+      onToggle={({ currentTarget }) => currentTarget.open && chapter.heldBack.letGo(blockerId)}
     >
       <summary>
         Predict to see the result. <span class="pass-over">Skip</span>

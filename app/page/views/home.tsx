@@ -29,16 +29,16 @@ import { later } from "./later";
 import { Notebooks } from "./notebooks";
 import { SaveReminder, YourWork } from "./your-work";
 
-function Continue({ chapters }: { chapters: readonly Chapter[] }): JSX.Element | null {
-  const place = theCourse.value?.map.leftOff ?? null;
-  const left = place === null ? undefined : chapterOf(place.chapter);
-  const chapter = left ?? chapters[0];
+function ContinueLink({ chapters }: { chapters: readonly Chapter[] }): JSX.Element | null {
+  const lastPosition = theCourse.value?.map.leftOff ?? null;
+  const lastChapter = lastPosition === null ? undefined : chapterOf(lastPosition.chapter);
+  const chapter = lastChapter ?? chapters[0];
   if (chapter === undefined) return null;
   return (
     <a class="continue" href={addressOf(chapter.id)}>
       {!isNumbered(chapter.id) ? null : <Ring share={shareDone(chapter)} size={44} label={progressLabel(chapter)} />}
       <span class="continue-words">
-        <small>{left === undefined ? "Start here" : "Continue where you left off"}</small>
+        <small>{lastChapter === undefined ? "Start here" : "Continue where you left off"}</small>
         <strong>
           {isNumbered(chapter.id) ? `${numberOf(chapter.id)} · ` : ""}
           {chapter.title}
@@ -50,13 +50,19 @@ function Continue({ chapters }: { chapters: readonly Chapter[] }): JSX.Element |
   );
 }
 
-function Needs({ chapter, onPoint }: { chapter: Chapter; onPoint: (id: string | null) => void }): JSX.Element | null {
-  const needs = nearestNeeds(chapter, theCourse.value?.map.chapters ?? []);
-  if (needs.length === 0) return null;
+function Prerequisites({
+  chapter,
+  onPoint: onHover,
+}: {
+  chapter: Chapter;
+  onPoint: (id: string | null) => void;
+}): JSX.Element | null {
+  const prerequisites = nearestNeeds(chapter, theCourse.value?.map.chapters ?? []);
+  if (prerequisites.length === 0) return null;
   return (
-    <span class="needs" onMouseEnter={() => onPoint(chapter.id)} onMouseLeave={() => onPoint(null)}>
+    <span class="needs" onMouseEnter={() => onHover(chapter.id)} onMouseLeave={() => onHover(null)}>
       needs{" "}
-      {needs.map((id) => (
+      {prerequisites.map((id) => (
         <a key={id} href={addressOf(id)} aria-label={`needs chapter ${Number(numberOf(id))}, ${titleFromId(id)}`}>
           {numberOf(id)}
         </a>
@@ -65,21 +71,21 @@ function Needs({ chapter, onPoint }: { chapter: Chapter; onPoint: (id: string | 
   );
 }
 
-/** "2 of 4 exercises"; without the first number while nothing is done. */
-function Tally({ done, all, noun }: { done: number; all: number; noun: string }): JSX.Element | null {
-  if (all === 0) return null;
+/** A count such as "2 of 4 exercises", or just "4 exercises" while none is done. */
+function Tally({ done, all: total, noun }: { done: number; all: number; noun: string }): JSX.Element | null {
+  if (total === 0) return null;
   return (
     <span>
       {done === 0 ? "" : `${done} of `}
-      {all} {all === 1 ? noun : `${noun}s`}
+      {total} {total === 1 ? noun : `${noun}s`}
     </span>
   );
 }
 
-function Row({
+function ChapterRow({
   chapter,
-  pointed,
-  onPoint,
+  pointed: highlight,
+  onPoint: onHover,
 }: {
   chapter: Chapter;
   pointed: "none" | "this" | "needed" | "other";
@@ -89,12 +95,12 @@ function Row({
   const points = pointsOf(chapter);
   return (
     <li
-      class={`map-row pointed-${pointed}`}
+      class={`map-row pointed-${highlight}`}
       data-row={chapter.id}
-      onMouseEnter={() => onPoint(chapter.id)}
-      onMouseLeave={() => onPoint(null)}
-      onFocusCapture={() => onPoint(chapter.id)}
-      onBlurCapture={() => onPoint(null)}
+      onMouseEnter={() => onHover(chapter.id)}
+      onMouseLeave={() => onHover(null)}
+      onFocusCapture={() => onHover(chapter.id)}
+      onBlurCapture={() => onHover(null)}
     >
       <span class="map-number" aria-hidden="true">
         {numberOf(chapter.id)}
@@ -117,41 +123,41 @@ function Row({
             {points.earned} of {points.all} points
           </span>
         )}
-        <Needs chapter={chapter} onPoint={onPoint} />
+        <Prerequisites chapter={chapter} onPoint={onHover} />
       </div>
       <Ring share={shareDone(chapter)} size={22} label={progressLabel(chapter)} />
     </li>
   );
 }
 
-function totals(chapters: readonly Chapter[]): string {
+function formatTotals(chapters: readonly Chapter[]): string {
   const minutes = chapters.reduce((sum, chapter) => sum + (chapter.minutes ?? 0), 0);
   const exercises = chapters.reduce((sum, chapter) => sum + chapter.exercises.length, 0);
-  const words = [`${chapters.length} ${chapters.length === 1 ? "chapter" : "chapters"}`];
-  if (minutes > 0) words.push(minutes < 90 ? `${minutes} minutes` : `about ${Math.round(minutes / 60)} hours`);
-  if (exercises > 0) words.push(`${exercises} ${exercises === 1 ? "exercise" : "exercises"}`);
-  return words.join(" · ");
+  const phrases = [`${chapters.length} ${chapters.length === 1 ? "chapter" : "chapters"}`];
+  if (minutes > 0) phrases.push(minutes < 90 ? `${minutes} minutes` : `about ${Math.round(minutes / 60)} hours`);
+  if (exercises > 0) phrases.push(`${exercises} ${exercises === 1 ? "exercise" : "exercises"}`);
+  return phrases.join(" · ");
 }
 
 function CourseMap({ chapters }: { chapters: readonly Chapter[] }): JSX.Element {
-  const [point, onPoint] = useState<string | null>(null);
-  const needed = point === null ? new Set<string>() : allNeeds(point, chapters);
-  const pointedAt = (id: string): "none" | "this" | "needed" | "other" => {
-    if (point === null) return "none";
-    if (id === point) return "this";
-    return needed.has(id) ? "needed" : "other";
+  const [hoveredId, onHover] = useState<string | null>(null);
+  const prerequisiteIds = hoveredId === null ? new Set<string>() : allNeeds(hoveredId, chapters);
+  const highlightOf = (id: string): "none" | "this" | "needed" | "other" => {
+    if (hoveredId === null) return "none";
+    if (id === hoveredId) return "this";
+    return prerequisiteIds.has(id) ? "needed" : "other";
   };
-  const titles = [...new Set(chapters.map((chapter) => partOf(chapter.id)))];
+  const partTitles = [...new Set(chapters.map((chapter) => partOf(chapter.id)))];
   return (
     <div class="map">
-      {titles.map((part) => (
+      {partTitles.map((part) => (
         <section key={part} class="map-part">
           <h2>{part}</h2>
           <ol>
             {chapters
               .filter((chapter) => partOf(chapter.id) === part)
               .map((chapter) => (
-                <Row key={chapter.id} chapter={chapter} pointed={pointedAt(chapter.id)} onPoint={onPoint} />
+                <ChapterRow key={chapter.id} chapter={chapter} pointed={highlightOf(chapter.id)} onPoint={onHover} />
               ))}
           </ol>
         </section>
@@ -161,7 +167,7 @@ function CourseMap({ chapters }: { chapters: readonly Chapter[] }): JSX.Element 
 }
 
 /** The link to the gallery of famous failures. */
-function Gallery(): JSX.Element | null {
+function GalleryLink(): JSX.Element | null {
   const gallery = galleryOf(theCourse.value);
   if (gallery === undefined) return null;
   return (
@@ -178,7 +184,7 @@ function Gallery(): JSX.Element | null {
 }
 
 /** The link to the questions and answers page. */
-function ToQuestions(): JSX.Element | null {
+function QuestionsLink(): JSX.Element | null {
   if (shortAnswersOf(theCourse.value).length === 0) return null;
   return (
     <a class="to-gallery to-questions" href={questionsAddress}>
@@ -191,7 +197,7 @@ function ToQuestions(): JSX.Element | null {
   );
 }
 
-function ToSummaries(): JSX.Element | null {
+function SummariesLink(): JSX.Element | null {
   if (theCourse.value?.isCourse !== true || aloneWith !== null) return null;
   return (
     <a class="to-gallery to-summaries" href={summariesAddress}>
@@ -204,7 +210,7 @@ function ToSummaries(): JSX.Element | null {
   );
 }
 
-function ToEvening(): JSX.Element {
+function EveningRouteLink(): JSX.Element {
   const { length: done } = eveningProgress.value.done;
   return (
     <a href={eveningAddress}>
@@ -214,7 +220,7 @@ function ToEvening(): JSX.Element {
   );
 }
 
-const FirstRun = later(async () => (await import("./first-run")).FirstRun);
+const HomeDemo = later(async () => (await import("./first-run")).FirstRun);
 
 export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
   useEffect(() => {
@@ -235,24 +241,28 @@ export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
       {isSite ? <SaveReminder /> : null}
       <header class="home-head">
         <p class="kicker">
-          {theCourse.value !== null ? totals(chapters) : courseFailed.value === null ? "Loading the chapters …" : null}
+          {theCourse.value !== null
+            ? formatTotals(chapters)
+            : courseFailed.value === null
+              ? "Loading the chapters …"
+              : null}
         </p>
         <h1>Distributed systems, run by you</h1>
         <p class="lead">
           distlab is a course in which you run the protocols yourself. Predict what happens, run it, break it, and see
           the smallest run that shows why.
         </p>
-        <p class="to-evening">{hasEvening(chapters) ? <ToEvening /> : null}</p>
+        <p class="to-evening">{hasEvening(chapters) ? <EveningRouteLink /> : null}</p>
         <section class="first-run" aria-labelledby="first-run">
           <h2 id="first-run">Crash a server.</h2>
-          <FirstRun />
+          <HomeDemo />
         </section>
       </header>
       <div class="ways-in">
-        <Continue chapters={chapters} />
-        <Gallery />
-        <ToQuestions />
-        <ToSummaries />
+        <ContinueLink chapters={chapters} />
+        <GalleryLink />
+        <QuestionsLink />
+        <SummariesLink />
       </div>
       <CourseMap chapters={chapters} />
       {theCourse.value === null ? null : <Notebooks />}

@@ -20,12 +20,12 @@ const paths = {
 export type IconName = keyof typeof paths;
 
 export function Icon({ name }: { name: IconName }): JSX.Element {
-  const filled = name === "run" || name === "stop";
+  const isFilled = name === "run" || name === "stop";
   return (
     <svg class="icon" viewBox="0 0 16 16" aria-hidden="true" focusable="false">
       <path
         d={paths[name]}
-        fill={filled ? "currentColor" : "none"}
+        fill={isFilled ? "currentColor" : "none"}
         stroke="currentColor"
         stroke-width={name === "more" ? 2.6 : 1.5}
         stroke-linecap="round"
@@ -35,20 +35,28 @@ export function Icon({ name }: { name: IconName }): JSX.Element {
   );
 }
 
-/** How much of a chapter is done, as a ring. `share` is 0 to 1. */
-export function Ring({ share, size = 16, label }: { share: number; size?: number; label: string }): JSX.Element {
-  const done = Math.min(1, Math.max(0, share));
-  const length = 2 * Math.PI * 6;
+/** A circular progress indicator. `fraction` is between 0 and 1. */
+export function Ring({
+  share: fraction,
+  size = 16,
+  label,
+}: {
+  share: number;
+  size?: number;
+  label: string;
+}): JSX.Element {
+  const clampedFraction = Math.min(1, Math.max(0, fraction));
+  const circumference = 2 * Math.PI * 6;
   return (
     <svg class="ring" viewBox="0 0 16 16" width={size} height={size} role="img" aria-label={label}>
       <circle class="ring-track" cx="8" cy="8" r="6" />
-      {done === 0 ? null : (
+      {clampedFraction === 0 ? null : (
         <circle
           class="ring-done"
           cx="8"
           cy="8"
           r="6"
-          stroke-dasharray={`${(length * done).toFixed(2)} ${length.toFixed(2)}`}
+          stroke-dasharray={`${(circumference * clampedFraction).toFixed(2)} ${circumference.toFixed(2)}`}
           transform="rotate(-90 8 8)"
         />
       )}

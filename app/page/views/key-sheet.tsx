@@ -4,31 +4,36 @@ import { useEffect, useRef } from "preact/hooks";
 import { bindings } from "../keys";
 import { isMac } from "../mac";
 
-function spelled(keys: string): string[] {
+/** Splits a shortcut such as "Mod-k" or "d d" into one label for each key. */
+function keyLabelsOf(keys: string): string[] {
   const names: Record<string, string> = { Mod: isMac ? "⌘" : "Ctrl", ArrowUp: "↑", ArrowDown: "↓", "": "Space" };
   return keys
     .split(keys.length > 1 ? " " : /(?!)/)
-    .flatMap((part) =>
-      part === " "
+    .flatMap((chord) =>
+      chord === " "
         ? ["Space"]
-        : part.split("-").map((name) => names[name] ?? (name.length === 1 ? name.toUpperCase() : name)),
+        : chord.split("-").map((name) => names[name] ?? (name.length === 1 ? name.toUpperCase() : name)),
     );
 }
 
-const editing: readonly { keys: string; does: string }[] = [
+const editorShortcuts: readonly { keys: string; does: string }[] = [
   { keys: "Escape", does: "Leave the editor (then Tab moves on)" },
   { keys: "Tab", does: "Complete or indent" },
   { keys: "Mod-/", does: "Toggle comment" },
   { keys: "Ctrl-Shift--", does: "Split the cell at the caret" },
 ];
 
-function Keys({ keys }: { keys: string }): JSX.Element {
-  const parts =
-    keys === "Ctrl-Shift--" ? ["Ctrl", "Shift", "−"] : keys.startsWith("Shift- ") ? ["Shift", "Space"] : spelled(keys);
+function KeyCombination({ keys }: { keys: string }): JSX.Element {
+  const labels =
+    keys === "Ctrl-Shift--"
+      ? ["Ctrl", "Shift", "−"]
+      : keys.startsWith("Shift- ")
+        ? ["Shift", "Space"]
+        : keyLabelsOf(keys);
   return (
     <>
-      {parts.map((part, at) => (
-        <kbd key={at}>{part}</kbd>
+      {labels.map((label, index) => (
+        <kbd key={index}>{label}</kbd>
       ))}
     </>
   );
@@ -37,10 +42,10 @@ function Keys({ keys }: { keys: string }): JSX.Element {
 export function KeySheet({ onClose }: { onClose: () => void }): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
-    const before = document.activeElement;
+    const previousFocus = document.activeElement;
     dialog.current?.showModal();
     return () => {
-      if (before instanceof HTMLElement) before.focus({ preventScroll: true });
+      if (previousFocus instanceof HTMLElement) previousFocus.focus({ preventScroll: true });
     };
   }, []);
   return (
@@ -61,27 +66,27 @@ export function KeySheet({ onClose }: { onClose: () => void }): JSX.Element {
           </button>
         </header>
         <p class="soft">
-          <kbd>/</kbd> or <Keys keys="Mod-k" /> searches the course.
+          <kbd>/</kbd> or <KeyCombination keys="Mod-k" /> searches the course.
         </p>
         <p class="soft">When a cell is selected (Esc leaves its editor):</p>
         <dl>
-          {bindings.map(({ keys, does }) => (
-            <div key={does}>
+          {bindings.map(({ keys, does: description }) => (
+            <div key={description}>
               <dt>
-                <Keys keys={keys[0]!} />
+                <KeyCombination keys={keys[0]!} />
               </dt>
-              <dd>{does}</dd>
+              <dd>{description}</dd>
             </div>
           ))}
         </dl>
         <p class="soft">In an editor:</p>
         <dl>
-          {editing.map(({ keys, does }) => (
-            <div key={does}>
+          {editorShortcuts.map(({ keys, does: description }) => (
+            <div key={description}>
               <dt>
-                <Keys keys={keys} />
+                <KeyCombination keys={keys} />
               </dt>
-              <dd>{does}</dd>
+              <dd>{description}</dd>
             </div>
           ))}
         </dl>

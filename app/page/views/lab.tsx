@@ -1,4 +1,7 @@
-/** An exercise with stages in its chapter: the link to its workbench, and the workbench when the address names it. */
+/**
+ * Shows a lab (an exercise with stages) in its chapter: a bar that links to the workbench, the lab's full-window
+ * editor, and the workbench itself when the URL names it.
+ */
 import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
 import { exerciseOf } from "../../notebook/exercise";
@@ -29,14 +32,20 @@ export function LabBar({ session: { chapter, cellId, exercise, grading } }: { se
 }
 
 /**
- * The last workbench stays mounted behind the chapter, so that its caret and its undo history survive a look at the
- * text.
+ * Renders the workbench that the URL names. After closing, it stays mounted but hidden, so that its caret and undo
+ * history survive while the reader looks at the chapter.
  */
 export function LabWorkbench({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
-  const last = useRef<ExerciseSession | null>(null);
-  const name = route.value.workbench;
+  const lastSession = useRef<ExerciseSession | null>(null);
+  const labName = route.value.workbench;
   const cell =
-    name === undefined ? undefined : chapter.document.cells.find((one) => exerciseOf(one)?.endsWith(`/${name}`));
-  if (cell !== undefined && chapter.isCourse) last.current = sessionOf(chapter, cell.id, exerciseOf(cell)!);
-  return last.current && <Workbench key={last.current.cellId} session={last.current} isOpen={cell !== undefined} />;
+    labName === undefined
+      ? undefined
+      : chapter.document.cells.find((candidate) => exerciseOf(candidate)?.endsWith(`/${labName}`));
+  if (cell !== undefined && chapter.isCourse) lastSession.current = sessionOf(chapter, cell.id, exerciseOf(cell)!);
+  return (
+    lastSession.current && (
+      <Workbench key={lastSession.current.cellId} session={lastSession.current} isOpen={cell !== undefined} />
+    )
+  );
 }

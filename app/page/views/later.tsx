@@ -5,9 +5,9 @@ import { useEffect, useState } from "preact/hooks";
 export function later<Properties extends object>(
   load: () => Promise<FunctionComponent<Properties>>,
 ): FunctionComponent<Properties> {
-  return function Later(properties) {
-    const [Part, setPart] = useState<FunctionComponent<Properties> | null>(null);
-    useEffect(() => void load().then((loaded) => setPart(() => loaded)), []);
-    return Part === null ? null : <Part {...properties} />;
+  return function LazyComponent(properties) {
+    const [Component, setComponent] = useState<FunctionComponent<Properties> | null>(null);
+    useEffect(() => void load().then((loaded) => setComponent(() => loaded)), []);
+    return Component === null ? null : <Component {...properties} />;
   };
 }

@@ -16,34 +16,40 @@ interface Task {
   readonly words: string;
 }
 
-function tasksIn(cells: readonly Cell[], { predictions, exercises }: Chapter): Task[] {
-  const open = new Set(predictions.filter(({ answered }) => !answered).map(({ id }) => id));
+function findRemainingTasks(cells: readonly Cell[], { predictions, exercises }: Chapter): Task[] {
+  const unansweredIds = new Set(predictions.filter(({ answered }) => !answered).map(({ id }) => id));
   return cells.flatMap((cell) => {
     const question = questionOf(cell);
-    if (question !== null && open.has(question.id)) return [{ cell: cell.id, words: question.question }];
+    if (question !== null && unansweredIds.has(question.id)) return [{ cell: cell.id, words: question.question }];
     const exercise = exercises.find(({ id }) => id === exerciseOf(cell));
     if (exercise === undefined || exercise.points === null || exercise.best >= exercise.points) return [];
     return [{ cell: cell.id, words: exercise.title }];
   });
 }
 
-export function LeftToDo({ chapter, known }: { chapter: OpenChapter; known: Chapter }): JSX.Element | null {
+export function LeftToDo({
+  chapter,
+  known: chapterInfo,
+}: {
+  chapter: OpenChapter;
+  known: Chapter;
+}): JSX.Element | null {
   const { notebook } = chapter.document;
-  // Compared as text: typing in a cell changes the notebook, and seldom what is left to do.
-  const text = useComputed(() => {
-    const now = chapterOf(chapter.id);
-    return JSON.stringify(now === undefined ? [] : tasksIn(notebook.value.cells, now));
+  // Serialised, so that typing in a cell re-renders the list only if the tasks change.
+  const tasksJson = useComputed(() => {
+    const latestInfo = chapterOf(chapter.id);
+    return JSON.stringify(latestInfo === undefined ? [] : findRemainingTasks(notebook.value.cells, latestInfo));
   }).value;
-  const tasks = JSON.parse(text) as Task[];
-  const standing = standingOf(known);
-  if (standing.exercises + standing.predictions === 0) return null;
-  if (standing.done) return <p class="left-to-do is-done">✓ This chapter is done.</p>;
+  const tasks = JSON.parse(tasksJson) as Task[];
+  const progress = standingOf(chapterInfo);
+  if (progress.exercises + progress.predictions === 0) return null;
+  if (progress.done) return <p class="left-to-do is-done">✓ This chapter is done.</p>;
   if (tasks.length === 0) return null;
   return (
     <details class="left-to-do">
       <summary>{tasks.length === 1 ? "One thing is" : `${tasks.length} things are`} left to do in this chapter</summary>
       <ul>
-        {tasks.map(({ cell, words }) => (
+        {tasks.map(({ cell, words: title }) => (
           <li key={cell}>
             <a
               href={addressOf(chapter.id, { cell })}
@@ -52,7 +58,7 @@ export function LeftToDo({ chapter, known }: { chapter: OpenChapter; known: Chap
                 go(addressOf(chapter.id, { cell }));
               }}
             >
-              <Words text={words} />
+              <Words text={title} />
             </a>
           </li>
         ))}

@@ -12,18 +12,21 @@ import { Difference } from "./difference";
 import { Icon } from "./icons";
 import { withClipboard } from "../state/clipboard";
 
-/** The code in the URL, until the reader closes it or follows another link to code. */
+/**
+ * Returns the code that the URL carries, and a function that discards it. The code stays until then, or until the
+ * reader follows another link with code.
+ */
 export function useLinkedCode(chapter: OpenChapter): readonly [LinkedCode | null, () => void] {
   const [code, setCode] = useState<LinkedCode | null>(null);
-  const place = route.value;
+  const currentRoute = route.value;
   useEffect(() => {
-    const address = linkIn(hashOf());
-    if (address?.kind !== "code") return;
-    const open = async (): Promise<LinkedCode> => (await import("../state/linked")).openLinked(chapter.id, address);
+    const link = linkIn(hashOf());
+    if (link?.kind !== "code") return;
+    const open = async (): Promise<LinkedCode> => (await import("../state/linked")).openLinked(chapter.id, link);
     open().then(setCode, (error: unknown) =>
       chapter.notify(`The code in this link cannot be shown: ${reasonOf(error)}.`),
     );
-  }, [chapter, place]);
+  }, [chapter, currentRoute]);
   useEffect(() => {
     if (code === null) return;
     code.onSend = (run) =>
@@ -39,7 +42,7 @@ export function useLinkedCode(chapter: OpenChapter): readonly [LinkedCode | null
   return [code, close];
 }
 
-const noteOf = (code: LinkedCode): string | null => {
+const formatRunStatus = (code: LinkedCode): string | null => {
   const run = code.runner.runs.value.get(code.id);
   if (run?.kind !== "done") return null;
   return `${run.outcome === "ok" ? "ran in" : "failed after"} ${duration(run.milliseconds)}`;
@@ -50,15 +53,15 @@ export function ForeignCode({ code }: { code: LinkedCode }): JSX.Element {
   const cells = code.foreign.length > 0 ? code.foreign : code.linked.cells.slice(-1);
   return (
     <>
-      {cells.map(({ original, source }, at) =>
+      {cells.map(({ original, source }, index) =>
         code.linked.isWhole && original !== "" ? (
           <Difference
-            key={at}
+            key={index}
             before={{ name: "the course", text: original }}
             after={{ name: "the link", text: source }}
           />
         ) : (
-          <pre key={at} class="linked-text" tabIndex={0}>
+          <pre key={index} class="linked-text" tabIndex={0}>
             {source}
           </pre>
         ),
@@ -68,10 +71,16 @@ export function ForeignCode({ code }: { code: LinkedCode }): JSX.Element {
 }
 
 /**
- * A linked cell's outputs, with working what-if changes and controls.
- * @param only the index of the single output to show
+ * The outputs of a link's code, with working sliders and "What if?" changes to its runs. If `outputIndex` is given,
+ * only that output is shown.
  */
-export function LinkedOutputs({ code, only }: { code: LinkedCode; only?: number | undefined }): JSX.Element {
+export function LinkedOutputs({
+  code,
+  only: outputIndex,
+}: {
+  code: LinkedCode;
+  only?: number | undefined;
+}): JSX.Element {
   const context = useMemo(
     (): OutputContext => ({
       cellId: code.id,
@@ -79,17 +88,17 @@ export function LinkedOutputs({ code, only }: { code: LinkedCode; only?: number 
       executionCount: null,
       settlement: null,
       onGo: () => {},
-      whatIf: (at) => code.whatIf(at),
-      onMove: (at, value) => code.move(at, value),
+      whatIf: (index) => code.whatIf(index),
+      onMove: (index, value) => code.move(index, value),
     }),
     [code],
   );
-  const output = code.outputs[only ?? -1];
+  const output = code.outputs[outputIndex ?? -1];
   if (output === undefined || !("data" in output)) return <OutputArea outputs={code.outputs} context={context} />;
   return (
     <div class="outputs">
       <div class="output output-display">
-        <Bundle data={output.data} context={context} at={only ?? 0} />
+        <Bundle data={output.data} context={context} at={outputIndex ?? 0} />
       </div>
     </div>
   );
@@ -106,9 +115,9 @@ export function LinkedCell({
 }): JSX.Element {
   const { linked, runner } = code;
   const running = runner.batch.value !== null;
-  const note = noteOf(code);
-  const fault = code.fault.value;
-  const add = (): void => {
+  const runStatus = formatRunStatus(code);
+  const errorMessage = code.fault.value;
+  const addToNotebook = (): void => {
     for (const { source, controls } of code.toKeep.toReversed())
       chapter.document.insertCode(code.below, source, controls);
     onClose();
@@ -128,16 +137,16 @@ export function LinkedCell({
             <Icon name={running ? "stop" : "run"} /> {running ? "Interrupt" : "Run"}
           </button>
         ) : null}
-        <button type="button" class="small" onClick={add} title="There it runs like your own code">
+        <button type="button" class="small" onClick={addToNotebook} title="There it runs like your own code">
           Add to my notebook
         </button>
         <button type="button" class="small" onClick={onClose}>
           Discard
         </button>
-        <span class="run-note">{note}</span>
+        <span class="run-note">{runStatus}</span>
       </div>
-      {fault === null ? null : <p role="alert">The code did not run: {fault}.</p>}
-      {note === null ? null : <LinkedOutputs code={code} />}
+      {errorMessage === null ? null : <p role="alert">The code did not run: {errorMessage}.</p>}
+      {runStatus === null ? null : <LinkedOutputs code={code} />}
     </section>
   );
 }

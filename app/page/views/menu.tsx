@@ -1,11 +1,13 @@
-/** A button that opens a short list of actions: arrow keys move, Esc closes, the focus comes back. */
+/** A drop-down menu of actions. Arrow keys move through it, and Esc closes it and returns the focus to its button. */
 import type { JSX, RefObject } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { Icon, type IconName } from "./icons";
 
 export interface MenuItem {
   readonly label: string;
+  /** The item's keyboard shortcut, for display only. */
   readonly keys?: string;
+  /** Called when the item is chosen. */
   readonly act: () => void;
   /** Called on hover or focus, to prefetch the action's result. */
   readonly prepare?: () => void;
@@ -14,17 +16,18 @@ export interface MenuItem {
   readonly parted?: boolean;
 }
 
+/** Moves the focus among a menu's items for ↑, ↓, Home and End. Returns whether the key was one of these. */
 export function moveWithin(list: HTMLElement, key: string): boolean {
   const items = [...list.querySelectorAll<HTMLElement>('[role="menuitem"]:not([disabled])')];
-  const at = items.indexOf(document.activeElement as HTMLElement);
-  const to: Record<string, number> = {
-    ArrowDown: (at + 1) % items.length,
-    ArrowUp: (at - 1 + items.length) % items.length,
+  const index = items.indexOf(document.activeElement as HTMLElement);
+  const targetByKey: Record<string, number> = {
+    ArrowDown: (index + 1) % items.length,
+    ArrowUp: (index - 1 + items.length) % items.length,
     Home: 0,
     End: items.length - 1,
   };
-  if (to[key] === undefined) return false;
-  items[to[key]]?.focus();
+  if (targetByKey[key] === undefined) return false;
+  items[targetByKey[key]]?.focus();
   return true;
 }
 
@@ -33,11 +36,11 @@ export function useOpenList(open: boolean, root: RefObject<HTMLDivElement | null
   useEffect(() => {
     if (!open) return;
     root.current?.querySelector<HTMLElement>('[role="menuitem"]')?.focus();
-    const onDown = (event: MouseEvent): void => {
+    const onMouseDown = (event: MouseEvent): void => {
       if (!(event.target instanceof Node && root.current?.contains(event.target) === true)) close();
     };
-    addEventListener("mousedown", onDown);
-    return () => removeEventListener("mousedown", onDown);
+    addEventListener("mousedown", onMouseDown);
+    return () => removeEventListener("mousedown", onMouseDown);
   }, [open]);
 }
 

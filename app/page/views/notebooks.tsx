@@ -7,28 +7,28 @@ import { deleteNotebook, makeNotebook } from "../state/notebooks";
 import { addressOf, go } from "../state/route";
 import { Icon } from "./icons";
 
-function NewNotebook(): JSX.Element {
-  const title = useRef<HTMLInputElement>(null);
-  const [trouble, setTrouble] = useState("");
-  const make = async (event: Event): Promise<void> => {
+function NewNotebookForm(): JSX.Element {
+  const titleInput = useRef<HTMLInputElement>(null);
+  const [errorMessage, setErrorMessage] = useState("");
+  const create = async (event: Event): Promise<void> => {
     event.preventDefault();
-    const wanted = title.current?.value.trim() || "My notebook";
+    const newTitle = titleInput.current?.value.trim() || "My notebook";
     try {
-      go(addressOf(await makeNotebook(wanted)));
+      go(addressOf(await makeNotebook(newTitle)));
     } catch (error) {
-      setTrouble(error instanceof Error ? error.message : String(error));
+      setErrorMessage(error instanceof Error ? error.message : String(error));
     }
   };
   return (
     <form class="new-notebook">
-      <input ref={title} type="text" aria-label="Title of the new notebook" placeholder="Title" maxLength={120} />
-      {/* Enter in the field also fires this click. A sandboxed iframe may block form submission. */}
-      <button type="submit" onClick={(event) => void make(event)}>
+      <input ref={titleInput} type="text" aria-label="Title of the new notebook" placeholder="Title" maxLength={120} />
+      {/* Handles click, since a sandboxed iframe may block submit. Enter in the field also fires this click. */}
+      <button type="submit" onClick={(event) => void create(event)}>
         <Icon name="plus" /> New notebook
       </button>
-      {trouble === "" ? null : (
+      {errorMessage === "" ? null : (
         <p class="bad" role="alert">
-          The notebook could not be made: {trouble}
+          The notebook could not be made: {errorMessage}
         </p>
       )}
     </form>
@@ -37,16 +37,16 @@ function NewNotebook(): JSX.Element {
 
 export function Notebooks(): JSX.Element {
   const notebooks = notebooksOf(theCourse.value);
-  const [told, setTold] = useState<{ readonly text: string; readonly undo?: () => Promise<void> } | null>(null);
+  const [notice, setNotice] = useState<{ readonly text: string; readonly undo?: () => Promise<void> } | null>(null);
   const remove = (path: string, title: string): Promise<void> =>
     deleteNotebook(path).then(
-      (undo) => setTold({ text: `“${title}” was deleted.`, undo }),
-      (error: unknown) => setTold({ text: `“${title}” was not deleted: ${reasonOf(error)}.` }),
+      (undo) => setNotice({ text: `“${title}” was deleted.`, undo }),
+      (error: unknown) => setNotice({ text: `“${title}” was not deleted: ${reasonOf(error)}.` }),
     );
   const undo = (): void =>
-    void told?.undo?.().then(
-      () => setTold(null),
-      (error: unknown) => setTold({ ...told, text: `It could not be brought back: ${reasonOf(error)}.` }),
+    void notice?.undo?.().then(
+      () => setNotice(null),
+      (error: unknown) => setNotice({ ...notice, text: `It could not be brought back: ${reasonOf(error)}.` }),
     );
   return (
     <section class="notebooks" aria-labelledby="your-notebooks">
@@ -69,14 +69,14 @@ export function Notebooks(): JSX.Element {
         ))}
       </ul>
       <p role="status">
-        {told?.text}{" "}
-        {told?.undo === undefined ? null : (
+        {notice?.text}{" "}
+        {notice?.undo === undefined ? null : (
           <button type="button" class="small" onClick={undo}>
             Undo
           </button>
         )}
       </p>
-      <NewNotebook />
+      <NewNotebookForm />
     </section>
   );
 }

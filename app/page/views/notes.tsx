@@ -6,56 +6,60 @@ import { Words } from "../output/words";
 import { ownKey } from "../state/own-key";
 import { openChannel, type Shown } from "../state/presenting";
 
-/** The presenting tab's state, and a function that sends it to a part of the plan. */
-function useWall(): readonly [Shown | null, (part: Part) => void] {
-  const [shown, setShown] = useState<Shown | null>(null);
+/**
+ * Returns the state of the tab that is presenting, and a function that navigates that tab to a part of the lesson plan.
+ */
+function usePresentingTab(): readonly [Shown | null, (part: Part) => void] {
+  const [presentation, setPresentation] = useState<Shown | null>(null);
   const channel = useRef<ReturnType<typeof openChannel>>(null);
   useEffect(() => {
-    const opened = openChannel((message) => {
-      if (message.kind === "shown") setShown(message.shown);
+    const newChannel = openChannel((message) => {
+      if (message.kind === "shown") setPresentation(message.shown);
       // A newer notes window replaces this one, and continues its clock.
       if (message.kind === "notes") close();
     });
-    channel.current = opened;
-    opened.send({ kind: "notes" });
-    return () => opened.close();
+    channel.current = newChannel;
+    newChannel.send({ kind: "notes" });
+    return () => newChannel.close();
   }, []);
-  const goTo = ({ at }: Part): void => {
-    if (at !== undefined && shown !== null) channel.current?.send({ kind: "go", wall: shown.wall, ...at });
+  const goTo = ({ at: target }: Part): void => {
+    if (target !== undefined && presentation !== null)
+      channel.current?.send({ kind: "go", wall: presentation.wall, ...target });
   };
-  return [shown, goTo];
+  return [presentation, goTo];
 }
 
-/** A clock that was started longer ago belongs to another lesson. */
-const lessonMsMax = 5 * 60 * 60 * 1000;
+/** A stored start time that is older than this belongs to a previous lesson, and is ignored. */
+const maxLessonMs = 5 * 60 * 60 * 1000;
 
 /** The seconds since the lesson began, which persist when the window is reopened, and a reset function. */
 function useClock(): readonly [number, () => void] {
-  const key = ownKey("lesson-began");
+  const storageKey = ownKey("lesson-began");
   const [now, setNow] = useState(() => Date.now());
-  const [begun, setBegun] = useState(() => {
-    const kept = Number(localStorage.getItem(key));
-    return now - kept < lessonMsMax ? kept : now;
+  const [startTime, setStartTime] = useState(() => {
+    const storedStartTime = Number(localStorage.getItem(storageKey));
+    return now - storedStartTime < maxLessonMs ? storedStartTime : now;
   });
-  useEffect(() => localStorage.setItem(key, String(begun)), [begun]);
+  useEffect(() => localStorage.setItem(storageKey, String(startTime)), [startTime]);
   useEffect(() => {
     const timer = setInterval(() => setNow(Date.now()), 1000);
     return () => clearInterval(timer);
   }, []);
-  return [Math.max(0, Math.floor((now - begun) / 1000)), () => setBegun(Date.now())];
+  return [Math.max(0, Math.floor((now - startTime) / 1000)), () => setStartTime(Date.now())];
 }
 
-function Pace({ late }: { late: number }): JSX.Element {
-  const minutes = `${Math.abs(late)} minute${Math.abs(late) === 1 ? "" : "s"}`;
+/** Says how far the lesson is behind its plan. A negative delay means that it is ahead. */
+function Pace({ late: delayMinutes }: { late: number }): JSX.Element {
+  const minutes = `${Math.abs(delayMinutes)} minute${Math.abs(delayMinutes) === 1 ? "" : "s"}`;
   return (
-    <strong class={late > 0 ? "bad" : ""}>
-      {late === 0 ? "On time" : `${minutes} ${late > 0 ? "late" : "early"}`}
+    <strong class={delayMinutes > 0 ? "bad" : ""}>
+      {delayMinutes === 0 ? "On time" : `${minutes} ${delayMinutes > 0 ? "late" : "early"}`}
     </strong>
   );
 }
 
-function Plan({
-  now,
+function LessonPlan({
+  now: currentPart,
   minutes,
   onGo,
 }: {
@@ -63,23 +67,23 @@ function Plan({
   minutes: number;
   onGo: (part: Part) => void;
 }): JSX.Element {
-  const next = now === undefined ? undefined : partAfter(now);
+  const nextPart = currentPart === undefined ? undefined : partAfter(currentPart);
   return (
-    <details class="notes-plan" open={now !== undefined}>
+    <details class="notes-plan" open={currentPart !== undefined}>
       <summary>The ninety-minute plan</summary>
-      {now === undefined ? null : (
+      {currentPart === undefined ? null : (
         <p class="notes-now">
-          <Pace late={minutesLate(now, minutes)} />
-          {next === undefined ? null : (
-            <button type="button" class="primary" onClick={() => onGo(next)}>
-              Next, at minute {next.from}: {next.title}
+          <Pace late={minutesLate(currentPart, minutes)} />
+          {nextPart === undefined ? null : (
+            <button type="button" class="primary" onClick={() => onGo(nextPart)}>
+              Next, at minute {nextPart.from}: {nextPart.title}
             </button>
           )}
         </p>
       )}
       <ul>
         {lesson.map((part) => (
-          <li key={part.from} class={part === now ? "is-now" : ""}>
+          <li key={part.from} class={part === currentPart ? "is-now" : ""}>
             <span>
               {part.from}–{endOf(part)}
             </span>
@@ -90,7 +94,7 @@ function Plan({
                 {part.title}
               </button>
             )}
-            {part === now ? <p>{part.ask}</p> : null}
+            {part === currentPart ? <p>{part.ask}</p> : null}
           </li>
         ))}
       </ul>
@@ -99,7 +103,7 @@ function Plan({
 }
 
 export function Notes(): JSX.Element {
-  const [shown, goTo] = useWall();
+  const [presentation, goTo] = usePresentingTab();
   const [seconds, reset] = useClock();
   useEffect(() => {
     document.title = "Notes · distlab";
@@ -114,12 +118,12 @@ export function Notes(): JSX.Element {
           Reset
         </button>
       </p>
-      {shown === null ? (
+      {presentation === null ? (
         <p>Nothing is being presented. Open a chapter, and choose Present in its menu (⋯).</p>
       ) : (
         <>
-          <Plan now={partAt(shown.chapter, shown.reached)} minutes={seconds / 60} onGo={goTo} />
-          {shown.answers.map(({ question, right, why }) => (
+          <LessonPlan now={partAt(presentation.chapter, presentation.reached)} minutes={seconds / 60} onGo={goTo} />
+          {presentation.answers.map(({ question, right, why }) => (
             <section key={question}>
               <p>
                 <Words text={question} />
@@ -133,8 +137,8 @@ export function Notes(): JSX.Element {
             </section>
           ))}
           <ol>
-            {shown.steps.map((title, at) => (
-              <li key={`${at} ${title}`} aria-current={at === shown.step ? "step" : undefined}>
+            {presentation.steps.map((title, index) => (
+              <li key={`${index} ${title}`} aria-current={index === presentation.step ? "step" : undefined}>
                 {title}
               </li>
             ))}

@@ -16,20 +16,20 @@ interface Properties {
 }
 
 /**
- * Each cell watches its own part of the notebook, so that typing in one renders that one alone; the list of them is
- * rendered again only when its shape changes.
+ * Subscribes to one cell only, so that typing re-renders just that cell. The list of cells is re-rendered only when
+ * cells are added, removed, moved or change their kind.
  */
 export function OneCell({ chapter, id, position }: Properties): JSX.Element | null {
   const cell = useMemo(() => chapter.document.watch(id), [chapter, id]).value;
-  const first = useRef(cell);
-  const isWanted = useFocusRequest(chapter, id) !== null;
-  const [, setAwake] = useState(false);
-  const came = useRef(isPrerendering || stillCells.has(id));
+  const initialCell = useRef(cell);
+  const hasFocusRequest = useFocusRequest(chapter, id) !== null;
+  const [, setHydrated] = useState(false);
+  const wasPrerendered = useRef(isPrerendering || stillCells.has(id));
   if (cell === undefined) return null;
-  if (isWanted || cell !== first.current) stillCells.delete(id);
-  if (stillCells.has(id)) return <StillCell id={id} onWake={() => setAwake(true)} />;
+  if (hasFocusRequest || cell !== initialCell.current) stillCells.delete(id);
+  if (stillCells.has(id)) return <StillCell id={id} onWake={() => setHydrated(true)} />;
   return (
-    <MadeAtOnce.Provider value={came.current}>
+    <MadeAtOnce.Provider value={wasPrerendered.current}>
       {cell.kind === "code" ? (
         <CodeCell chapter={chapter} cell={cell} position={position} />
       ) : (

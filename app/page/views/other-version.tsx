@@ -1,4 +1,7 @@
-/** Resolves a merge conflict in a cell. Both versions stay until the reader chooses. */
+/**
+ * The buttons that resolve a merge conflict in a cell. The conflicting version is an extra cell below the reader's own,
+ * and both stay until the reader chooses.
+ */
 import type { JSX } from "preact";
 import { otherVersionOf, withoutMark, withRejected } from "../../notebook/merge";
 import type { Cell } from "../../notebook/notebook";
@@ -7,20 +10,27 @@ import type { OpenChapter } from "../state/chapter";
 
 export function OtherVersion({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.Element {
   const { document } = chapter;
-  const of = otherVersionOf(cell) ?? "";
+  const originalId = otherVersionOf(cell) ?? "";
   const keepBoth = (): void =>
     document.change((notebook) => change(notebook, cell.id, { metadata: withoutMark(cell).metadata }), true);
   /** Removes this cell, and stores the rejected text in the metadata of the cell above. */
-  const choose = (chosen: Partial<Cell>, rejected: string): void =>
+  const resolveConflict = (chosenFields: Partial<Cell>, rejectedSource: string): void =>
     document.change((notebook) => {
-      const above = document.cell(of);
+      const originalCell = document.cell(originalId);
       // If the cell above was deleted, this version stays.
-      if (above === undefined) return change(notebook, cell.id, { metadata: withoutMark(cell).metadata });
-      return remove(change(notebook, of, { ...chosen, metadata: withRejected(above, rejected).metadata }), cell.id);
+      if (originalCell === undefined) return change(notebook, cell.id, { metadata: withoutMark(cell).metadata });
+      return remove(
+        change(notebook, originalId, {
+          ...chosenFields,
+          metadata: withRejected(originalCell, rejectedSource).metadata,
+        }),
+        cell.id,
+      );
     }, true);
   const { source, kind, outputs, executionCount } = cell;
-  const keepOther = (): void => choose({ source, kind, outputs, executionCount }, document.cell(of)?.source ?? "");
-  const keepMine = (): void => choose({}, source);
+  const keepOther = (): void =>
+    resolveConflict({ source, kind, outputs, executionCount }, document.cell(originalId)?.source ?? "");
+  const keepMine = (): void => resolveConflict({}, source);
   return (
     <div class="other-version" role="group" aria-label="Two versions of this cell">
       <p>

@@ -1,4 +1,4 @@
-/** Says that a result is out of date, and why. */
+/** The note that says why a cell's result is out of date, and the toolbar's button that reruns such cells. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import type { Reason } from "../../notebook/needs/needs";
@@ -6,20 +6,20 @@ import type { OpenChapter } from "../state/chapter";
 import { stepTo } from "../state/route";
 import { click } from "./second-click";
 
-/** Why the result of a cell no longer holds; null where it does, or where there is none. */
+/** Why a cell's result is out of date. Null if the result is current, or if the cell has none. */
 export function useReason(chapter: OpenChapter, id: string): Reason | null {
   const { freshness } = chapter;
   const reason = useComputed(() => freshness.marks.value.get(id) ?? null).value;
   return reason !== null && freshness.hasResult(id) ? reason : null;
 }
 
-function Why({ chapter, reason }: { chapter: OpenChapter; reason: Reason }): JSX.Element {
-  const go = (cell: string): void => {
+function ReasonText({ chapter, reason }: { chapter: OpenChapter; reason: Reason }): JSX.Element {
+  const goToCell = (cell: string): void => {
     stepTo(chapter.id, { cell });
     chapter.document.select(cell);
   };
-  const source = (cell: string, text: JSX.Element | string): JSX.Element => (
-    <button type="button" class="link" title="Go to the cell above" onClick={() => go(cell)}>
+  const cellLink = (cell: string, text: JSX.Element | string): JSX.Element => (
+    <button type="button" class="link" title="Go to the cell above" onClick={() => goToCell(cell)}>
       {text}
     </button>
   );
@@ -29,9 +29,9 @@ function Why({ chapter, reason }: { chapter: OpenChapter; reason: Reason }): JSX
     case "moved":
       return <>its control has another value now</>;
     case "changed":
-      return <>{source(reason.cell, <code>{reason.name}</code>)} has changed above</>;
+      return <>{cellLink(reason.cell, <code>{reason.name}</code>)} has changed above</>;
     case "needs":
-      return <>{source(reason.cell, "a cell above")} has changed</>;
+      return <>{cellLink(reason.cell, "a cell above")} has changed</>;
     case "not above":
       return (
         <>
@@ -46,12 +46,12 @@ function Why({ chapter, reason }: { chapter: OpenChapter; reason: Reason }): JSX
 export function OutdatedNote({ chapter, reason }: { chapter: OpenChapter; reason: Reason }): JSX.Element {
   return (
     <span class="run-note outdated">
-      <strong>out of date</strong>: <Why chapter={chapter} reason={reason} />
+      <strong>out of date</strong>: <ReasonText chapter={chapter} reason={reason} />
     </span>
   );
 }
 
-/** Runs everything that is out of date, in order. */
+/** The button that runs all out-of-date cells in order. */
 export function RunOutdated({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
   const { marks } = chapter.freshness;
   const count = useComputed(() => {

@@ -1,4 +1,4 @@
-/** "On this page": the chapter's headings, the one in view marked. */
+/** "On this page": the table of contents beside a chapter, which highlights the section in view. */
 import { computed } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
@@ -6,52 +6,52 @@ import type { Heading } from "../../notebook/outline";
 import type { OpenChapter } from "../state/chapter";
 import { noteSections, sectionInView, SectionLink, sectionsOf } from "./sections";
 
-const key = (heading: Heading): string => `${heading.cellId}/${heading.slug}`;
+const headingKey = (heading: Heading): string => `${heading.cellId}/${heading.slug}`;
 
 function elementOf(heading: Heading): HTMLElement | null {
   const cell = document.querySelector(`[data-cell="${CSS.escape(heading.cellId)}"]`);
   return cell?.querySelector<HTMLElement>(`[id="section-${CSS.escape(heading.slug)}"]`) ?? null;
 }
 
-/** The last heading above the upper third of the window. */
+/** The last heading that has scrolled into, or past, the upper third of the window. */
 function headingInView(headings: readonly Heading[]): Heading | null {
-  let found: Heading | null = null;
+  let lastHeading: Heading | null = null;
   for (const heading of headings) {
     const top = elementOf(heading)?.getBoundingClientRect().top;
     if (top === undefined) continue;
     if (top > innerHeight / 3) break;
-    found = heading;
+    lastHeading = heading;
   }
-  return found;
+  return lastHeading;
 }
 
 export function Outline({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
-  const listed = useMemo(() => computed(() => sectionsOf(chapter.document.notebook.value)), [chapter]).value;
-  const signature = listed.map((heading) => key(heading)).join("\n");
-  useEffect(() => noteSections(listed), [signature]);
+  const headings = useMemo(() => computed(() => sectionsOf(chapter.document.notebook.value)), [chapter]).value;
+  const headingKeys = headings.map((heading) => headingKey(heading)).join("\n");
+  useEffect(() => noteSections(headings), [headingKeys]);
   useEffect(() => {
-    let waiting = false;
-    const look = (): void => {
-      waiting = false;
-      sectionInView.value = headingInView(listed)?.slug ?? null;
+    let isFramePending = false;
+    const updateSectionInView = (): void => {
+      isFramePending = false;
+      sectionInView.value = headingInView(headings)?.slug ?? null;
     };
     const onScroll = (): void => {
-      if (waiting) return;
-      waiting = true;
-      requestAnimationFrame(look);
+      if (isFramePending) return;
+      isFramePending = true;
+      requestAnimationFrame(updateSectionInView);
     };
-    look();
+    updateSectionInView();
     addEventListener("scroll", onScroll, { passive: true });
     return () => removeEventListener("scroll", onScroll);
-  }, [signature]);
-  if (listed.length < 2) return <aside class="outline" />;
+  }, [headingKeys]);
+  if (headings.length < 2) return <aside class="outline" />;
   return (
     <aside class="outline">
       <nav aria-label="On this page">
         <h2>On this page</h2>
         <ol>
-          {listed.map((heading) => (
-            <li key={key(heading)}>
+          {headings.map((heading) => (
+            <li key={headingKey(heading)}>
               <SectionLink chapter={chapter.id} heading={heading} isHere={heading.slug === sectionInView.value} />
             </li>
           ))}

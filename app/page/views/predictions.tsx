@@ -1,4 +1,4 @@
-/** All predictions that the reader has made, each beside what was right and why. */
+/** The page that lists the reader's predictions, each with the correct answer and its explanation. */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { numberOf, settledPredictions, type SettledPrediction } from "../client/course";
@@ -10,9 +10,9 @@ import { NotLoaded } from "./banners";
 import { CalibrationOf } from "./calibration";
 import { Icon } from "./icons";
 
-type Loaded = readonly SettledPrediction[] | { readonly failed: string } | null;
+type LoadResult = readonly SettledPrediction[] | { readonly failed: string } | null;
 
-function Answer({ answer }: { answer: SettledPrediction }): JSX.Element {
+function PredictionItem({ answer }: { answer: SettledPrediction }): JSX.Element {
   const { chapter, cell, question, confidence, right, why, isRight } = answer;
   return (
     <li class={isRight ? "answer is-right" : "answer is-wrong"}>
@@ -45,7 +45,7 @@ function Answer({ answer }: { answer: SettledPrediction }): JSX.Element {
   );
 }
 
-function Answers({ answers }: { answers: readonly SettledPrediction[] }): JSX.Element {
+function PredictionsByChapter({ answers }: { answers: readonly SettledPrediction[] }): JSX.Element {
   const chapters = [...new Set(answers.map(({ chapter }) => chapter))];
   return (
     <>
@@ -58,7 +58,7 @@ function Answers({ answers }: { answers: readonly SettledPrediction[] }): JSX.El
             {answers
               .filter(({ chapter }) => chapter === id)
               .map((answer) => (
-                <Answer key={answer.id} answer={answer} />
+                <PredictionItem key={answer.id} answer={answer} />
               ))}
           </ol>
         </section>
@@ -68,9 +68,9 @@ function Answers({ answers }: { answers: readonly SettledPrediction[] }): JSX.El
 }
 
 export function Predictions({ onMenu }: { onMenu: () => void }): JSX.Element {
-  const [loaded, setLoaded] = useState<Loaded>(null);
+  const [result, setResult] = useState<LoadResult>(null);
   const load = (): void => {
-    settledPredictions().then(setLoaded, (error: unknown) => setLoaded({ failed: reasonOf(error) }));
+    settledPredictions().then(setResult, (error: unknown) => setResult({ failed: reasonOf(error) }));
   };
   useEffect(() => {
     document.title = "Your predictions · distlab";
@@ -78,17 +78,17 @@ export function Predictions({ onMenu }: { onMenu: () => void }): JSX.Element {
     load();
   }, []);
   return (
-    <main class="home predictions" id="main" tabIndex={-1} aria-busy={loaded === null}>
+    <main class="home predictions" id="main" tabIndex={-1} aria-busy={result === null}>
       <button type="button" class="icon-button menu-button home-menu" aria-label="Chapters" onClick={onMenu}>
         <Icon name="menu" />
       </button>
       <h1>Your predictions</h1>
-      {loaded === null ? null : "failed" in loaded ? (
-        <NotLoaded what="Your predictions" reason={loaded.failed} load={load} />
+      {result === null ? null : "failed" in result ? (
+        <NotLoaded what="Your predictions" reason={result.failed} load={load} />
       ) : (
         <>
-          <CalibrationOf answers={loaded} />
-          <Answers answers={loaded} />
+          <CalibrationOf answers={result} />
+          <PredictionsByChapter answers={result} />
         </>
       )}
     </main>

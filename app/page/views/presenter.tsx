@@ -11,15 +11,18 @@ import { onTheWall, openChannel, present, type Shown } from "../state/presenting
 import { go, noteSection, route } from "../state/route";
 import { later } from "./later";
 
-const RoomTools = later(async () => (await import("./room")).RoomTools);
+const ClassroomTools = later(async () => (await import("./room")).RoomTools);
 
-/** The navigation keys. Clickers send PageUp and PageDown. */
-const turns: Readonly<Record<string, number>> = { PageDown: 1, ArrowRight: 1, PageUp: -1, ArrowLeft: -1 };
+/** The direction in which each navigation key moves. Presentation clickers send PageUp and PageDown. */
+const directionByKey: Readonly<Record<string, number>> = { PageDown: 1, ArrowRight: 1, PageUp: -1, ArrowLeft: -1 };
 
-/** Whether the focused editor, input or player handles this key. Only editors get PageUp and PageDown. */
-const isElsewhere = ({ target, key }: KeyboardEvent): boolean =>
+/**
+ * Whether the key belongs to the focused dialog, editor, input or player rather than to the presentation. Only dialogs
+ * and editors get PageUp and PageDown.
+ */
+const isHandledByTarget = ({ target, key }: KeyboardEvent): boolean =>
   target instanceof HTMLElement &&
-  !(key in turns && target.matches(".hands input")) &&
+  !(key in directionByKey && target.matches(".hands input")) &&
   target.closest(
     key.startsWith("Page")
       ? "dialog[open], .cm-editor"
@@ -28,20 +31,29 @@ const isElsewhere = ({ target, key }: KeyboardEvent): boolean =>
 
 const topOf = (element: Element): number => element.getBoundingClientRect().top;
 
-const wallHeight = (): number => document.querySelector(".presenter")?.getBoundingClientRect().top ?? innerHeight;
+const visibleHeight = (): number => document.querySelector(".presenter")?.getBoundingClientRect().top ?? innerHeight;
 
-const played = new WeakSet<Element>();
+const startedPlayers = new WeakSet<Element>();
 
-/** Starts the run that fills the wall, once, so that a clicker does not pass it unseen. False if there is none. */
-function startedRun(): boolean {
+/**
+ * Starts a player that is on screen and has not been started here before, so that a clicker does not skip its run.
+ * Returns whether there was one.
+ */
+function startVisiblePlayer(): boolean {
   for (const player of document.querySelectorAll(".cells .player-output")) {
     const { top, bottom, height } = player.getBoundingClientRect();
-    if (played.has(player) || height === 0 || top < 0 || (bottom > wallHeight() && top > wallHeight() / 4)) continue;
+    if (
+      startedPlayers.has(player) ||
+      height === 0 ||
+      top < 0 ||
+      (bottom > visibleHeight() && top > visibleHeight() / 4)
+    )
+      continue;
     const view = [...player.querySelectorAll("*")].find(({ shadowRoot }) => shadowRoot !== null)?.shadowRoot;
-    const play = view?.querySelector<HTMLButtonElement>('button[aria-label="Play"]:enabled');
-    if (!play) continue;
-    played.add(player);
-    play.click();
+    const playButton = view?.querySelector<HTMLButtonElement>('button[aria-label="Play"]:enabled');
+    if (!playButton) continue;
+    startedPlayers.add(player);
+    playButton.click();
     return true;
   }
   return false;
@@ -51,56 +63,61 @@ function startedRun(): boolean {
  * Scrolls within a section that is taller than the screen: forwards to the first cell or output that is cut off.
  * Returns false if there is nothing left to scroll.
  */
-function scrolled(by: number): boolean {
-  const height = wallHeight();
-  const [most, before] = [0.85 * height, scrollY];
-  if (by < 0) {
-    scrollBy({ top: -most });
-    return scrollY !== before;
+function scrollWithinSection(direction: number): boolean {
+  const height = visibleHeight();
+  const [maxDistance, previousScrollY] = [0.85 * height, scrollY];
+  if (direction < 0) {
+    scrollBy({ top: -maxDistance });
+    return scrollY !== previousScrollY;
   }
   const cells = [...document.querySelectorAll(".cells [data-cell]")];
-  const cut = cells.find((cell) => cell.getBoundingClientRect().bottom > height);
-  if (cut === undefined) return false;
+  const cutOffCell = cells.find((cell) => cell.getBoundingClientRect().bottom > height);
+  if (cutOffCell === undefined) return false;
   // Skip an element that already starts at the top: it is taller than the screen.
-  const next = [cut, ...cut.querySelectorAll(".cell-outputs")].map(topOf).find((top) => top > 60);
-  // No further than the last cell needs: a question stays on the wall with the picture that it asks about.
-  const rest = Math.max(...cells.map((cell) => cell.getBoundingClientRect().bottom)) - height + 20;
-  scrollBy({ top: Math.min(most, rest, (next ?? Infinity) - 20) });
-  return scrollY !== before;
+  const nextTop = [cutOffCell, ...cutOffCell.querySelectorAll(".cell-outputs")].map(topOf).find((top) => top > 60);
+  // Scroll no further than the end of the last cell, so that a question stays on screen with its picture.
+  const remainingDistance = Math.max(...cells.map((cell) => cell.getBoundingClientRect().bottom)) - height + 20;
+  scrollBy({ top: Math.min(maxDistance, remainingDistance, (nextTop ?? Infinity) - 20) });
+  return scrollY !== previousScrollY;
 }
 
 /**
- * Shows what a question held back. A prediction has its result in its own box; the answer to a text comes into view.
+ * Reveals the cells that the question in cell `blockerId` hides. A prediction shows its result in place; for a question
+ * in a text cell, the page scrolls to make room for the answer.
  */
-function reveal(chapter: OpenChapter, holder: string): void {
-  chapter.heldBack.letGo(holder);
-  if (chapter.document.cell(holder)?.kind === "markdown")
-    requestAnimationFrame(() => elementOf(holder)?.scrollIntoView());
+function revealAnswer(chapter: OpenChapter, blockerId: string): void {
+  chapter.heldBack.letGo(blockerId);
+  if (chapter.document.cell(blockerId)?.kind === "markdown")
+    requestAnimationFrame(() => elementOf(blockerId)?.scrollIntoView());
 }
 
-const wall = String(Math.random());
+/** Identifies this tab in messages to and from the notes window. */
+const tabId = String(Math.random());
 
-/** The chapter's anchors up to the middle of the screen. */
-function reachedIn(steps: readonly Step[], at: number): readonly string[] {
+/**
+ * The anchors (`section-…`, `cell-…`) from the chapter's start down to the middle of the screen. The notes window uses
+ * them to find the current part of the lesson plan.
+ */
+function reachedAnchors(steps: readonly Step[], stepIndex: number): readonly string[] {
   const isReached = (id: string): boolean => {
     const element = elementOf(id);
     return id === route.peek().cell || (element !== null && topOf(element) < innerHeight / 2);
   };
   return steps
-    .slice(0, at + 1)
+    .slice(0, stepIndex + 1)
     .flatMap(({ slug, cells }, step) =>
-      [`section-${slug}`].concat(cells.filter((id) => step < at || isReached(id)).map((id) => `cell-${id}`)),
+      [`section-${slug}`].concat(cells.filter((id) => step < stepIndex || isReached(id)).map((id) => `cell-${id}`)),
     );
 }
 
-function shownOf(chapter: OpenChapter, steps: readonly Step[], at: number): Shown {
-  const cells = (steps[at]?.cells ?? []).flatMap((id) => chapter.document.cell(id) ?? []);
+function presentationStateOf(chapter: OpenChapter, steps: readonly Step[], stepIndex: number): Shown {
+  const cells = (steps[stepIndex]?.cells ?? []).flatMap((id) => chapter.document.cell(id) ?? []);
   return {
-    wall,
+    wall: tabId,
     chapter: chapter.id,
-    step: at,
+    step: stepIndex,
     steps: steps.map(({ title }) => title),
-    reached: reachedIn(steps, at),
+    reached: reachedAnchors(steps, stepIndex),
     answers: cells.flatMap((cell) => {
       const [question, settlement] = [questionOf(cell), settlementOf(cell)];
       return question === null || settlement === null
@@ -111,47 +128,50 @@ function shownOf(chapter: OpenChapter, steps: readonly Step[], at: number): Show
 }
 
 /** Sends this tab's state to the notes window while the tab is visible, and follows that window's navigation. */
-function useNotes(chapter: OpenChapter, steps: readonly Step[], at: number): void {
+function useNotesChannel(chapter: OpenChapter, steps: readonly Step[], stepIndex: number): void {
   useEffect(() => {
-    const tell = (): void => {
-      if (!document.hidden) channel.send({ kind: "shown", shown: shownOf(chapter, steps, at) });
+    const sendState = (): void => {
+      if (!document.hidden) channel.send({ kind: "shown", shown: presentationStateOf(chapter, steps, stepIndex) });
     };
     const channel = openChannel((message) => {
-      if (message.kind === "notes") tell();
-      if (message.kind === "go" && message.wall === wall) go(onTheWall(message.chapter, message.place));
+      if (message.kind === "notes") sendState();
+      if (message.kind === "go" && message.wall === tabId) go(onTheWall(message.chapter, message.place));
     });
     const events = ["scroll", "focus", "visibilitychange"];
-    for (const event of events) addEventListener(event, tell);
-    tell();
+    for (const event of events) addEventListener(event, sendState);
+    sendState();
     return () => {
-      for (const event of events) removeEventListener(event, tell);
+      for (const event of events) removeEventListener(event, sendState);
       channel.close();
     };
-  }, [chapter, steps, at, route.value]);
+  }, [chapter, steps, stepIndex, route.value]);
 }
 
-/** Directs a typed digit to a hand count: that of the focused choice, or else the first one on screen. */
-function typeHands({ target }: KeyboardEvent): void {
-  const isOnTheWall = (row: Element): boolean => topOf(row) > 0 && topOf(row) < innerHeight;
-  const clicked = target instanceof Element ? target.closest(".hands li") : null;
-  const row = clicked ?? [...document.querySelectorAll(".hands li")].find(isOnTheWall);
+/**
+ * Focuses a vote count of the show of hands, so that a typed digit goes there: the count of the focused choice, or else
+ * the first one on screen.
+ */
+function focusVoteInput({ target }: KeyboardEvent): void {
+  const isOnScreen = (row: Element): boolean => topOf(row) > 0 && topOf(row) < innerHeight;
+  const focusedRow = target instanceof Element ? target.closest(".hands li") : null;
+  const row = focusedRow ?? [...document.querySelectorAll(".hands li")].find(isOnScreen);
   row?.querySelector("input")?.focus();
 }
 
-function useKeys(turn: (by: number) => void): void {
+function usePresentationKeys(advance: (direction: number) => void): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
-      if (event.ctrlKey || event.metaKey || event.altKey || isElsewhere(event)) return;
+      if (event.ctrlKey || event.metaKey || event.altKey || isHandledByTarget(event)) return;
       if (event.key === "Escape") return present(false);
       if (/^\d$/.test(event.key)) {
         event.stopPropagation();
-        return typeHands(event);
+        return focusVoteInput(event);
       }
-      const by = turns[event.key];
-      if (by === undefined) return;
+      const direction = directionByKey[event.key];
+      if (direction === undefined) return;
       event.preventDefault();
       event.stopPropagation();
-      turn(by);
+      advance(direction);
     };
     addEventListener("keydown", onKey, true);
     return () => removeEventListener("keydown", onKey, true);
@@ -160,40 +180,42 @@ function useKeys(turn: (by: number) => void): void {
 
 export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
   const { document: doc } = chapter;
-  // Typing changes the notebook, and seldom its steps.
-  const text = useComputed(() => JSON.stringify(stepsOf(doc.notebook.value))).value;
-  const steps = useMemo(() => JSON.parse(text) as readonly Step[], [text]);
+  // Serialised, so that typing in a cell re-renders the toolbar only if the steps change.
+  const stepsJson = useComputed(() => JSON.stringify(stepsOf(doc.notebook.value))).value;
+  const steps = useMemo(() => JSON.parse(stepsJson) as readonly Step[], [stepsJson]);
   const { section, cell } = route.value;
-  const named = steps.findIndex(({ slug, cells }) => (cell === null ? slug === (section ?? "") : cells.includes(cell)));
-  const at = Math.max(0, named);
-  const cells = steps[at]?.cells ?? [];
-  const holder = [...chapter.heldBack.holders.value.values()].find((id) => cells.includes(id));
-  const turn = (by: number): void => {
-    if ((by > 0 && startedRun()) || scrolled(by)) return;
-    if (by > 0 && holder !== undefined) return reveal(chapter, holder);
-    const step = steps[at + by];
+  const routeStepIndex = steps.findIndex(({ slug, cells }) =>
+    cell === null ? slug === (section ?? "") : cells.includes(cell),
+  );
+  const stepIndex = Math.max(0, routeStepIndex);
+  const cells = steps[stepIndex]?.cells ?? [];
+  const blockerId = [...chapter.heldBack.holders.value.values()].find((id) => cells.includes(id));
+  const advance = (direction: number): void => {
+    if ((direction > 0 && startVisiblePlayer()) || scrollWithinSection(direction)) return;
+    if (direction > 0 && blockerId !== undefined) return revealAnswer(chapter, blockerId);
+    const step = steps[stepIndex + direction];
     if (step === undefined) return;
     noteSection(chapter.id, step.slug === "" ? null : step.slug);
     route.value = { ...route.peek(), section: step.slug === "" ? null : step.slug, cell: null, text: null };
     scrollTo({ top: 0 });
   };
-  useKeys(turn);
-  useNotes(chapter, steps, at);
-  const shown = cells.map((id) => `[data-cell=${JSON.stringify(id)}]`).join(",");
+  usePresentationKeys(advance);
+  useNotesChannel(chapter, steps, stepIndex);
+  const visibleCellsSelector = cells.map((id) => `[data-cell=${JSON.stringify(id)}]`).join(",");
   return (
     <div class="presenter" role="toolbar" aria-label="Presentation">
-      <style>{`[data-presenting] .cells > :not(:is(${shown}, :has(${shown}))){display:none}`}</style>
-      <button type="button" class="small" onClick={() => turn(-1)}>
+      <style>{`[data-presenting] .cells > :not(:is(${visibleCellsSelector}, :has(${visibleCellsSelector}))){display:none}`}</style>
+      <button type="button" class="small" onClick={() => advance(-1)}>
         Previous
       </button>
       <span class="presenter-step" role="status">
-        {at + 1} of {steps.length}
+        {stepIndex + 1} of {steps.length}
       </span>
-      <button type="button" class="small" onClick={() => turn(1)}>
+      <button type="button" class="small" onClick={() => advance(1)}>
         Next
       </button>
       <span class="grow" />
-      {steps[at] && <RoomTools chapter={chapter.id} step={steps[at]} />}
+      {steps[stepIndex] && <ClassroomTools chapter={chapter.id} step={steps[stepIndex]} />}
       <button type="button" class="small" onClick={() => open(notesAddress, "distlab-notes", "width=600,height=800")}>
         Notes and clock
       </button>

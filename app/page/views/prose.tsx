@@ -1,4 +1,4 @@
-/** Markdown as prose. */
+/** Renders Markdown, for text cells, outputs and exercises' tasks. */
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { surroundings } from "../surroundings";
@@ -16,10 +16,10 @@ export function Prose({
   cellId: string;
   folder: string;
   attachments?: JsonObject | undefined;
-  /** Leaves out "40 minutes · needs …", which the page itself says above. */
+  /** Hides a chapter's line "40 minutes · needs …", since the page shows the same facts above the title. */
   hideFacts?: boolean;
 }): JSX.Element {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const options = { cellId, folder, base: surroundings.base, ...(attachments === undefined ? {} : { attachments }) };
     const fragment = renderProse(source, options);
@@ -28,7 +28,7 @@ export function Prose({
         paragraph.hidden = /^\d+ minutes\b.{0,120}$/.test(paragraph.textContent ?? "");
       }
     }
-    place.current?.replaceChildren(fragment);
+    container.current?.replaceChildren(fragment);
   }, [source, cellId, folder, attachments, hideFacts]);
-  return <div class="prose" ref={place} />;
+  return <div class="prose" ref={container} />;
 }

@@ -8,12 +8,14 @@ import { addressOfEntry } from "../state/address";
 import { NotLoaded } from "./banners";
 import { PlainPage } from "./plain-page";
 
-type Loaded = ReturnType<typeof questionsBySubject> | { readonly failed: string } | null;
+type LoadResult = ReturnType<typeof questionsBySubject> | { readonly failed: string } | null;
 
-const Link = ({ entry }: { entry: Findable }): JSX.Element => <a href={addressOfEntry(entry)}>{entry.question}</a>;
+const QuestionLink = ({ entry }: { entry: Findable }): JSX.Element => (
+  <a href={addressOfEntry(entry)}>{entry.question}</a>
+);
 
-/** Subjects are folded, so that they serve as the table of contents, until the reader filters them. */
-function Subjects({
+/** A list of questions by subject. Until the reader filters, the subjects are collapsed, like a table of contents. */
+function SubjectList({
   heading,
   subjects,
   isOpen,
@@ -34,11 +36,11 @@ function Subjects({
           <ul>
             {notebooks.map(({ main, others }) => (
               <li key={main.chapter}>
-                <Link entry={main} />
+                <QuestionLink entry={main} />
                 <ul>
                   {others.map((entry) => (
                     <li key={entry.question}>
-                      <Link entry={entry} />
+                      <QuestionLink entry={entry} />
                     </li>
                   ))}
                 </ul>
@@ -51,12 +53,12 @@ function Subjects({
   );
 }
 
-function Filtered({ all }: { all: ReturnType<typeof questionsBySubject> }): JSX.Element {
+function FilterableQuestions({ all: questions }: { all: ReturnType<typeof questionsBySubject> }): JSX.Element {
   const [query, setQuery] = useState(() => String(history.state?.query ?? ""));
-  // Back from an answer leads to the same list.
-  const remember = (): void => history.replaceState({ ...history.state, query }, "");
-  const [short, chapters] = [matching(all.shortAnswers, query), matching(all.chapters, query)];
-  const [count, isFiltered] = [countOf([...short, ...chapters]), query.trim() !== ""];
+  // Store the filter in the history entry, so that the Back button restores it.
+  const saveQuery = (): void => history.replaceState({ ...history.state, query }, "");
+  const [shortAnswers, chapters] = [matching(questions.shortAnswers, query), matching(questions.chapters, query)];
+  const [count, isFiltered] = [countOf([...shortAnswers, ...chapters]), query.trim() !== ""];
   return (
     <>
       <input
@@ -64,33 +66,33 @@ function Filtered({ all }: { all: ReturnType<typeof questionsBySubject> }): JSX.
         aria-label="Filter the questions"
         placeholder="Filter: retry, lock, Kafka …"
         value={query}
-        onBlur={remember}
+        onBlur={saveQuery}
         onInput={({ currentTarget }) => setQuery(currentTarget.value)}
       />
       <p class="soft" role="status">
         {count === 0 ? "No question has all of these words." : `${count} ${count === 1 ? "question" : "questions"}`}
       </p>
-      <Subjects heading="Short answers" subjects={short} isOpen={isFiltered} />
-      <Subjects heading="Answered in the chapters" subjects={chapters} isOpen={isFiltered} />
+      <SubjectList heading="Short answers" subjects={shortAnswers} isOpen={isFiltered} />
+      <SubjectList heading="Answered in the chapters" subjects={chapters} isOpen={isFiltered} />
     </>
   );
 }
 
 export function Questions({ onMenu }: { onMenu: () => void }): JSX.Element {
-  const [loaded, setLoaded] = useState<Loaded>(null);
+  const [result, setResult] = useState<LoadResult>(null);
   const load = (): void =>
     void findables().then(
-      (entries) => setLoaded(questionsBySubject(entries)),
-      (error: unknown) => setLoaded({ failed: reasonOf(error) }),
+      (entries) => setResult(questionsBySubject(entries)),
+      (error: unknown) => setResult({ failed: reasonOf(error) }),
     );
   useEffect(load, []);
   return (
-    <PlainPage name="questions" title="Questions and answers" isBusy={loaded === null} onMenu={onMenu}>
+    <PlainPage name="questions" title="Questions and answers" isBusy={result === null} onMenu={onMenu}>
       <p class="soft">A short answer takes five minutes, and shows its reason in a run that you can change.</p>
-      {loaded === null ? null : "failed" in loaded ? (
-        <NotLoaded what="The questions" reason={loaded.failed} load={load} />
+      {result === null ? null : "failed" in result ? (
+        <NotLoaded what="The questions" reason={result.failed} load={load} />
       ) : (
-        <Filtered all={loaded} />
+        <FilterableQuestions all={result} />
       )}
     </PlainPage>
   );

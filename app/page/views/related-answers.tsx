@@ -1,4 +1,7 @@
-/** Links at the end of a chapter to the short answers that build on it, and to the page of all questions. */
+/**
+ * Links at the end of a chapter to the short answers (brief notebooks on one question) that build on it, and to the
+ * page of all questions.
+ */
 import type { JSX } from "preact";
 import { isShortAnswer } from "../../course/numbered";
 import type { Chapter } from "../client/course";

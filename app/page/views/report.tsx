@@ -1,6 +1,6 @@
 /**
- * "Something wrong here?": a text about a cell or an exercise, which the reader copies and sends. Nothing is sent from
- * here.
+ * The "Something wrong here?" dialog. It composes a problem report about a cell or an exercise, for the reader to copy
+ * into a message. The page itself sends nothing.
  */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -13,17 +13,17 @@ import type { OpenChapter, Reported } from "../state/chapter";
 import { chapterOf } from "../state/course";
 import { addressOf } from "../state/route";
 
-/** The `version` of package.json, which the build writes here. */
+/** The `version` of package.json, substituted by the build. */
 declare const courseVersion: string;
 
-/** @param original the course's own text of the chapter, where it is known */
-function aboutOf(
+/** Collects the report's facts, code and results. `original` is the unedited chapter, or null if it is unavailable. */
+function collectReportDetails(
   chapter: OpenChapter,
   { cell: id, answer }: Reported,
   original: Notebook | null,
 ): Omit<Report, "words"> {
   const { source = "", outputs = [], kind = "code" } = chapter.document.cell(id) ?? {};
-  const edition =
+  const fingerprintSuffix =
     original === null ? "" : `, chapter text ${fingerprintOf(original.cells.map((cell) => cell.source).join("\n"))}`;
   const isChanged = original !== null && original.cells.find((cell) => cell.id === id)?.source !== source;
   const title = `${kind === "code" ? "Code" : "Text"}${isChanged ? " (changed by me)" : ""}`;
@@ -34,7 +34,7 @@ function aboutOf(
       ...(answer === undefined ? { Cell: id } : { Exercise: answer.id }),
       // Give the full URL only for a website: a local one is of no use to the recipient.
       Address: isSite && location.protocol.startsWith("http") ? new URL(address, location.href).href : address,
-      Version: `distlab ${courseVersion}${edition}`,
+      Version: `distlab ${courseVersion}${fingerprintSuffix}`,
       "Runs in": isSite ? "the browser" : "Node",
       Browser: navigator.userAgent,
     },
@@ -45,28 +45,28 @@ function aboutOf(
   };
 }
 
-export function ReportDialog({ chapter, about }: { chapter: OpenChapter; about: Reported }): JSX.Element {
+export function ReportDialog({ chapter, about: target }: { chapter: OpenChapter; about: Reported }): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
-  const whole = useRef<HTMLTextAreaElement>(null);
+  const reportTextarea = useRef<HTMLTextAreaElement>(null);
   const [original, setOriginal] = useState<Notebook | null>(null);
-  const [words, setWords] = useState("");
-  const [note, setNote] = useState("");
+  const [description, setDescription] = useState("");
+  const [copyStatus, setCopyStatus] = useState("");
   useEffect(() => {
     dialog.current?.showModal();
-    // A notebook of the reader's own has no such text.
+    // Errors are ignored: a notebook that the reader created has no original.
     courseText(chapter.id).then(
       (text) => setOriginal(readNotebook(text)),
       () => {},
     );
   }, []);
-  const text = reportText({ words, ...aboutOf(chapter, about, original) });
+  const text = reportText({ words: description, ...collectReportDetails(chapter, target, original) });
   const copy = async (): Promise<void> => {
     try {
       await navigator.clipboard.writeText(text);
-      setNote("Copied. Paste it into a message.");
+      setCopyStatus("Copied. Paste it into a message.");
     } catch {
-      whole.current?.select();
-      setNote("The browser did not allow copying. The text is selected: copy it yourself.");
+      reportTextarea.current?.select();
+      setCopyStatus("The browser did not allow copying. The text is selected: copy it yourself.");
     }
   };
   return (
@@ -83,18 +83,18 @@ export function ReportDialog({ chapter, about }: { chapter: OpenChapter; about: 
         </p>
         <label>
           What did you expect, and what happened?
-          <textarea rows={3} value={words} onInput={({ currentTarget }) => setWords(currentTarget.value)} />
+          <textarea rows={3} value={description} onInput={({ currentTarget }) => setDescription(currentTarget.value)} />
         </label>
         <label>
           The text to send
-          <textarea ref={whole} rows={11} readOnly value={text} />
+          <textarea ref={reportTextarea} rows={11} readOnly value={text} />
         </label>
         <div class="outcome-actions">
           <button type="button" class="primary" onClick={() => void copy()}>
             Copy
           </button>
           <span class="grow soft" role="status">
-            {note}
+            {copyStatus}
           </span>
           <button type="button" onClick={() => dialog.current?.close()}>
             Close

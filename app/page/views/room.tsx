@@ -1,4 +1,4 @@
-/** What a room sees beside the chapter: the course's address with its QR code, and a countdown. Loaded only when presenting. */
+/** Classroom tools of presentation mode: a slide with the course's URL and QR code, and a countdown. Loaded lazily. */
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { renderSVG } from "uqr";
@@ -8,8 +8,8 @@ import { publicAddress } from "../state/copy-link";
 import { ownKey } from "../state/own-key";
 import { route } from "../state/route";
 
-/** A longer address makes a code that is too fine to scan from a seat. */
-const addressLengthMax = 200;
+/** A longer URL makes the QR code too dense to scan from a seat. */
+const maxAddressLength = 200;
 
 function QrCode({ address }: { address: string }): JSX.Element {
   const url = /^https?:\/\//i.test(address) ? address : `https://${address}`;
@@ -17,20 +17,23 @@ function QrCode({ address }: { address: string }): JSX.Element {
   return <img alt={`QR code for ${url}`} src={`data:image/svg+xml,${encodeURIComponent(svg)}`} />;
 }
 
-/** The first slide, if the address is known. The teacher can type another one, which this browser remembers. */
+/**
+ * The slide with the course's URL, which opens by itself at the start if the URL is known. The teacher can type another
+ * URL, which this browser remembers.
+ */
 function AddressSlide({ isAtStart }: { isAtStart: boolean }): JSX.Element {
-  const key = ownKey("room-address");
-  const [typed, setTyped] = useState(() => localStorage.getItem(key) || null);
-  const address = (typed ?? publicAddress() ?? "").trim();
+  const storageKey = ownKey("room-address");
+  const [customAddress, setCustomAddress] = useState(() => localStorage.getItem(storageKey) || null);
+  const address = (customAddress ?? publicAddress() ?? "").trim();
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
     if (isAtStart && address !== "") dialog.current?.showModal();
   }, []);
   const onKey = (event: KeyboardEvent): void => {
     event.stopPropagation();
-    const goesOn =
+    const isNextKey =
       event.key === "PageDown" || (event.key === "ArrowRight" && !(event.target instanceof HTMLInputElement));
-    if (!goesOn) return;
+    if (!isNextKey) return;
     event.preventDefault();
     dialog.current?.close();
   };
@@ -47,11 +50,11 @@ function AddressSlide({ isAtStart }: { isAtStart: boolean }): JSX.Element {
             type="text"
             aria-label="Address of your site"
             placeholder="example.org/course"
-            maxLength={addressLengthMax}
+            maxLength={maxAddressLength}
             value={address}
             onInput={({ currentTarget: { value } }) => {
-              setTyped(value);
-              localStorage.setItem(key, value);
+              setCustomAddress(value);
+              localStorage.setItem(storageKey, value);
             }}
           />{" "}
           <button type="button" class="primary" autofocus onClick={() => dialog.current?.close()}>
@@ -63,24 +66,24 @@ function AddressSlide({ isAtStart }: { isAtStart: boolean }): JSX.Element {
   );
 }
 
-/** It goes on after a reload, and in another chapter. */
+/** A countdown timer. Its end time is in session storage, so that it survives a reload or a change of chapter. */
 function Countdown({ extraTask }: { extraTask: string | undefined }): JSX.Element {
-  const key = ownKey("countdown-ends");
-  const [end, setEnd] = useState(() => Number(sessionStorage.getItem(key)));
-  const [, tick] = useState(0);
+  const storageKey = ownKey("countdown-ends");
+  const [endTime, setEndTime] = useState(() => Number(sessionStorage.getItem(storageKey)));
+  const [, forceRender] = useState(0);
   useEffect(() => {
-    const timer = end === 0 ? undefined : setInterval(() => tick(Date.now()), 500);
+    const timer = endTime === 0 ? undefined : setInterval(() => forceRender(Date.now()), 500);
     return () => clearInterval(timer);
-  }, [end]);
-  const endAt = (time: number): void => {
-    sessionStorage.setItem(key, String(time));
-    setEnd(time);
+  }, [endTime]);
+  const saveEndTime = (time: number): void => {
+    sessionStorage.setItem(storageKey, String(time));
+    setEndTime(time);
   };
-  if (end === 0) {
+  if (endTime === 0) {
     return (
       <select
         aria-label="Countdown"
-        onChange={({ currentTarget }) => endAt(Date.now() + 60_000 * Number(currentTarget.value))}
+        onChange={({ currentTarget }) => saveEndTime(Date.now() + 60_000 * Number(currentTarget.value))}
       >
         <option>Countdown</option>
         {[1, 2, 3, 5, 10, 15, 20, 30, 45].map((minutes) => (
@@ -91,16 +94,18 @@ function Countdown({ extraTask }: { extraTask: string | undefined }): JSX.Elemen
       </select>
     );
   }
-  const seconds = Math.ceil((end - Date.now()) / 1000);
+  const secondsLeft = Math.ceil((endTime - Date.now()) / 1000);
   return (
     <>
       <p class="countdown">
         <strong role="timer">
-          {seconds <= 0 ? "Time is up" : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`}
+          {secondsLeft <= 0
+            ? "Time is up"
+            : `${Math.floor(secondsLeft / 60)}:${String(secondsLeft % 60).padStart(2, "0")}`}
         </strong>
         {extraTask === undefined ? null : <span>Finished early? {extraTask}</span>}
       </p>
-      <button type="button" class="small" onClick={() => endAt(0)}>
+      <button type="button" class="small" onClick={() => saveEndTime(0)}>
         Stop countdown
       </button>
     </>

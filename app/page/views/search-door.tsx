@@ -7,31 +7,31 @@ import { isMac } from "../mac";
 import { Icon } from "./icons";
 import { later } from "./later";
 
-const open = signal(false);
-const Search = later(async () => (await import("./search")).Search);
+const isSearchOpen = signal(false);
+const SearchDialog = later(async () => (await import("./search")).Search);
 
 /** Whether the event's target is an editor or form field. */
-const isWriting = (target: EventTarget | null): boolean =>
+const isEditable = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && (target.isContentEditable || /^(?:INPUT|TEXTAREA|SELECT)$/.test(target.tagName));
 
-function opensSearch(event: KeyboardEvent): boolean {
+function isSearchShortcut(event: KeyboardEvent): boolean {
   if (letterOf(event).toLowerCase() === "k" && (isMac ? event.metaKey : event.ctrlKey))
     return !event.shiftKey && !event.altKey;
-  return event.key === "/" && !event.ctrlKey && !event.metaKey && !isWriting(event.target);
+  return event.key === "/" && !event.ctrlKey && !event.metaKey && !isEditable(event.target);
 }
 
 export function SearchDoor(): JSX.Element | null {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
-      // Another dialog is open, or the editor had a use for the key.
-      if (event.defaultPrevented || !opensSearch(event) || document.querySelector("dialog[open]") !== null) return;
+      // Ignore the shortcut if an editor has handled the key, or if a dialog is already open.
+      if (event.defaultPrevented || !isSearchShortcut(event) || document.querySelector("dialog[open]") !== null) return;
       event.preventDefault();
-      open.value = true;
+      isSearchOpen.value = true;
     };
     addEventListener("keydown", onKey);
     return () => removeEventListener("keydown", onKey);
   }, []);
-  return open.value ? <Search onClose={() => (open.value = false)} /> : null;
+  return isSearchOpen.value ? <SearchDialog onClose={() => (isSearchOpen.value = false)} /> : null;
 }
 
 export function SearchButton({ onOpen }: { onOpen: () => void }): JSX.Element {
@@ -42,7 +42,7 @@ export function SearchButton({ onOpen }: { onOpen: () => void }): JSX.Element {
       aria-keyshortcuts={isMac ? "/ Meta+K" : "/ Control+K"}
       onClick={() => {
         onOpen();
-        open.value = true;
+        isSearchOpen.value = true;
       }}
     >
       <Icon name="search" /> Search <kbd aria-hidden="true">/</kbd>

@@ -9,21 +9,21 @@ import { chapterOf, theCourse } from "../state/course";
 import { addressOfEntry } from "../state/address";
 import { go } from "../state/route";
 
-const toRead = "Read the protocol: ";
-const protocols = Object.entries(summaries).map(([name, detail]): Findable => ({
+const protocolPrefix = "Read the protocol: ";
+const protocolEntries = Object.entries(summaries).map(([name, detail]): Findable => ({
   kind: "protocol",
-  name: toRead + name,
+  name: protocolPrefix + name,
   detail,
   chapter: "",
   cell: null,
 }));
 
-let loaded: Promise<readonly Findable[]> | null = null;
+let cachedEntries: Promise<readonly Findable[]> | null = null;
 
 /** Loads the search entries. Falls back to the chapters' titles if the request fails. */
-function entries(): Promise<readonly Findable[]> {
-  loaded ??= findables().catch(() => {
-    loaded = null;
+function loadEntries(): Promise<readonly Findable[]> {
+  cachedEntries ??= findables().catch(() => {
+    cachedEntries = null;
     const chapters = theCourse.peek()?.map.chapters ?? [];
     return chapters.map(({ id, title, question }) => ({
       kind: "chapter" as const,
@@ -33,25 +33,25 @@ function entries(): Promise<readonly Findable[]> {
       cell: null,
     }));
   });
-  return loaded;
+  return cachedEntries;
 }
 
 function Snippet({ paragraph, words }: { paragraph: string; words: Found["words"] }): JSX.Element {
   return (
     <>
-      {snippetOf(paragraph, words).flatMap(({ text, isFound }, at) => [
-        isFound ? <mark key={at}>{text}</mark> : text,
+      {snippetOf(paragraph, words).flatMap(({ text, isFound }, index) => [
+        isFound ? <mark key={index}>{text}</mark> : text,
         " ",
       ])}
     </>
   );
 }
 
-function Entry({
+function ResultItem({
   entry,
   words,
   id,
-  chosen,
+  chosen: isSelected,
 }: {
   entry: Findable;
   words: Found["words"];
@@ -61,14 +61,15 @@ function Entry({
   const { kind, name, detail, chapter } = entry;
   const element = useRef<HTMLLIElement>(null);
   useEffect(() => {
-    if (chosen) element.current?.scrollIntoView({ block: "nearest" });
-  }, [chosen]);
-  const within = isShortAnswer(chapter) ? "short answer" : numberOf(chapter) || chapterOf(chapter)?.title;
-  const place = kind === "chapter" ? numberOf(chapter) : kind === "question" ? within : `${kind} · ${within}`;
+    if (isSelected) element.current?.scrollIntoView({ block: "nearest" });
+  }, [isSelected]);
+  const chapterLabel = isShortAnswer(chapter) ? "short answer" : numberOf(chapter) || chapterOf(chapter)?.title;
+  const locationLabel =
+    kind === "chapter" ? numberOf(chapter) : kind === "question" ? chapterLabel : `${kind} · ${chapterLabel}`;
   return (
-    <li ref={element} id={id} role="option" aria-selected={chosen} data-kind={kind}>
+    <li ref={element} id={id} role="option" aria-selected={isSelected} data-kind={kind}>
       <span class="found-name">{name}</span>
-      <span class="found-place">{kind === "protocol" ? "code" : place}</span>
+      <span class="found-place">{kind === "protocol" ? "code" : locationLabel}</span>
       {detail === "" ? null : (
         <span class="found-detail">
           {kind === "text" ? <Snippet paragraph={detail} words={words} /> : detail.replaceAll("`", "")}
@@ -78,20 +79,27 @@ function Entry({
   );
 }
 
-interface BoxProperties {
+interface SearchInputProperties {
   readonly typed: string;
   readonly found: readonly Findable[];
   readonly at: number;
   readonly onType: (text: string) => void;
-  readonly onMove: (to: number) => void;
+  readonly onMove: (newIndex: number) => void;
   readonly onChoose: (entry: Findable | undefined) => void;
 }
 
-function Box({ typed, found, at, onType, onMove, onChoose }: BoxProperties): JSX.Element {
+function SearchInput({
+  typed: query,
+  found: results,
+  at: selectedIndex,
+  onType,
+  onMove,
+  onChoose,
+}: SearchInputProperties): JSX.Element {
   const onKeyDown = (event: KeyboardEvent): void => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (step !== undefined) onMove((at + step + found.length) % Math.max(1, found.length));
-    else if (event.key === "Enter") onChoose(found[at]);
+    if (step !== undefined) onMove((selectedIndex + step + results.length) % Math.max(1, results.length));
+    else if (event.key === "Enter") onChoose(results[selectedIndex]);
     else return;
     event.preventDefault();
   };
@@ -102,25 +110,25 @@ function Box({ typed, found, at, onType, onMove, onChoose }: BoxProperties): JSX
       enterkeyhint="go"
       role="combobox"
       aria-label="Search the course for a word or a question"
-      aria-expanded={found.length > 0}
+      aria-expanded={results.length > 0}
       aria-controls="search-found"
-      aria-activedescendant={found.length > 0 ? `found-${at}` : undefined}
+      aria-activedescendant={results.length > 0 ? `found-${selectedIndex}` : undefined}
       placeholder="A word, a name or a question"
       autocomplete="off"
       spellcheck={false}
-      value={typed}
+      value={query}
       onInput={(event) => onType(event.currentTarget.value)}
       onKeyDown={onKeyDown}
     />
   );
 }
 
-function List({
+function ResultList({
   words,
-  found,
-  at,
+  found: results,
+  at: selectedIndex,
   onChoose,
-}: Pick<BoxProperties, "found" | "at" | "onChoose"> & Pick<Found, "words">): JSX.Element {
+}: Pick<SearchInputProperties, "found" | "at" | "onChoose"> & Pick<Found, "words">): JSX.Element {
   return (
     <ul
       id="search-found"
@@ -128,16 +136,16 @@ function List({
       aria-label="Found"
       onClick={(event) => {
         const item = event.target instanceof Element ? event.target.closest("li") : null;
-        if (item !== null) onChoose(found[[...event.currentTarget.children].indexOf(item)]);
+        if (item !== null) onChoose(results[[...event.currentTarget.children].indexOf(item)]);
       }}
     >
-      {found.map((entry, index) => (
-        <Entry
+      {results.map((entry, index) => (
+        <ResultItem
           key={`${entry.kind} ${entry.chapter} ${entry.cell} ${entry.name}`}
           entry={entry}
           words={words}
           id={`found-${index}`}
-          chosen={index === at}
+          chosen={index === selectedIndex}
         />
       ))}
     </ul>
@@ -146,24 +154,24 @@ function List({
 
 export function Search({ onClose }: { onClose: () => void }): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
-  const [all, setAll] = useState<readonly Findable[] | null>(null);
-  const [typed, setTyped] = useState("");
-  const [at, setAt] = useState(0);
+  const [allEntries, setAllEntries] = useState<readonly Findable[] | null>(null);
+  const [query, setQuery] = useState("");
+  const [selectedIndex, setSelectedIndex] = useState(0);
   useEffect(() => {
     dialog.current?.showModal();
-    void entries().then((found) => setAll([...found, ...protocols]));
+    void loadEntries().then((results) => setAllEntries([...results, ...protocolEntries]));
   }, []);
-  const result = useMemo(() => search(all ?? [], typed), [all, typed]);
-  const found = result.entries;
+  const result = useMemo(() => search(allEntries ?? [], query), [allEntries, query]);
+  const results = result.entries;
   const choose = (entry: Findable | undefined): void => {
     if (entry === undefined) return;
     dialog.current?.close();
     if (entry.kind !== "protocol") return go(addressOfEntry(entry));
-    void import("../lines/reader").then(({ readNamed }) => readNamed(entry.name.slice(toRead.length)));
+    void import("../lines/reader").then(({ readNamed }) => readNamed(entry.name.slice(protocolPrefix.length)));
   };
-  const type = (text: string): void => {
-    setTyped(text);
-    setAt(0);
+  const changeQuery = (text: string): void => {
+    setQuery(text);
+    setSelectedIndex(0);
   };
   return (
     <dialog
@@ -176,15 +184,22 @@ export function Search({ onClose }: { onClose: () => void }): JSX.Element {
       }}
     >
       <div class="search-head">
-        <Box typed={typed} found={found} at={at} onType={type} onMove={setAt} onChoose={choose} />
+        <SearchInput
+          typed={query}
+          found={results}
+          at={selectedIndex}
+          onType={changeQuery}
+          onMove={setSelectedIndex}
+          onChoose={choose}
+        />
         <button type="button" class="small" onClick={() => dialog.current?.close()}>
           Close
         </button>
       </div>
       <p class="search-note" role="status">
-        {all === null ? "" : noteOf(result)}
+        {allEntries === null ? "" : noteOf(result)}
       </p>
-      <List words={result.words} found={found} at={at} onChoose={choose} />
+      <ResultList words={result.words} found={results} at={selectedIndex} onChoose={choose} />
     </dialog>
   );
 }

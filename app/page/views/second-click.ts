@@ -3,19 +3,25 @@
  */
 
 /** The usual double-click interval. */
-const doubleMs = 500;
+const doubleClickMs = 500;
 
-type Kind = "start" | "stop";
+type ClickKind = "start" | "stop";
 
-let last: { readonly place: string; readonly kind: Kind; readonly at: number } | null = null;
+let lastClick: { readonly place: string; readonly kind: ClickKind; readonly at: number } | null = null;
 
 /**
- * @param place identifies the button's location: a cell's id, or a toolbar's name
- * @returns a handler that ignores a click right after one of the opposite kind
+ * Returns a click handler that ignores "stop" right after "start" on the same button, and the reverse. `buttonId` is
+ * shared by the buttons that replace each other: a cell's id, or a toolbar's name.
  */
-export const click = (place: string, kind: Kind, act: () => void) => (): void => {
-  const at = performance.now();
-  if (last !== null && last.place === place && last.kind !== kind && at - last.at < doubleMs) return;
-  last = { place, kind, at };
-  act();
+export const click = (buttonId: string, kind: ClickKind, action: () => void) => (): void => {
+  const time = performance.now();
+  if (
+    lastClick !== null &&
+    lastClick.place === buttonId &&
+    lastClick.kind !== kind &&
+    time - lastClick.at < doubleClickMs
+  )
+    return;
+  lastClick = { place: buttonId, kind, at: time };
+  action();
 };

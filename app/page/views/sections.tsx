@@ -1,5 +1,6 @@
 /**
- * The sections of the chapter that is open: beside it in a wide window, else below its name in the list of chapters.
+ * Links to the open chapter's sections. A wide window shows them in the outline beside the text, and a narrow one in
+ * the side bar.
  */
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
@@ -15,15 +16,15 @@ export const sectionInView = signal<string | null>(null);
 
 const sections = signal<readonly Heading[]>([]);
 
-/** The headings to list: level 2, or level 3 in the gallery, where those are the failures. */
+/** The headings to list: level 2, or level 3 in the gallery of famous failures, which has one for each failure. */
 export function sectionsOf(notebook: Notebook): readonly Heading[] {
   const { distlab } = notebook.metadata;
   const level = isObject(distlab) && distlab["id"] === galleryId ? 3 : 2;
   return outline(notebook).filter((heading) => heading.level === level);
 }
 
-export function noteSections(found: readonly Heading[]): void {
-  sections.value = found;
+export function noteSections(headings: readonly Heading[]): void {
+  sections.value = headings;
 }
 
 interface Properties {
@@ -32,11 +33,11 @@ interface Properties {
   readonly isHere: boolean;
 }
 
-export function SectionLink({ chapter, heading: { slug, text }, isHere }: Properties): JSX.Element {
+export function SectionLink({ chapter, heading: { slug, text }, isHere: isCurrent }: Properties): JSX.Element {
   return (
     <a
       href={addressOf(chapter, { section: slug })}
-      aria-current={isHere ? "location" : undefined}
+      aria-current={isCurrent ? "location" : undefined}
       onClick={(event) => {
         event.preventDefault();
         stepTo(chapter, { section: slug });

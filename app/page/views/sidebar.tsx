@@ -27,33 +27,33 @@ export function Brand(): JSX.Element {
   );
 }
 
-/** "8/11": the points of the chapter's exercises, once there are some. */
-function Earned({ chapter }: { chapter: Chapter }): JSX.Element | null {
+/** The points earned in a chapter's exercises, such as "8/11". Hidden while there are none. */
+function EarnedPoints({ chapter }: { chapter: Chapter }): JSX.Element | null {
   const points = pointsOf(chapter);
   if (points === null || points.earned === 0) return null;
-  const { earned, all } = points;
+  const { earned, all: total } = points;
   return (
-    <span class={earned === all ? "earned is-full" : "earned"}>
+    <span class={earned === total ? "earned is-full" : "earned"}>
       <span aria-hidden="true">
-        {earned}/{all}
+        {earned}/{total}
       </span>
-      <span class="unseen">{`, ${earned} of ${all} points,`}</span>
+      <span class="unseen">{`, ${earned} of ${total} points,`}</span>
     </span>
   );
 }
 
-/** The gallery's entry, without a number or progress. */
+/** The link to the gallery of famous failures, which has no chapter number or progress. */
 function GalleryEntry(): JSX.Element | null {
   const gallery = galleryOf(theCourse.value);
   if (gallery === undefined) return null;
-  const isHere = gallery.id === route.value.chapter;
+  const isCurrent = gallery.id === route.value.chapter;
   return (
     <li>
-      <a href={addressOf(gallery.id)} aria-current={isHere ? "page" : undefined}>
+      <a href={addressOf(gallery.id)} aria-current={isCurrent ? "page" : undefined}>
         <span class="chapter-number" />
         <span class="chapter-name">{gallery.title}</span>
       </a>
-      {isHere ? <SectionList /> : null}
+      {isCurrent ? <SectionList /> : null}
     </li>
   );
 }
@@ -72,8 +72,8 @@ function PageEntry({ view, href, name }: { view: string; href: string; name: str
 }
 
 /** Links to the reader's predictions and notebooks. */
-function OwnList(): JSX.Element {
-  const { view, chapter: here } = route.value;
+function PersonalLinks(): JSX.Element {
+  const { view, chapter: currentChapter } = route.value;
   return (
     <ul class="chapter-list own-list" aria-label="Yours">
       {theCourse.value?.isCourse === true ? (
@@ -85,7 +85,7 @@ function OwnList(): JSX.Element {
       ) : null}
       {notebooksOf(theCourse.value).map(({ id, title }) => (
         <li key={id}>
-          <a href={addressOf(id)} aria-current={id === here ? "page" : undefined}>
+          <a href={addressOf(id)} aria-current={id === currentChapter ? "page" : undefined}>
             <span class="chapter-name">{title}</span>
           </a>
         </li>
@@ -96,7 +96,7 @@ function OwnList(): JSX.Element {
 
 export function Sidebar({ open, onClose }: { open: boolean; onClose: () => void }): JSX.Element {
   const nav = useRef<HTMLElement>(null);
-  const here = route.value.chapter;
+  const currentChapter = route.value.chapter;
   useEffect(() => {
     if (!open) return;
     nav.current?.querySelector<HTMLElement>("a")?.focus();
@@ -108,7 +108,7 @@ export function Sidebar({ open, onClose }: { open: boolean; onClose: () => void 
   }, [open]);
   useEffect(() => {
     nav.current?.querySelector('[aria-current="page"]')?.scrollIntoView({ block: "nearest" });
-  }, [here]);
+  }, [currentChapter]);
   return (
     <>
       {open ? <div class="scrim" onClick={onClose} /> : null}
@@ -126,13 +126,13 @@ export function Sidebar({ open, onClose }: { open: boolean; onClose: () => void 
           <ol class="chapter-list">
             {chaptersOf(theCourse.value).map((chapter) => (
               <li key={chapter.id}>
-                <a href={addressOf(chapter.id)} aria-current={chapter.id === here ? "page" : undefined}>
+                <a href={addressOf(chapter.id)} aria-current={chapter.id === currentChapter ? "page" : undefined}>
                   <span class="chapter-number">{numberOf(chapter.id)}</span>
                   <span class="chapter-name">{chapter.title}</span>
-                  <Earned chapter={chapter} />
+                  <EarnedPoints chapter={chapter} />
                   <Ring share={shareDone(chapter)} label={progressLabel(chapter)} />
                 </a>
-                {chapter.id === here ? <SectionList /> : null}
+                {chapter.id === currentChapter ? <SectionList /> : null}
               </li>
             ))}
             <GalleryEntry />
@@ -141,7 +141,7 @@ export function Sidebar({ open, onClose }: { open: boolean; onClose: () => void 
             )}
             <PageEntry view="summaries" href={summariesAddress} name="Summaries" />
           </ol>
-          <OwnList />
+          <PersonalLinks />
         </div>
         <ThemeSwitch />
       </nav>

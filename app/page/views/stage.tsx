@@ -1,4 +1,7 @@
-/** The stage: a page for one run, a famous failure or a shared link, for a reader who may be new to the course. */
+/**
+ * The "stage": a standalone page that shows one run, either a famous failure from the gallery or a run from a shared
+ * link, to a reader who may be new to the course. It is unrelated to the stages of a lab.
+ */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Failure } from "../../course/failures";
@@ -19,7 +22,7 @@ import { Prose } from "./prose";
 import { Brand } from "./sidebar";
 import { withClipboard } from "../state/clipboard";
 
-const Text = ({ paragraphs }: { paragraphs: readonly string[] }): JSX.Element => (
+const Paragraphs = ({ paragraphs }: { paragraphs: readonly string[] }): JSX.Element => (
   <Prose source={paragraphs.join("\n\n")} cellId="stage" folder="notebooks" />
 );
 
@@ -27,7 +30,7 @@ const titleOf = ({ failure, code: { chapter, linked } }: Stage): string =>
   failure?.title ?? linked.title ?? chapterOf(chapter ?? "")?.title ?? "A run";
 
 /** A link to the chapter or page that the run comes from. */
-function WayOn({ stage: { code } }: { stage: Stage }): JSX.Element {
+function SourceLink({ stage: { code } }: { stage: Stage }): JSX.Element {
   const { chapter, linked } = code;
   if (chapter === null) return <a href={homeAddress}>The course</a>;
   if (isShortAnswer(chapter)) return <a href={addressOf(chapter, { cell: "answer" })}>Read the answer</a>;
@@ -36,48 +39,50 @@ function WayOn({ stage: { code } }: { stage: Stage }): JSX.Element {
   return <a href={addressOf(chapter, { cell })}>Read chapter {Number(numberOf(chapter))}</a>;
 }
 
-function bringIntoView(): void {
+function scrollToRun(): void {
   document.querySelector(".stage-run")?.scrollIntoView({ block: "start" });
 }
 
 /** The buttons "What goes wrong?" and "What prevents it?". Each shows its answer as text and in the run. */
-function Questions({ stage, failure }: { stage: Stage; failure: Failure }): JSX.Element {
-  const [answers, setAnswers] = useState<{ readonly wrong?: true; readonly rescue?: true }>({});
+function FailureQuestions({ stage, failure }: { stage: Stage; failure: Failure }): JSX.Element {
+  const [revealedAnswers, setRevealedAnswers] = useState<{ readonly wrong?: true; readonly rescue?: true }>({});
   // Do not replace a run that came from a link.
-  const isSent = stage.code.linked.run !== undefined;
-  const [once = "", ...always] = failure.rescue;
-  const showWrong = (): void => {
-    setAnswers({ ...answers, wrong: true });
-    if (isSent) return;
+  const isFromLink = stage.code.linked.run !== undefined;
+  const [fixForThisRun = "", ...furtherRemarks] = failure.rescue;
+  const showProblem = (): void => {
+    setRevealedAnswers({ ...revealedAnswers, wrong: true });
+    if (isFromLink) return;
     stage.whatIf.reset();
     stage.whatIf.goTo("end");
-    bringIntoView();
+    scrollToRun();
   };
-  const showRescue = (): void => {
-    setAnswers({ ...answers, rescue: true });
-    if (!isSent) void stage.rescue().then(bringIntoView);
+  const showFix = (): void => {
+    setRevealedAnswers({ ...revealedAnswers, rescue: true });
+    if (!isFromLink) void stage.rescue().then(scrollToRun);
   };
-  const takeTurn = (): void => {
-    setAnswers({});
+  const startReadersTurn = (): void => {
+    setRevealedAnswers({});
     stage.whatIf.reset();
     stage.whatIf.goTo(stage.begin);
-    bringIntoView();
+    scrollToRun();
     void stage.whatIf.offerNow();
   };
   return (
     <div class="stage-turn">
       <div class="stage-answers" aria-live="polite">
-        {answers.wrong ? <Text paragraphs={[`**What goes wrong.** ${failure.wrong}`]} /> : null}
-        {answers.rescue ? <Text paragraphs={[`**What prevents it this time.** ${once}`, ...always]} /> : null}
+        {revealedAnswers.wrong ? <Paragraphs paragraphs={[`**What goes wrong.** ${failure.wrong}`]} /> : null}
+        {revealedAnswers.rescue ? (
+          <Paragraphs paragraphs={[`**What prevents it this time.** ${fixForThisRun}`, ...furtherRemarks]} />
+        ) : null}
       </div>
       <div class="stage-buttons">
-        <button type="button" onClick={showWrong}>
+        <button type="button" onClick={showProblem}>
           What goes wrong?
         </button>
-        <button type="button" onClick={showRescue}>
+        <button type="button" onClick={showFix}>
           What prevents it?
         </button>
-        <button type="button" class="primary" onClick={takeTurn}>
+        <button type="button" class="primary" onClick={startReadersTurn}>
           Your turn
         </button>
       </div>
@@ -86,10 +91,10 @@ function Questions({ stage, failure }: { stage: Stage; failure: Failure }): JSX.
 }
 
 /** The sender's code, which the reader can inspect before running it, and save as a notebook. */
-function SentCode({ stage }: { stage: Stage }): JSX.Element {
+function SharedCode({ stage }: { stage: Stage }): JSX.Element {
   const { code } = stage;
   const state = stage.state.value;
-  const keep = async (): Promise<void> => {
+  const saveAsNotebook = async (): Promise<void> => {
     try {
       go(addressOf(await makeNotebook(titleOf(stage), cellsAlone(code.document.notebook.peek(), code.id))));
     } catch (error) {
@@ -120,7 +125,12 @@ function SentCode({ stage }: { stage: Stage }): JSX.Element {
         <summary>Show the code</summary>
         <ForeignCode code={code} />
         {aloneWith === null ? (
-          <button type="button" class="small" onClick={() => void keep()} title="There it runs like your own code">
+          <button
+            type="button"
+            class="small"
+            onClick={() => void saveAsNotebook()}
+            title="There it runs like your own code"
+          >
             Keep as my notebook
           </button>
         ) : null}
@@ -129,7 +139,7 @@ function SentCode({ stage }: { stage: Stage }): JSX.Element {
   );
 }
 
-function Told({ stage }: { stage: Stage }): JSX.Element | null {
+function NoticeBanner({ stage }: { stage: Stage }): JSX.Element | null {
   const notice = stage.notice.value;
   if (notice === null) return null;
   return (
@@ -147,16 +157,16 @@ function Told({ stage }: { stage: Stage }): JSX.Element | null {
   );
 }
 
-function Run({ stage }: { stage: Stage }): JSX.Element {
+function RunSection({ stage }: { stage: Stage }): JSX.Element {
   const { code } = stage;
-  const [state, doubt, fault] = [stage.state.value, stage.doubt.value, code.fault.value];
+  const [state, warning, errorMessage] = [stage.state.value, stage.doubt.value, code.fault.value];
   const hasFailed = code.outputs.some(({ kind }) => kind === "error");
   return (
     <section class="stage-run" aria-label="The run" aria-busy={state === "running"}>
-      {fault === null ? null : <p role="alert">The run cannot be computed: {fault}.</p>}
-      {doubt === null ? null : (
+      {errorMessage === null ? null : <p role="alert">The run cannot be computed: {errorMessage}.</p>}
+      {warning === null ? null : (
         <p class="banner banner-warn" role="alert">
-          {doubt}
+          {warning}
         </p>
       )}
       {state === "running" ? (
@@ -172,32 +182,32 @@ function Run({ stage }: { stage: Stage }): JSX.Element {
   );
 }
 
-function Staged({ stage }: { stage: Stage }): JSX.Element {
+function StageContent({ stage }: { stage: Stage }): JSX.Element {
   const { code, failure } = stage;
-  const [title, isSent] = [titleOf(stage), linkIn(hashOf()) !== null];
-  const isShown = stage.state.value === "shown";
+  const [title, isFromLink] = [titleOf(stage), linkIn(hashOf()) !== null];
+  const isRunShown = stage.state.value === "shown";
   useEffect(() => void (document.title = `${title} · distlab`), [title]);
   return (
     <>
       <header class="stage-bar">
         <Brand />
-        <WayOn stage={stage} />
+        <SourceLink stage={stage} />
       </header>
-      <Told stage={stage} />
-      <main id="main" tabIndex={-1} class={failure === undefined || isSent ? "stage" : "stage has-story"}>
+      <NoticeBanner stage={stage} />
+      <main id="main" tabIndex={-1} class={failure === undefined || isFromLink ? "stage" : "stage has-story"}>
         <div class="stage-head">
-          <p class="kicker">{isSent ? "Sent to you" : "A famous failure"}</p>
+          <p class="kicker">{isFromLink ? "Sent to you" : "A famous failure"}</p>
           <h1>{title}</h1>
-          {failure === undefined || isSent ? null : <Text paragraphs={failure.story} />}
-          {code.foreign.length > 0 || !code.linked.isWhole ? <SentCode stage={stage} /> : null}
+          {failure === undefined || isFromLink ? null : <Paragraphs paragraphs={failure.story} />}
+          {code.foreign.length > 0 || !code.linked.isWhole ? <SharedCode stage={stage} /> : null}
         </div>
-        <Run stage={stage} />
+        <RunSection stage={stage} />
         {failure === undefined ? null : (
           <div class="stage-more">
-            {isSent ? <Text paragraphs={failure.story} /> : null}
+            {isFromLink ? <Paragraphs paragraphs={failure.story} /> : null}
             <details>
               <summary>Show the whole answer</summary>
-              <Text paragraphs={[failure.wrong, ...failure.rescue]} />
+              <Paragraphs paragraphs={[failure.wrong, ...failure.rescue]} />
             </details>
             <button
               type="button"
@@ -208,8 +218,8 @@ function Staged({ stage }: { stage: Stage }): JSX.Element {
             </button>
           </div>
         )}
-        {failure !== undefined && isShown ? <Questions stage={stage} failure={failure} /> : null}
-        {failure === undefined && isShown && stage.whatIf.future.value !== null ? (
+        {failure !== undefined && isRunShown ? <FailureQuestions stage={stage} failure={failure} /> : null}
+        {failure === undefined && isRunShown && stage.whatIf.future.value !== null ? (
           <div class="stage-turn stage-buttons">
             <button type="button" class="primary" onClick={() => void stage.whatIf.offerNow()}>
               Your turn
@@ -223,16 +233,17 @@ function Staged({ stage }: { stage: Stage }): JSX.Element {
 }
 
 export function StagePage(): JSX.Element | null {
-  const place = route.value;
+  const currentRoute = route.value;
   const [stage, setStage] = useState<Stage | string | null>(null);
   useEffect(() => {
-    if (place.view !== "stage") return;
+    if (currentRoute.view !== "stage") return;
     setStage(null);
-    const opened = openStage(place.chapter, hashOf()).catch((error: unknown) => reasonOf(error));
-    void opened.then(setStage);
-    return () => void opened.then((old) => typeof old === "string" || old.code.close());
-  }, [place]);
-  if (typeof stage !== "string") return stage === null ? null : <Staged stage={stage} />;
+    const stagePromise = openStage(currentRoute.chapter, hashOf()).catch((error: unknown) => reasonOf(error));
+    void stagePromise.then(setStage);
+    return () =>
+      void stagePromise.then((previousStage) => typeof previousStage === "string" || previousStage.code.close());
+  }, [currentRoute]);
+  if (typeof stage !== "string") return stage === null ? null : <StageContent stage={stage} />;
   return (
     <main id="main" class="stage">
       <h1>This run cannot be shown</h1>

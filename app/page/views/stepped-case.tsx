@@ -1,4 +1,4 @@
-/** A failing case beside the learner's own code: its steps, and for the chosen one the lines that ran. */
+/** Steps through the failing test case of an exercise, and shows which lines of the learner's code ran in each step. */
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { playerMimeType, readModel } from "../../../lib/draw/player/model";
@@ -12,14 +12,14 @@ type Check = ExerciseResult["checks"][number];
 type SteppedCase = NonNullable<Check["stepped"]>;
 type CaseStep = SteppedCase["steps"][number];
 
-const linesOf = ({ file, steps }: SteppedCase): RunLines => ({
+const runLinesOf = ({ file, steps }: SteppedCase): RunLines => ({
   files: [file],
   steps,
   silence: "Your code does not run in this step.",
 });
 
 /** How many lines the step with the most code shows. A function's heading takes two. */
-function linesInLongest({ file, steps }: SteppedCase): number {
+function maxStepLineCount({ file, steps }: SteppedCase): number {
   const heights = steps.map((step) =>
     rulesOf([file], step).reduce((sum, { rule }) => sum + file.rules[rule]!.to - file.rules[rule]!.from + 3, 0),
   );
@@ -32,10 +32,10 @@ interface StepProperties {
   readonly onChoose: () => void;
 }
 
-function Step({ step, isChosen, onChoose }: StepProperties): JSX.Element {
-  const { title, effects, wrong, hits } = step;
+function StepItem({ step, isChosen, onChoose }: StepProperties): JSX.Element {
+  const { title, effects, wrong: failureMessage, hits } = step;
   return (
-    <li class={hits.length === 0 && wrong === undefined ? "is-idle" : undefined}>
+    <li class={hits.length === 0 && failureMessage === undefined ? "is-idle" : undefined}>
       <button
         type="button"
         aria-current={isChosen ? "step" : undefined}
@@ -43,47 +43,53 @@ function Step({ step, isChosen, onChoose }: StepProperties): JSX.Element {
         onClick={onChoose}
       >
         <span class="step-title">{title}</span>
-        {effects.map((effect, at) => (
-          <span key={at} class="step-effect">
+        {effects.map((effect, position) => (
+          <span key={position} class="step-effect">
             {" "}
             {effect}
           </span>
         ))}
-        {wrong === undefined ? null : <span class="bad"> ✗ {wrong || "the check fails here"}</span>}
+        {failureMessage === undefined ? null : <span class="bad"> ✗ {failureMessage || "the check fails here"}</span>}
       </button>
     </li>
   );
 }
 
-/** Keeps the chosen step in view within its list, without moving the page, and takes the focus along. */
-function follow(list: HTMLElement): void {
-  const chosen = list.querySelector<HTMLElement>("[aria-current]")!;
-  if (list.contains(document.activeElement)) chosen.focus({ preventScroll: true });
-  const [inner, outer] = [chosen.getBoundingClientRect(), list.getBoundingClientRect()];
-  list.scrollTop += Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom));
+/** Scrolls the list, but not the page, to the selected step. If the focus is in the list, it moves to that step. */
+function scrollToSelectedStep(list: HTMLElement): void {
+  const selectedButton = list.querySelector<HTMLElement>("[aria-current]")!;
+  if (list.contains(document.activeElement)) selectedButton.focus({ preventScroll: true });
+  const [buttonBox, listBox] = [selectedButton.getBoundingClientRect(), list.getBoundingClientRect()];
+  list.scrollTop += Math.min(buttonBox.top - listBox.top, Math.max(0, buttonBox.bottom - listBox.bottom));
 }
 
 export function CaseWithCode({ stepped, title }: { stepped: SteppedCase; title: string }): JSX.Element {
-  const { steps, opening, isPart } = stepped;
-  const [index, setIndex] = useState(opening);
-  const lines = useMemo(() => linesOf(stepped), [stepped]);
-  const height = useMemo(() => linesInLongest(stepped), [stepped]);
+  const { steps, opening: initialIndex, isPart: isTruncated } = stepped;
+  const [index, setIndex] = useState(initialIndex);
+  const lines = useMemo(() => runLinesOf(stepped), [stepped]);
+  const height = useMemo(() => maxStepLineCount(stepped), [stepped]);
   const list = useRef<HTMLOListElement>(null);
-  useLayoutEffect(() => follow(list.current!), [index]);
-  const go = (to: number): void => setIndex(Math.max(0, Math.min(to, steps.length - 1)));
-  // The buttons pass over events at which the learner's code does not run.
-  const back = steps.findLastIndex(({ hits }, at) => at < index && hits.length > 0);
-  const forward = steps.findIndex(({ hits }, at) => at > index && hits.length > 0);
+  useLayoutEffect(() => scrollToSelectedStep(list.current!), [index]);
+  const goToStep = (target: number): void => setIndex(Math.max(0, Math.min(target, steps.length - 1)));
+  // The buttons skip events at which the learner's code does not run.
+  const previousIndex = steps.findLastIndex(({ hits }, position) => position < index && hits.length > 0);
+  const nextIndex = steps.findIndex(({ hits }, position) => position > index && hits.length > 0);
   const onKeyDown = (event: KeyboardEvent): void => {
-    const by: { readonly [key: string]: number } = { ArrowUp: -1, ArrowLeft: -1, ArrowDown: 1, ArrowRight: 1 };
-    const to = { Home: 0, End: Infinity }[event.key] ?? index + (by[event.key] ?? NaN);
-    if (Number.isNaN(to) || event.altKey || event.ctrlKey || event.metaKey) return;
+    const offsetByKey: { readonly [key: string]: number } = { ArrowUp: -1, ArrowLeft: -1, ArrowDown: 1, ArrowRight: 1 };
+    const target = { Home: 0, End: Infinity }[event.key] ?? index + (offsetByKey[event.key] ?? NaN);
+    if (Number.isNaN(target) || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     event.stopPropagation();
-    go(to);
+    goToStep(target);
   };
-  const button = (label: string, to: number): JSX.Element => (
-    <button type="button" class="small" aria-disabled={to < 0} onClick={() => to >= 0 && go(to)} onKeyDown={onKeyDown}>
+  const stepButton = (label: string, target: number): JSX.Element => (
+    <button
+      type="button"
+      class="small"
+      aria-disabled={target < 0}
+      onClick={() => target >= 0 && goToStep(target)}
+      onKeyDown={onKeyDown}
+    >
       {label}
     </button>
   );
@@ -94,18 +100,22 @@ export function CaseWithCode({ stepped, title }: { stepped: SteppedCase; title: 
         <p class="kicker grow">{title}</p>
         <span class="soft" role="status">
           Step {index + 1} of {steps.length}
-          {isPart ? " (earlier steps are left out)" : ""}
+          {isTruncated ? " (earlier steps are left out)" : ""}
         </span>
-        {button("Step back", back)}
-        {button("Step forward", forward)}
+        {stepButton("Step back", previousIndex)}
+        {stepButton("Step forward", nextIndex)}
       </div>
       <ol aria-label="Steps" ref={list} onKeyDown={onKeyDown}>
-        {steps.map((one, at) => (
-          <Step key={at} step={one} isChosen={at === index} onChoose={() => go(at)} />
+        {steps.map((caseStep, position) => (
+          <StepItem key={position} step={caseStep} isChosen={position === index} onChoose={() => goToStep(position)} />
         ))}
       </ol>
       <div class="step-code" style={{ "--lines": height }}>
-        <LinesPanel lines={lines} step={step} onGo={(event) => go(steps.findIndex((one) => one.event === event))} />
+        <LinesPanel
+          lines={lines}
+          step={step}
+          onGo={(event) => goToStep(steps.findIndex((caseStep) => caseStep.event === event))}
+        />
         {step.given.length === 0 ? null : (
           <p class="step-given" tabIndex={0}>
             <b>Before this step:</b> {step.given.join("\n")}
@@ -119,21 +129,21 @@ export function CaseWithCode({ stepped, title }: { stepped: SteppedCase; title: 
 interface RunProperties {
   readonly stepped: SteppedCase;
   readonly bundle: NonNullable<NonNullable<Check["run"]>["bundle"]>;
-  /** The run without the code. */
+  /** The run's ordinary drawing, shown if the player cannot be paired with the code. */
   readonly drawing: JSX.Element;
 }
 
 /** The run's player, which opens at the step that most probably holds the mistake. */
 export function RunWithCode({ stepped, bundle, drawing }: RunProperties): JSX.Element {
-  const shown = useMemo(() => {
+  const playerProperties = useMemo(() => {
     const model = readModel(bundle[playerMimeType]);
     if (typeof model === "string") return undefined;
-    const first = model.steps.findIndex(({ event }) => event === stepped.steps[stepped.opening]!.event);
-    // The lines must cover what the player shows.
-    if (first < 0 || model.steps[0]!.event < stepped.steps[0]!.event) return undefined;
-    return { value: { ...model, first, whole: true }, lines: linesOf(stepped) };
+    const initialStep = model.steps.findIndex(({ event }) => event === stepped.steps[stepped.opening]!.event);
+    // Fall back if the player begins before the first step whose executed lines were recorded.
+    if (initialStep < 0 || model.steps[0]!.event < stepped.steps[0]!.event) return undefined;
+    return { value: { ...model, first: initialStep, whole: true }, lines: runLinesOf(stepped) };
   }, [stepped, bundle]);
-  if (shown !== undefined) return <PlayerOutput {...shown} />;
+  if (playerProperties !== undefined) return <PlayerOutput {...playerProperties} />;
   return (
     <>
       <CaseWithCode stepped={stepped} title="The run's events, next to your code" />

@@ -14,44 +14,44 @@ export const stillCells = new Set<string>();
 /** A `dangerouslySetInnerHTML` value that makes Preact leave an element's content alone during hydration. */
 export const leftAlone = { __html: "" };
 
-const lookAgainMs = 1000;
-const isSelectedIn = (element: HTMLElement): boolean => {
+const retryDelayMs = 1000;
+const containsSelection = (element: HTMLElement): boolean => {
   const selection = getSelection();
   return selection !== null && !selection.isCollapsed && selection.containsNode(element, true);
 };
 
-export function StillCell({ id, onWake }: { id: string; onWake: () => void }): JSX.Element {
+export function StillCell({ id, onWake: onHydrate }: { id: string; onWake: () => void }): JSX.Element {
   const element = useRef<HTMLElement>(null);
-  const wake = (clicked?: MouseEvent): void => {
-    const old = element.current;
-    if (old === null || !stillCells.delete(id)) return;
+  const hydrate = (clickEvent?: MouseEvent): void => {
+    const staticElement = element.current;
+    if (staticElement === null || !stillCells.delete(id)) return;
     const { activeElement } = document;
-    const hasFocus = old.contains(activeElement);
-    onWake();
-    // Preact renders at the end of this task.
+    const hasFocus = staticElement.contains(activeElement);
+    onHydrate();
+    // Wait until Preact has rendered the live cell, which happens at the end of this task.
     setTimeout(() => {
       const cell = elementOf(id);
       if (cell === null) return;
-      if (hasFocus) focusAgain(counterpart(activeElement!, old, cell) ?? cell);
-      const target = clicked?.target instanceof Element ? counterpart(clicked.target, old, cell) : null;
-      if (target !== null) clickAgain(target, clicked!);
+      if (hasFocus) focusAgain(counterpart(activeElement!, staticElement, cell) ?? cell);
+      const target = clickEvent?.target instanceof Element ? counterpart(clickEvent.target, staticElement, cell) : null;
+      if (target !== null) clickAgain(target, clickEvent!);
     });
   };
   useLayoutEffect(() => {
-    const place = element.current!;
-    let callOff = (): void => {};
+    const section = element.current!;
+    let cancel = (): void => {};
     let timer: ReturnType<typeof setTimeout> | null = null;
-    const come = (): void => {
+    const tryHydrate = (): void => {
       // Replacing the cell would clear the reader's text selection.
-      if (isSelectedIn(place)) timer = setTimeout(wait, lookAgainMs);
-      else wake();
+      if (containsSelection(section)) timer = setTimeout(scheduleHydration, retryDelayMs);
+      else hydrate();
     };
-    const wait = (): void => {
-      callOff = whenNear(place, come);
+    const scheduleHydration = (): void => {
+      cancel = whenNear(section, tryHydrate);
     };
-    wait();
+    scheduleHydration();
     return () => {
-      callOff();
+      cancel();
       if (timer !== null) clearTimeout(timer);
     };
   }, []);
@@ -59,12 +59,12 @@ export function StillCell({ id, onWake }: { id: string; onWake: () => void }): J
     <section
       ref={element}
       dangerouslySetInnerHTML={leftAlone}
-      onPointerEnter={({ buttons }) => buttons === 0 && wake()}
-      onFocusIn={() => wake()}
+      onPointerEnter={({ buttons }) => buttons === 0 && hydrate()}
+      onFocusIn={() => hydrate()}
       onClick={(event) => {
-        // The browser itself follows links and opens what is folded.
-        const isDone = event.target instanceof Element && event.target.closest("a, summary") !== null;
-        wake(isDone ? undefined : event);
+        // The browser itself follows links and toggles `details`, so such clicks must not be replayed.
+        const isHandledNatively = event.target instanceof Element && event.target.closest("a, summary") !== null;
+        hydrate(isHandledNatively ? undefined : event);
       }}
     />
   );

@@ -16,14 +16,22 @@ import { PlainPage } from "./plain-page";
 import { Prose } from "./prose";
 
 const codeChoices = { safe: "Without answers to exercises", all: "All, with answers to exercises", none: "None" };
-type CodeShown = keyof typeof codeChoices;
+type CodeVisibility = keyof typeof codeChoices;
 
-function SummaryCell({ cell, chapter, code }: { cell: Cell; chapter: string; code: CodeShown }): JSX.Element | null {
-  const place = { cellId: `${chapter}-${cell.id}`, folder: "notebooks" };
-  if (cell.kind !== "code") return <Prose source={cell.source.replace(/^## Summary\s*/, "")} {...place} />;
+function SummaryCell({
+  cell,
+  chapter,
+  code,
+}: {
+  cell: Cell;
+  chapter: string;
+  code: CodeVisibility;
+}): JSX.Element | null {
+  const cellContext = { cellId: `${chapter}-${cell.id}`, folder: "notebooks" };
+  if (cell.kind !== "code") return <Prose source={cell.source.replace(/^## Summary\s*/, "")} {...cellContext} />;
   const warning = spoilerWarning(cell);
-  const isMechanism = warning !== null || (foldedLine(cell) === null && !showsOnlyFigures(cell));
-  if (isMechanism && code === "none") return null;
+  const isMainCode = warning !== null || (foldedLine(cell) === null && !showsOnlyFigures(cell));
+  if (isMainCode && code === "none") return null;
   if (warning !== null && code === "safe")
     return (
       <p class="spoiler">
@@ -32,16 +40,22 @@ function SummaryCell({ cell, chapter, code }: { cell: Cell; chapter: string; cod
     );
   return (
     <>
-      {isMechanism ? <Prose source={`~~~~~~ts\n${cell.source}\n~~~~~~`} {...place} /> : null}
+      {isMainCode ? <Prose source={`~~~~~~ts\n${cell.source}\n~~~~~~`} {...cellContext} /> : null}
       <OutputArea
         outputs={cell.outputs}
-        context={{ ...place, executionCount: null, settlement: null, onGo: () => {} }}
+        context={{ ...cellContext, executionCount: null, settlement: null, onGo: () => {} }}
       />
     </>
   );
 }
 
-function Summary({ summary: { id, title, cells }, code }: { summary: ChapterSummary; code: CodeShown }): JSX.Element {
+function Summary({
+  summary: { id, title, cells },
+  code,
+}: {
+  summary: ChapterSummary;
+  code: CodeVisibility;
+}): JSX.Element {
   const notebook = useMemo(() => readNotebook({ nbformat: 4, cells }), [cells]);
   return (
     <section id={`summary-${id}`} tabIndex={-1}>
@@ -57,25 +71,25 @@ function Summary({ summary: { id, title, cells }, code }: { summary: ChapterSumm
   );
 }
 
-function jumpTo(event: Event, chapter: string): void {
+function jumpToSummary(event: Event, chapter: string): void {
   event.preventDefault();
   const section = document.getElementById(`summary-${chapter}`);
   section?.focus({ preventScroll: true });
   section?.scrollIntoView();
 }
 
-function AllSummaries({ all }: { all: readonly ChapterSummary[] }): JSX.Element {
-  const [code, setCode] = useState<CodeShown>("safe");
-  const hasAnswers = all.some(({ cells }) => cells.some((cell) => spoilerWarning(cell) !== null));
+function AllSummaries({ all: chapters }: { all: readonly ChapterSummary[] }): JSX.Element {
+  const [code, setCode] = useState<CodeVisibility>("safe");
+  const hasAnswers = chapters.some(({ cells }) => cells.some((cell) => spoilerWarning(cell) !== null));
   const choices = Object.entries(codeChoices).filter(([value]) => value !== "all" || hasAnswers);
-  if (all.length === 0) return <p>No chapter of this course has a summary.</p>;
+  if (chapters.length === 0) return <p>No chapter of this course has a summary.</p>;
   return (
-    // A printer needs every drawing, not only those near the window.
+    // Turn off lazy rendering, since printing needs every drawing, not only those near the viewport.
     <MadeAtOnce.Provider value>
       <div class="summaries-tools">
         <label>
           Code:{" "}
-          <select value={code} onChange={({ currentTarget }) => setCode(currentTarget.value as CodeShown)}>
+          <select value={code} onChange={({ currentTarget }) => setCode(currentTarget.value as CodeVisibility)}>
             {choices.map(([value, label]) => (
               <option key={value} value={value}>
                 {label}
@@ -88,13 +102,13 @@ function AllSummaries({ all }: { all: readonly ChapterSummary[] }): JSX.Element 
         </button>
       </div>
       <nav aria-label="Summaries">
-        {all.map(({ id, title }) => (
-          <a key={id} href={addressOf(id, { section: "summary" })} onClick={(event) => jumpTo(event, id)}>
+        {chapters.map(({ id, title }) => (
+          <a key={id} href={addressOf(id, { section: "summary" })} onClick={(event) => jumpToSummary(event, id)}>
             {numberOf(id)} · {title}
           </a>
         ))}
       </nav>
-      {all.map((summary) => (
+      {chapters.map((summary) => (
         <Summary key={summary.id} summary={summary} code={code} />
       ))}
     </MadeAtOnce.Provider>
@@ -102,18 +116,18 @@ function AllSummaries({ all }: { all: readonly ChapterSummary[] }): JSX.Element 
 }
 
 export function Summaries({ onMenu }: { onMenu: () => void }): JSX.Element {
-  const [loaded, setLoaded] = useState<readonly ChapterSummary[] | { readonly failed: string } | null>(null);
-  const load = (): void => void summaries().then(setLoaded, (error: unknown) => setLoaded({ failed: reasonOf(error) }));
+  const [result, setResult] = useState<readonly ChapterSummary[] | { readonly failed: string } | null>(null);
+  const load = (): void => void summaries().then(setResult, (error: unknown) => setResult({ failed: reasonOf(error) }));
   useEffect(load, []);
   return (
-    <PlainPage name="summaries" title="Summaries" isBusy={loaded === null} onMenu={onMenu}>
+    <PlainPage name="summaries" title="Summaries" isBusy={result === null} onMenu={onMenu}>
       <p class="soft">
         Each chapter's idea, its use and cost, and the correct mechanism. They reveal the answers to predictions.
       </p>
-      {loaded === null ? null : "failed" in loaded ? (
-        <NotLoaded what="The summaries" reason={loaded.failed} load={load} />
+      {result === null ? null : "failed" in result ? (
+        <NotLoaded what="The summaries" reason={result.failed} load={load} />
       ) : (
-        <AllSummaries all={loaded} />
+        <AllSummaries all={result} />
       )}
     </PlainPage>
   );

@@ -1,4 +1,4 @@
-/** A text cell: prose to read; its Markdown to edit. */
+/** A text cell, shown as rendered Markdown or, while it is edited, as source. */
 import { EditorSelection } from "@codemirror/state";
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
@@ -13,10 +13,10 @@ import { OtherVersion } from "./other-version";
 import { Prose } from "./prose";
 import { useEditor } from "./use-editor";
 
-function Source({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.Element {
-  const place = useRef<HTMLDivElement>(null);
+function MarkdownEditor({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.Element {
+  const container = useRef<HTMLDivElement>(null);
   const { document } = chapter;
-  const done = (): boolean => {
+  const finishEditing = (): boolean => {
     document.showSource(cell.id, false);
     document.select(cell.id, { scroll: false });
     return true;
@@ -30,8 +30,8 @@ function Source({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.El
           return true;
         },
       },
-      { key: "Mod-Enter", run: done },
-      { key: "Ctrl-Enter", run: done },
+      { key: "Mod-Enter", run: finishEditing },
+      { key: "Ctrl-Enter", run: finishEditing },
       {
         key: "Escape",
         run: () => {
@@ -42,7 +42,7 @@ function Source({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.El
     ],
     [chapter, cell.id],
   );
-  const editor = useEditor(place, cell.source, () => document.cell(cell.id)?.source ?? "", {
+  const editor = useEditor(container, cell.source, () => document.cell(cell.id)?.source ?? "", {
     language: "markdown",
     label: "Text of the cell (Markdown)",
     hint: "Text, in Markdown",
@@ -50,26 +50,26 @@ function Source({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.El
     onChange: (text) => document.change((notebook) => setSource(notebook, cell.id, text)),
     onFocus: () => document.noteFocus(cell.id, "edit"),
   });
-  const request = useFocusRequest(chapter, cell.id);
+  const focusRequest = useFocusRequest(chapter, cell.id);
   useLayoutEffect(() => {
-    const view = request?.target === "editor" ? editor.open() : null;
-    if (request === null || view === null) return;
-    if (request.caret !== undefined) {
-      const at = request.caret === "start" ? 0 : view.state.doc.length;
-      view.dispatch({ selection: EditorSelection.cursor(at) });
+    const view = focusRequest?.target === "editor" ? editor.open() : null;
+    if (focusRequest === null || view === null) return;
+    if (focusRequest.caret !== undefined) {
+      const offset = focusRequest.caret === "start" ? 0 : view.state.doc.length;
+      view.dispatch({ selection: EditorSelection.cursor(offset) });
     }
     view.focus();
-  }, [request]);
+  }, [focusRequest]);
   return (
     <div class="code-cell text-source">
       <div class="cell-bar">
         <span class="cell-language">Text (Markdown)</span>
         <span class="grow" />
-        <button type="button" class="small" onClick={done}>
+        <button type="button" class="small" onClick={finishEditing}>
           Done
         </button>
       </div>
-      <div class="cell-editor" ref={place} />
+      <div class="cell-editor" ref={container} />
     </div>
   );
 }
@@ -83,16 +83,16 @@ export function TextCell({
   cell: Cell;
   position: number;
 }): JSX.Element {
-  const shown = useComputed(() => chapter.document.sourcesShown.value.has(cell.id)).value;
-  const asSource = cell.kind === "raw" || shown;
-  const empty = cell.source.trim() === "";
+  const isEditing = useComputed(() => chapter.document.sourcesShown.value.has(cell.id)).value;
+  const showsSource = cell.kind === "raw" || isEditing;
+  const isEmpty = cell.source.trim() === "";
   return (
     <CellFrame chapter={chapter} cell={cell} label={`Text cell ${position + 1}`}>
-      {asSource ? (
-        <Source chapter={chapter} cell={cell} />
+      {showsSource ? (
+        <MarkdownEditor chapter={chapter} cell={cell} />
       ) : (
         <div class="text-cell" onDblClick={() => chapter.document.edit(cell.id)}>
-          {empty ? (
+          {isEmpty ? (
             <p class="soft empty-text">Empty text cell. Press Enter to edit.</p>
           ) : (
             <Prose

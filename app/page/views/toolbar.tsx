@@ -24,7 +24,7 @@ import { RunOutdated } from "./outdated";
 import { click } from "./second-click";
 import { useSlowSave } from "./use-slow-save";
 
-const kernelWords: Record<KernelState["kind"], string> = {
+const kernelLabels: Record<KernelState["kind"], string> = {
   starting: "Starting",
   idle: "Ready",
   busy: "Busy",
@@ -34,26 +34,26 @@ const kernelWords: Record<KernelState["kind"], string> = {
   failed: "Cannot run code",
 };
 
-function KernelDot({ state }: { state: KernelState }): JSX.Element {
+function KernelStatus({ state }: { state: KernelState }): JSX.Element {
   // Start with the prerendered state, because hydration does not patch differences.
   const [kind, setKind] = useState<KernelState["kind"]>("starting");
   useLayoutEffect(() => setKind(state.kind), [state.kind]);
-  const words = kernelWords[kind];
+  const label = kernelLabels[kind];
   return (
-    <span class={`kernel-state kernel-${kind}`} data-kernel={kind} title={words}>
+    <span class={`kernel-state kernel-${kind}`} data-kernel={kind} title={label}>
       <span class="dot" aria-hidden="true" />
-      <span class="kernel-words">{words}</span>
+      <span class="kernel-words">{label}</span>
     </span>
   );
 }
 
-function showUnsaved({ cellId }: ExerciseSession): void {
+function scrollToUnsavedAnswer({ cellId }: ExerciseSession): void {
   const bar = elementOf(cellId)?.querySelector<HTMLElement>(".exercise-bar, .lab-bar");
   if (bar) putInView(bar);
 }
 
-/** "Saved" only if the notebook and all of the chapter's answers are. */
-function SaveWord({ state, onSave }: { state: SaveState; onSave: () => void }): JSX.Element {
+/** The save status. It says "Saved" only if neither the notebook nor any exercise's answer has failed to save. */
+function SaveStatus({ state, onSave }: { state: SaveState; onSave: () => void }): JSX.Element {
   const isSlow = useSlowSave(state.kind === "saving");
   if (state.kind === "failed") {
     return (
@@ -62,10 +62,17 @@ function SaveWord({ state, onSave }: { state: SaveState; onSave: () => void }): 
       </button>
     );
   }
-  const unsaved = openSessions.value.find(({ exercise }) => ["newer", "failed"].includes(exercise.state.value.kind));
-  if (unsaved !== undefined) {
+  const unsavedSession = openSessions.value.find(({ exercise }) =>
+    ["newer", "failed"].includes(exercise.state.value.kind),
+  );
+  if (unsavedSession !== undefined) {
     return (
-      <button type="button" class="small save-failed" data-save="answer" onClick={() => showUnsaved(unsaved)}>
+      <button
+        type="button"
+        class="small save-failed"
+        data-save="answer"
+        onClick={() => scrollToUnsavedAnswer(unsavedSession)}
+      >
         Unsaved answer. Show it
       </button>
     );
@@ -77,13 +84,13 @@ function SaveWord({ state, onSave }: { state: SaveState; onSave: () => void }): 
   );
 }
 
-/** How far a run of several cells is, and about how long the rest will take. */
-function RunCount({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
+/** The progress of running several cells, with an estimate of the remaining time. */
+function RunProgress({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
   const batch = chapter.runner.batch.value;
   if (batch === null) return null;
-  const { ids, ended } = batch;
+  const { ids, ended: finishedCount } = batch;
   if (ids.length === 1) return <span class="run-count">running</span>;
-  const left = chapter.times.of(ids.slice(ended), ids);
+  const remainingTime = chapter.times.of(ids.slice(finishedCount), ids);
   return (
     <span
       class="run-count"
@@ -91,15 +98,15 @@ function RunCount({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
       aria-label="Cells run"
       aria-valuemin={0}
       aria-valuemax={ids.length}
-      aria-valuenow={ended}
+      aria-valuenow={finishedCount}
     >
-      {`running ${Math.min(ended + 1, ids.length)} of ${ids.length}`}
-      {left === null ? "" : `, ${roughly(left)} left`}
+      {`running ${Math.min(finishedCount + 1, ids.length)} of ${ids.length}`}
+      {remainingTime === null ? "" : `, ${roughly(remainingTime)} left`}
     </span>
   );
 }
 
-async function readProtocols({ document }: OpenChapter): Promise<void> {
+async function openProtocolReader({ document }: OpenChapter): Promise<void> {
   const { readOfChapter } = await import("../lines/reader");
   readOfChapter(document.cells.map(({ source }) => source).join("\n"));
 }
@@ -110,9 +117,9 @@ function ChapterMenu({ chapter }: { chapter: OpenChapter }): JSX.Element {
       label="Chapter actions"
       icon="more"
       items={[
-        // The bar itself has Run all, Interrupt, and a button for cells that are out of date.
+        // "Run all", "Interrupt" and "Run … out of date" are not listed, since they have buttons in the toolbar.
         { label: "Present", act: () => present(true) },
-        { label: "Read the protocol", act: () => void readProtocols(chapter) },
+        { label: "Read the protocol", act: () => void openProtocolReader(chapter) },
         { label: "Keys", keys: "H", act: () => (chapter.keySheetShown.value = true) },
         { label: "Restart and clear variables", keys: "0 0", act: () => void chapter.restart(), parted: true },
         { label: "Restart and run all", act: () => void chapter.restartAndRunAll() },
@@ -165,9 +172,9 @@ export function Toolbar({
       </span>
       {isOnEveningRoute(chapter.id) ? <EveningBadge /> : null}
       <span class="grow" />
-      <RunCount chapter={chapter} />
-      <SaveWord state={chapter.saver.state.value} onSave={() => void chapter.saver.saveNow()} />
-      <KernelDot state={chapter.kernel.state.value} />
+      <RunProgress chapter={chapter} />
+      <SaveStatus state={chapter.saver.state.value} onSave={() => void chapter.saver.saveNow()} />
+      <KernelStatus state={chapter.kernel.state.value} />
       {busy ? null : <RunOutdated chapter={chapter} />}
       {busy ? (
         <button

@@ -1,4 +1,4 @@
-/** The editor of an exercise's file, in a chapter or a workbench: its keys, and the marks of type errors. */
+/** The hook for the editor of an exercise's file, in a chapter or a lab's workbench, with shortcuts and type errors. */
 import type { Extension } from "@codemirror/state";
 import type { EditorView } from "@codemirror/view";
 import type { RefObject } from "preact";
@@ -7,23 +7,23 @@ import { perform, showMarks } from "../editor/editor";
 import type { ExerciseSession } from "../state/exercise-session";
 import { useEditor, type LazyEditor } from "./use-editor";
 
-const lookAfterMs = 400;
+const typeCheckDelayMs = 400;
 
 export type Parts = Pick<ExerciseSession, "exercise" | "grading" | "chapter">;
 
 /** Underlines type errors, shortly after the last keystroke. */
-function useTypeMarks(view: { readonly current: EditorView | null }, { exercise, grading }: Parts): void {
+function useTypeDiagnostics(editor: { readonly current: EditorView | null }, { exercise, grading }: Parts): void {
   const text = exercise.text.value;
   useEffect(() => {
-    const timer = setTimeout(() => void grading.lookAtTypes(text), lookAfterMs);
+    const timer = setTimeout(() => void grading.lookAtTypes(text), typeCheckDelayMs);
     return () => clearTimeout(timer);
   }, [text]);
-  const faults = grading.faults.value;
+  const diagnostics = grading.faults.value;
   useEffect(() => {
-    // Marks of an older text would stand in the wrong place.
-    if (view.current === null || view.current.state.doc.toString() !== faults.text) return;
-    showMarks(view.current, faults.marks);
-  }, [faults, view.current]);
+    // Skip diagnostics for an older text, since their positions would be wrong.
+    if (editor.current === null || editor.current.state.doc.toString() !== diagnostics.text) return;
+    showMarks(editor.current, diagnostics.marks);
+  }, [diagnostics, editor.current]);
 }
 
 interface Options {
@@ -34,13 +34,13 @@ interface Options {
 }
 
 export function useAnswerEditor(
-  place: RefObject<HTMLDivElement | null>,
-  parts: Parts,
+  container: RefObject<HTMLDivElement | null>,
+  context: Parts,
   { onCheck, onLeave, extensions = [] }: Options,
 ): LazyEditor {
-  const { exercise, grading, chapter } = parts;
+  const { exercise, grading, chapter } = context;
   const { path = "", task = null } = exercise.file.value ?? {};
-  const view = useEditor(place, exercise.text.value, () => exercise.text.peek(), {
+  const editor = useEditor(container, exercise.text.value, () => exercise.text.peek(), {
     language: "typescript",
     label: `File ${path}`,
     lineNumbers: true,
@@ -53,9 +53,9 @@ export function useAnswerEditor(
       { key: "Escape", run: perform(onLeave) },
     ],
     onChange: (text) => exercise.edit(text),
-    // A site loads the compiler only now.
+    // Check types on focus too: a static site does not load the compiler until then.
     onFocus: () => void grading.lookAtTypes(exercise.text.peek()),
   });
-  useTypeMarks(view, parts);
-  return view;
+  useTypeDiagnostics(editor, context);
+  return editor;
 }

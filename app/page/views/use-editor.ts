@@ -11,13 +11,13 @@ import { whenNear } from "../near";
 
 /** A lazily created editor. Its component re-renders when it is created. */
 export interface LazyEditor {
-  /** Null until it is made. */
+  /** Null until the editor is created. */
   readonly current: EditorView | null;
-  /** The editor, made now if need be; null when its component is gone. */
+  /** Returns the editor, creating it if necessary. Null if its component is not mounted. */
   open(): EditorView | null;
 }
 
-class Place implements LazyEditor {
+class EditorHandle implements LazyEditor {
   current: EditorView | null = null;
   make: (() => EditorView) | null = null;
 
@@ -28,60 +28,60 @@ class Place implements LazyEditor {
 
 /**
  * @param text the rendered text; a change triggers synchronization
- * @param latest reads the current text, which may be newer than the rendered one
+ * @param getLatestText reads the current text, which may be newer than the rendered one
  */
 export function useEditor(
-  place: RefObject<HTMLDivElement | null>,
+  container: RefObject<HTMLDivElement | null>,
   text: string,
-  latest: () => string,
+  getLatestText: () => string,
   options: Omit<EditorOptions, "parent" | "text">,
 ): LazyEditor {
-  const editor = useMemo(() => new Place(), []);
-  const [, setMade] = useState(false);
-  const given = useRef(options);
-  given.current = options;
+  const editor = useMemo(() => new EditorHandle(), []);
+  const [, setCreated] = useState(false);
+  const latestOptions = useRef(options);
+  latestOptions.current = options;
   useLayoutEffect(() => {
-    const parent = place.current;
+    const parent = container.current;
     if (parent === null) return;
-    const callOff = whenNear(parent, () => void editor.open());
+    const cancelLazyCreation = whenNear(parent, () => void editor.open());
     /** A click on the placeholder creates the editor and places the caret. */
-    const openHere = (event: MouseEvent): void => {
+    const openAtPointer = (event: MouseEvent): void => {
       if (event.button !== 0 || editor.current !== null) return;
       const view = editor.open();
       if (view === null) return;
       event.preventDefault();
-      const at = view.posAtCoords({ x: event.clientX, y: event.clientY }, false);
-      view.dispatch({ selection: { anchor: at } });
+      const offset = view.posAtCoords({ x: event.clientX, y: event.clientY }, false);
+      view.dispatch({ selection: { anchor: offset } });
       view.focus();
     };
     editor.make = () => {
-      callOff();
+      cancelLazyCreation();
       parent.replaceChildren();
       editor.current = createEditor({
-        ...given.current,
+        ...latestOptions.current,
         parent,
-        text: latest(),
-        // Read at each call: the component may have been given other functions since.
-        onChange: (changed) => given.current.onChange(changed),
-        onFocus: () => given.current.onFocus?.(),
+        text: getLatestText(),
+        // Look the callbacks up on each call, since a later render may pass new ones.
+        onChange: (newText) => latestOptions.current.onChange(newText),
+        onFocus: () => latestOptions.current.onFocus?.(),
       });
-      setMade(true);
+      setCreated(true);
       return editor.current;
     };
-    parent.addEventListener("mousedown", openHere);
+    parent.addEventListener("mousedown", openAtPointer);
     return () => {
-      callOff();
-      parent.removeEventListener("mousedown", openHere);
+      cancelLazyCreation();
+      parent.removeEventListener("mousedown", openAtPointer);
       editor.current?.destroy();
       editor.current = editor.make = null;
     };
-    // The editor is made once; later texts come in below.
+    // No dependencies: the editor is created once, and the effects below apply later changes of the text.
   }, []);
   useLayoutEffect(() => {
-    if (editor.current === null) place.current?.replaceChildren(stillCode({ ...given.current, text }));
+    if (editor.current === null) container.current?.replaceChildren(stillCode({ ...latestOptions.current, text }));
   }, [text, options.task]);
   useEffect(() => {
-    if (editor.current !== null) replaceText(editor.current, latest());
+    if (editor.current !== null) replaceText(editor.current, getLatestText());
   }, [text]);
   return editor;
 }

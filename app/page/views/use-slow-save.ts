@@ -4,13 +4,13 @@
  */
 import { useEffect, useState } from "preact/hooks";
 
-const slowMs = 1000;
+const slowSaveThresholdMs = 1000;
 
 export function useSlowSave(isSaving: boolean): boolean {
   const [isSlow, setSlow] = useState(false);
   useEffect(() => {
     if (!isSaving) return setSlow(false);
-    const timer = setTimeout(() => setSlow(true), slowMs);
+    const timer = setTimeout(() => setSlow(true), slowSaveThresholdMs);
     return () => clearTimeout(timer);
   }, [isSaving]);
   return isSaving && isSlow;

@@ -5,7 +5,8 @@ import { reasonOf } from "../model/errors";
 import { loadCourse } from "../state/course";
 import { canShare, loadWorkState, saveWork, tell, told, workState } from "../state/work-file";
 
-const warnings = {
+/** By how long the browser stores the work: for good, until space runs out, for a week, or until the tab closes. */
+const warningByRetention = {
   good: "",
   space:
     " The browser may delete them when the disk is nearly full. If this is a private window, it deletes them when you " +
@@ -17,13 +18,13 @@ const warnings = {
 /** A reminder to export, if the browser will delete the work when the tab closes or after a week. */
 export function SaveReminder(): JSX.Element | null {
   useEffect(() => void loadWorkState().catch(() => undefined), []);
-  const { keptFor, isUnsaved } = workState.value ?? {};
-  if (isUnsaved !== true || (keptFor !== "week" && keptFor !== "tab")) return null;
+  const { keptFor: retention, isUnsaved } = workState.value ?? {};
+  if (isUnsaved !== true || (retention !== "week" && retention !== "tab")) return null;
   return (
     <div class="banner banner-warn" role="note">
       <p>
         <strong>Your newest answers and edits are in this browser only.</strong>
-        {warnings[keptFor]}
+        {warningByRetention[retention]}
       </p>
       <button type="button" class="small" onClick={() => void saveWork(canShare() ? "share" : "download")}>
         Save them as a file
@@ -33,31 +34,31 @@ export function SaveReminder(): JSX.Element | null {
 }
 
 export function YourWork(): JSX.Element {
-  const file = useRef<HTMLInputElement>(null);
-  const bringIn = async (): Promise<void> => {
-    const chosen = file.current?.files?.[0];
-    if (chosen === undefined) return;
-    tell(`Loading ${chosen.name} … Keep this page open.`);
+  const fileInput = useRef<HTMLInputElement>(null);
+  const importFile = async (): Promise<void> => {
+    const selectedFile = fileInput.current?.files?.[0];
+    if (selectedFile === undefined) return;
+    tell(`Loading ${selectedFile.name} … Keep this page open.`);
     try {
       const work = await import("../client/site/work");
-      const { count, damaged } = await work.bringIn(await chosen.text());
+      const { count, damaged } = await work.bringIn(await selectedFile.text());
       await Promise.all([loadCourse(), loadWorkState()]);
-      const left = damaged.map((path) => ` Not loaded, because it is damaged: ${path}.`).join("");
-      tell(`Loaded ${count === 1 ? "1 file" : `${count} files`} and your progress.${left}`);
+      const damagedFilesNote = damaged.map((path) => ` Not loaded, because it is damaged: ${path}.`).join("");
+      tell(`Loaded ${count === 1 ? "1 file" : `${count} files`} and your progress.${damagedFilesNote}`);
     } catch (error) {
       tell(`The file was not loaded: ${reasonOf(error)}.`);
     }
     // Otherwise, choosing the same file again would fire no event.
-    if (file.current !== null) file.current.value = "";
+    if (fileInput.current !== null) fileInput.current.value = "";
   };
-  const { keptFor = "good", isUnsaved = false } = workState.value ?? {};
+  const { keptFor: retention = "good", isUnsaved = false } = workState.value ?? {};
   return (
     <section class="notebooks" aria-labelledby="your-work">
       <h2 id="your-work">Your work</h2>
       <p class="soft">
-        Your answers, edits and progress are saved in this browser only.{warnings[keptFor]} Save them as a file to keep
-        them safe, to hand them in, to go on in another browser, or to bring them into the installed course with{" "}
-        <code>distlab import</code>.
+        Your answers, edits and progress are saved in this browser only.{warningByRetention[retention]} Save them as a
+        file to keep them safe, to hand them in, to go on in another browser, or to bring them into the installed course
+        with <code>distlab import</code>.
       </p>
       {isUnsaved ? <p>You have work that has not been saved to a file yet.</p> : null}
       <p>
@@ -69,16 +70,16 @@ export function YourWork(): JSX.Element {
             Send the file
           </button>
         ) : null}{" "}
-        <button type="button" class="small" onClick={() => file.current?.click()}>
+        <button type="button" class="small" onClick={() => fileInput.current?.click()}>
           Load a file
         </button>
         <input
-          ref={file}
+          ref={fileInput}
           type="file"
           accept=".json,.txt"
           hidden
           aria-label="File of saved work"
-          onChange={() => void bringIn()}
+          onChange={() => void importFile()}
         />
       </p>
       <p role="status">{told.value}</p>

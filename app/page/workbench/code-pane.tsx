@@ -1,4 +1,7 @@
-/** The workbench's left side: the file with its versions, the editor, and below it the step that is marked. */
+/**
+ * The left side of a lab's workbench: the file bar, the editor, and a status area that describes the selected step of a
+ * failing run.
+ */
 import type { ReadonlySignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
@@ -11,21 +14,21 @@ import { useAnswerEditor } from "../views/use-answer-editor";
 import { showStep, workbenchExtensions } from "./editor-extensions";
 import type { ShownStep } from "./step";
 
-function Versions({ session: { exercise, grading } }: { session: ExerciseSession }): JSX.Element {
-  const { checked = [] } = grading.state.value ?? {};
+function LabFileBar({ session: { exercise, grading } }: { session: ExerciseSession }): JSX.Element {
+  const { checked: checkHistory = [] } = grading.state.value ?? {};
   const { path = "", content = "", pristine } = exercise.file.value ?? {};
   const labelOf = (text: string): string => {
     const fingerprint = fingerprintOf(text);
-    const passed = checked.findLast((one) => one.fingerprint === fingerprint)?.stagesPassed;
-    return passed === undefined ? "" : ` · passed ${passed === 0 ? "no stage" : `stage ${passed}`}`;
+    const stagesPassed = checkHistory.findLast((entry) => entry.fingerprint === fingerprint)?.stagesPassed;
+    return stagesPassed === undefined ? "" : ` · passed ${stagesPassed === 0 ? "no stage" : `stage ${stagesPassed}`}`;
   };
-  const milestone = milestoneOf(checked);
+  const milestone = milestoneOf(checkHistory);
   const matches = (text: string): boolean => fingerprintOf(text) === milestone?.fingerprint;
   const shortcut =
     milestone && !matches(content)
       ? { label: `Changes since stage ${milestone.stagesPassed} passed`, matches }
       : undefined;
-  const hasVersions = checked.length > 0 && (pristine === false || milestone !== undefined);
+  const hasVersions = checkHistory.length > 0 && (pristine === false || milestone !== undefined);
   return (
     <FileBar
       exercise={exercise}
@@ -35,25 +38,25 @@ function Versions({ session: { exercise, grading } }: { session: ExerciseSession
   );
 }
 
-const modifier = isMac ? "⌘" : "Ctrl";
-const keys = `${modifier}-Enter checks · F12 or ${modifier}-click goes to a definition, ${modifier}-U back · Esc leaves the editor`;
+const modifierKey = isMac ? "⌘" : "Ctrl";
+const shortcutsHint = `${modifierKey}-Enter checks · F12 or ${modifierKey}-click goes to a definition, ${modifierKey}-U back · Esc leaves the editor`;
 
 export function CodePane({
   session,
-  shown,
+  shown: selectedStep,
 }: {
   session: ExerciseSession;
   shown: ReadonlySignal<ShownStep | null>;
 }): JSX.Element {
-  const place = useRef<HTMLDivElement>(null);
-  const status = useRef<HTMLDivElement>(null);
-  const [value, setValue] = useState("");
-  const editor = useAnswerEditor(place, session, {
+  const editorContainer = useRef<HTMLDivElement>(null);
+  const statusElement = useRef<HTMLDivElement>(null);
+  const [valueAtCaret, setValueAtCaret] = useState("");
+  const editor = useAnswerEditor(editorContainer, session, {
     onCheck: () => void session.check(),
-    onLeave: () => status.current?.focus(),
-    extensions: useMemo(() => workbenchExtensions(setValue), []),
+    onLeave: () => statusElement.current?.focus(),
+    extensions: useMemo(() => workbenchExtensions(setValueAtCaret), []),
   });
-  const step = shown.value;
+  const step = selectedStep.value;
   useLayoutEffect(() => void editor.open(), []);
   useEffect(() => {
     if (editor.current === null) return;
@@ -61,14 +64,14 @@ export function CodePane({
   }, [step]);
   return (
     <section class="workbench-code" aria-label="Your code">
-      <Versions session={session} />
-      <div class="workbench-editor" ref={place} />
-      <div class="workbench-status" ref={status} tabIndex={0} role="status">
+      <LabFileBar session={session} />
+      <div class="workbench-editor" ref={editorContainer} />
+      <div class="workbench-status" ref={statusElement} tabIndex={0} role="status">
         <p>
-          {step === null ? keys : <b>{step.title}</b>}
+          {step === null ? shortcutsHint : <b>{step.title}</b>}
           {step?.values?.locals?.length ? " · Point at a variable for its value." : ""}
         </p>
-        {step === null ? null : <pre>{value || step.details.join("\n")}</pre>}
+        {step === null ? null : <pre>{valueAtCaret || step.details.join("\n")}</pre>}
       </div>
     </section>
   );

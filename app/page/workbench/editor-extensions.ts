@@ -1,4 +1,7 @@
-/** What the workbench adds to the editor: a step's marked lines, the values of variables, and going to a definition. */
+/**
+ * CodeMirror extensions for a lab's workbench: highlighting the lines that ran in a step of a failing run, showing the
+ * values of variables in that step, and "go to definition".
+ */
 import { ensureSyntaxTree, syntaxTree } from "@codemirror/language";
 import { diff } from "@codemirror/merge";
 import { ChangeSet, StateEffect, StateField, Text, type EditorState, type Extension } from "@codemirror/state";
@@ -8,43 +11,48 @@ import { isMac } from "../mac";
 import { definitionOf, nameAt, valueOf } from "../model/code-names";
 import type { ShownStep } from "./step";
 
-/** A step, and the edits that the learner has made since its answer was checked. */
-interface Marked {
+/** The highlighted step, the answer's text when it was checked, and the learner's edits since then. */
+interface StepHighlight {
   readonly step: ShownStep;
   readonly source: Text;
   readonly edits: ChangeSet;
 }
 
-/** Where a line of the checked answer begins now; undefined if it was deleted. */
-function startOf({ source, edits }: Marked, doc: Text, number: number): number | undefined {
-  if (!(number >= 1 && number <= source.lines)) return undefined;
-  const { from, to, text } = source.line(number);
+/** The offset in the current text at which a line of the checked text begins. Undefined if the line was deleted. */
+function mapLineStart({ source, edits }: StepHighlight, doc: Text, lineNumber: number): number | undefined {
+  if (!(lineNumber >= 1 && lineNumber <= source.lines)) return undefined;
+  const { from, to, text } = source.line(lineNumber);
   const [start, end] = [edits.mapPos(from + Math.max(0, text.search(/\S/)), 1), edits.mapPos(to, -1)];
   return start < end ? doc.lineAt(start).from : undefined;
 }
 
-function decorationsOf(marked: Marked | null, doc: Text): DecorationSet {
-  if (marked === null) return Decoration.none;
-  const { ran, marks } = marked.step;
-  const ranges = [...new Set([...ran, ...marks.map(({ line }) => line)])].flatMap((number) => {
-    const own = marks.filter(({ line }) => line === number);
-    const label = [...new Set(own.map((mark) => mark.label))].join(" · ");
-    const kind = own.length === 0 ? "step-ran" : own.some(({ isBad }) => isBad) ? "step-line is-bad" : "step-line";
-    const start = startOf(marked, doc, number);
+function decorationsOf(highlight: StepHighlight | null, doc: Text): DecorationSet {
+  if (highlight === null) return Decoration.none;
+  const { ran: executedLines, marks } = highlight.step;
+  const ranges = [...new Set([...executedLines, ...marks.map(({ line }) => line)])].flatMap((lineNumber) => {
+    const lineMarks = marks.filter(({ line }) => line === lineNumber);
+    const label = [...new Set(lineMarks.map((lineMark) => lineMark.label))].join(" · ");
+    const className =
+      lineMarks.length === 0
+        ? "step-ran"
+        : lineMarks.some(({ isBad: isFailure }) => isFailure)
+          ? "step-line is-bad"
+          : "step-line";
+    const start = mapLineStart(highlight, doc, lineNumber);
     return start === undefined
       ? []
-      : Decoration.line({ class: kind, attributes: label ? { "data-label": label } : {} }).range(start);
+      : Decoration.line({ class: className, attributes: label ? { "data-label": label } : {} }).range(start);
   });
   return Decoration.set(ranges, true);
 }
 
-const mark = StateEffect.define<Marked | null>();
+const setHighlight = StateEffect.define<StepHighlight | null>();
 
-const markedStep = StateField.define<Marked | null>({
+const highlightField = StateField.define<StepHighlight | null>({
   create: () => null,
-  update(marked, { effects, changes }) {
-    for (const effect of effects) if (effect.is(mark)) return effect.value;
-    return marked && !changes.empty ? { ...marked, edits: marked.edits.compose(changes) } : marked;
+  update(highlight, { effects, changes }) {
+    for (const effect of effects) if (effect.is(setHighlight)) return effect.value;
+    return highlight && !changes.empty ? { ...highlight, edits: highlight.edits.compose(changes) } : highlight;
   },
   provide: (field) => EditorView.decorations.compute([field], (state) => decorationsOf(state.field(field), state.doc)),
 });
@@ -52,31 +60,35 @@ const markedStep = StateField.define<Marked | null>({
 /** About as many lines as a small window shows. */
 const linesInView = 24;
 
-/** The line of an error or a crash, or else the middle of the screenful that has the most marks. */
-function centreOf({ marks, ran }: ShownStep): number | undefined {
-  const bad = marks.findLast(({ isBad }) => isBad);
-  if (bad !== undefined) return bad.line;
-  const lines = marks.length > 0 ? marks.map(({ line }) => line) : ran.toReversed();
+/** The line to scroll to: that of an error or a crash, or else the middle of the screenful with the most marks. */
+function centreLineOf({ marks, ran: executedLines }: ShownStep): number | undefined {
+  const errorMark = marks.findLast(({ isBad: isFailure }) => isFailure);
+  if (errorMark !== undefined) return errorMark.line;
+  const lines = marks.length > 0 ? marks.map(({ line }) => line) : executedLines.toReversed();
   const groups = lines.map((first) => lines.filter((line) => first <= line && line < first + linesInView));
-  const [best] = groups.toSorted((one, other) => other.length - one.length);
-  return best?.toSorted((one, other) => one - other)[best.length >> 1];
+  const [largestGroup] = groups.toSorted((a, b) => b.length - a.length);
+  return largestGroup?.toSorted((a, b) => a - b)[largestGroup.length >> 1];
 }
 
 /** Marks a step's lines, and scrolls to them. A line that was clicked also gets the caret. */
 export function showStep(view: EditorView, step: ShownStep | null): void {
-  if (step === null) return view.dispatch({ effects: mark.of(null) });
+  if (step === null) return view.dispatch({ effects: setHighlight.of(null) });
   const { doc } = view.state;
-  const [before, now] = [step.source ?? doc.toString(), doc.toString()];
-  const changes = diff(before, now, { scanLimit: 5000 }).map(({ fromA, toA, fromB, toB }) => ({
+  const [checkedText, currentText] = [step.source ?? doc.toString(), doc.toString()];
+  const changes = diff(checkedText, currentText, { scanLimit: 5000 }).map(({ fromA, toA, fromB, toB }) => ({
     from: fromA,
     to: toA,
-    insert: now.slice(fromB, toB),
+    insert: currentText.slice(fromB, toB),
   }));
-  const marked = { step, source: Text.of(before.split("\n")), edits: ChangeSet.of(changes, before.length) };
-  const anchor = startOf(marked, doc, step.target ?? centreOf(step) ?? 0);
-  view.dispatch({ effects: mark.of(marked) });
+  const highlight = {
+    step,
+    source: Text.of(checkedText.split("\n")),
+    edits: ChangeSet.of(changes, checkedText.length),
+  };
+  const anchor = mapLineStart(highlight, doc, step.target ?? centreLineOf(step) ?? 0);
+  view.dispatch({ effects: setHighlight.of(highlight) });
   // A result that arrives while the learner is typing must not scroll the caret away.
-  if (anchor === undefined || (view.hasFocus && before !== now)) return;
+  if (anchor === undefined || (view.hasFocus && checkedText !== currentText)) return;
   view.dispatch({
     effects: EditorView.scrollIntoView(anchor, { y: "center" }),
     ...(step.target !== undefined && { selection: { anchor } }),
@@ -86,9 +98,9 @@ export function showStep(view: EditorView, step: ShownStep | null): void {
 
 const treeOf = (state: EditorState): Tree => ensureSyntaxTree(state, state.doc.length, 200) ?? syntaxTree(state);
 
-/** The value that the name at this offset has in the marked step. */
+/** The value of the identifier at this offset in the highlighted step, as text. Empty if it is unknown. */
 function valueAt(state: EditorState, offset: number): string {
-  const values = state.field(markedStep)?.step.values;
+  const values = state.field(highlightField)?.step.values;
   const name = values && nameAt(treeOf(state), offset);
   return name ? valueOf(treeOf(state), state.doc.toString(), name, values).join("\n") : "";
 }
@@ -103,21 +115,21 @@ const valueTooltip = hoverTooltip(({ state }, offset) => {
 function goToDefinition(view: EditorView, offset: number): boolean {
   const tree = treeOf(view.state);
   const name = nameAt(tree, offset);
-  const found = name && definitionOf(tree, view.state.doc.toString(), name);
-  if (found === undefined) return false;
-  // Undoing the selection then returns to the name that was clicked.
+  const definition = name && definitionOf(tree, view.state.doc.toString(), name);
+  if (definition === undefined) return false;
+  // Put the caret on the clicked name first, so that "undo selection" (Mod-U) returns there.
   view.dispatch({ selection: { anchor: offset } });
   view.dispatch({
-    selection: { anchor: found.to, head: found.from },
-    effects: EditorView.scrollIntoView(found.from, { y: "center" }),
+    selection: { anchor: definition.to, head: definition.from },
+    effects: EditorView.scrollIntoView(definition.from, { y: "center" }),
   });
   view.focus();
   return true;
 }
 
-/** @param onValue gets the value of the name at the caret, for those who have no mouse */
+/** All of the workbench's extensions. `onValue` receives the value at the caret, for those who cannot hover. */
 export const workbenchExtensions = (onValue: (value: string) => void): Extension => [
-  markedStep,
+  highlightField,
   valueTooltip,
   keymap.of([
     { key: "F12", run: (view) => goToDefinition(view, view.state.selection.main.head), preventDefault: true },
@@ -127,7 +139,7 @@ export const workbenchExtensions = (onValue: (value: string) => void): Extension
       (isMac ? event.metaKey : event.ctrlKey) && goToDefinition(view, view.posAtCoords(event, false)),
   }),
   EditorView.updateListener.of(({ state, startState, selectionSet, docChanged }) => {
-    if (selectionSet || state.field(markedStep) !== startState.field(markedStep))
+    if (selectionSet || state.field(highlightField) !== startState.field(highlightField))
       onValue(docChanged ? "" : valueAt(state, state.selection.main.head));
   }),
 ];

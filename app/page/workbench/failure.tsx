@@ -1,4 +1,7 @@
-/** A stage's failure: the broken rule, the storyboard, and the whole run. Both mark their step in the editor. */
+/**
+ * Shows why a stage of a lab failed: the broken rule, and either the storyboard (the few steps that concern that rule)
+ * or the whole run. Selecting a step in either highlights its lines in the editor.
+ */
 import type { Signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
@@ -13,20 +16,20 @@ import { StoryboardTable } from "./storyboard";
 
 export interface PaneProperties {
   readonly session: ExerciseSession;
-  /** The step that the editor marks. */
+  /** The step whose lines the editor highlights. */
   readonly shown: Signal<ShownStep | null>;
 }
 
-/** A message in which `store.ts:12` and `line 12` lead to that line. */
-export function Message({ text, shown }: Pick<PaneProperties, "shown"> & { text: string }): JSX.Element {
-  const parts = text.split(/([\w-]+\.ts:\d+|\bline \d+)/).map((part, at) => {
-    if (at % 2 === 0) return <Words key={at} text={part} />;
-    const go = (): void => {
-      const [step, line] = [shown.peek(), Number(/\d+$/.exec(part)![0])];
-      shown.value = step?.values ? { ...step, target: line } : errorAt(line);
+/** A message in which references such as `store.ts:12` and `line 12` are buttons that jump to that line. */
+export function Message({ text, shown: selectedStep }: Pick<PaneProperties, "shown"> & { text: string }): JSX.Element {
+  const parts = text.split(/([\w-]+\.ts:\d+|\bline \d+)/).map((part, index) => {
+    if (index % 2 === 0) return <Words key={index} text={part} />;
+    const goToLine = (): void => {
+      const [step, line] = [selectedStep.peek(), Number(/\d+$/.exec(part)![0])];
+      selectedStep.value = step?.values ? { ...step, target: line } : errorAt(line);
     };
     return (
-      <button key={at} type="button" class="story-line" onClick={go}>
+      <button key={index} type="button" class="story-line" onClick={goToLine}>
         {part}
       </button>
     );
@@ -34,7 +37,7 @@ export function Message({ text, shown }: Pick<PaneProperties, "shown"> & { text:
   return <>{parts}</>;
 }
 
-/** @param event the player opens there; default: at the end */
+/** The whole failing run in a player, which opens at `event`, or at the end if that is undefined. */
 function WholeRun({
   check,
   event,
@@ -45,18 +48,18 @@ function WholeRun({
   onEvent: (event: number) => void;
 }): JSX.Element {
   const { bundle, lines = [] } = check.run ?? {};
-  const value = useMemo(() => {
+  const playerModel = useMemo(() => {
     const model = readModel(bundle?.[playerMimeType]);
     if (typeof model === "string") return undefined;
-    const first = model.steps.findLastIndex((step) => step.event <= (event ?? Infinity));
-    return { ...model, first: Math.max(0, first), whole: true };
+    const initialStep = model.steps.findLastIndex((step) => step.event <= (event ?? Infinity));
+    return { ...model, first: Math.max(0, initialStep), whole: true };
   }, [bundle]);
   const text = <Lines title="The run as text" lines={lines} />;
-  return value === undefined ? (
+  return playerModel === undefined ? (
     text
   ) : (
     <div class="whole-run" role="group" aria-label="The whole run">
-      <PlayerOutput value={value} onEvent={onEvent} />
+      <PlayerOutput value={playerModel} onEvent={onEvent} />
       <details>
         <summary>The run as text</summary>
         <pre tabIndex={0}>{lines.join("\n")}</pre>
@@ -65,14 +68,14 @@ function WholeRun({
   );
 }
 
-/** A longer message is set as plain text. */
-const headlineLength = 200;
+/** A longer failure message is shown as body text rather than as a headline. */
+const maxHeadlineLength = 200;
 
-function factsOf({ evidence, seed }: Check): string {
-  const { storyboard: story, isShrunk, situation } = evidence ?? {};
-  const count = story?.frames.filter(({ step }) => step > 0).length;
-  const found = situation && `${isShrunk ? "shrunk from" : "found by"} “${situation}”`;
-  return [count && `${count} of ${story!.steps} steps`, seed !== undefined && `seed ${seed}`, found]
+function formatRunFacts({ evidence, seed }: Check): string {
+  const { storyboard, isShrunk, situation } = evidence ?? {};
+  const frameCount = storyboard?.frames.filter(({ step }) => step > 0).length;
+  const origin = situation && `${isShrunk ? "shrunk from" : "found by"} “${situation}”`;
+  return [frameCount && `${frameCount} of ${storyboard!.steps} steps`, seed !== undefined && `seed ${seed}`, origin]
     .filter(Boolean)
     .join(" · ");
 }
@@ -85,7 +88,7 @@ interface FailureProperties extends PaneProperties {
 
 export function StageFailure(properties: FailureProperties): JSX.Element {
   const { check, session } = properties;
-  // A check of single calls is shown as in any other exercise.
+  // A check that calls the answer's functions, rather than simulating a run, is shown as in any other exercise.
   const hasCalls = check.run === undefined && (check.calls ?? check.stepped ?? check.expected) !== undefined;
   return (
     <>
@@ -99,44 +102,53 @@ export function StageFailure(properties: FailureProperties): JSX.Element {
   );
 }
 
-function Evidence({ session, shown, check, source }: FailureProperties): JSX.Element {
+/** The failure's message, and the run that shows it, as a storyboard or in full. */
+function Evidence({ session, shown: selectedStep, check, source }: FailureProperties): JSX.Element {
   const { evidence, run, stepped, hint, note, replay } = check;
-  const story = evidence?.storyboard;
-  const frames = [...(story?.frames ?? []), ...(story?.ending?.repeats ?? [])];
-  const hasStory = story !== undefined && (frames.length > 0 || story.ending !== undefined);
-  const [isWhole, setWhole] = useState(!hasStory);
-  const [chosen, setChosen] = useState(frames[0]);
-  const show = (event: number, frame = frames.find((one) => one.event === event), target?: number): void => {
-    if (frame !== undefined) setChosen(frame);
-    if (source !== undefined) shown.value = { ...stepOf(check, event, frame), source, target };
+  const storyboard = evidence?.storyboard;
+  const frames = [...(storyboard?.frames ?? []), ...(storyboard?.ending?.repeats ?? [])];
+  const hasStoryboard = storyboard !== undefined && (frames.length > 0 || storyboard.ending !== undefined);
+  const [showsWholeRun, setShowsWholeRun] = useState(!hasStoryboard);
+  const [selectedFrame, setSelectedFrame] = useState(frames[0]);
+  const selectEvent = (
+    event: number,
+    frame = frames.find((candidate) => candidate.event === event),
+    targetLine?: number,
+  ): void => {
+    if (frame !== undefined) setSelectedFrame(frame);
+    if (source !== undefined) selectedStep.value = { ...stepOf(check, event, frame), source, target: targetLine };
   };
-  const choose = (frame: StoryFrame, line?: number): void => show(frame.event, frame, line);
+  const selectFrame = (frame: StoryFrame, line?: number): void => selectEvent(frame.event, frame, line);
   useEffect(() => {
-    const first = evidence?.kind === "error" ? frames.at(-1) : frames[0];
-    if (first !== undefined) choose(first);
-    return () => void (shown.value = null);
+    const initialFrame = evidence?.kind === "error" ? frames.at(-1) : frames[0];
+    if (initialFrame !== undefined) selectFrame(initialFrame);
+    return () => void (selectedStep.value = null);
   }, []);
-  const toggle = ({ currentTarget }: Event): void => {
+  const toggleWholeRun = ({ currentTarget }: Event): void => {
     (currentTarget as Element).closest(".outcome")?.scrollTo(0, 0);
-    setWhole(!isWhole);
+    setShowsWholeRun(!showsWholeRun);
   };
-  const place = { chapter: session.chapter, cellId: session.cellId };
+  const cellContext = { chapter: session.chapter, cellId: session.cellId };
   return (
     <>
-      <p class={check.message.length > headlineLength ? "failure-sentence is-long" : "failure-sentence"}>
-        <Message text={check.message} shown={shown} />
+      <p class={check.message.length > maxHeadlineLength ? "failure-sentence is-long" : "failure-sentence"}>
+        <Message text={check.message} shown={selectedStep} />
       </p>
       {note === undefined ? null : <p class="soft">{note}</p>}
-      {isWhole ? null : <StoryboardTable story={story!} chosen={chosen} onChoose={choose} />}
-      {isWhole && run ? (
-        <WholeRun check={check} event={(chosen ?? stepped?.steps[stepped.opening])?.event} onEvent={show} />
+      {showsWholeRun ? null : <StoryboardTable story={storyboard!} chosen={selectedFrame} onChoose={selectFrame} />}
+      {showsWholeRun && run ? (
+        <WholeRun
+          check={check}
+          event={(selectedFrame ?? stepped?.steps[stepped.opening])?.event}
+          onEvent={selectEvent}
+        />
       ) : null}
-      {isWhole && replay !== undefined ? <Replay code={replay} {...place} /> : null}
+      {showsWholeRun && replay !== undefined ? <Replay code={replay} {...cellContext} /> : null}
       <div class="story-foot">
-        <span class="soft grow">{factsOf(check)}</span>
-        {hasStory && run ? (
-          <button type="button" class="quiet" onClick={toggle}>
-            {isWhole ? "Back to the storyboard" : "Open the whole run"}
+        <span class="soft grow">{formatRunFacts(check)}</span>
+        {hasStoryboard && run ? (
+          <button type="button" class="quiet" onClick={toggleWholeRun}>
+            {showsWholeRun ? "Back to the storyboard" : "Open the whole run"}
           </button>
         ) : null}
       </div>

@@ -1,4 +1,6 @@
-/** The workbench's right side: the stages as tabs, the chosen stage's specification, and its result. */
+/**
+ * The right side of a lab's workbench: a tab for each stage (task), and the selected stage's specification and result.
+ */
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import { tellingFailures } from "../../../lib/grade/feedback/explain";
@@ -16,40 +18,40 @@ import { CheckRow, Remarks } from "../views/exercise-outcome";
 import { Prose } from "../views/prose";
 import { Message, StageFailure, type PaneProperties } from "./failure";
 
-/** A result, and the text that was checked if that is known. */
+/** The result of a check, with the answer's text at that time if it is known. */
 export interface Checked {
   readonly result: ExerciseResult;
   readonly source: string | undefined;
-  /** The date of a result from an earlier visit. It is stored without its run. */
+  /** When the result was stored, if it comes from storage rather than a fresh check. Stored results lack the run. */
   readonly storedAt?: string;
 }
 
-const signs = { passed: "✓", failed: "✗", stopped: "", ahead: "" } as const;
+const signByState = { passed: "✓", failed: "✗", stopped: "", ahead: "" } as const;
 
-interface TabsProperties {
+interface StageTabsProperties {
   readonly titles: readonly string[];
   readonly states: readonly StageResult["state"][];
   readonly chosen: number;
   readonly onChoose: (stage: number) => void;
 }
 
-function Tabs({ titles, states, chosen, onChoose }: TabsProperties): JSX.Element {
+function StageTabs({ titles, states, chosen: selectedStage, onChoose }: StageTabsProperties): JSX.Element {
   return (
     <nav class="stage-tabs" aria-label="Stages">
-      {titles.map((title, at) => {
-        const state = states[at] ?? "ahead";
-        const label = `Stage ${at + 1}: ${title}${state === "ahead" ? "" : `, ${state}`}`;
+      {titles.map((title, index) => {
+        const state = states[index] ?? "ahead";
+        const label = `Stage ${index + 1}: ${title}${state === "ahead" ? "" : `, ${state}`}`;
         return (
           <button
-            key={at}
+            key={index}
             type="button"
             class={`is-${state}`}
             title={label}
             aria-label={label}
-            aria-current={chosen === at + 1}
-            onClick={() => onChoose(at + 1)}
+            aria-current={selectedStage === index + 1}
+            onClick={() => onChoose(index + 1)}
           >
-            {at + 1} <span>{title}</span> <b>{signs[state]}</b>
+            {index + 1} <span>{title}</span> <b>{signByState[state]}</b>
           </button>
         );
       })}
@@ -57,7 +59,7 @@ function Tabs({ titles, states, chosen, onChoose }: TabsProperties): JSX.Element
   );
 }
 
-/** @param isBrief whether it opens with only its first paragraph, to leave room for a result */
+/** A stage's specification. With `isBrief`, only its first paragraph shows at first, to leave room for a result. */
 function Specification({
   session: { chapter, cellId, exercise },
   stage,
@@ -67,28 +69,32 @@ function Specification({
   stage: number;
   isBrief: boolean;
 }): JSX.Element {
-  const [isOpened, setOpened] = useState(false);
-  const [hasChapter, setHasChapter] = useState(false);
+  const [isExpanded, setExpanded] = useState(false);
+  const [showsChapterText, setShowsChapterText] = useState(false);
   const cells = specificationCells(chapter.document.cells, cellId);
   const text = stageSpecification(cells, stage, exercise.file.peek()?.task ?? "");
-  const isWhole = isOpened || !isBrief;
+  const showsFullText = isExpanded || !isBrief;
   return (
     <section
-      class={isWhole ? "specification" : "specification is-brief"}
+      class={showsFullText ? "specification" : "specification is-brief"}
       aria-label={`Specification of stage ${stage}`}
     >
-      <Prose source={isWhole ? text : text.split("\n\n")[0]!} cellId={`${cellId}-stage`} folder={chapter.folder} />
-      {isWhole && cells.length > 0 ? (
-        <details onToggle={({ currentTarget }) => setHasChapter(currentTarget.open)}>
+      <Prose
+        source={showsFullText ? text : text.split("\n\n")[0]!}
+        cellId={`${cellId}-stage`}
+        folder={chapter.folder}
+      />
+      {showsFullText && cells.length > 0 ? (
+        <details onToggle={({ currentTarget }) => setShowsChapterText(currentTarget.open)}>
           <summary>The chapter's text, with the rules for all stages</summary>
-          {(hasChapter ? cells : []).map(({ id, source }) => (
+          {(showsChapterText ? cells : []).map(({ id, source }) => (
             <Prose key={id} source={source} cellId={`${id}-workbench`} folder={chapter.folder} />
           ))}
         </details>
       ) : null}
       {isBrief ? (
-        <button type="button" class="quiet" aria-expanded={isOpened} onClick={() => setOpened(!isOpened)}>
-          {isOpened ? "Shorten the specification" : "Whole specification"}
+        <button type="button" class="quiet" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+          {isExpanded ? "Shorten the specification" : "Whole specification"}
         </button>
       ) : null}
     </section>
@@ -97,26 +103,26 @@ function Specification({
 
 /** Notices about the whole file, whichever stage is selected. */
 function Notices({
-  shown,
+  shown: selectedStep,
   checked: { result, source, storedAt },
-  passed,
+  passed: passedStage,
 }: PaneProperties & { checked: Checked; passed: number }): JSX.Element {
   return (
     <>
       {storedAt === undefined ? null : (
         <p class="soft">
           Last checked on {when(storedAt)}.{source === undefined ? " Your answer has changed since." : ""}
-          {result.passed || passed > 0 ? "" : " Check again for the whole run and its variables."}
+          {result.passed || passedStage > 0 ? "" : " Check again for the whole run and its variables."}
         </p>
       )}
       {result.problems.map((problem) => (
         <p key={problem} class={problem === wasStopped ? "soft" : "bad"}>
-          <Message text={problem} shown={shown} />
+          <Message text={problem} shown={selectedStep} />
         </p>
       ))}
-      {passed === 0 ? null : (
+      {passedStage === 0 ? null : (
         <p class="stage-passed">
-          <b>✓ {result.passed ? "All stages have passed." : `Stage ${passed} has passed.`}</b>
+          <b>✓ {result.passed ? "All stages have passed." : `Stage ${passedStage} has passed.`}</b>
           {result.isQuick ? " “Check thoroughly” tries more runs and awards the points." : ""}
         </p>
       )}
@@ -124,13 +130,17 @@ function Notices({
   );
 }
 
-function Summary({ session, shown, result }: PaneProperties & { result: ExerciseResult }): JSX.Element {
+function ResultSummary({
+  session,
+  shown: selectedStep,
+  result,
+}: PaneProperties & { result: ExerciseResult }): JSX.Element {
   return (
     <>
       {result.typeErrors.length === 0 ? null : <p class="kicker">TypeScript says</p>}
-      {result.typeErrors.map((error, at) => (
-        <p key={at}>
-          <Message text={error} shown={shown} />
+      {result.typeErrors.map((error, index) => (
+        <p key={index}>
+          <Message text={error} shown={selectedStep} />
         </p>
       ))}
       <Remarks title="Your code printed" lines={result.printed} />
@@ -145,45 +155,55 @@ function Summary({ session, shown, result }: PaneProperties & { result: Exercise
   );
 }
 
-/** It is mounted anew for each result, and opens at the stage that the answer has reached. */
+/** The pane is remounted for each new result, so that it opens at the stage that the answer has reached. */
 export function StagePane({
-  checked,
+  checked: checkedAnswer,
   children,
-  ...pane
+  ...paneProperties
 }: PaneProperties & { checked: Checked | undefined; children: ComponentChildren }): JSX.Element {
-  const { grading, chapter, cellId } = pane.session;
-  const { stage: reached, stageTitles = [], checked: history = [] } = grading.state.value!;
-  const result = checked?.result;
-  // An answer that does not load says nothing about any stage.
+  const { grading, chapter, cellId } = paneProperties.session;
+  const { stage: reachedStage, stageTitles = [], checked: history = [] } = grading.state.value!;
+  const result = checkedAnswer?.result;
+  // If the answer failed to load, every check has that same error, and no stage counts as passed or failed.
   const isJudged = result?.checks.some((check) => isStopped(check) || !result.problems.includes(check.message));
   const stages = result && isJudged ? stageResults(result) : [];
-  const current = stages.find(({ state }) => state !== "passed")?.number ?? reached!.number;
-  const [chosen, setChosen] = useState(current);
-  const [isNewTask, setNewTask] = useState(result?.problems.length === 0 && !result.passed && hasJustPassed(history));
-  const states = stages.map(({ state }) => (isNewTask && state === "failed" ? "ahead" : state));
-  const checks = (states[chosen - 1] ?? "ahead") === "ahead" ? [] : stages[chosen - 1]!.checks;
-  const failed = checks.filter((one) => !one.passed && !isStopped(one) && !result!.problems.includes(one.message));
-  const [failure] = tellingFailures(failed);
-  const hasMeasures = stages[chosen - 1]?.checks.some(({ measures }) => measures !== undefined) === true;
-  const passed = result?.passed || (isNewTask && chosen === current) ? states.lastIndexOf("passed") + 1 : 0;
+  const currentStage = stages.find(({ state }) => state !== "passed")?.number ?? reachedStage!.number;
+  const [selectedStage, setSelectedStage] = useState(currentStage);
+  // Right after a stage passes, show the next one as a new task rather than as a failure.
+  const [isNewlyReached, setNewlyReached] = useState(
+    result?.problems.length === 0 && !result.passed && hasJustPassed(history),
+  );
+  const states = stages.map(({ state }) => (isNewlyReached && state === "failed" ? "ahead" : state));
+  const checks = (states[selectedStage - 1] ?? "ahead") === "ahead" ? [] : stages[selectedStage - 1]!.checks;
+  const failedChecks = checks.filter(
+    (check) => !check.passed && !isStopped(check) && !result!.problems.includes(check.message),
+  );
+  const [failure] = tellingFailures(failedChecks);
+  const hasMeasures = stages[selectedStage - 1]?.checks.some(({ measures }) => measures !== undefined) === true;
+  const passedStage =
+    result?.passed || (isNewlyReached && selectedStage === currentStage) ? states.lastIndexOf("passed") + 1 : 0;
   return (
     <section class="workbench-stage" aria-label="Task and result">
-      <Tabs titles={stageTitles} states={states} chosen={chosen} onChoose={setChosen} />
-      <div class="outcome" key={chosen} tabIndex={0} aria-busy={grading.phase.value.kind === "checking"}>
+      <StageTabs titles={stageTitles} states={states} chosen={selectedStage} onChoose={setSelectedStage} />
+      <div class="outcome" key={selectedStage} tabIndex={0} aria-busy={grading.phase.value.kind === "checking"}>
         {children}
-        {checked && <Notices {...pane} checked={checked} passed={passed} />}
-        {isNewTask && chosen === current ? (
+        {checkedAnswer && <Notices {...paneProperties} checked={checkedAnswer} passed={passedStage} />}
+        {isNewlyReached && selectedStage === currentStage ? (
           <p>
-            <button type="button" class="small" onClick={() => setNewTask(false)}>
-              {`Show how your code fails stage ${chosen}`}
+            <button type="button" class="small" onClick={() => setNewlyReached(false)}>
+              {`Show how your code fails stage ${selectedStage}`}
             </button>
           </p>
         ) : null}
         {checks.length === 0 ? (
-          <h2>{`${passed > 0 ? "Next is stage" : "Stage"} ${chosen}: ${stageTitles[chosen - 1]}`}</h2>
+          <h2>{`${passedStage > 0 ? "Next is stage" : "Stage"} ${selectedStage}: ${stageTitles[selectedStage - 1]}`}</h2>
         ) : null}
-        <Specification session={pane.session} stage={chosen} isBrief={failure !== undefined || hasMeasures} />
-        {failure && <StageFailure {...pane} check={failure} source={checked!.source} />}
+        <Specification
+          session={paneProperties.session}
+          stage={selectedStage}
+          isBrief={failure !== undefined || hasMeasures}
+        />
+        {failure && <StageFailure {...paneProperties} check={failure} source={checkedAnswer!.source} />}
         {hasMeasures ? <Measures result={result!} /> : null}
         <ul class="checks">
           {checks.map(
@@ -191,7 +211,7 @@ export function StagePane({
               check !== failure && <CheckRow key={check.name} {...{ check, chapter, cellId }} result={result!} />,
           )}
         </ul>
-        {result && <Summary {...pane} result={result} />}
+        {result && <ResultSummary {...paneProperties} result={result} />}
       </div>
     </section>
   );

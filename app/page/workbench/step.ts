@@ -1,4 +1,4 @@
-/** The step of a failing run that the editor shows: which lines ran, and what they did. */
+/** Describes one step of a failing run for the workbench's editor to highlight: which lines ran, and what they did. */
 import type { CheckResult } from "../../../lib/grade/result";
 import type { StoryAction, StoryFrame } from "../../../lib/labs/evidence";
 import { keyLinesOf } from "../../../lib/lines/effects";
@@ -13,7 +13,7 @@ export interface LineMark {
 
 export interface ShownStep {
   readonly title: string;
-  /** The message's fields, and what the step printed. */
+  /** Text for the status area: the fields of the message that the step handled, and the lines that it printed. */
   readonly details: readonly string[];
   /** The answer as it was checked. The line numbers refer to this text. Default: the editor's text. */
   readonly source?: string | undefined;
@@ -26,35 +26,47 @@ export interface ShownStep {
 
 export const isBad = ({ kind }: StoryAction): boolean => kind === "crash" || kind === "error";
 
-/** A helper's line says little by itself, so its caller is marked too, unless that line has an action of its own. */
+/**
+ * Marks the line of each action (a send, a save, …). If that line is in a helper function, the calling line is marked
+ * too, unless it has an action of its own.
+ */
 function marksOf({ actions }: StoryFrame): readonly LineMark[] {
   return actions.flatMap((action) => {
-    const caller =
+    const callerLine =
       action.kind === "error" || actions.some(({ line }) => line === action.calledFrom) ? undefined : action.calledFrom;
-    return [action.line ?? [], caller ?? []].flat().map((line) => ({ line, label: action.text, isBad: isBad(action) }));
+    return [action.line ?? [], callerLine ?? []]
+      .flat()
+      .map((line) => ({ line, label: action.text, isBad: isBad(action) }));
   });
 }
 
-/** @param event an index into the run's trace  @param frame the storyboard's frame for that event, if it has one */
-export function stepOf({ stepped }: CheckResult, event: number, frame?: StoryFrame): ShownStep {
-  const step = frame?.step === 0 ? stepped?.steps[0] : stepped?.steps.find((one) => one.event === event);
-  const files = stepped ? [stepped.file] : [];
-  const effects = step ? keyLinesOf(files, step).filter(({ isEffect }) => isEffect) : [];
-  const labelled = frame ? marksOf(frame) : [];
+/**
+ * Builds the step for the event with this index in the run's trace. `frame` is that event's row in the storyboard (the
+ * table of the steps that matter to the failure), if it has one.
+ */
+export function stepOf({ stepped: recording }: CheckResult, event: number, frame?: StoryFrame): ShownStep {
+  const step =
+    frame?.step === 0 ? recording?.steps[0] : recording?.steps.find((candidate) => candidate.event === event);
+  const files = recording ? [recording.file] : [];
+  const effectLines = step ? keyLinesOf(files, step).filter(({ isEffect }) => isEffect) : [];
+  const actionMarks = frame ? marksOf(frame) : [];
   return {
     title: frame ? `Step ${frame.step}: ${frame.title}` : (step?.title ?? "The lines of this step were not recorded."),
     details: [
       frame?.message ? `message: ${frame.message}` : [],
       step?.printed?.map((line) => `printed ${line}`) ?? [],
     ].flat(),
-    source: stepped?.file.text,
+    source: recording?.file.text,
     ran: step ? rulesOf(files, step).flatMap(({ lines }) => lines) : [],
-    marks: labelled.length > 0 ? labelled : effects.map(({ line }) => ({ line: line.number, label: "", isBad: false })),
+    marks:
+      actionMarks.length > 0
+        ? actionMarks
+        : effectLines.map(({ line }) => ({ line: line.number, label: "", isBad: false })),
     values: step,
   };
 }
 
-/** A line that an error names. */
+/** A stand-in for a step, which only highlights the line that an error message refers to. */
 export const errorAt = (line: number): ShownStep => ({
   title: `Line ${line}`,
   details: [],

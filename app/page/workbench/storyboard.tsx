@@ -1,4 +1,7 @@
-/** A storyboard as a table: one row per step, with what it did, the learner's lines, and the logs or books as boxes. */
+/**
+ * Renders a storyboard, the few steps of a failing run that concern the broken rule, as a table in the workbench. Each
+ * row (frame) has a step's actions, links to the learner's lines, and state such as the nodes' logs, drawn as boxes.
+ */
 import type { JSX } from "preact";
 import type { Storyboard, StoryBox, StoryCell, StoryColumn, StoryFrame } from "../../../lib/labs/evidence";
 import { isBad } from "./step";
@@ -6,16 +9,22 @@ import { isBad } from "./step";
 interface Properties {
   readonly story: Storyboard;
   readonly chosen: StoryFrame | undefined;
-  /** @param line the line that was clicked, if any */
+  /** Called when a row is selected. `line` is the number of the source line whose link was clicked, if any. */
   readonly onChoose: (frame: StoryFrame, line?: number) => void;
 }
 
 const colourOf = (column: number): string => `var(--n${(column % 8) + 1})`;
 
-function Box({ box, before }: { box: StoryBox | null; before: StoryBox | null | undefined }): JSX.Element {
+function StateBox({
+  box,
+  before: previous,
+}: {
+  box: StoryBox | null;
+  before: StoryBox | null | undefined;
+}): JSX.Element {
   const isChanged =
-    before !== undefined &&
-    (["text", "detail", "isCommitted"] as const).some((field) => box?.[field] !== before?.[field]);
+    previous !== undefined &&
+    (["text", "detail", "isCommitted"] as const).some((field) => box?.[field] !== previous?.[field]);
   const flags = {
     "is-empty": box === null,
     "is-committed": box?.isCommitted,
@@ -31,9 +40,9 @@ function Box({ box, before }: { box: StoryBox | null; before: StoryBox | null | 
   );
 }
 
-function Cell({
+function StateCell({
   cell,
-  before,
+  before: previous,
   column,
 }: {
   cell: StoryCell;
@@ -43,8 +52,8 @@ function Cell({
   return (
     <td class="story-cell" data-caption={cell.caption} style={{ "--node": colourOf(column) }}>
       <div>
-        {cell.boxes.map((box, at) => (
-          <Box key={at} box={box} before={before && (before.boxes[at] ?? null)} />
+        {cell.boxes.map((box, index) => (
+          <StateBox key={index} box={box} before={previous && (previous.boxes[index] ?? null)} />
         ))}
       </div>
       {cell.caption}
@@ -53,28 +62,28 @@ function Cell({
 }
 
 /** A text with the nodes' names in the colours of their columns. */
-function coloured(text: string, columns: readonly StoryColumn[]): readonly (string | JSX.Element)[] {
+function colourNodeNames(text: string, columns: readonly StoryColumn[]): readonly (string | JSX.Element)[] {
   return text.split(/([\w-]+)/).map((word) => {
     const column = columns.findIndex(({ node }) => node === word);
     return column < 0 ? word : <b style={{ color: colourOf(column) }}>{word}</b>;
   });
 }
 
-function Row({
+function FrameRow({
   story,
-  chosen,
+  chosen: selectedFrame,
   onChoose,
   frame,
-  before,
+  before: previous,
 }: Properties & { frame: StoryFrame; before: StoryFrame | undefined }): JSX.Element {
-  const isChosen = frame === chosen;
-  const link = (word: string, line: number | undefined): JSX.Element | null => {
+  const isSelected = frame === selectedFrame;
+  const lineLink = (word: string, line: number | undefined): JSX.Element | null => {
     const onClick = (event: Event): void => {
       event.stopPropagation();
       onChoose(frame, line);
     };
     return line === undefined ? null : (
-      <button type="button" class="story-line" tabIndex={isChosen ? 0 : -1} onClick={onClick}>
+      <button type="button" class="story-line" tabIndex={isSelected ? 0 : -1} onClick={onClick}>
         {`${word} ${line}`}
       </button>
     );
@@ -86,28 +95,28 @@ function Row({
   };
   const facts = [frame.when, frame.times && `${frame.times} times`].filter(Boolean);
   return (
-    <tr class={isChosen ? "story-frame is-chosen" : "story-frame"} onClick={choose}>
+    <tr class={isSelected ? "story-frame is-chosen" : "story-frame"} onClick={choose}>
       <th scope="row">{frame.step}</th>
       <td>
         <button
           type="button"
           class="story-title"
-          aria-current={isChosen ? "step" : undefined}
-          tabIndex={isChosen ? 0 : -1}
+          aria-current={isSelected ? "step" : undefined}
+          tabIndex={isSelected ? 0 : -1}
         >
-          {coloured(frame.title, story.columns)}
+          {colourNodeNames(frame.title, story.columns)}
           <small>{facts.map((fact) => ` · ${fact}`)}</small>
         </button>
-        {frame.actions.map((action, at) => (
-          <div key={at} class={`story-action is-${action.kind}${isBad(action) ? " bad" : ""}`}>
+        {frame.actions.map((action, index) => (
+          <div key={index} class={`story-action is-${action.kind}${isBad(action) ? " bad" : ""}`}>
             <span>{action.text}</span>
-            {link("line", action.line)}
-            {link("from", action.calledFrom)}
+            {lineLink("line", action.line)}
+            {lineLink("from", action.calledFrom)}
           </div>
         ))}
       </td>
-      {frame.cells.map((cell, at) => (
-        <Cell key={at} cell={cell} before={before?.cells[at]} column={at} />
+      {frame.cells.map((cell, index) => (
+        <StateCell key={index} cell={cell} before={previous?.cells[index]} column={index} />
       ))}
     </tr>
   );
@@ -115,20 +124,22 @@ function Row({
 
 /** The up and down keys choose the previous and the next step. */
 function onKeyDown(event: KeyboardEvent): void {
-  const by = { ArrowUp: -1, ArrowDown: 1 }[event.key];
-  if (by === undefined) return;
+  const direction = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+  if (direction === undefined) return;
   event.preventDefault();
   const titles = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>(".story-title")];
-  const next = titles[titles.findIndex((title) => title.hasAttribute("aria-current")) + by];
+  const next = titles[titles.findIndex((title) => title.hasAttribute("aria-current")) + direction];
   next?.focus();
   next?.click();
 }
 
 export function StoryboardTable(properties: Properties): JSX.Element {
   const { subject, columns, frames, ending } = properties.story;
-  const rows = (shown: readonly StoryFrame[]): JSX.Element[] =>
-    shown.map((frame, at) => <Row key={at} {...properties} frame={frame} before={shown[at - 1]} />);
-  const note = (content: JSX.Element): JSX.Element => (
+  const renderRows = (rowFrames: readonly StoryFrame[]): JSX.Element[] =>
+    rowFrames.map((frame, index) => (
+      <FrameRow key={index} {...properties} frame={frame} before={rowFrames[index - 1]} />
+    ));
+  const noteRow = (content: JSX.Element): JSX.Element => (
     <tr class="story-note">
       <td colSpan={columns.length + 2}>{content}</td>
     </tr>
@@ -140,8 +151,8 @@ export function StoryboardTable(properties: Properties): JSX.Element {
         <tr>
           <th>step</th>
           <th>what happened{subject === "" ? "" : ` to ${subject}`}</th>
-          {columns.map(({ title, headings = [] }, at) => (
-            <th key={at} class="story-cell" style={{ "--node": colourOf(at) }}>
+          {columns.map(({ title, headings = [] }, index) => (
+            <th key={index} class="story-cell" style={{ "--node": colourOf(index) }}>
               <b>{title}</b>
               <div>
                 {headings.map((heading) => (
@@ -152,10 +163,10 @@ export function StoryboardTable(properties: Properties): JSX.Element {
           ))}
         </tr>
       </thead>
-      <tbody>{rows(frames)}</tbody>
+      <tbody>{renderRows(frames)}</tbody>
       {ending === undefined ? null : (
         <tbody>
-          {note(
+          {noteRow(
             <b>
               {ending.lastProgress === undefined
                 ? "No step made progress."
@@ -163,18 +174,18 @@ export function StoryboardTable(properties: Properties): JSX.Element {
               {ending.repeats.length === 0 ? "" : " These steps repeat until the end:"}
             </b>,
           )}
-          {rows(ending.repeats)}
+          {renderRows(ending.repeats)}
           {ending.states.map(({ node, text }) =>
-            note(
+            noteRow(
               <>
-                At the end, {coloured(node, columns)} <code>{text}</code>
+                At the end, {colourNodeNames(node, columns)} <code>{text}</code>
               </>,
             ),
           )}
         </tbody>
       )}
       {hasCommitted ? (
-        <tfoot>{note(<span class="soft">A filled box is committed. A blue outline marks a change.</span>)}</tfoot>
+        <tfoot>{noteRow(<span class="soft">A filled box is committed. A blue outline marks a change.</span>)}</tfoot>
       ) : null}
     </table>
   );

@@ -1,4 +1,6 @@
-/** The workbench of an exercise with stages. It fills the window: the editor beside the stage's task and result. */
+/**
+ * The workbench: the full-window view of a lab (an exercise with stages), with the editor beside the task and result.
+ */
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
@@ -17,8 +19,8 @@ import style from "./workbench.css" with { type: "text" };
 
 function Header({
   session,
-  hasHints,
-  onHints,
+  hasHints: showsHints,
+  onHints: onToggleHints,
 }: {
   session: ExerciseSession;
   hasHints: boolean;
@@ -43,7 +45,7 @@ function Header({
         <span class="grow" />
       )}
       <Points grading={grading} />
-      <button type="button" aria-expanded={hasHints} onClick={onHints}>
+      <button type="button" aria-expanded={showsHints} onClick={onToggleHints}>
         Hints
       </button>
       {phase.kind === "checking" ? (
@@ -67,36 +69,39 @@ function Header({
 function Hints({ session: { chapter, cellId, exercise, grading } }: { session: ExerciseSession }): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => element.current?.parentElement?.scrollTo(0, 0), []);
-  const report = (): void => {
+  const openReportDialog = (): void => {
     chapter.reported.value = { cell: cellId, answer: { id: exercise.id, text: exercise.text.peek() } };
   };
   return (
     <div class="workbench-hints" ref={element}>
-      <Help grading={grading} onReport={report} />
+      <Help grading={grading} onReport={openReportDialog} />
       <Solution {...{ chapter, cellId, exercise, grading }} />
     </div>
   );
 }
 
-/** The newest result, also one from the terminal. It stays while the next check runs. `key` differs for each result. */
-function useChecked({ exercise, grading }: ExerciseSession): (Checked & { readonly key: number }) | undefined {
-  const newest = useRef<Checked & { readonly key: number }>(undefined);
-  const seen = useRef<{ phase?: object; at?: string | undefined }>({});
-  const [phase, last, file] = [grading.phase.value, grading.state.value?.last, exercise.file.peek()];
-  if (phase.kind === "checking") return newest.current;
-  const key = (newest.current?.key ?? 0) + 1;
-  const source = last?.version === file?.version ? file?.content : undefined;
-  if (phase.kind === "checked" && phase !== seen.current.phase) {
+/**
+ * Returns the latest check's result, even if that check ran in the terminal. The result stays while the next check
+ * runs. `key` changes with each new result.
+ */
+function useLatestResult({ exercise, grading }: ExerciseSession): (Checked & { readonly key: number }) | undefined {
+  const latestResult = useRef<Checked & { readonly key: number }>(undefined);
+  const previousInputs = useRef<{ phase?: object; at?: string | undefined }>({});
+  const [phase, storedCheck, file] = [grading.phase.value, grading.state.value?.last, exercise.file.peek()];
+  if (phase.kind === "checking") return latestResult.current;
+  const key = (latestResult.current?.key ?? 0) + 1;
+  const source = storedCheck?.version === file?.version ? file?.content : undefined;
+  if (phase.kind === "checked" && phase !== previousInputs.current.phase) {
     const { result } = phase;
-    newest.current = {
+    latestResult.current = {
       key,
       result,
       source: result.checks.find(({ stepped }) => stepped)?.stepped?.file.text ?? source,
     };
-  } else if (last && last.at !== seen.current.at)
-    newest.current = { key, result: last.result, source, storedAt: last.at };
-  seen.current = { phase, at: last?.at };
-  return newest.current;
+  } else if (storedCheck && storedCheck.at !== previousInputs.current.at)
+    latestResult.current = { key, result: storedCheck.result, source, storedAt: storedCheck.at };
+  previousInputs.current = { phase, at: storedCheck?.at };
+  return latestResult.current;
 }
 
 interface Properties {
@@ -104,11 +109,11 @@ interface Properties {
   readonly isOpen: boolean;
 }
 
-function Loaded({ session, isOpen }: Properties): JSX.Element {
+function WorkbenchLayout({ session, isOpen }: Properties): JSX.Element {
   const element = useRef<HTMLElement>(null);
-  const shown = useSignal<ShownStep | null>(null);
-  const [hasHints, setHasHints] = useState(false);
-  const checked = useChecked(session);
+  const selectedStep = useSignal<ShownStep | null>(null);
+  const [showsHints, setShowsHints] = useState(false);
+  const checkedAnswer = useLatestResult(session);
   const phase = session.grading.phase.value;
   useLayoutEffect(() => {
     if (!isOpen) return;
@@ -118,18 +123,18 @@ function Loaded({ session, isOpen }: Properties): JSX.Element {
   }, [isOpen]);
   useLayoutEffect(() => {
     if (phase.kind !== "checking") return;
-    setHasHints(false);
-    shown.value = null;
+    setShowsHints(false);
+    selectedStep.value = null;
   }, [phase]);
   return (
     <main class="workbench exercise" ref={element} tabIndex={-1} aria-label="Workbench">
       <style>{style}</style>
-      <Header session={session} hasHints={hasHints} onHints={() => setHasHints(!hasHints)} />
-      <CodePane session={session} shown={shown} />
-      <StagePane key={checked?.key} {...{ session, shown, checked }}>
+      <Header session={session} hasHints={showsHints} onHints={() => setShowsHints(!showsHints)} />
+      <CodePane session={session} shown={selectedStep} />
+      <StagePane key={checkedAnswer?.key} {...{ session, shown: selectedStep, checked: checkedAnswer }}>
         {isOpen ? <Banners chapter={session.chapter} /> : null}
         {phase.kind === "failed" ? <p class="bad">The check failed: {phase.reason}</p> : null}
-        {hasHints ? <Hints session={session} /> : null}
+        {showsHints ? <Hints session={session} /> : null}
       </StagePane>
     </main>
   );
@@ -138,5 +143,5 @@ function Loaded({ session, isOpen }: Properties): JSX.Element {
 export function Workbench({ session, isOpen }: Properties): JSX.Element | null {
   useEffect(() => session.open(), [session]);
   const isLoaded = session.exercise.file.value !== null && session.grading.state.value?.stageTitles !== undefined;
-  return isLoaded ? <Loaded session={session} isOpen={isOpen} /> : null;
+  return isLoaded ? <WorkbenchLayout session={session} isOpen={isOpen} /> : null;
 }

@@ -9,6 +9,7 @@ export type { Nodes, ProtocolOrProtocols, StateOf, StatesOf, WorldOf } from "./m
 export * from "./step";
 export * from "./trace/trace";
 export * from "./trace/replay";
+export { dataText, messageText } from "./trace/brief";
 export * from "./trace/text";
 export * from "./trace/around";
 export * from "./trace/history";

@@ -70,7 +70,8 @@ function isVisible({ kind }: Effect): boolean {
 }
 
 function shapeOf({ input, effects }: LiveStep): string {
-  let shape = input.kind === "message" ? kindOf(input.message) : input.kind === "timer" ? input.timer : "start";
+  let shape =
+    input.kind === "message" ? messageCategory(input.message) : input.kind === "timer" ? input.timer : "start";
   let last = "";
   for (const effect of effects) {
     const word = isVisible(effect) ? wordFor(effect) : last;
@@ -81,11 +82,11 @@ function shapeOf({ input, effects }: LiveStep): string {
 }
 
 function wordFor(effect: Effect): string {
-  return effect.kind === "send" ? kindOf(effect.message) : effect.kind;
+  return effect.kind === "send" ? messageCategory(effect.message) : effect.kind;
 }
 
-/** Messages without a kind are all alike. */
-function kindOf(message: Data): string {
+/** A message's `kind` or `type`, or the message itself if it is a string. All other messages share one category. */
+function messageCategory(message: Data): string {
   const { kind, type } = (message ?? {}) as { readonly kind?: Data; readonly type?: Data };
   const name = kind ?? type ?? message;
   return typeof name === "string" ? name : "message";

@@ -147,6 +147,10 @@ export const movedNames: { readonly [formerPath: string]: { readonly [presentPat
   "protocols/with-clients": { "protocols/raft/raft-client": "type ClientOptions, withClients" },
   "seeds/index": { "aliases/names": "weather, type WeatherOptions" },
   "seeds/shrink": { "seeds/shrink/trial": "type Failing" },
+  "seeds/tell": {
+    "trace/describe": "describeMove as tellMove, type MoveDescription as Told, type ValueFormats as Wording",
+  },
+  "seeds/teller": { "seeds/described-replay": "DescribedReplay as Teller, type StepDescription as ToldStep" },
   "sim/agenda": {
     "sim/timed-node": "Delivery, TimerFiring, Boot",
     "sim/event-queue": "Wake, Late, FaultChange, Begin",
@@ -182,6 +186,8 @@ export const movedNames: { readonly [formerPath: string]: { readonly [presentPat
   "sim/watching": { "sim/timed-node": "isWatched" },
   "sim/world": { "sim/properties": "SimulatedWorld" },
   "structures/record": { "model/data": "ownField" },
+  "trace/brief": { "trace/diff": "differences" },
+  "trace/text": { "trace/brief": "dataText, messageText" },
   "verify/explore/former-guards": { "verify/explore/guards": "namesGuard" },
   "verify/explore/guards": { "verify/explore/guards": "typoFor as slipFor" },
   "verify/explore/inboxes": { "verify/explore/cells": "emptyInbox, Inboxes" },
@@ -190,6 +196,7 @@ export const movedNames: { readonly [formerPath: string]: { readonly [presentPat
   "verify/explore/model-system": { "verify/explore/options": "type Fields" },
   "verify/explore/options": { "options/fault-bounds": "type Bound, type FaultBounds" },
   "verify/explore/protocol-subject": { "verify/explore/protocol-rows": "type Doing" },
+  "verify/explore/protocol-text": { "verify/explore/protocol-text": "buildCounterexample as tell" },
   "verify/explore/search": { "verify/explore/exploration": "type CheckedProperty" },
   "verify/explore/setting": { "verify/explore/options": "protocolOptions, settingOf" },
   "verify/explore/subject": { "verify/explore/exploration": "type CheckedProperty" },

@@ -2,6 +2,9 @@
 import type { Data } from "../model/data";
 import type { NodeView } from "../protocol";
 import { kindOf } from "../step/types";
+import { plural } from "../text/plural";
+import { formatValue, isFields } from "../trace/brief";
+import type { ValueStyle } from "../trace/brief";
 
 /** Formats a number, with fractions rounded to about `digits` significant digits: `12,345`, `0.0315`, `2.5e-7`. */
 export function number(value: number, digits = 4): string {
@@ -28,7 +31,7 @@ function grouped(digits: string): string {
 
 /** `3 messages`, `1 message`. */
 export function count(amount: number, noun: string): string {
-  return `${number(amount)} ${noun}${amount === 1 ? "" : noun.endsWith("h") ? "es" : "s"}`;
+  return `${number(amount)} ${plural(amount, noun, noun.endsWith("h") ? `${noun}es` : undefined)}`;
 }
 
 /** `212.4 ms` or `step 7`. */
@@ -44,34 +47,26 @@ export function list(items: readonly string[]): string {
 
 /** Formats plain data compactly: `{term: 2, from: A}`. Cut with an ellipsis after `lengthMax`. */
 export function data(value: Data | undefined, lengthMax = 60): string {
-  const text = value === undefined ? "" : dataText(value, 0);
+  const text = value === undefined ? "" : value === null ? "–" : formatValue(value, drawingStyle);
   return shortened(text, lengthMax);
 }
 
-function dataText(value: Data, depth: number): string {
-  if (value === null) return depth === 0 ? "–" : "null";
-  if (typeof value === "number") return number(value, 6);
-  if (typeof value !== "object") return String(value);
-  if (Array.isArray(value)) return `[${value.map((item: Data) => dataText(item, depth + 1)).join(", ")}]`;
-  const fields = Object.entries(value as { readonly [field: string]: Data });
-  return `{${fields.map(([name, item]) => `${name}: ${dataText(item, depth + 1)}`).join(", ")}}`;
-}
+const drawingStyle: ValueStyle = { text: (value) => (typeof value === "number" ? number(value, 6) : undefined) };
 
 /** Formats a message or an operation, its kind first: `Pay amount 30`. */
 export function phrase(value: Data, lengthMax = 60): string {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return data(value, lengthMax);
-  const record = value as { readonly [field: string]: Data };
-  const kind = record["kind"];
+  if (!isFields(value)) return data(value, lengthMax);
+  const kind = value["kind"];
   if (typeof kind !== "string") return data(value, lengthMax);
-  const others = Object.entries(record).filter(([name]) => name !== "kind");
-  const text = [kind, ...others.map(([name, item]) => `${name} ${dataText(item, 1)}`)].join(" ");
+  const others = Object.entries(value).filter(([name]) => name !== "kind");
+  const text = [kind, ...others.map(([name, item]) => `${name} ${formatValue(item, drawingStyle)}`)].join(" ");
   return shortened(text, lengthMax);
 }
 
 /** Formats an operation, without field names if it has at most three primitive values: `write 3`, `put x 3`. */
 export function operation(value: Data, lengthMax = 40): string {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return data(value, lengthMax);
-  const { kind, ...others } = value as { readonly [field: string]: Data };
+  if (!isFields(value)) return data(value, lengthMax);
+  const { kind, ...others } = value;
   const values = Object.values(others);
   if (
     typeof kind !== "string" ||
@@ -80,7 +75,10 @@ export function operation(value: Data, lengthMax = 40): string {
   ) {
     return phrase(value, lengthMax);
   }
-  return shortened([kind, ...values.map((item) => dataText(item, 0))].join(" "), lengthMax);
+  return shortened(
+    [kind, ...values.map((item) => formatValue(item === null ? "–" : item, drawingStyle))].join(" "),
+    lengthMax,
+  );
 }
 
 /**
@@ -88,8 +86,8 @@ export function operation(value: Data, lengthMax = 40): string {
  */
 export function brief(message: Data): string {
   const kind = kindOf(message);
-  if (typeof message !== "object" || message === null || Array.isArray(message)) return kind;
-  const others = Object.entries(message as { readonly [field: string]: Data }).filter(([name]) => name !== "kind");
+  if (!isFields(message)) return kind;
+  const others = Object.entries(message).filter(([name]) => name !== "kind");
   const [only] = others;
   if (only === undefined || others.length > 1) return kind;
   const [name, value] = only;
@@ -105,9 +103,6 @@ export const decisionText = ({ decided, decision }: NodeView): string => decisio
 /** Puts a verb phrase into the third person singular: `decides attack`. */
 export const withS = (words: string): string => words.replace(/^\S+/, "$&s");
 
-const isRecord = (value: Data): value is { readonly [field: string]: Data } =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
-
 /** `votedFor` as `voted for`. */
 export const spaced = (name: string): string =>
   name.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
@@ -119,12 +114,12 @@ function denied(words: string): string {
 
 /** A message's kind, with its most distinctive fields: `Store (lamp)`, `Vote (term 2, not granted)`. */
 export function gist(message: Data): string {
-  if (!isRecord(message)) return data(message, 30);
+  if (!isFields(message)) return data(message, 30);
   const { kind: _, ...fields } = message;
   if (Object.keys(fields).length === 1 && brief(message) !== kindOf(message)) return brief(message);
   const said = Object.entries(fields).flatMap(([name, value]) => {
     if (typeof value === "boolean") return value ? spaced(name) : denied(spaced(name));
-    const inner = name === "value" ? value : isRecord(value) ? value["value"] : undefined;
+    const inner = name === "value" ? value : isFields(value) ? value["value"] : undefined;
     if (inner !== undefined && typeof inner !== "object") return data(inner, 16);
     return /^(?:term|ballot|round|view|epoch|token)$/.test(name) ? `${name} ${data(value, 24)}` : [];
   });
@@ -133,9 +128,9 @@ export function gist(message: Data): string {
 
 /** Formats a node's saved data: `current term 1, voted for A and its log`. A long value is only named. */
 export function contents(value: Data): string {
-  if (!isRecord(value) || Object.keys(value).length === 0) return data(value, 70);
+  if (!isFields(value) || Object.keys(value).length === 0) return data(value, 70);
   const fields = Object.entries(value).map(([name, item]) => {
-    const text = item === null ? "none" : dataText(item, 1);
+    const text = item === null ? "none" : formatValue(item, drawingStyle);
     if (text.length <= 24) return `${spaced(name)} ${text}`;
     return Array.isArray(item) ? `${spaced(name)} (${count(item.length, "item")})` : `its ${spaced(name)}`;
   });

@@ -162,15 +162,15 @@ function inOrder(one: Data, other: Data): number {
 
 function boundsText(faults: FaultBounds, network: string, firings: number): string {
   const { crashes = 0, lostSaves = 0, drops = 0, duplicates = 0 } = faults;
-  const counted = (bound: Bound, noun: string): readonly string[] =>
+  const boundTexts = (bound: Bound, noun: string): readonly string[] =>
     (typeof bound === "number" ? [["", bound] as const] : Object.entries(bound))
       .filter(([, most]) => most > 0)
       .map(([node, most]) => `${count(most, noun)}${node && ` of ${node}`}`);
   const parts = [
-    ...counted(crashes, "crash"),
-    ...counted(lostSaves, "lost disk"),
-    ...counted(drops, "lost message"),
-    ...counted(duplicates, "duplicate"),
+    ...boundTexts(crashes, "crash"),
+    ...boundTexts(lostSaves, "lost disk"),
+    ...boundTexts(drops, "lost message"),
+    ...boundTexts(duplicates, "duplicate"),
     ...(firings === Infinity ? [] : [count(firings, "timeout")]),
   ];
   return `${parts.length === 0 ? "no faults" : `at most ${list(parts)}`}, ${network} links`;

@@ -1,4 +1,6 @@
 /** Records one step: the sites that ran, and the fields that changed. */
+import { formatValue } from "../trace/brief";
+import type { ValueStyle } from "../trace/brief";
 import type { FieldChange, Hit } from "./model";
 
 /** Collects the calls of `__ran`. Each site and outcome is stored once, however often it runs. */
@@ -38,18 +40,19 @@ const byIndex = ({
   readonly chunks: readonly unknown[];
 }): Map<number, unknown> => new Map(chunks.flat().map((entry, at) => [base + at + 1, entry]));
 
-function inWords(value: unknown): string {
-  if (isChunkedLog(value))
-    return `${inWords(value.chunks.flat())}${value.base > 0 ? ` after index ${value.base}` : ""}`;
-  if (Array.isArray(value)) return `[${value.slice(0, lettersMost).map(inWords).join(", ")}]`;
-  if (!isObject(value)) return typeof value === "string" ? JSON.stringify(value) : String(value);
-  const fields = Object.entries(value).map(([name, field]) => `${name}: ${inWords(field)}`);
-  return fields.length === 0 ? "{}" : `{ ${fields.join(", ")} }`;
-}
+/** Like source code, but a `ChunkedLog` is shown as the list of its entries. */
+const stateStyle: ValueStyle = {
+  text(value) {
+    if (!isChunkedLog(value)) return typeof value === "string" ? JSON.stringify(value) : undefined;
+    return `${formatValue(value.chunks.flat(), stateStyle)}${value.base > 0 ? ` after index ${value.base}` : ""}`;
+  },
+  padding: " ",
+  itemsMax: lettersMost,
+};
 
 export function briefly(value: unknown): string | null {
   if (value === undefined) return null;
-  const words = inWords(value);
+  const words = formatValue(value, stateStyle);
   return words.length > lettersMost ? `${words.slice(0, lettersMost)} …` : words;
 }
 

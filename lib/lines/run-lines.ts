@@ -4,7 +4,7 @@
  */
 import { ownField, sameData } from "../model/data";
 import type { AnyProtocol, Data, NodeId } from "../protocol";
-import { ownFields } from "../sequential/own-fields";
+import { ownFields } from "../model/own-fields";
 import { isService } from "../sequential/service";
 import { HandlerError } from "../step";
 import type { Transition } from "../step";

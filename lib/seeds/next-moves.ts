@@ -1,5 +1,5 @@
 /** What can happen next in an exactly scheduled run, and what cannot, with the reason. */
-import { messageText } from "../trace/text";
+import { messageText } from "../trace/brief";
 import { whyNot } from "./refusal";
 import type { Move, NextMove } from "./schedule";
 import type { ScheduleReplayer } from "./replayer";

@@ -1,5 +1,6 @@
 /** Error messages for impossible moves, which are common in hand-written schedules. */
 import type { NodeId } from "../protocol";
+import { counted } from "../text/plural";
 import type { Move, Which } from "./schedule";
 import type { ScheduleReplayer } from "./replayer";
 
@@ -50,5 +51,5 @@ function whyNoTimer(replay: ScheduleReplayer, node: NodeId, timer: string): stri
 function messages(kinds: readonly string[]): string {
   if (kinds.length === 0) return "nothing";
   const last = kinds.slice(-6).join(", ");
-  return `${kinds.length === 1 ? "1 message" : `${kinds.length} messages`} (${kinds.length > 6 ? "… " : ""}${last})`;
+  return `${counted(kinds.length, "message")} (${kinds.length > 6 ? "… " : ""}${last})`;
 }

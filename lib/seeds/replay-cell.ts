@@ -1,7 +1,7 @@
 /** Replays a schedule, and generates the notebook cell that replays it. */
-import type { Data } from "../protocol";
-import type { Fault, Run, SimulateOptions } from "../sim";
+import type { Run, SimulateOptions } from "../sim";
 import type { Traced } from "../trace/replay";
+import { codeStyle, formatValue } from "../trace/brief";
 import { participantsOf, safetyOf } from "./options";
 import { prefixOf } from "./prefix";
 import type { Beginning, Move, Schedule } from "./schedule";
@@ -56,7 +56,7 @@ export function simulationCell({ options }: Run, seed: number): string {
     "simulate({",
     `  ...run(${seed}),`,
     `  seed: ${literal(options.seed ?? seed)},`,
-    `  network: ${literal((options.network ?? {}) as Literal)},`,
+    `  network: ${literal(options.network ?? {})},`,
     ...(faults.length === 0 ? ["  faults: [],"] : ["  faults: [", ...faults, "  ],"]),
     "});",
   ].join("\n");
@@ -66,16 +66,5 @@ function isPlain({ down = [], boots = {} }: Beginning): boolean {
   return down.length === 0 && Object.keys(boots).length === 0;
 }
 
-type Literal = Data | Beginning | Move | Fault;
-
-/** A value as it is written in TypeScript. */
-function literal(value: Literal): string {
-  if (Array.isArray(value)) return `[${value.map((item) => literal(item as Data)).join(", ")}]`;
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  const fields = Object.entries(value).map(([name, item]) => `${nameText(name)}: ${literal(item as Data)}`);
-  return fields.length === 0 ? "{}" : `{ ${fields.join(", ")} }`;
-}
-
-function nameText(name: string): string {
-  return /^[A-Za-z_$][\w$]*$/.test(name) ? name : JSON.stringify(name);
-}
+/** Formats a value as a TypeScript literal. */
+const literal = (value: unknown): string => formatValue(value, codeStyle);

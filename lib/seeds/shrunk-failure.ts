@@ -8,7 +8,7 @@ import type { Schedule } from "./schedule";
 import { bootCrashLines } from "./shrunk-run";
 import type { ScheduledRun } from "./shrunk-run";
 import type { Calm } from "./stalls/calm";
-import { numberedLines, wrapped } from "./teller";
+import { numberedLines, wrapped } from "./described-replay";
 
 /**
  * Plain data that reproduces a failure. For a stall: the moves before the fault-free period (`calm`), and that period.
@@ -59,18 +59,18 @@ export class ShrunkFailure {
     this.run = run;
     this.schedule = schedule;
     this.shrinking = shrinking;
-    const told = schedule.moves.length;
+    const moveCount = schedule.moves.length;
     const mark = firstWrong(run, suspects, wrong);
-    this.wrongStep = mark?.step ?? Math.max(0, told - 1);
+    this.wrongStep = mark?.step ?? Math.max(0, moveCount - 1);
     this.wrongEvent = firstEventOf(run, this.wrongStep);
     const digits = String(run.steps.length).length;
-    const steps = run.steps.slice(0, told).map((step, index) => {
+    const steps = run.steps.slice(0, moveCount).map((step, index) => {
       const marked = index === mark?.step ? wrapped(mark.text, `  ${"".padStart(digits)}  ▲ `) : [];
       return [...numberedLines(step, index + 1, digits), ...marked];
     });
     this.lines = [
       ...wrapped(wrong.kind === "violation" ? `${wrong.name}: ${wrong.sentence}` : wrong.sentence, "✗ "),
-      ...(told > stepsMax ? [`  (The first ${told - stepsMax} steps are not shown.)`] : bootCrashLines(run)),
+      ...(moveCount > stepsMax ? [`  (The first ${moveCount - stepsMax} steps are not shown.)`] : bootCrashLines(run)),
       ...steps.slice(-stepsMax).flat(),
       ...(ending ?? []),
     ];

@@ -9,9 +9,9 @@ import { eventCount } from "./size";
 import { ScheduleReplayer } from "./replayer";
 import type { Participants, Wrong } from "./participants";
 import type { Transcript } from "./transcript";
-import { tellMove } from "./tell";
-import { numberedLines, Teller, wrapped } from "./teller";
-import type { Detail, ToldStep } from "./teller";
+import { describeMove } from "../trace/describe";
+import { numberedLines, DescribedReplay, wrapped } from "./described-replay";
+import type { Detail, StepDescription } from "./described-replay";
 
 /** A run that follows an exact schedule. */
 export class ScheduledRun implements Traced {
@@ -31,26 +31,26 @@ export class ScheduledRun implements Traced {
   readonly headlines: readonly string[];
 
   readonly #participants: Participants;
-  readonly #steps: readonly ToldStep[];
+  readonly #steps: readonly StepDescription[];
 
   constructor(participants: Participants, schedule: Schedule, origin: string, detail: Detail = "views") {
     this.#participants = participants;
-    const teller = new Teller(participants, schedule, detail);
-    const { replay } = teller;
-    const told = schedule.moves.map((move, index) => {
-      const step = teller.play(move);
+    const described = new DescribedReplay(participants, schedule, detail);
+    const { replay } = described;
+    const steps = schedule.moves.map((move, index) => {
+      const step = described.play(move);
       if (!step) throw impossible(whyNot(replay, move), move, index);
       return step;
     });
-    this.#steps = told;
+    this.#steps = steps;
     this.trace = traceOf(replay, schedule.moves, origin);
     this.protocols = participants.protocols;
     this.schedule = schedule;
     if (replay.wrong) this.property = replay.wrong.name;
-    this.sentence = sentenceOf(replay.wrong, told.at(-1));
+    this.sentence = sentenceOf(replay.wrong, steps.at(-1));
     this.size = eventCount(this.trace);
-    this.lines = told.map(({ line }) => line);
-    this.headlines = told.map(({ event }) => event);
+    this.lines = steps.map(({ line }) => line);
+    this.headlines = steps.map(({ event }) => event);
   }
 
   /** The failure, in the same form as a simulation's `violation`. */
@@ -64,7 +64,7 @@ export class ScheduledRun implements Traced {
   }
 
   /** Each move's description, split into event, state changes and effects. */
-  get steps(): readonly ToldStep[] {
+  get steps(): readonly StepDescription[] {
     return this.#steps;
   }
 
@@ -86,13 +86,13 @@ export function bootCrashLines({ schedule, trace: { events } }: ScheduledRun): r
     const first = (kind: "start" | "crash"): number =>
       events.findIndex((event) => event.kind === kind && event.node === node);
     if (effectsKept === undefined || first("crash") < 0) return [];
-    const { effects } = tellMove(events.slice(first("start"), first("crash") + 1));
+    const { effects } = describeMove(events.slice(first("start"), first("crash") + 1));
     return wrapped([`${node} starts`, ...effects].join(", "), "     ");
   });
 }
 
 /** Describes the failure and the event that caused it. */
-function sentenceOf(wrong: Wrong | undefined, last: ToldStep | undefined): string {
+function sentenceOf(wrong: Wrong | undefined, last: StepDescription | undefined): string {
   if (!wrong) return "Nothing went wrong.";
   if (wrong.kind === "fail") return wrong.sentence;
   return `"${wrong.name}" is violated ${last ? `when ${last.event}` : "from the beginning"}: ${wrong.sentence}`;

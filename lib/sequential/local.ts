@@ -3,7 +3,7 @@ import { frozenCopy, thawedCopy } from "../model/data";
 import type { Data, Out } from "../protocol";
 import { isSteps, remark } from "./operation";
 import type { LocalOut } from "./operation";
-import { ownFields } from "./own-fields";
+import { ownFields } from "../model/own-fields";
 import type { LocalOutcome } from "./steps";
 
 /** A journal entry: null for undefined, a result in a list, or the description of an error. */

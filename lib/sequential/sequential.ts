@@ -6,7 +6,7 @@ import type { Data, Millis, NodeId, NodeView, Protocol } from "../protocol";
 import type { Diagnostics } from "../step/types";
 import { admit, handlerFor, isRepeat, remarkOnReusedId, withKind } from "./messages";
 import type { CallRequest } from "./messages";
-import { ownFields } from "./own-fields";
+import { ownFields } from "../model/own-fields";
 import { nodeFor } from "./steps";
 import type { InferredFields, SequentialNode, StateFields, Steps } from "./steps";
 import { Tasks } from "./tasks";

@@ -7,7 +7,7 @@ import type { Diagnostics } from "../step/types";
 import { admit, handlerFor, isRenewal, isRepeat, noteResult, remarkOnReusedId, replyTo, withKind } from "./messages";
 import type { Answered, CallRequest } from "./messages";
 import { isSteps, watchingOperations } from "./operation";
-import { ownFields } from "./own-fields";
+import { ownFields } from "../model/own-fields";
 import type { InferredFields, StateFields } from "./steps";
 import { callsTo } from "./typed-calls";
 import type { Callable, TypedCall } from "./typed-calls";

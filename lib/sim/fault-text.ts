@@ -1,5 +1,5 @@
 /** Formats a fault as the call that creates it, for reports and for reproducing a run. */
-import type { Data } from "../protocol";
+import { codeStyle, formatValue } from "../trace/brief";
 import type { Fault } from "./faults";
 
 /** For example `crash("A", { atMs: 200, restartAtMs: 300 })`. */
@@ -39,12 +39,5 @@ export function faultText(fault: Fault): string {
   }
 }
 
-/** Formats plain data as a TypeScript literal. */
-function code(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(code).join(", ")}]`;
-  if (typeof value !== "object" || value === null) return JSON.stringify(value as Data) ?? String(value);
-  const fields = Object.entries(value).map(
-    ([name, item]) => `${/^[A-Za-z_]\w*$/.test(name) ? name : JSON.stringify(name)}: ${code(item)}`,
-  );
-  return fields.length === 0 ? "{}" : `{ ${fields.join(", ")} }`;
-}
+/** Formats plain data as a TypeScript literal. Field names with a `$` are quoted. */
+const code = (value: unknown): string => formatValue(value, { ...codeStyle, bareName: /^[a-z_]\w*$/i });

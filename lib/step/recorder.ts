@@ -240,7 +240,7 @@ export class Recorder implements Out<Data, string, Data> {
     const maxMs = Array.isArray(after) ? after[1] : undefined;
     if (typeof minMs !== "number" || typeof maxMs !== "number" || !(minMs >= 0 && minMs <= maxMs && maxMs < Infinity)) {
       throw this.failure(
-        `called setTimer(${timer}): after is ${printed(after)}; it must be [min, max] in milliseconds with 0 <= min <= max`,
+        `called setTimer(${timer}): after is ${formatDelay(after)}; it must be [min, max] in milliseconds with 0 <= min <= max`,
       );
     }
     this.sink.setTimer(timer, minMs, maxMs);
@@ -301,8 +301,8 @@ function reasonOf(error: unknown): string {
   return `threw ${error instanceof Error ? `${error.name}: ${text}` : text}`;
 }
 
-/** Formats a value, preserving NaN and Infinity, which JSON would turn into null. */
-function printed(value: unknown): string {
+/** Formats a timer's delay, preserving NaN and Infinity, which JSON would turn into null. */
+function formatDelay(value: unknown): string {
   return Array.isArray(value) ? `[${value.map(String).join(", ")}]` : String(value);
 }
 

@@ -1,7 +1,8 @@
 /** The states just before and just after the event that caused a run's violation. */
 import { ownField, sameData } from "../model/data";
 import type { Data, NodeId } from "../protocol";
-import { dataText, eventText } from "./text";
+import { dataText } from "./brief";
+import { eventText } from "./text";
 import { snapshots, viewOf } from "./replay";
 import type { Traced } from "./replay";
 import type { TraceEvent } from "./trace";

@@ -1,14 +1,67 @@
-/** Short formatting of values: truncation of long values, and diffs between two values. */
-import { sameData } from "../model/data";
+/** Formats values as text: in full in a given style, or abbreviated to a width. */
 import type { Data } from "../protocol";
-import { kindOf } from "../step";
-import { dataText, messageText } from "./text";
+import { kindOf } from "../step/types";
+import { counted } from "../text/plural";
 
-type Fields = { readonly [field: string]: Data };
+export type Fields = { readonly [field: string]: Data };
 
-const isList = (value: Data | undefined): value is readonly Data[] => Array.isArray(value);
-const isFields = (value: Data | undefined): value is Fields =>
+export const isList = (value: Data | undefined): value is readonly Data[] => Array.isArray(value);
+/** Whether a value is an object with fields, and not a list or null. */
+export const isFields = (value: Data | undefined): value is Fields =>
   typeof value === "object" && value !== null && !isList(value);
+
+/** How `formatValue` writes the parts of a value. */
+export interface ValueStyle {
+  /** Called for the value and each of its parts. Returns the text, or undefined for the default format. */
+  readonly text: (value: unknown) => string | undefined;
+  /** Field names that do not match are quoted. Default: none is quoted. */
+  readonly bareName?: RegExp;
+  /** Written inside an object's braces: a space gives `{ term: 1 }`. Default: nothing. */
+  readonly padding?: string;
+  /** Items of a list beyond this number are omitted. Default: no limit. */
+  readonly itemsMax?: number;
+}
+
+/** Formats a value on one line. By default, lists are `[a, b]`, objects `{name: a}`, and the rest as by `String`. */
+export function formatValue(value: unknown, style: ValueStyle): string {
+  const text = style.text(value);
+  if (text !== undefined || typeof value !== "object" || value === null) return text ?? String(value);
+  const { bareName, padding = "", itemsMax } = style;
+  if (Array.isArray(value)) {
+    const items = value.slice(0, itemsMax).map((item) => formatValue(item, style));
+    return `[${items.join(", ")}]`;
+  }
+  const fields = Object.entries(value).map(
+    ([name, item]) => `${bareName?.test(name) === false ? JSON.stringify(name) : name}: ${formatValue(item, style)}`,
+  );
+  return fields.length === 0 ? "{}" : `{${padding}${fields.join(", ")}${padding}}`;
+}
+
+/** TypeScript literals: `{ kind: "Vote", "voted for": null }`. */
+export const codeStyle: ValueStyle = {
+  text: (value) => (typeof value === "object" ? undefined : JSON.stringify(value)),
+  bareName: /^[a-z_$][\w$]*$/i,
+  padding: " ",
+};
+
+const traceStyle: ValueStyle = {
+  text(value) {
+    if (typeof value === "number" && !Number.isInteger(value)) return String(Number(value.toPrecision(6)));
+    return typeof value === "string" && !/^[\p{L}\p{N}_.+-]+$/u.test(value) ? JSON.stringify(value) : undefined;
+  },
+};
+
+/** JSON without quotes where none are needed, and with six digits of numbers that are not whole. */
+export function dataText(value: Data): string {
+  return formatValue(value, traceStyle);
+}
+
+/** The kind, then the fields: `RequestVote term=1 lastLogIndex=0`. */
+export function messageText(message: Data): string {
+  if (!isFields(message)) return dataText(message);
+  const fields = Object.entries(message).filter(([name]) => name !== "kind");
+  return [kindOf(message), ...fields.map(([name, value]) => `${name}=${dataText(value)}`)].join(" ");
+}
 
 /** As `dataText`, in about `width` characters at most. The longest parts are cut first, so numbers stay. */
 export function briefData(value: Data, width: number): string {
@@ -32,7 +85,7 @@ export function briefMessage(message: Data, width: number): string {
 
 /** Abbreviates a list. It prefers the last item, which is usually the newest. */
 function briefList(items: readonly Data[], width: number): string {
-  if (width < 28) return `[${items.length} ${items.length === 1 ? "item" : "items"}]`;
+  if (width < 28) return `[${counted(items.length, "item")}]`;
   if (items.length * 28 <= width || items.length === 1) {
     return `[${items.map((item) => briefData(item, width / items.length - 2)).join(", ")}]`;
   }
@@ -48,45 +101,4 @@ function briefFields(fields: readonly (readonly [string, Data])[], sign: string,
   const each = Math.max(8, left / lengths.length);
   const texts = shown.map(([name, value]) => `${name}${sign}${briefData(value, each)}`);
   return shown.length < fields.length ? [...texts, "…"] : texts;
-}
-
-/** The maximum width of a value in a diff, in characters. */
-const valueWidth = 140;
-
-/**
- * A field-by-field diff: `term 1 → 2`, `log gains [x]`.
- * @param path the value's name; if empty, field names get no prefix
- */
-export function differences(before: Data | undefined, after: Data | undefined, path = ""): readonly string[] {
-  if (before === after) return [];
-  const named = (text: string): readonly string[] => [path === "" ? text : `${path} ${text}`];
-  if (isFields(before) && isFields(after)) {
-    const names = [...new Set([...Object.keys(after), ...Object.keys(before)])];
-    const own = (fields: Fields, name: string): Data | undefined =>
-      Object.hasOwn(fields, name) ? fields[name] : undefined;
-    return names.flatMap((name) => differences(own(before, name), own(after, name), path ? `${path}.${name}` : name));
-  }
-  if (isList(before) && isList(after)) return listChanges(before, after).flatMap(named);
-  if (after === undefined) return named("is removed");
-  if (before === undefined) return named(`= ${briefData(after, valueWidth)}`);
-  return sameData(before, after) ? [] : named(`${briefData(before, valueWidth)} → ${briefData(after, valueWidth)}`);
-}
-
-function listChanges(before: readonly Data[], after: readonly Data[]): readonly string[] {
-  const text = (items: readonly Data[]): string => briefData(items, valueWidth);
-  const common = (from: number): number => {
-    let count = 0;
-    const most = Math.min(before.length - from, after.length);
-    while (count < most && sameData(before[from + count], after[count])) count += 1;
-    return count;
-  };
-  const same = common(0);
-  const gains = (from: number): readonly string[] => (from < after.length ? [`gains ${text(after.slice(from))}`] : []);
-  if (same === before.length) return gains(same);
-  // Detect a removed prefix, as when a snapshot truncates a log.
-  const front = same > 0 ? -1 : before.findIndex((_, from) => from > 0 && common(from) === before.length - from);
-  if (front > 0) return [`loses ${text(before.slice(0, front))} at its front`, ...gains(before.length - front)];
-  if (same === after.length) return [`loses ${text(before.slice(same))}`];
-  if (same === 0) return [`${text(before)} → ${text(after)}`];
-  return [`ends in ${text(after.slice(same))} instead of ${text(before.slice(same))}`];
 }

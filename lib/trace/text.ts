@@ -9,7 +9,7 @@
  */
 import { optionNames, refuseUnknown } from "../options/errors";
 import type { Data } from "../protocol";
-import { kindOf } from "../step";
+import { dataText, messageText } from "./brief";
 import type { Trace, TraceEvent } from "./trace";
 
 /** The options of `traceText`. */
@@ -100,21 +100,4 @@ function extras(event: Extract<TraceEvent, { kind: "start" | "timer" | "deliver"
     ...(event.effectsKept === undefined ? [] : [`only ${event.effectsKept} of its effects`]),
   ];
   return parts.length === 0 ? "" : `  (${parts.join("; ")})`;
-}
-
-/** The kind, then the fields: `RequestVote term=1 lastLogIndex=0`. */
-export function messageText(message: Data): string {
-  if (typeof message !== "object" || message === null || Array.isArray(message)) return dataText(message);
-  const fields = Object.entries(message).filter(([name]) => name !== "kind");
-  return [kindOf(message), ...fields.map(([name, value]) => `${name}=${dataText(value as Data)}`)].join(" ");
-}
-
-/** JSON without quotes where none are needed, and with six digits of numbers that are not whole. */
-export function dataText(value: Data): string {
-  if (typeof value === "number") return String(Number.isInteger(value) ? value : Number(value.toPrecision(6)));
-  if (typeof value === "string") return /^[\p{L}\p{N}_.+-]+$/u.test(value) ? value : JSON.stringify(value);
-  if (typeof value !== "object" || value === null) return String(value);
-  if (Array.isArray(value)) return `[${value.map((item) => dataText(item as Data)).join(", ")}]`;
-  const fields = Object.entries(value).map(([name, item]) => `${name}: ${dataText(item as Data)}`);
-  return fields.length === 0 ? "{}" : `{${fields.join(", ")}}`;
 }

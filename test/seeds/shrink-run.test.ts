@@ -14,7 +14,8 @@ import {
 } from "distlab";
 import type { Operation, Protocol, SimulateOptions, World } from "distlab";
 import { describe, expect, it } from "vitest";
-import { briefData, differences } from "../../lib/trace/brief";
+import { briefData } from "../../lib/trace/brief";
+import { differences } from "../../lib/trace/diff";
 import { client, oneLeader, server, servers } from "./election";
 import type { Mistake, State } from "./election";
 

@@ -1,7 +1,8 @@
 /** Traces as text. */
 import { describe, expect, test } from "vitest";
 import type { Data } from "../../lib/protocol";
-import { dataText, eventText, messageText, traceText } from "../../lib/trace/text";
+import { dataText, messageText } from "../../lib/trace/brief";
+import { eventText, traceText } from "../../lib/trace/text";
 import type { Trace, TraceEvent } from "../../lib/trace/trace";
 
 const vote: Data = { kind: "RequestVote", term: 1, from: { name: "A", at: [1, 2] } };

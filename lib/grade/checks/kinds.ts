@@ -21,6 +21,7 @@ import { dataText, differenceOf } from "../feedback/difference";
 import { otherForm, Wrong } from "../exercise";
 import type { Check, FailingRun, Outcome, Setting, SmallCase } from "../exercise";
 import { endingOf, statesNote } from "../feedback/run-ending";
+import { plural } from "../../text/plural";
 
 /** The options that all kinds of checks share. */
 export interface CheckOptions {
@@ -264,5 +265,5 @@ function nothingWentWrong({ complete, verdicts }: Exploration): boolean {
 function whereWrong({ counterexample, depth }: Exploration): string {
   const steps = counterexample?.steps ?? depth;
   if (steps === 0) return "at the start";
-  return `after ${steps} step${steps === 1 ? "" : "s"}`;
+  return `after ${steps} ${plural(steps, "step")}`;
 }

@@ -1,6 +1,7 @@
 /** Exercises in which something is to be predicted: the points are for predicting, never for being right. */
 import { isSameChoice } from "../../draw/units";
 import type { Answer } from "../realm/answer";
+import { counted } from "../../text/plural";
 import { example, expectTrue } from "./kinds";
 import { exercise } from "../exercise";
 import type { Check, Exercise } from "../exercise";
@@ -40,8 +41,7 @@ export function prediction({ choices, right, outcome, ...about }: PredictionOpti
         points: 1,
         run(answer) {
           const words = wordsOf(text(answer, "because"));
-          const counted = words === 1 ? "1 word" : `${words} words`;
-          expectTrue(words >= wordsLeast, `because has ${counted}; it must have ${wordsLeast} or more`);
+          expectTrue(words >= wordsLeast, `because has ${counted(words, "word")}; it must have ${wordsLeast} or more`);
         },
       }),
     ],

@@ -7,7 +7,7 @@ import { always } from "../../protocol";
 import { playSchedule } from "../../seeds";
 import type { Move, ScheduledRun } from "../../seeds";
 import type { SimulateOptions } from "../../sim";
-import { dataText as shortText } from "../../trace/text";
+import { dataText as shortText } from "../../trace/brief";
 import type { Answer } from "../realm/answer";
 import { example, expectTrue, shown } from "./kinds";
 import type { CheckOptions } from "./kinds";

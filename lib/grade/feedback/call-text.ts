@@ -1,6 +1,8 @@
 /** Formats an answer's calls: the initial state, then each call with its result. */
 import { sameData } from "../../model/data";
 import type { Data } from "../../model/data";
+import { truncate } from "../../text/truncate";
+import { codeStyle, formatValue } from "../../trace/brief";
 import { argumentsOf, replyOf } from "./call-log";
 import type { Call } from "./call-log";
 import { isRecord } from "./difference";
@@ -25,21 +27,16 @@ const effectsMost = 12;
 
 /** Formats plain data as source code. */
 export function codeText(value: Data | undefined): string {
-  const text = written(value);
-  return text.length > valueMost ? `${text.slice(0, valueMost - 1)}…` : text;
+  return truncate(fullCodeText(value), valueMost);
 }
 
-function written(value: Data | undefined): string {
-  if (value === undefined) return "undefined";
-  if (Array.isArray(value)) return `[${(value as readonly Data[]).map((item) => written(item)).join(", ")}]`;
-  if (!isRecord(value)) return JSON.stringify(value);
-  if (value["$undefined"] === true) return "undefined";
-  // A `Code` argument from the check, such as a function.
-  if (typeof value["$defined"] === "number") return "…";
-  const fields = Object.entries(value).map(
-    ([name, item]) => `${isName(name) ? name : written(name)}: ${written(item)}`,
-  );
-  return fields.length === 0 ? "{}" : `{ ${fields.join(", ")} }`;
+const fullCodeText = (value: Data | undefined): string => formatValue(value, { ...codeStyle, text: argumentText });
+
+/** As in `codeStyle`, and decodes the placeholders for `undefined` and for a `Code` argument, such as a function. */
+function argumentText(value: unknown): string | undefined {
+  const placeholder = value as { readonly $undefined?: Data; readonly $defined?: Data } | null | undefined;
+  if (placeholder?.$undefined === true) return "undefined";
+  return typeof placeholder?.$defined === "number" ? "…" : codeStyle.text(value);
 }
 
 const isName = (text: string): boolean => /^[a-z_$][\w$]*$/i.test(text);
@@ -147,7 +144,7 @@ function madeTogether(call: Call, object: string | undefined): string[] {
 function changes(path: string, before: Data | undefined, after: Data | undefined, depth = 0): readonly string[] {
   if (after === undefined) return [`${path} is deleted`];
   if (before !== undefined && sameData(before, after)) return [];
-  const isShort = depth > 0 && written(after).length <= 80;
+  const isShort = depth > 0 && fullCodeText(after).length <= 80;
   if (isShort || !isRecord(before) || !isRecord(after)) return [`${path} becomes ${codeText(after)}`];
   const [old, now] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
   return [...new Set([...old.keys(), ...now.keys()])].flatMap((name) =>

@@ -1,13 +1,13 @@
 /** Formats an expected and an actual result so that their difference is visible and easy to find. */
 import { sameData } from "../../model/data";
 import type { Data } from "../../model/data";
+import { truncate } from "../../text/truncate";
 
 const textMost = 200;
 
 /** Formats plain data as JSON, truncated for a message. */
 export function dataText(value: Data): string {
-  const text = JSON.stringify(value) ?? "nothing";
-  return text.length > textMost ? `${text.slice(0, textMost - 1)}…` : text;
+  return truncate(JSON.stringify(value) ?? "nothing", textMost);
 }
 
 /** As `sameData`, where a result may also be missing. */

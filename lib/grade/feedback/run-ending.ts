@@ -3,7 +3,7 @@ import type { Data, NodeId } from "../../protocol";
 import { prefixOf } from "../../seeds/prefix";
 import { ScheduleReplayer } from "../../seeds/replayer";
 import type { Traced } from "../../trace/replay";
-import { dataText } from "../../trace/text";
+import { dataText } from "../../trace/brief";
 import type { Outcome } from "../exercise";
 
 /** Length limits in characters: longer states would hide the run. */

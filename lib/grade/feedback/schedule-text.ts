@@ -5,7 +5,7 @@
 import { playSchedule } from "../../seeds";
 import type { Move } from "../../seeds";
 import { ScheduleReplayer } from "../../seeds/replayer";
-import { tellMove } from "../../seeds/tell";
+import { describeMove } from "../../trace/describe";
 import type { SimulateOptions } from "../../sim";
 import { kindOf } from "../../step";
 import { counted } from "../../verify/explore/limits";
@@ -26,7 +26,7 @@ function follow(options: SimulateOptions, moves: readonly Move[]) {
   for (const move of moves) {
     const from = replay.events.length;
     if (!replay.play(move)) break;
-    const { event, effects } = tellMove(replay.events.slice(from));
+    const { event, effects } = describeMove(replay.events.slice(from));
     lines.push(["nth" in move ? `${event} (nth ${move.nth})` : event, ...shorter(effects)].join(", "));
   }
   return { replay, lines };

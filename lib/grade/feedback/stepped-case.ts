@@ -1,5 +1,6 @@
 /** A failing case with the lines of the answer that ran in each step, as plain data. */
 import type { CodeFile, FieldChange, Hit, StepLines } from "../../lines/model";
+import { truncate } from "../../text/truncate";
 
 /** A call of the answer, or an event of a run. */
 export interface CaseStep extends StepLines {
@@ -51,7 +52,7 @@ const listOf = (value: unknown, most: number): readonly unknown[] => (Array.isAr
 
 function textOf(value: unknown): string {
   if (typeof value !== "string") return "";
-  return value.length > lettersMost ? `${value.slice(0, lettersMost - 1)}…` : value;
+  return truncate(value, lettersMost);
 }
 
 const isIndex = (value: unknown, length: number): value is number =>

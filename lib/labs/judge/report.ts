@@ -1,7 +1,7 @@
 /** The verdict on a stage of a lab, and how a run becomes its evidence. */
 import type { AnyProtocol, NodeId } from "../../protocol";
 import type { KeptSchedule } from "../../seeds";
-import { ownFields } from "../../sequential/own-fields";
+import { ownFields } from "../../model/own-fields";
 import { briefData } from "../../trace/brief";
 import { viewOf } from "../../trace/replay";
 import type { Traced } from "../../trace/replay";

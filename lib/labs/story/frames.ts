@@ -4,9 +4,11 @@ import type { Data } from "../../protocol";
 import { kindOf } from "../../step";
 import type { Effect } from "../../step";
 import { counted } from "../../text/plural";
-import { briefData, briefMessage, differences } from "../../trace/brief";
+import { briefData, briefMessage } from "../../trace/brief";
+import { differences } from "../../trace/diff";
 import type { Trace, TraceEvent } from "../../trace/trace";
 import type { StoryAction, StoryFrame } from "../evidence";
+import { truncate } from "../../text/truncate";
 import type { RunStep } from "./steps";
 import { fieldsOf } from "./story";
 import type { LabNote, LabStory } from "./story";
@@ -198,7 +200,7 @@ function effectsOf(step: RunStep, event: number, width: number, notes: readonly 
       receivers.set(effect.to, (receivers.get(effect.to) ?? 0) + 1);
       const names = [...receivers].map(([to, times]) => (times === 1 ? to : `${to} ${times} times`));
       const text = `sends ${what} to ${names.join(", ")}`;
-      actions.push({ kind: "send", origin, ...same, text: cutShort(text, width + 60) });
+      actions.push({ kind: "send", origin, ...same, text: truncate(text, width + 60) });
       lastSent = what;
     } else if (effect.kind === "save" && step.isAtServer) {
       if (actions.at(-1)?.kind === "save") actions.pop();
@@ -227,6 +229,3 @@ function crashOf(effects: readonly Effect[], kept: number, event: number): Story
   const what = lost.kind === "send" ? `sends ${labelOf(lost.message)} to ${lost.to}` : "saves";
   return { kind: "crash", text: `crashes before it ${what}`, origin: [event, `effect ${place}`] };
 }
-
-export const cutShort = (text: string, width: number): string =>
-  text.length > width ? `${text.slice(0, width - 1)}…` : text;

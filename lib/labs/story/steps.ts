@@ -1,6 +1,6 @@
 /** Reads a trace as steps, each with its node's state before and after, by running the handlers again. */
 import type { Data, NodeId } from "../../protocol";
-import { ownFields } from "../../sequential/own-fields";
+import { ownFields } from "../../model/own-fields";
 import { HandlerError } from "../../step";
 import type { Effect } from "../../step";
 import { stepAgain } from "../../trace/replay";

@@ -5,15 +5,15 @@ import { briefData } from "../../trace/brief";
 import type { Participants } from "../participants";
 import { nodeOf } from "../schedule";
 import type { Move, Schedule } from "../schedule";
-import { numberedLines, Teller, wrapped } from "../teller";
-import type { ToldStep } from "../teller";
+import { numberedLines, DescribedReplay, wrapped } from "../described-replay";
+import type { StepDescription } from "../described-replay";
 import type { Stall } from "./shrink-stall";
 
 /** A step of the calm. */
 interface CalmStep {
   readonly number: number;
   readonly move: Move;
-  readonly told: ToldStep;
+  readonly description: StepDescription;
   /** Steps of one shape begin and end in the same roles, and take and send the same kinds of messages, at any node. */
   readonly shape: string;
   readonly isAtClient: boolean;
@@ -35,8 +35,8 @@ export function explainStall(
   stall: Stall,
   withinMs: Millis,
 ): { readonly sentence: string; readonly lines: readonly string[] } {
-  const teller = new Teller(participants, schedule, "states");
-  const steps = schedule.moves.map((move, index) => stepOf(teller, move, index + 1)).slice(stall.lines.length);
+  const described = new DescribedReplay(participants, schedule, "states");
+  const steps = schedule.moves.map((move, index) => stepOf(described, move, index + 1)).slice(stall.lines.length);
   const handled = steps.filter(({ move }) => move.kind !== "drop");
   const shapes = groupsOf(handled, ({ shape }) => shape);
   const halfway = (stall.lines.length + schedule.moves.length) / 2;
@@ -46,31 +46,31 @@ export function explainStall(
     .toSorted((one, other) => one.length - other.length)
     .flatMap((group) => (!repeated.includes(group) ? group : group.slice(0, 1).filter(isNews)));
   const seen =
-    repeated.length > 0 ? "the same steps repeat" : silence(teller, handled.at(-1)?.number ?? stall.lines.length);
+    repeated.length > 0 ? "the same steps repeat" : silence(described, handled.at(-1)?.number ?? stall.lines.length);
   const digits = String(schedule.moves.length).length;
   const lines = [
     ...wrapped(calmText(stall), "  ", "  "),
     ...singleLines(single, digits),
     ...repeatedLines(repeated, digits),
-    ...endLines(teller),
+    ...endLines(described),
   ];
   return { sentence: `${stall.missing} for ${duration(withinMs)}: ${seen}`, lines };
 }
 
-function stepOf(teller: Teller, move: Move, number: number): CalmStep {
-  const { replay, views } = teller;
+function stepOf(described: DescribedReplay, move: Move, number: number): CalmStep {
+  const { replay, views } = described;
   const node = nodeOf(move);
   const from = replay.events.length;
   const sent = "nth" in move ? replay.inFlight.find(move) : undefined;
   const role = views.get(node)?.role;
-  const told = teller.play(move)!;
+  const description = described.play(move)!;
   const input = move.kind === "timer" ? `its timer ${move.timer}` : sent ? kindOf(sent.message) : move.kind;
   const kinds = replay.events.slice(from).flatMap((one) => (one.kind === "send" ? [kindOf(one.message)] : []));
   const sends = [...new Set(kinds)];
   // Distinguish a refusal from an acceptance, and truncating a log from appending to it.
-  const marks = [...new Set(told.line.match(/\w+=(?:true|false)\b|\w+ (?:loses|ends in) /g))];
+  const marks = [...new Set(description.line.match(/\w+=(?:true|false)\b|\w+ (?:loses|ends in) /g))];
   const shape = JSON.stringify([role, views.get(node)?.role, input, sends, marks, move.kind === "restart" && node]);
-  return { number, move, told, shape, isAtClient: teller.isClient(node) };
+  return { number, move, description, shape, isAtClient: described.isClient(node) };
 }
 
 function groupsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly (readonly Item[])[] {
@@ -89,7 +89,7 @@ function commonestFirst(repeated: readonly (readonly CalmStep[])[]): readonly (r
   return repeated.toSorted((one, other) => isAtClient(one) - isAtClient(other) || other.length - one.length);
 }
 
-function silence({ replay }: Teller, last: number): string {
+function silence({ replay }: DescribedReplay, last: number): string {
   const isSet = replay.participants.nodes.some((node) => replay.timersOf(node).length > 0 || replay.timeoutOf(node));
   return `nothing happens${last > 0 ? ` after step ${last}` : ""}: no message is on its way, and no timer ${isSet ? "fires in time" : "is set"}`;
 }
@@ -101,9 +101,11 @@ function calmText({ calm, lines }: Stall): string {
   return `${lines.length > 0 ? "From here on there" : "There"} are no faults: every message arrives, and every timer fires on time.${lasting} Only some steps are shown.`;
 }
 
-function isNews({ told, move }: CalmStep): boolean {
+function isNews({ description, move }: CalmStep): boolean {
   return (
-    told.changes.length > 0 || move.kind === "restart" || told.effects.some((effect) => effect.startsWith("saves"))
+    description.changes.length > 0 ||
+    move.kind === "restart" ||
+    description.effects.some((effect) => effect.startsWith("saves"))
   );
 }
 
@@ -111,7 +113,7 @@ function isNews({ told, move }: CalmStep): boolean {
 function singleLines(steps: readonly CalmStep[], digits: number): readonly string[] {
   const news = steps.filter((step) => steps.length <= singleMax / 2 || isNews(step));
   const shown = news.slice(0, singleMax).toSorted((one, other) => one.number - other.number);
-  return shown.flatMap(({ told, number }) => numberedLines(told, number, digits));
+  return shown.flatMap(({ description, number }) => numberedLines(description, number, digits));
 }
 
 /** The last step of each shape that repeats. */
@@ -121,13 +123,13 @@ function repeatedLines(repeated: readonly (readonly CalmStep[])[], digits: numbe
   const lines = shown
     .toSorted((one, other) => one.at(-1)!.number - other.at(-1)!.number)
     .flatMap((group) => {
-      const { told, number } = group.at(-1)!;
+      const { description, number } = group.at(-1)!;
       const nodes = [...new Set(group.map(({ move }) => nodeOf(move)))];
       const where =
         nodes.length === 1 ? "" : nodes.length > 4 ? ` at ${nodes.length} nodes` : ` at ${nodes.toSorted().join(", ")}`;
       const count = `[${group.length} times${where}] `;
-      const line = count + [told.event, ...told.changes, ...told.effects].join(", ");
-      return numberedLines({ ...told, heading: count + told.event, line }, number, digits);
+      const line = count + [description.event, ...description.changes, ...description.effects].join(", ");
+      return numberedLines({ ...description, heading: count + description.event, line }, number, digits);
     });
   const rest = repeated.length - shown.length;
   return [
@@ -137,14 +139,14 @@ function repeatedLines(repeated: readonly (readonly CalmStep[])[], digits: numbe
   ];
 }
 
-function endLines(teller: Teller): readonly string[] {
-  const { replay } = teller;
-  const nodes = replay.world.nodes.filter((node) => !teller.isClient(node));
-  const lines = nodes.slice(0, 5).flatMap((node) => wrapped(endText(teller, node), "    "));
+function endLines(described: DescribedReplay): readonly string[] {
+  const { replay } = described;
+  const nodes = replay.world.nodes.filter((node) => !described.isClient(node));
+  const lines = nodes.slice(0, 5).flatMap((node) => wrapped(endText(described, node), "    "));
   return ["  At the end:", ...lines, ...(nodes.length > 5 ? [`    (and ${nodes.length - 5} more nodes)`] : [])];
 }
 
-function endText({ replay, views, states }: Teller, node: NodeId): string {
+function endText({ replay, views, states }: DescribedReplay, node: NodeId): string {
   if (!replay.isUp(node)) return `${node} is down`;
   const { role, fields = {} } = views.get(node) ?? {};
   const timers = replay.timersOf(node);

@@ -8,6 +8,7 @@ import { readFunction } from "../../options/function-text";
 import { HandlerError, Recorder } from "../../step";
 import type { Effect, Environment, Input } from "../../step";
 import { Remarks } from "../../step/types";
+import { truncate } from "../../text/truncate";
 import { namesGuard, typoFor } from "./guards";
 import { HiddenState } from "./hidden-state";
 import type { LocalStep } from "./hidden-state";
@@ -231,7 +232,7 @@ export class Handlers {
   private describe(outcome: Outcome | undefined): string {
     if (!outcome) return "nothing";
     const text = canonical([this.values.value(outcome.state), outcome.effects]);
-    return text.length > 160 ? `${text.slice(0, 159)}…` : text;
+    return truncate(text, 160);
   }
 
   private sample(call: HandlerCall, outcomes: number): void {

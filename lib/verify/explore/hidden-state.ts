@@ -5,7 +5,7 @@
  */
 import { cloneDraft } from "../../model/data";
 import type { Data } from "../../model/data";
-import { ownFields } from "../../sequential/own-fields";
+import { ownFields } from "../../model/own-fields";
 import { handlerName } from "../../step";
 import type { Input } from "../../step";
 

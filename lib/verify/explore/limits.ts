@@ -5,6 +5,7 @@
 import { totalmem } from "node:os";
 import { getHeapStatistics } from "node:v8";
 import { isCountedOnly } from "../counted";
+import { plural } from "../../text/plural";
 import type { Limits, Progress, SearchSetting } from "./options";
 import { StatusLine } from "../../text/status-line";
 import { noticeInterrupt } from "../../step/interrupt";
@@ -128,7 +129,7 @@ export class Gauge {
 
 /** `1 state`, `412,331 states`. */
 export function counted(count: number, one: string): string {
-  return `${grouped(count)} ${one}${count === 1 ? "" : "s"}`;
+  return `${grouped(count)} ${plural(count, one)}`;
 }
 
 /** A whole number with a comma between thousands. */

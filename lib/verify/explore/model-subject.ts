@@ -6,6 +6,7 @@ import { canonical, frozenCopy, PlainDataError, thawedCopy } from "../../model/d
 import type { Data } from "../../model/data";
 import type { AnyProtocol } from "../../protocol";
 import type { TraceEvent } from "../../trace/trace";
+import { truncate } from "../../text/truncate";
 import { PrintedRun, withConclusion } from "./exploration";
 import type { Conclusion, Counterexample, CheckedProperty } from "./exploration";
 import type { WayOn } from "./graph";
@@ -271,7 +272,7 @@ function shown(value: unknown): string {
 }
 
 function shortened(text: string): string {
-  return text.length > 200 ? `${text.slice(0, 199)}…` : text;
+  return truncate(text, 200);
 }
 
 function stepsText(steps: readonly ModelStep<Fields>[]): string {

@@ -17,7 +17,7 @@ import type { Move } from "./moves";
 import { settingOf } from "./options";
 import type { ExploreOptions, Setting } from "./options";
 import { protocolSymmetry } from "./protocol-symmetry";
-import { describe, tell } from "./protocol-text";
+import { buildCounterexample, describe } from "./protocol-text";
 import { States } from "./states";
 import { checkedProperty, Subject } from "./subject";
 import type { Visitor } from "./subject";
@@ -107,7 +107,7 @@ export class ProtocolSubject extends Subject {
   }
 
   run(path: readonly number[], concludeHere: () => Conclusion, wayOn?: WayOn): Counterexample {
-    return tell(
+    return buildCounterexample(
       this,
       this.follow(path, wayOn, () => this.doings()),
       concludeHere,

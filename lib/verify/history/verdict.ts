@@ -1,5 +1,6 @@
 /** The result of a history check, and its text. */
 import type { Operation } from "../../protocol";
+import { counted } from "../../text/plural";
 import { rounded } from "./sentences";
 import { remarksOn } from "./well-formed";
 
@@ -64,9 +65,9 @@ export function verdictOf<Held extends string>(parts: VerdictParts<Held>): Histo
 
 function headline(parts: VerdictParts<string>): string {
   const { checked, verdict, operations, why, noun = false } = parts;
-  const counted = `${operations} operation${operations === 1 ? "" : "s"}`;
+  const size = counted(operations, "operation");
   if (verdict === "violation") return noun ? `${checked} violated: ${why}` : `not ${checked}: ${why}`;
-  return verdict === "unknown" ? `${checked}? unknown: ${why}` : `${checked}: ${counted}; ${why}`;
+  return verdict === "unknown" ? `${checked}? unknown: ${why}` : `${checked}: ${size}; ${why}`;
 }
 
 function line(history: readonly Operation[], index: number, describe: (index: number) => string): string {

@@ -34,14 +34,14 @@ const answering = ["read", "get", "contains", "members", "dequeue", "compareAndS
 const silent = ["write", "put", "delete", "append", "enqueue"];
 
 export function mustAnswer(operation: Data): boolean {
-  return answering.includes(kindOf(operation));
+  return answering.includes(operationName(operation));
 }
 
 export function mayBeSilent(operation: Data): boolean {
-  return silent.includes(kindOf(operation));
+  return silent.includes(operationName(operation));
 }
 
-function kindOf(operation: Data): string {
+function operationName(operation: Data): string {
   const isNamed = typeof operation === "object" && operation !== null && "kind" in operation;
   return isNamed ? String(operation["kind"]) : "";
 }

@@ -1,5 +1,5 @@
 /** Removes the library's bookkeeping fields from a state, for reports. */
-import type { Data } from "../model/data";
+import type { Data } from "./data";
 
 const has = (value: Data, field: string): boolean => typeof value === "object" && value !== null && field in value;
 

@@ -2,20 +2,20 @@
 import { ownField, sameData } from "../model/data";
 import type { Data, NodeId, NodeView } from "../protocol";
 import { kindOf } from "../step";
-import { briefData, briefMessage, differences } from "../trace/brief";
-import { ownFields } from "../sequential/own-fields";
+import { briefData, briefMessage, dataText } from "../trace/brief";
+import { differences } from "../trace/diff";
+import { ownFields } from "../model/own-fields";
 import { viewOf } from "../trace/replay";
-import { dataText } from "../trace/text";
 import type { TraceEvent } from "../trace/trace";
 import type { Participants } from "./participants";
 import { ScheduleReplayer } from "./replayer";
 import { nodeOf } from "./schedule";
 import type { Move, Schedule } from "./schedule";
-import { tellMove } from "./tell";
-import type { Told, Wording } from "./tell";
+import { describeMove } from "../trace/describe";
+import type { MoveDescription, ValueFormats } from "../trace/describe";
 
 /** A move in words. */
-export interface ToldStep extends Told {
+export interface StepDescription extends MoveDescription {
   /** The event. If its message could be confused with another, this includes the step that sent it. */
   readonly heading: string;
   /** The changes in the node's view, and with the detail `states` also in its state and timers. */
@@ -38,7 +38,8 @@ const replayedMax = 200;
 /** What a step's changes are read from: the node's view, or also its state and its timers. */
 export type Detail = "views" | "states";
 
-export class Teller {
+/** Replays a schedule one move at a time, and returns the description of each. */
+export class DescribedReplay {
   readonly replay: ScheduleReplayer;
   /** Each node's last view, retained while the node is down. */
   readonly views = new Map<NodeId, NodeView>();
@@ -58,7 +59,7 @@ export class Teller {
   }
 
   /** Plays and describes a move. Undefined if the move is not possible. */
-  play(move: Move): ToldStep | undefined {
+  play(move: Move): StepDescription | undefined {
     const { replay } = this;
     const node = nodeOf(move);
     if (!this.participants.nodes.includes(node)) return undefined;
@@ -69,10 +70,13 @@ export class Teller {
     if (!replay.play(move)) return undefined;
     const events = replay.events.slice(from);
     const saved = new Set<string>();
-    const wording = wordingFrom(disk, saved);
-    const { event, effects: told } = tellMove(events, wording);
-    const effects = withLost(told, events, this.cutOff.get(replay.now - 1), wording);
-    const changes = [...some(this.look(node).filter((change) => !saved.has(change))), ...this.timersOf(move, timers)];
+    const formats = briefFormats(disk, saved);
+    const { event, effects: performed } = describeMove(events, formats);
+    const effects = withCutOffEffects(performed, events, this.cutOff.get(replay.now - 1), formats);
+    const changes = [
+      ...fittingChanges(this.look(node).filter((change) => !saved.has(change))),
+      ...this.timersOf(move, timers),
+    ];
     const found = move.kind === "restart" && disk !== null ? ` with ${briefData(disk, receivedWidth)}` : "";
     const heading = `${event}${remark}${found}`;
     return { event, heading, changes, effects, line: [heading, ...changes, ...effects].join(", "), firstEvent: from };
@@ -149,8 +153,8 @@ function viewChanges(before: NodeView, { role, fields = {}, decided }: NodeView)
   ];
 }
 
-/** @param told collects the differences already shown in saves */
-function wordingFrom(disk: Data, told: Set<string>): Wording {
+/** @param shown collects the differences already shown in saves */
+function briefFormats(disk: Data, shown: Set<string>): ValueFormats {
   let before = disk;
   return {
     received: (message) => briefMessage(message, receivedWidth),
@@ -161,13 +165,13 @@ function wordingFrom(disk: Data, told: Set<string>): Wording {
       const isFirst = before === null;
       before = saved;
       if (isFirst || dataText(saved).length <= saveWidth) return briefData(saved, receivedWidth);
-      for (const change of changes) told.add(change);
-      return changes.length === 0 ? "(no change)" : `(${some(changes).join(", ")})`;
+      for (const change of changes) shown.add(change);
+      return changes.length === 0 ? "(no change)" : `(${fittingChanges(changes).join(", ")})`;
     },
   };
 }
 
-function some(changes: readonly string[]): readonly string[] {
+function fittingChanges(changes: readonly string[]): readonly string[] {
   // Prefer the shortest changes: a changed number says more than a list.
   let width = 0;
   const byLength = changes.toSorted((one, other) => one.length - other.length);
@@ -191,15 +195,15 @@ function uncutSteps(participants: Participants, schedule: Schedule): ReadonlyMap
 }
 
 /** Names what a crash within the step has cut off. */
-function withLost(
+function withCutOffEffects(
   effects: readonly string[],
   events: readonly TraceEvent[],
   uncut: readonly TraceEvent[] | undefined,
-  wording: Wording,
+  formats: ValueFormats,
 ): readonly string[] {
   const crashAt = events.findIndex(({ kind }) => kind === "crash");
   if (!uncut || crashAt < 1) return effects;
-  const lost = tellMove([uncut[0]!, ...uncut.slice(crashAt)], wording).effects;
+  const lost = describeMove([uncut[0]!, ...uncut.slice(crashAt)], formats).effects;
   const crash = lost.length === 0 ? "and crashes" : `and crashes before it ${lost.join(" and ")}`;
   return effects.map((effect) => (effect.startsWith("and crashes") ? crash : effect));
 }
@@ -208,7 +212,7 @@ function withLost(
 const lineWidth = 120;
 
 /** A step with its number: one line where it fits, otherwise one for the event, the changes and each effect. */
-export function numberedLines(step: ToldStep, number: number, digits: number): readonly string[] {
+export function numberedLines(step: StepDescription, number: number, digits: number): readonly string[] {
   const first = `  ${String(number).padStart(digits)}. `;
   if (first.length + step.line.length <= lineWidth) return [first + step.line];
   const indent = " ".repeat(first.length + 2);

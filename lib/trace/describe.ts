@@ -1,0 +1,95 @@
+/** Describes a run's steps in sentences, for scheduled runs and for the model checker's counterexamples. */
+import { sameData } from "../model/data";
+import type { Data } from "../protocol";
+import { ownFields } from "../model/own-fields";
+import { dataText, messageText } from "./brief";
+import type { TraceEvent } from "./trace";
+
+/** A move's description: its event, and the effects of the handler. */
+export interface MoveDescription {
+  readonly event: string;
+  readonly effects: readonly string[];
+}
+
+/** How the values in a move are written. */
+export interface ValueFormats {
+  received(message: Data): string;
+  sent(message: Data): string;
+  saved(saved: Data): string;
+}
+
+const inFull: ValueFormats = { received: messageText, sent: messageText, saved: (saved) => dataText(ownFields(saved)) };
+
+/**
+ * Describes a move of a scheduled run, combining repeated sends and saves.
+ * @param events the events that the move adds to the trace
+ */
+export function describeMove(events: readonly TraceEvent[], formats: ValueFormats = inFull): MoveDescription {
+  const parts: string[] = [];
+  for (const [place, one] of events.entries()) {
+    const before = events[place - 1];
+    // A message that goes to several nodes is mentioned once.
+    if (one.kind === "send" && before?.kind === "send" && sameData(one.message, before.message)) {
+      parts.push(`${parts.pop()} and ${one.to}`);
+      continue;
+    }
+    // Only the last of consecutive saves is shown.
+    if (isPlainSave(one) && isPlainSave(events[place + 1])) continue;
+    const text = describeEvent(one, place === 0, formats);
+    if (text !== undefined) parts.push(text);
+  }
+  const [event = "nothing visible happens", ...effects] = parts;
+  return { event, effects };
+}
+
+const isPlainSave = (event: TraceEvent | undefined): boolean => event?.kind === "save" && event.fate === undefined;
+
+/**
+ * Describes an action of the model checker on one line. Every send and save is listed, since a crash can follow each.
+ * @param events the action's event, followed by those of its effects
+ * @param leavesCopy whether a copy of the delivered message stays in flight
+ */
+export function describeAction(events: readonly TraceEvent[], leavesCopy: boolean): string {
+  const first = events[0]!;
+  const parts = events.flatMap((event) => describeEvent(event, event === first, inFull) ?? []);
+  // The only condition that the checker records is a lost disk.
+  const losesDisk = events.at(-1)!.kind === "condition";
+  if (first.kind === "crash" && losesDisk) return `${parts[0]} and loses its saved data`;
+  if (first.kind === "lose" && first.why === "down") return `${parts[0]}: ${first.to} is down`;
+  if (first.kind === "start" && first.at === 0) parts[0] = `${first.node} starts`;
+  if ("effectsKept" in first && first.effectsKept === 0) parts[1] = "and crashes before it can do anything";
+  if (leavesCopy) parts[0] += ", and a copy is still on its way";
+  if (losesDisk) parts.push("losing its saved data");
+  return parts.join(", ");
+}
+
+/** @param isFirst whether the event begins the sentence, and so names its node */
+function describeEvent(event: TraceEvent, isFirst: boolean, formats: ValueFormats): string | undefined {
+  switch (event.kind) {
+    case "start":
+      return `${event.node} restarts`;
+    case "timer":
+      return `${event.node}'s timer ${event.timer} fires`;
+    case "deliver":
+      return `${event.node} receives ${formats.received(event.message)} from ${event.from}`;
+    case "send":
+      return `${isFirst ? `${event.node} ` : ""}sends ${formats.sent(event.message)} to ${event.to}`;
+    case "lose":
+      return `${formats.received(event.message)} from ${event.from} to ${event.to} is lost`;
+    case "duplicate":
+      return `a copy of a message from ${event.from} to ${event.to} is on its way`;
+    case "corrupt":
+      return `a message from ${event.from} to ${event.to} is corrupted on its way`;
+    case "save":
+      if (event.fate !== undefined) return event.saved === null ? "loses its saved data" : "loses its last save";
+      return `saves ${formats.saved(event.saved)}`;
+    case "crash":
+      return isFirst ? `${event.node} crashes` : "and crashes before it can do more";
+    case "invoke":
+      return `${isFirst ? `${event.node} ` : ""}calls ${dataText(event.operation)}`;
+    case "complete":
+      return `gets the result ${dataText(event.result)}`;
+    default:
+      return undefined;
+  }
+}

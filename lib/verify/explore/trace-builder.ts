@@ -1,0 +1,185 @@
+/** Builds the trace of a path that the checker found: the events that a simulation writes, with steps for time. */
+import type { Data, NodeId } from "../../protocol";
+import type { Effect, HandlerError } from "../../step";
+import type { DeliverEvent, TraceEvent } from "../../trace/trace";
+import type { Outcome } from "./handlers";
+import type { Doing, ProtocolRows } from "./protocol-rows";
+
+/** The event of a handler's run that ends with an error. Nothing of it took place: it has no state after it. */
+export function failedEvent(error: HandlerError, at: number, id: number): TraceEvent {
+  const { input, node } = error;
+  const handled = { at, node, effectsKept: 0 };
+  if (input.kind === "start") return { kind: "start", ...handled, saved: input.saved };
+  if (input.kind === "timer") return { kind: "timer", ...handled, timer: input.timer };
+  return { kind: "deliver", ...handled, id, from: input.from, message: input.message };
+}
+
+/** Turns the checker's actions into trace events, and numbers their messages and operations. */
+export class TraceBuilder {
+  readonly events: TraceEvent[] = [];
+  /** The deliveries that had no effect and changed no state. */
+  readonly ignored: DeliverEvent[] = [];
+  /** The number of each node's state before the step being added. */
+  private statesBefore: readonly number[] = [];
+  /** For each node, the ids of messages on their way to it, oldest first, by the message's number. */
+  private readonly inFlight: Map<number, number[]>[];
+  private readonly arrived = new Set<number>();
+  /** The sent messages by id, with their fields in the order in which the sender wrote them. */
+  private readonly sent = new Map<number, Data>();
+  private readonly openOperations: number[][];
+  private lastMessage = 0;
+  private lastOperation = 0;
+
+  constructor(private readonly subject: ProtocolRows) {
+    this.inFlight = subject.nodes.map(() => new Map<number, number[]>());
+    this.openOperations = subject.nodes.map(() => []);
+  }
+
+  private name(node: number): NodeId {
+    return this.subject.setting.nodes[node]!;
+  }
+
+  add({ node, action }: Doing, at: number): void {
+    const name = this.name(node);
+    switch (action.kind) {
+      case "restart": {
+        const saved = this.savedBefore.get(node) ?? null;
+        this.events.push({ kind: "start", node: name, at, saved, ...outcomeFields(action.outcome) });
+        return this.handled(node, action.outcome, at);
+      }
+      case "timer":
+        this.events.push({ kind: "timer", node: name, at, timer: action.timer, ...outcomeFields(action.outcome) });
+        return this.handled(node, action.outcome, at);
+      case "deliver":
+        return this.deliver(node, action.message, action.stays, action.outcome, at);
+      case "crash":
+        return this.crash(node, action.savedLost, at);
+      case "drop":
+      case "down":
+        return this.lose(node, action.message, action.kind, at);
+    }
+  }
+
+  /** Each node's saved data, as of the steps added so far. */
+  private readonly savedBefore = new Map<number, Data>();
+
+  private deliver(node: number, message: number, stays: boolean, outcome: Outcome, at: number): void {
+    const { from, to } = this.subject.catalogue.envelope(message, node);
+    const persistent = this.subject.setting.network === "persistent";
+    const ids = this.ids(node, message);
+    const id = ids[0]!;
+    const contents = this.sent.get(id)!;
+    if (stays || this.arrived.has(id)) this.events.push({ kind: "duplicate", at, id, from, to });
+    if (persistent) this.arrived.add(id);
+    else if (!stays) ids.shift();
+    const event: DeliverEvent = {
+      kind: "deliver",
+      node: to,
+      at,
+      id,
+      from,
+      message: contents,
+      ...outcomeFields(outcome),
+    };
+    this.events.push(event);
+    if (outcome.effects.length === 0 && outcome.state === this.statesBefore[node]) this.ignored.push(event);
+    this.handled(node, outcome, at);
+  }
+
+  private crash(node: number, savedLost: boolean, at: number): void {
+    const name = this.name(node);
+    this.events.push({ kind: "crash", node: name, at });
+    if (!savedLost) return;
+    this.savedBefore.delete(node);
+    this.events.push({ kind: "condition", node: name, at, what: "loses its saved data" });
+  }
+
+  private lose(node: number, message: number, why: "drop" | "down", at: number): void {
+    const { from, to } = this.subject.catalogue.envelope(message, node);
+    const id = this.ids(node, message).shift()!;
+    const contents = this.sent.get(id)!;
+    this.events.push({ kind: "lose", at, id, from, to, message: contents, why: why === "drop" ? "loss" : "down" });
+  }
+
+  private ids(node: number, message: number): number[] {
+    const known = this.inFlight[node]!;
+    if (!known.has(message)) known.set(message, []);
+    return known.get(message)!;
+  }
+
+  /** Records a handler's effects, and the crash that interrupted them, if any. */
+  private handled(node: number, { effects, effectsKept, savedLost = false }: Outcome, at: number): void {
+    for (const effect of effects.slice(0, effectsKept)) this.effect(node, effect, at);
+    if (effectsKept !== undefined) this.crash(node, savedLost, at);
+  }
+
+  /** Adds an effect's event to the trace. Setting or cancelling a timer has no event. */
+  private effect(node: number, effect: Effect, at: number): void {
+    const name = this.name(node);
+    switch (effect.kind) {
+      case "send": {
+        const id = ++this.lastMessage;
+        this.sent.set(id, effect.message);
+        const to = this.subject.setting.nodes.indexOf(effect.to);
+        const message = this.subject.catalogue.message(node, this.subject.catalogue.values.intern(effect.message));
+        this.events.push({ kind: "send", node: name, at, id, to: effect.to, message: effect.message });
+        const ids = this.ids(to, message);
+        if (this.subject.setting.network !== "persistent" || ids.length === 0) ids.push(id);
+        break;
+      }
+      case "save":
+        this.savedBefore.set(node, effect.saved);
+        this.events.push({ kind: "save", node: name, at, saved: effect.saved });
+        break;
+      case "invoke": {
+        const op = ++this.lastOperation;
+        this.openOperations[node]!.push(op);
+        this.events.push({ kind: "invoke", node: name, at, op, operation: effect.operation });
+        break;
+      }
+      case "complete": {
+        const op = this.openOperations[node]!.pop()!;
+        this.events.push({ kind: "complete", node: name, at, op, result: effect.result });
+        break;
+      }
+      default:
+        break;
+    }
+  }
+
+  /** Called after each step. Records as lost the messages that were removed because their receiver is down for good. */
+  reconcile(at: number): void {
+    const { catalogue, nodes, states } = this.subject;
+    this.statesBefore = nodes.map(({ cells }, node) => cells.partsOf(states.get(node)).state);
+    if (catalogue.setting.network === "persistent") return;
+    for (const [node, known] of this.inFlight.entries()) {
+      const inbox = catalogue.inboxes.contents(nodes[node]!.cells.inbox(states.get(node)));
+      for (const [message, ids] of known) {
+        const { from, to } = catalogue.envelope(message, node);
+        const left = inbox.filter((other) => other === message).length;
+        for (const id of ids.splice(0, ids.length - left)) {
+          this.events.push({ kind: "lose", at, id, from, to, message: this.sent.get(id)!, why: "down" });
+        }
+      }
+    }
+  }
+
+  /** The id of a message that is on its way, for an event that is added from outside. */
+  idOf(error: HandlerError): number {
+    if (error.input.kind !== "message") return 0;
+    const { nodes } = this.subject.setting;
+    const message = this.subject.catalogue.message(
+      nodes.indexOf(error.input.from),
+      this.subject.catalogue.values.intern(error.input.message),
+    );
+    return this.ids(nodes.indexOf(error.node), message)[0] ?? 0;
+  }
+}
+
+/** An outcome's `choices` and `effectsKept` as trace fields, omitted if empty. */
+function outcomeFields({ choices, effectsKept }: Outcome): { choices?: readonly number[]; effectsKept?: number } {
+  return {
+    ...(choices.length === 0 ? {} : { choices }),
+    ...(effectsKept === undefined ? {} : { effectsKept }),
+  };
+}

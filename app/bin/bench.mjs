@@ -43,9 +43,9 @@ const rows = await (await import(pathToFileURL(outfile).href)).run();
 if (args.includes("--json")) console.log(JSON.stringify(rows));
 else {
   for (const { name, value, unit, baseline, ratio } of rows) {
-    const number = (figure) => figure.toLocaleString("en-US", { maximumSignificantDigits: 4 });
+    const formatNumber = (figure) => figure.toLocaleString("en-US", { maximumSignificantDigits: 4 });
     console.log(
-      `${name.padEnd(40)} ${number(value).padStart(12)} ${unit.padEnd(14)} baseline ${number(baseline)}, ratio ${ratio.toFixed(2)}`,
+      `${name.padEnd(40)} ${formatNumber(value).padStart(12)} ${unit.padEnd(14)} baseline ${formatNumber(baseline)}, ratio ${ratio.toFixed(2)}`,
     );
   }
 }

@@ -6,29 +6,29 @@ import { build } from "esbuild";
 import { removeOthers, replaceFile } from "./replace-files.mjs";
 import { root } from "./setup.mjs";
 
-const at = (path) => join(root, path);
+const fromRoot = (path) => join(root, path);
 
 /**
- * The app imports the library by a relative path: in an installed package, the name `distlab` may resolve to nothing,
- * or to another version. Everything built lies one folder below app/dist.
+ * Resolves `distlab` to a relative path, because in an installed package that name may resolve to nothing, or to
+ * another version. The same path works for all output files, since each is one folder below app/dist.
  */
-const library = {
+const libraryPlugin = {
   name: "library",
   setup({ onResolve }) {
     onResolve({ filter: /^distlab$/ }, () => ({ path: "../../../lib/dist/index.js", external: true }));
   },
 };
 
-const requireForPackages =
+const requireShim =
   'import { createRequire as requireFrom } from "node:module"; var require = requireFrom(import.meta.url);';
 
-/** Each program by the name of its built file. */
+/** Maps each output file in app/dist to its source in app/, both without extensions. */
 const programs = {
   "cli/main": "cli/main",
   "cli/seeds-thread": "cli/seeds-thread",
   "course/grader": "work/disk/grader",
   "course/prerender-thread": "course/prerender-thread",
-  // After an update that was cut off, a newer distlab.mjs looks for this file in an older build: its name must stay.
+  // Do not rename this output: after an interrupted update, a newer distlab.mjs looks for it in an older build.
   "course/unfinished-update": "work/disk/unfinished-update",
   "kernel/compiler-thread": "kernel/compiler-thread",
   "kernel/launcher": "kernel/launcher",
@@ -44,35 +44,39 @@ const programs = {
 };
 
 export async function buildApp() {
-  const entries = Object.entries(programs).map(([out, source]) => ({ in: at(`app/${source}.ts`), out }));
+  const entries = Object.entries(programs).map(([out, source]) => ({ in: fromRoot(`app/${source}.ts`), out }));
   const { metafile, outputFiles } = await build({
     write: false,
     entryPoints: entries,
     chunkNames: "chunks/[name]-[hash]",
-    outdir: at("app/dist"),
+    outdir: fromRoot("app/dist"),
     bundle: true,
     splitting: true,
     platform: "node",
     format: "esm",
     target: "node20.19",
     // The package's dependencies and the optional playwright-core stay external; everything else is bundled.
-    external: [...Object.keys(JSON.parse(readFileSync(at("package.json"), "utf8")).dependencies), "playwright-core"],
+    external: [
+      ...Object.keys(JSON.parse(readFileSync(fromRoot("package.json"), "utf8")).dependencies),
+      "playwright-core",
+    ],
     // CommonJS packages call `require`, which an ES module lacks.
-    banner: { js: requireForPackages },
-    plugins: [library],
+    banner: { js: requireShim },
+    plugins: [libraryPlugin],
     legalComments: "none",
     sourcemap: true,
     metafile: true,
     logLevel: "warning",
   });
-  // New chunks first, then the programs that import them; only then do the old chunks go.
-  const chunks = at("app/dist/chunks");
-  const rank = ({ path }) => (dirname(path) === chunks ? 0 : 1);
+  // Write the new chunks, then the entry points, and delete the old chunks last, so that no import is missing
+  // meanwhile.
+  const chunksFolder = fromRoot("app/dist/chunks");
+  const writeOrder = ({ path }) => (dirname(path) === chunksFolder ? 0 : 1);
   const outputs = outputFiles
-    .toSorted((a, b) => rank(a) - rank(b))
+    .toSorted((a, b) => writeOrder(a) - writeOrder(b))
     .map(({ path, contents }) => replaceFile(path, contents));
-  removeOthers(chunks, outputs);
+  removeOthers(chunksFolder, outputs);
   // resvg renders a site's preview images.
   const resvg = readFileSync(createRequire(import.meta.url).resolve("@resvg/resvg-wasm/index_bg.wasm"));
-  return { metafiles: [metafile], outputs: [...outputs, replaceFile(at("app/dist/resvg.wasm"), resvg)] };
+  return { metafiles: [metafile], outputs: [...outputs, replaceFile(fromRoot("app/dist/resvg.wasm"), resvg)] };
 }

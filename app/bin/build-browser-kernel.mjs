@@ -1,5 +1,5 @@
-// Builds the kernel that runs in a browser's tab into app/dist/browser-kernel: one script for each of its two workers,
-// the types that cells are checked with, and the parts that few cells need.
+// Builds the kernel that runs in a browser tab into app/dist/browser-kernel: a script for each of its two workers, the
+// type declarations for checking cells, and the scripts that are loaded on demand.
 import { existsSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { dirname, join, relative } from "node:path";
@@ -9,18 +9,18 @@ import { replaceFile } from "./replace-files.mjs";
 import { root } from "./setup.mjs";
 
 const require = createRequire(import.meta.url);
-const source = join(root, "app/browser-kernel");
-const output = join(root, "app/dist/browser-kernel");
+const sourceFolder = join(root, "app/browser-kernel");
+const outputFolder = join(root, "app/dist/browser-kernel");
 const vendorTypesFile = join(root, "app/dist/vendor/types.json");
 
-const write = (name, contents) => replaceFile(join(output, name), contents);
+const write = (name, contents) => replaceFile(join(outputFolder, name), contents);
 
 /** Replacements for modules that tslab imports. */
-const insideTslab = { "./jupyter": "display-writer.cjs", "@tslab/typescript-for-tslab": "seen-compiler.cjs" };
+const tslabReplacements = { "./jupyter": "display-writer.cjs", "@tslab/typescript-for-tslab": "seen-compiler.cjs" };
 
-/** Patches to the compiler's source. */
-const inCompiler = [
-  // The kernel tells the compiler's timers apart by this function's name, which minifying would take away.
+/** Patches to the TypeScript compiler's source, as pairs of original and replacement. */
+const compilerPatches = [
+  // Preserve this function's name through minification: the kernel identifies the compiler's timer by it.
   [
     "host.setTimeout(updateProgramWithWatchStatus, 250)",
     'host.setTimeout(Object.defineProperty(updateProgramWithWatchStatus, "name", { value: "updateProgramWithWatchStatus" }), 250)',
@@ -31,45 +31,47 @@ const inCompiler = [
 ];
 
 /** Resolves Node's modules to polyfills (app/browser-kernel/node), or to stubs that explain why they are missing. */
-const forBrowsers = {
+const nodePolyfillsPlugin = {
   name: "for-browsers",
   setup({ onLoad, onResolve }) {
     onResolve({ filter: /^(\.\/jupyter|@tslab\/typescript-for-tslab)$/ }, ({ path, importer }) =>
-      /[\\/]tslab[\\/]dist[\\/]/.test(importer) ? { path: join(source, insideTslab[path]) } : undefined,
+      /[\\/]tslab[\\/]dist[\\/]/.test(importer) ? { path: join(sourceFolder, tslabReplacements[path]) } : undefined,
     );
-    onResolve({ filter: /^tslab\/dist\/jupyter\.js$/ }, () => ({ path: join(source, insideTslab["./jupyter"]) }));
+    onResolve({ filter: /^tslab\/dist\/jupyter\.js$/ }, () => ({
+      path: join(sourceFolder, tslabReplacements["./jupyter"]),
+    }));
     onResolve({ filter: /^node-inspect-extracted$/ }, () => ({ path: require.resolve("node-inspect-extracted") }));
     onResolve({ filter: /^[\w:/]+$/ }, ({ path }) => {
       const name = path.replace("node:", "");
       if (!isBuiltin(name)) return undefined;
       if (name === "buffer") return { path: require.resolve("buffer/") };
       if (name === "path") return { path: require.resolve("path-browserify") };
-      const own = join(source, `node/${name.replace("/", "-")}.ts`);
-      return existsSync(own) ? { path: own } : { path: name, namespace: "absent" };
+      const polyfill = join(sourceFolder, `node/${name.replace("/", "-")}.ts`);
+      return existsSync(polyfill) ? { path: polyfill } : { path: name, namespace: "absent" };
     });
     onLoad({ filter: /typescript-for-tslab[\\/]lib[\\/]typescript\.js$/ }, ({ path }) => ({
-      contents: inCompiler.reduce(
-        (text, [there, instead]) => {
-          if (!text.includes(there)) throw new Error(`${path} has changed: ${there} is not in it`);
-          return text.replace(there, instead);
+      contents: compilerPatches.reduce(
+        (text, [original, replacement]) => {
+          if (!text.includes(original)) throw new Error(`${path} has changed: ${original} is not in it`);
+          return text.replace(original, replacement);
         },
         readFileSync(path, "utf8"),
       ),
     }));
     onLoad({ filter: /.*/, namespace: "absent" }, ({ path }) => ({
       contents: `module.exports = require("./absent").absent(${JSON.stringify(path)});`,
-      resolveDir: join(source, "node"),
+      resolveDir: join(sourceFolder, "node"),
     }));
   },
 };
 
-const common = {
+const commonOptions = {
   bundle: true,
   minify: true,
   format: "iife",
   platform: "browser",
   target: ["es2022"],
-  plugins: [forBrowsers],
+  plugins: [nodePolyfillsPlugin],
   nodePaths: [join(root, "node_modules")],
   legalComments: "none",
   logOverride: { "empty-import-meta": "silent" },
@@ -78,16 +80,16 @@ const common = {
   write: false,
 };
 
-/** A clone on Windows may have other line ends; the build is the same everywhere. */
-const textOf = (path) => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
+/** Reads a text file with LF line endings, so that a Windows checkout gives the same build. */
+const readText = (path) => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 
 /** The absolute paths of the files below a folder that have this suffix. */
-function filesBelow(folder, ending) {
+function filesBelow(folder, suffix) {
   const names = readdirSync(folder, { recursive: true }).map(String);
-  return names.filter((name) => name.endsWith(ending)).map((name) => join(folder, name));
+  return names.filter((name) => name.endsWith(suffix)).map((name) => join(folder, name));
 }
 
-/** A declaration file without its comments, which are most of it; triple-slash references stay. */
+/** Reads a declaration file without its comments, which are most of its size. Triple-slash references stay. */
 function withoutComments(path) {
   const ts = require("typescript");
   const file = ts.createSourceFile(path, readFileSync(path, "utf8"), ts.ScriptTarget.Latest);
@@ -98,22 +100,22 @@ function withoutComments(path) {
 }
 
 /** Node modules that a browser lacks, and on whose types no global and no other module depends. */
-const absentParts =
+const unavailableModulePattern =
   /^(?:child_process|cluster|dgram|diagnostics_channel|domain|http|http2|https|inspector|punycode|readline|repl|sea|sqlite|test|tls|trace_events|wasi|zlib)[./]/;
 
 /** Reduces types to shorthand `declare module` lines: cells may import the module, but full types load slowly. */
-const onlyNamed = (types) => types.match(/^declare module "[^"]+"/gm).join(";\n");
+const toShorthandDeclarations = (types) => types.match(/^declare module "[^"]+"/gm).join(";\n");
 
 /** The library's declaration files that are reachable from its entry points. */
 function libraryTypes() {
   const entries = ["index", "core"].map((name) => join(root, `lib/dist/${name}.d.ts`));
   const program = require("typescript").createProgram(entries, { noLib: true, types: [] });
   const library = join(root, "lib/dist");
-  const own = program.getSourceFiles().filter(({ fileName }) => !relative(library, fileName).startsWith(".."));
-  return own.map(({ fileName, text }) => [relative(library, fileName).replaceAll("\\", "/"), text]);
+  const libraryFiles = program.getSourceFiles().filter(({ fileName }) => !relative(library, fileName).startsWith(".."));
+  return libraryFiles.map(({ fileName, text }) => [relative(library, fileName).replaceAll("\\", "/"), text]);
 }
 
-/** The declarations of the language, of Node and of tslab, by their paths in a tab. */
+/** The type declarations of JavaScript, Node and tslab, by their paths in the browser's virtual file system. */
 function vendorTypes() {
   const files = {};
   const compiler = join(dirname(require.resolve("@tslab/typescript-for-tslab/package.json")), "lib");
@@ -128,7 +130,7 @@ function vendorTypes() {
     const name = relative(node, path).replaceAll("\\", "/");
     if (/^(?:ts\d|compatibility\/ts)/.test(name)) continue;
     const types = withoutComments(path);
-    files[`/types/node/${name}`] = absentParts.test(name) ? onlyNamed(types) : types;
+    files[`/types/node/${name}`] = unavailableModulePattern.test(name) ? toShorthandDeclarations(types) : types;
   }
   files["/types/node/package.json"] = JSON.stringify({ name: "@types/node", types: "index.d.ts" });
   // The types of the module "tslab", at tslab's path in the worker.
@@ -137,7 +139,7 @@ function vendorTypes() {
   return files;
 }
 
-/** All declarations that a tab's compiler reads. Those of the library keep their comments, for the editor. */
+/** Writes types.json, with all declarations for the browser's compiler. The library's keep comments for the editor. */
 function writeTypes() {
   const files = JSON.parse(readFileSync(vendorTypesFile, "utf8"));
   for (const [name, types] of libraryTypes()) files[`/course/lib/dist/${name}`] = types;
@@ -149,7 +151,7 @@ function writeTypes() {
 /** Bundles the checks of all exercises in one build, with the library's own module template. */
 async function exerciseModules(loader) {
   const { exerciseModule } = require(join(root, "lib/dist/grade/modules.js"));
-  const exercises = {
+  const exercisesPlugin = {
     name: "exercises",
     setup({ onLoad, onResolve }) {
       onResolve({ filter: /./ }, ({ kind, path }) =>
@@ -162,10 +164,10 @@ async function exerciseModules(loader) {
       }));
     },
   };
-  const outdir = join(output, "exercises");
+  const outdir = join(outputFolder, "exercises");
   const { outputFiles, metafile } = await build({
     entryPoints: loader.exerciseIds(root).map((id) => ({ in: id, out: id })),
-    plugins: [exercises],
+    plugins: [exercisesPlugin],
     outdir,
     bundle: true,
     write: false,
@@ -182,66 +184,73 @@ async function exerciseModules(loader) {
 }
 
 /**
- * Writes exercises.json for the browser: the exercises' checks as modules, their stubs, their outlines, and what
- * answers may import.
+ * Writes exercises.json for the browser. For each exercise it has the bundled checks, the stub, the metadata
+ * (`outline`), and the library values that an answer may import.
  */
 async function writeExercises(loader, modules) {
   const { libraryValues } = require(join(root, "lib/dist/grade/compiler/bundle.js"));
   const entries = modules.map(async ({ id, text }) => {
     const { checks: path, stub } = loader.exerciseFiles(root, id);
-    const { hints: _hints, checks, ...about } = loader.exerciseOf({ id, path, text });
+    const { hints: _hints, checks, ...metadata } = loader.exerciseOf({ id, path, text });
     const outline = {
-      ...about,
+      ...metadata,
       checks: checks.map(({ name, kind, points, stage }) => ({ name, kind, points, stage })),
     };
     const { imports = [] } = outline;
     const values = imports.length === 0 ? null : await libraryValues(root, imports);
-    return [id, { checks: text, stub: textOf(stub), outline, values }];
+    return [id, { checks: text, stub: readText(stub), outline, values }];
   });
   return write("exercises.json", JSON.stringify(Object.fromEntries(await Promise.all(entries))));
 }
 
 /**
- * Writes solutions.json, keyed by path. The capstone is built from them; a site that was published without solutions
- * has none.
+ * Writes solutions.json, keyed by path. The course's capstone project is assembled from these solutions. A site that is
+ * published without solutions omits them.
  */
 function writeSolutions() {
   const { exerciseFiles, exerciseIds } = require(join(root, "lib/dist/grade/loader.js"));
   const paths = exerciseIds(root).map((id) => [`solutions/${id}.ts`, exerciseFiles(root, id).solution]);
-  const texts = paths.filter(([, path]) => existsSync(path)).map(([name, path]) => [name, textOf(path)]);
+  const texts = paths.filter(([, path]) => existsSync(path)).map(([name, path]) => [name, readText(path)]);
   return write("solutions.json", JSON.stringify(Object.fromEntries(texts)));
 }
 
-/** The player's view script, prebuilt because the library needs esbuild to bundle it. */
+/** The script of the interactive trace player. It is prebuilt, because a browser has no esbuild to bundle it. */
 const playerView = () => require(join(root, "lib/dist/draw/player/html.js")).viewScript();
 
-const worker = (name, file, options) =>
-  build({ ...common, ...options, entryPoints: [join(source, file)], outfile: join(output, `${name}.js`) });
-
-const part = (name, contents) =>
+const bundleWorker = (name, file, options) =>
   build({
-    ...common,
-    stdin: { contents, resolveDir: root },
-    globalName: "part",
-    // PGlite would take a tab with a `process` for Node.
-    define: { "import.meta.url": '"https://nowhere.invalid/"', process: "undefined" },
-    outfile: join(output, `${name}.js`),
+    ...commonOptions,
+    ...options,
+    entryPoints: [join(sourceFolder, file)],
+    outfile: join(outputFolder, `${name}.js`),
   });
 
-/** Writes esbuild's results. @param {string[]} others the step's other outputs */
-const stepResult = (results, others = []) => ({
+const bundlePackage = (name, contents) =>
+  build({
+    ...commonOptions,
+    stdin: { contents, resolveDir: root },
+    globalName: "part",
+    // Hide `process`, or PGlite would assume that it runs in Node.
+    define: { "import.meta.url": '"https://nowhere.invalid/"', process: "undefined" },
+    outfile: join(outputFolder, `${name}.js`),
+  });
+
+/** Writes esbuild's results. @param {string[]} otherOutputs the step's other outputs */
+const writeStepOutputs = (results, otherOutputs = []) => ({
   metafiles: results.map(({ metafile }) => metafile),
-  outputs: [...results.map(({ outputFiles: [{ path, contents }] }) => replaceFile(path, contents)), ...others],
+  outputs: [...results.map(({ outputFiles: [{ path, contents }] }) => replaceFile(path, contents)), ...otherOutputs],
 });
 
-/** Third-party code and declarations: no edit of the library changes them. */
+/**
+ * Builds the third-party code and declarations. This is a separate step, so that edits to the library do not rerun it.
+ */
 export async function buildPackages() {
   const postgres = dirname(require.resolve("@electric-sql/pglite"));
   const results = await Promise.all([
-    part("vega", 'export * as vega from "vega"; export * as vegaLite from "vega-lite";'),
-    part("pglite", `export { PGlite } from ${JSON.stringify(join(postgres, "index.js"))};`),
+    bundlePackage("vega", 'export * as vega from "vega"; export * as vegaLite from "vega-lite";'),
+    bundlePackage("pglite", `export { PGlite } from ${JSON.stringify(join(postgres, "index.js"))};`),
   ]);
-  return stepResult(results, [
+  return writeStepOutputs(results, [
     ...["pglite.wasm", "initdb.wasm", "pglite.data"].map((name) => write(name, readFileSync(join(postgres, name)))),
     replaceFile(vendorTypesFile, JSON.stringify(vendorTypes())),
   ]);
@@ -249,7 +258,7 @@ export async function buildPackages() {
 
 export async function buildCompiler() {
   const define = { __filename: '"/ts/typescript.js"', __dirname: '"/tslab/dist"' };
-  return stepResult([await worker("compile", "compile-worker.ts", { define })]);
+  return writeStepOutputs([await bundleWorker("compile", "compile-worker.ts", { define })]);
 }
 
 export async function buildExercises() {
@@ -258,20 +267,28 @@ export async function buildExercises() {
   return { metafiles: [metafile], outputs: [await writeExercises(loader, modules), writeSolutions()] };
 }
 
-/** The worker that runs cells, with the library's code and declarations. */
+/** Builds the worker that runs cells, with the library's code and declarations. */
 export async function buildCellsWorker() {
   const library = await libraryScripts();
   const results = await Promise.all([
-    worker("cells", "cells-worker.ts", {
+    bundleWorker("cells", "cells-worker.ts", {
       define: { PLAYER_VIEW: JSON.stringify(playerView()) },
       banner: { js: library.first },
     }),
-    build({ ...common, entryPoints: [join(root, "app/page/client/headless.ts")], outfile: join(output, "tab.js") }),
+    build({
+      ...commonOptions,
+      entryPoints: [join(root, "app/page/client/headless.ts")],
+      outfile: join(outputFolder, "tab.js"),
+    }),
   ]);
   const parts = library.parts.map(({ part: name, script }) => write(`${name}.js`, script));
-  for (const name of readdirSync(output)) {
-    if (name.startsWith("protocols-") && !parts.includes(join(output, name))) rmSync(join(output, name));
+  for (const name of readdirSync(outputFolder)) {
+    if (name.startsWith("protocols-") && !parts.includes(join(outputFolder, name))) rmSync(join(outputFolder, name));
   }
   const exportsByPart = Object.fromEntries(library.parts.map(({ part: name, names }) => [name, names]));
-  return stepResult(results, [...parts, write("library-parts.json", JSON.stringify(exportsByPart)), writeTypes()]);
+  return writeStepOutputs(results, [
+    ...parts,
+    write("library-parts.json", JSON.stringify(exportsByPart)),
+    writeTypes(),
+  ]);
 }

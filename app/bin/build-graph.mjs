@@ -19,8 +19,8 @@ const recordFile = "app/dist/.built";
 /** Folders whose files may be bundled. They are watched for edits during a build, like every declared input. */
 const sourceFolders = ["lib", "app"];
 
-/** A folder does not include these: hidden files, packages, and the output of other steps. */
-const excluded = /\/(?:\.[^/]*|node_modules|dist|dist\/browser)$/;
+/** Entries to skip when listing a folder: hidden files, packages, and the output of other steps. */
+const excludedPattern = /\/(?:\.[^/]*|node_modules|dist|dist\/browser)$/;
 const isSource = (path) => !/(?:^|\/)(?:dist|node_modules)(?:\/|$)/.test(path);
 
 export class BuildGraph {
@@ -30,8 +30,8 @@ export class BuildGraph {
   #records;
   /** File hashes by path, valid until a step finishes. */
   #hashes = new Map();
-  /** The steps that this object has started, each with its promise. */
-  #started = new Map();
+  /** The promise of each step that has been started, by name. */
+  #stepPromises = new Map();
   /** Each source file's timestamps before the first step ran. */
   #timestamps;
 
@@ -50,8 +50,8 @@ export class BuildGraph {
     const names = targets.flatMap((name) => {
       if (Object.hasOwn(this.#targets, name)) return this.#stepsOf(this.#targets[name]);
       if (Object.hasOwn(this.#steps, name)) return [...this.#stepsOf(this.#steps[name].after), name];
-      const known = Object.keys({ ...this.#targets, ...this.#steps }).join(", ");
-      throw new Error(`The build has no target ${JSON.stringify(name)}. Its targets are: ${known}.`);
+      const targetNames = Object.keys({ ...this.#targets, ...this.#steps }).join(", ");
+      throw new Error(`The build has no target ${JSON.stringify(name)}. Its targets are: ${targetNames}.`);
     });
     return [...new Set(names)];
   }
@@ -74,34 +74,34 @@ export class BuildGraph {
   /** Runs the stale steps of these targets, independent ones at the same time. The caller holds the build's lock. */
   async build(targets) {
     const sources = [...sourceFolders, ...Object.values(this.#steps).flatMap(({ inputs }) => inputs)].filter(isSource);
-    this.#timestamps ??= new Map(this.#files(sources).map((path) => [path, this.#timestamp(path)]));
+    this.#timestamps ??= new Map(this.#expandFolders(sources).map((path) => [path, this.#timestamp(path)]));
     // After a failure the other steps still finish, so that none of them writes without the lock.
     const results = await Promise.allSettled(this.#stepsOf(targets).map((name) => this.#start(name)));
-    const failed = results.find(({ status }) => status === "rejected");
-    if (failed !== undefined) throw failed.reason;
+    const failure = results.find(({ status }) => status === "rejected");
+    if (failure !== undefined) throw failure.reason;
   }
 
   #start(name) {
-    if (!this.#started.has(name)) this.#started.set(name, this.#run(name));
-    return this.#started.get(name);
+    if (!this.#stepPromises.has(name)) this.#stepPromises.set(name, this.#run(name));
+    return this.#stepPromises.get(name);
   }
 
   async #run(name) {
     const { after, inputs, run } = this.#steps[name];
-    await Promise.all(after.map((other) => this.#start(other)));
+    await Promise.all(after.map((dependency) => this.#start(dependency)));
     if (this.#isFresh(name)) return;
-    const lostOutput = this.#lostOutput(name);
-    const before = this.#files(inputs);
+    const lostOutput = this.#hasMissingOutput(name);
+    const initialInputs = this.#expandFolders(inputs);
     // A step that fails or is killed stays stale, even if the edit that caused it is undone.
     this.#record(name, undefined);
     const { outputs, metafiles = [] } = await run({ lostOutput });
     this.#hashes.clear();
     const bundled = this.#bundledFiles(metafiles);
-    const files = this.#files([...inputs, ...bundled]);
+    const files = this.#expandFolders([...inputs, ...bundled]);
     const hash = this.#hash(files);
-    const edited = [...before, ...files].some((path) => this.#wasEdited(path, inputs));
-    const written = this.#files(outputs.map((path) => this.#relative(path)));
-    this.#record(name, { hash: edited ? null : hash, bundled, outputs: written });
+    const wasEditedDuringStep = [...initialInputs, ...files].some((path) => this.#wasEdited(path, inputs));
+    const outputFiles = this.#expandFolders(outputs.map((path) => this.#relative(path)));
+    this.#record(name, { hash: wasEditedDuringStep ? null : hash, bundled, outputs: outputFiles });
   }
 
   #wasEdited(path, inputs) {
@@ -111,11 +111,11 @@ export class BuildGraph {
 
   #isFresh(name) {
     const { hash, bundled = [] } = this.#records[name] ?? {};
-    if (typeof hash !== "string" || this.#lostOutput(name)) return false;
-    return hash === this.#hash(this.#files([...this.#steps[name].inputs, ...bundled]));
+    if (typeof hash !== "string" || this.#hasMissingOutput(name)) return false;
+    return hash === this.#hash(this.#expandFolders([...this.#steps[name].inputs, ...bundled]));
   }
 
-  #lostOutput(name) {
+  #hasMissingOutput(name) {
     return (this.#records[name]?.outputs ?? []).some((path) => !existsSync(`${this.#root}/${path}`));
   }
 
@@ -131,27 +131,27 @@ export class BuildGraph {
   }
 
   #bundledFiles(metafiles) {
-    // Modules that a plugin makes up are called `namespace:name` or `<stdin>`.
+    // Skip esbuild's virtual modules, whose paths are `namespace:name` or `<stdin>`.
     const paths = metafiles
       .flatMap(({ inputs }) => Object.keys(inputs))
       .filter((path) => !/^(?:<|[^/]{2,}:)/.test(path));
     const files = paths.flatMap((path) => {
-      const inPackage = /^.*node_modules\/(?:@[^/]+\/)?[^/]+\//.exec(path);
-      // A new `x.ts` would be imported in place of `x/index.ts`.
-      return inPackage ? [`${inPackage[0]}package.json`] : [path, path.replace(/\/index(\.tsx?)$/, "$1")];
+      const packageMatch = /^.*node_modules\/(?:@[^/]+\/)?[^/]+\//.exec(path);
+      // For `x/index.ts`, also track `x.ts`: if that file is created, imports resolve to it instead.
+      return packageMatch ? [`${packageMatch[0]}package.json`] : [path, path.replace(/\/index(\.tsx?)$/, "$1")];
     });
     return [...new Set(files)];
   }
 
   /** Replaces each folder by the files below it. A missing file stays in the list. */
-  #files(paths) {
-    const below = (folder) =>
+  #expandFolders(paths) {
+    const listFiles = (folder) =>
       readdirSync(join(this.#root, folder), { withFileTypes: true }).flatMap((entry) => {
         const path = `${folder}/${entry.name}`;
-        if (excluded.test(path)) return [];
+        if (excludedPattern.test(path)) return [];
         return entry.isFile() ? [path] : expand(path);
       });
-    const expand = (path) => (this.#stat(path)?.isDirectory() ? below(path) : [path]);
+    const expand = (path) => (this.#stat(path)?.isDirectory() ? listFiles(path) : [path]);
     return [...new Set([...new Set(paths)].flatMap(expand))].toSorted();
   }
 
@@ -169,7 +169,7 @@ export class BuildGraph {
     return hashOf(files.map((path) => `${path} ${this.#hashes.get(path)}`).join("\n"));
   }
 
-  /** Line ends do not count: a clone on Windows may have others, and the build is the same everywhere. */
+  /** Hashes a file with LF line endings, so that a Windows checkout gives the same hash. */
   #hashFile(path) {
     try {
       return hashOf(readFileSync(resolve(this.#root, path), "utf8").replaceAll("\r\n", "\n"));

@@ -1,5 +1,5 @@
-// Builds the library: CommonJS with declarations for Node and notebooks, and ES modules of its two narrow entries for
-// browsers.
+// Builds the library: CommonJS with declarations for Node and notebooks, and ES modules of `distlab/core` and
+// `distlab/protocols` for browsers.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, rmSync } from "node:fs";
@@ -9,41 +9,41 @@ import { build } from "esbuild";
 import { writePublicPaths } from "./public-paths.mjs";
 import { root } from "./setup.mjs";
 
-const at = (path) => join(root, path);
+const fromRoot = (path) => join(root, path);
 
 async function compile() {
   const compiler = join(dirname(createRequire(import.meta.url).resolve("typescript-native/package.json")), "bin/tsc");
-  const tsc = spawn(process.execPath, [compiler, "-p", at("lib/tsconfig.json")], { stdio: "inherit" });
+  const tsc = spawn(process.execPath, [compiler, "-p", fromRoot("lib/tsconfig.json")], { stdio: "inherit" });
   const [status] = await once(tsc, "exit");
   if (status !== 0) throw new Error("the library does not compile");
 }
 
-/** The compiler leaves the output of source files that were deleted. */
+/** Removes the output of deleted source files, which the compiler leaves behind. Generated forwarding modules stay. */
 function removeOrphans(forwarders) {
-  for (const built of readdirSync(at("lib/dist"), { recursive: true })) {
-    const source = built.replace(/\.(?:d\.ts|js)(?:\.map)?$/, ".ts");
+  for (const builtFile of readdirSync(fromRoot("lib/dist"), { recursive: true })) {
+    const source = builtFile.replace(/\.(?:d\.ts|js)(?:\.map)?$/, ".ts");
     if (forwarders.has(source.slice(0, -3).replaceAll("\\", "/"))) continue;
-    if (source !== built && !existsSync(at(`lib/${source}`))) rmSync(at(`lib/dist/${built}`));
+    if (source !== builtFile && !existsSync(fromRoot(`lib/${source}`))) rmSync(fromRoot(`lib/dist/${builtFile}`));
   }
 }
 
-/** One module for each entry, and the code that both share: a bundler takes from them only what a program uses. */
+/** Builds an ES module for each entry point, with shared chunks, so that a user's bundler can drop unused code. */
 export async function buildForBrowsers() {
-  const outdir = at("lib/dist/browser");
-  const withoutNode = at("app/bin/without-node.mjs");
+  const outdir = fromRoot("lib/dist/browser");
+  const nodeStubs = fromRoot("app/bin/without-node.mjs");
   rmSync(outdir, { recursive: true, force: true, maxRetries: 5 });
   const { metafile } = await build({
     entryPoints: {
-      core: at("lib/core.ts"),
-      protocols: at("lib/protocols/index.ts"),
-      // These only cut the core into parts, so that a bundler can leave out a whole part.
-      "parts/seeds": at("lib/seeds/index.ts"),
-      "parts/sequential": at("lib/sequential/index.ts"),
-      "parts/explore": at("lib/verify/explore/explore.ts"),
-      "parts/adversary": at("lib/adversary/index.ts"),
-      "parts/history": at("lib/verify/history/index.ts"),
-      "parts/space-time": at("lib/draw/space-time.ts"),
-      "parts/timeline": at("lib/draw/timeline.ts"),
+      core: fromRoot("lib/core.ts"),
+      protocols: fromRoot("lib/protocols/index.ts"),
+      // These entry points only force separate chunks, so that a user's bundler can drop a whole chunk.
+      "parts/seeds": fromRoot("lib/seeds/index.ts"),
+      "parts/sequential": fromRoot("lib/sequential/index.ts"),
+      "parts/explore": fromRoot("lib/verify/explore/explore.ts"),
+      "parts/adversary": fromRoot("lib/adversary/index.ts"),
+      "parts/history": fromRoot("lib/verify/history/index.ts"),
+      "parts/space-time": fromRoot("lib/draw/space-time.ts"),
+      "parts/timeline": fromRoot("lib/draw/timeline.ts"),
     },
     outdir,
     outExtension: { ".js": ".mjs" },
@@ -52,8 +52,8 @@ export async function buildForBrowsers() {
     splitting: true,
     format: "esm",
     target: "es2022",
-    alias: { "node:module": withoutNode, "node:os": withoutNode, "node:v8": withoutNode },
-    inject: [withoutNode],
+    alias: { "node:module": nodeStubs, "node:os": nodeStubs, "node:v8": nodeStubs },
+    inject: [nodeStubs],
     define: { __filename: '""' },
     metafile: true,
     logLevel: "warning",
@@ -63,8 +63,8 @@ export async function buildForBrowsers() {
 
 export async function buildLibrary({ lostOutput }) {
   // The incremental compiler does not notice that a file which it wrote is gone.
-  if (lostOutput) rmSync(at("lib/dist/.tsbuildinfo"), { force: true });
+  if (lostOutput) rmSync(fromRoot("lib/dist/.tsbuildinfo"), { force: true });
   await compile();
   removeOrphans(writePublicPaths());
-  return { outputs: [at("lib/dist")] };
+  return { outputs: [fromRoot("lib/dist")] };
 }

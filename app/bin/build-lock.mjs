@@ -1,13 +1,15 @@
-// Lets one build at a time write into a course. Each build announces itself with a file of its own and then looks for
-// others, so the file of a build that was killed can be removed without a race.
+// A file lock that allows one build at a time. Each build creates its own lock file and then checks for others, so the
+// stale file of a killed build can be removed without a race.
 import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
 const heartbeatMs = 2000;
-/** A process id may be reused, or belong to another machine. Without a heartbeat for this long, a lock is abandoned. */
-const abandonedMs = 120_000;
+/**
+ * A lock without a heartbeat for this long is stale. Its process id is no proof: it may be reused, or on another host.
+ */
+const staleAfterMs = 120_000;
 const host = encodeURIComponent(hostname());
 
 function isRunning(pid) {
@@ -22,31 +24,33 @@ function isHeld(folder, name) {
   const [pid, machine] = name.split("@");
   const heartbeat = statSync(join(folder, name), { throwIfNoEntry: false })?.mtimeMs;
   if (heartbeat === undefined) return false;
-  if (Date.now() - heartbeat < abandonedMs && (machine !== host || isRunning(Number(pid)))) return true;
+  if (Date.now() - heartbeat < staleAfterMs && (machine !== host || isRunning(Number(pid)))) return true;
   rmSync(join(folder, name), { force: true });
   return false;
 }
 
 /** Waits until no other process holds the lock, and holds it while `work` runs. @param {() => Promise<void>} work */
 export async function withLock(folder, work) {
-  const own = `${process.pid}@${host}`;
-  const announce = () => writeFileSync(join(folder, own), "building\n");
-  const withdraw = () => rmSync(join(folder, own), { force: true });
+  const lockName = `${process.pid}@${host}`;
+  const touchLockFile = () => writeFileSync(join(folder, lockName), "building\n");
+  const removeLockFile = () => rmSync(join(folder, lockName), { force: true });
   mkdirSync(folder, { recursive: true });
   for (let attempt = 0; ; attempt++) {
-    announce();
-    const other = readdirSync(folder).find((name) => name !== own && name.includes("@") && isHeld(folder, name));
-    if (other === undefined) break;
-    withdraw();
-    if (attempt === 0) console.error(`distlab: waiting for another build (process ${other.split("@")[0]}) …`);
-    // Two builds that have both withdrawn try again at different times.
+    touchLockFile();
+    const competingLock = readdirSync(folder).find(
+      (name) => name !== lockName && name.includes("@") && isHeld(folder, name),
+    );
+    if (competingLock === undefined) break;
+    removeLockFile();
+    if (attempt === 0) console.error(`distlab: waiting for another build (process ${competingLock.split("@")[0]}) …`);
+    // Back off for a random time, so that two competing builds do not collide again.
     await sleep(100 + Math.random() * 200);
   }
-  const heartbeat = setInterval(announce, heartbeatMs);
+  const heartbeat = setInterval(touchLockFile, heartbeatMs);
   try {
     await work();
   } finally {
     clearInterval(heartbeat);
-    withdraw();
+    removeLockFile();
   }
 }

@@ -1,5 +1,5 @@
-// Builds the page into app/dist/page: ES modules that are loaded when needed, with content hashes in their names so
-// that browsers can cache them for ever, with compressed copies beside them that the server sends as they are.
+// Builds the page into app/dist/page, as ES modules that load on demand. File names have content hashes, so that
+// browsers can cache them for ever. Each text file also gets a gzipped copy for the server to send.
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
@@ -11,14 +11,14 @@ import { protocolModules } from "./count-protocols.mjs";
 import { removeOthers, replaceFile } from "./replace-files.mjs";
 import { root } from "./setup.mjs";
 
-const source = join(root, "app/page");
-const output = join(root, "app/dist/page");
+const sourceFolder = join(root, "app/page");
+const outputFolder = join(root, "app/dist/page");
 
 /**
- * Jupyter's kernel client imports two names from its package's index, and so pulls in terminals, settings and more:
- * half of the package, which the page never uses.
+ * Replaces the indexes of Jupyter's packages with minimal ones. The kernel client imports two names from its package's
+ * index, which would pull in terminals, settings and more: half of the package, which the page never uses.
  */
-const leanServices = {
+const trimJupyterPlugin = {
   name: "lean-services",
   setup({ onLoad, onResolve }) {
     const { resolve } = createRequire(import.meta.url);
@@ -30,7 +30,7 @@ const leanServices = {
         : undefined,
     );
     onResolve({ filter: /^@jupyterlab\/coreutils$/ }, () => ({ path: "coreutils", namespace: "lean" }));
-    // Reads the command line of a process, which a browser does not have.
+    // Stub out minimist, a command-line parser that is useless in a browser.
     onResolve({ filter: /^minimist$/ }, () => ({ path: "minimist", namespace: "none" }));
     onLoad({ filter: /.*/, namespace: "none" }, () => ({ contents: "module.exports = () => ({});" }));
     onLoad({ filter: /^coreutils$/, namespace: "lean" }, () => ({
@@ -45,16 +45,19 @@ const leanServices = {
   },
 };
 
-/** Temml's own sources lack the extensions that its built files contain: see app/page/prose/rare-math.ts. */
-const leanTemml = {
+/** Bundles the maths renderer Temml from its sources, which omit the rarely used extensions of its prebuilt files. */
+const trimTemmlPlugin = {
   name: "lean-temml",
   setup({ onResolve }) {
     onResolve({ filter: /^temml$/ }, () => ({ path: createRequire(import.meta.url).resolve("temml/temml.js") }));
   },
 };
 
-/** Vega is loaded before vega-embed, from another file on a site than on a server: see app/page/output/load-vega.ts. */
-const sharedVega = {
+/**
+ * Makes vega-embed take Vega from a global. The page loads Vega beforehand, from a file that differs between a static
+ * site and the server.
+ */
+const sharedVegaPlugin = {
   name: "shared-vega",
   setup({ onLoad, onResolve }) {
     onResolve({ filter: /^vega(?:-lite)?$/ }, ({ path, importer }) =>
@@ -70,11 +73,11 @@ const sharedVega = {
  * Makes lazy modules import start.ts, so that esbuild knows that it is already loaded. Otherwise each set of lazy
  * modules with a shared file gets its own chunk: thirty small files, loaded one after another.
  */
-const afterStart = {
+const importStartPlugin = {
   name: "after-start",
   setup({ onLoad }) {
-    const beginning = `import ${JSON.stringify(join(source, "start.ts"))};\n`;
-    const later = [
+    const startImport = `import ${JSON.stringify(join(sourceFolder, "start.ts"))};\n`;
+    const lazyModules = [
       "client/(?:server|site/(?:chapters|offline|readers-work|work))",
       "editor/(?:difference|find)",
       "lines/(?:beside|panel|reader)",
@@ -85,31 +88,40 @@ const afterStart = {
       "workbench/workbench",
     ];
     onLoad(
-      { filter: new RegExp(`[\\\\/]app[\\\\/]page[\\\\/](?:${later.join("|").replaceAll("/", "[\\\\/]")})\\.tsx?$`) },
+      {
+        filter: new RegExp(
+          `[\\\\/]app[\\\\/]page[\\\\/](?:${lazyModules.join("|").replaceAll("/", "[\\\\/]")})\\.tsx?$`,
+        ),
+      },
       async ({ path }) => ({
-        contents: beginning + (await readFile(path, "utf8")),
+        contents: startImport + (await readFile(path, "utf8")),
         loader: path.endsWith("x") ? "tsx" : "ts",
       }),
     );
   },
 };
 
-const range = (from, to) => Array.from({ length: to - from + 1 }, (_, at) => String.fromCodePoint(from + at)).join("");
+const characterRange = (from, to) =>
+  Array.from({ length: to - from + 1 }, (_, offset) => String.fromCodePoint(from + offset)).join("");
 /** The characters in the font subsets; other characters come from the system's fonts. */
 const characters =
-  range(0x20, 0x7e) + range(0xa0, 0xff) + "ŁłŠšŽžŒœ–—‘’‚“”„…•·←↑→↓↔⇒⇔≤≥≠≈×÷∞√∑∏∈∉∧∨¬∅⊂⊆∪∩∀∃′″†‡‰€™−⌘⇧αβγδεθλμπρσφωΔΣΩ";
+  characterRange(0x20, 0x7e) +
+  characterRange(0xa0, 0xff) +
+  "ŁłŠšŽžŒœ–—‘’‚“”„…•·←↑→↓↔⇒⇔≤≥≠≈×÷∞√∑∏∈∉∧∨¬∅⊂⊆∪∩∀∃′″†‡‰€™−⌘⇧αβγδεθλμπρσφωΔΣΩ";
 
-/** Kerning and ligatures for prose, figures of one width for tables and times; code goes without ligatures. */
+/**
+ * A font's OpenType features to keep: kerning and ligatures for prose, tabular figures for tables, neither for code.
+ */
 function featuresOf(path) {
   if (path.includes("mono")) return ["mark", "mkmk"];
   return path.includes("serif") ? ["kern", "liga", "mark"] : ["kern", "mark", "tnum"];
 }
 
-/** Italics have one weight: browsers make the few bold ones themselves. */
+/** A font's weights to keep. Italics need only one, because browsers synthesise the rare bold italics. */
 const weightsOf = (path) => (path.includes("italic") ? 400 : { min: 400, max: 700, default: 400 });
 
-/** Compressing a font is slow, so the result is cached by everything that it depends on. */
-async function subset(path) {
+/** Subsets and compresses a font. That is slow, so the result is cached under a hash of all inputs. */
+async function subsetFont(path) {
   const font = await readFile(path);
   const options = { targetFormat: "woff2", variationAxes: { wght: weightsOf(path) }, keepFeatures: featuresOf(path) };
   const { version } = createRequire(import.meta.url)("subset-font/package.json");
@@ -117,23 +129,24 @@ async function subset(path) {
     .update(font)
     .update(JSON.stringify([characters, options, version]))
     .digest("hex");
-  const cached = join(root, `app/dist/vendor/${key.slice(0, 16)}.woff2`);
-  if (!existsSync(cached)) replaceFile(cached, await (await import("subset-font")).default(font, characters, options));
-  return readFile(cached);
+  const cachePath = join(root, `app/dist/vendor/${key.slice(0, 16)}.woff2`);
+  if (!existsSync(cachePath))
+    replaceFile(cachePath, await (await import("subset-font")).default(font, characters, options));
+  return readFile(cachePath);
 }
 
-/** Fonts with the weights and characters that the page uses: half their size. */
-const smallFonts = {
+/** Reduces fonts to the weights and characters that the page uses, which halves their size. */
+const subsetFontsPlugin = {
   name: "small-fonts",
   setup({ onLoad }) {
     onLoad({ filter: /\.woff2$/ }, async ({ path }) => ({
-      contents: await subset(path),
+      contents: await subsetFont(path),
       loader: "file",
     }));
   },
 };
 
-const common = {
+const commonOptions = {
   bundle: true,
   minify: true,
   jsx: "automatic",
@@ -149,32 +162,39 @@ const common = {
 
 const browsers = JSON.parse(readFileSync(join(root, "app/site/browsers.json"), "utf8"));
 
-const forBrowsers = {
-  ...common,
-  outdir: output,
+const browserOptions = {
+  ...commonOptions,
+  outdir: outputFolder,
   write: false,
   target: ["es2023", ...Object.entries(browsers).map(([name, version]) => name + version)],
   entryNames: "[name]-[hash]",
 };
 
 async function bundle() {
-  const inPage = (paths) => paths.map((path) => join(source, path));
+  const toSourcePaths = (paths) => paths.map((path) => join(sourceFolder, path));
   const modules = await build({
-    ...forBrowsers,
-    entryPoints: inPage(["main.ts", "style/main.css", "icon.svg"]),
+    ...browserOptions,
+    entryPoints: toSourcePaths(["main.ts", "style/main.css", "icon.svg"]),
     splitting: true,
     format: "esm",
     chunkNames: "[name]-[hash]",
     assetNames: "[name]-[hash]",
     loader: { ".svg": "copy" },
-    plugins: [afterStart, leanServices, leanTemml, protocolModules, sharedVega, smallFonts],
-    alias: { entities: join(source, "prose/entities.ts") },
+    plugins: [
+      importStartPlugin,
+      trimJupyterPlugin,
+      trimTemmlPlugin,
+      protocolModules,
+      sharedVegaPlugin,
+      subsetFontsPlugin,
+    ],
+    alias: { entities: join(sourceFolder, "prose/entities.ts") },
   });
   // Classic scripts, which unlike modules run during HTML parsing. The low target lets an old browser report that it is
   // unsupported.
   const scripts = await build({
-    ...forBrowsers,
-    entryPoints: inPage(["early.ts", "arrive.ts"]),
+    ...browserOptions,
+    entryPoints: toSourcePaths(["early.ts", "arrive.ts"]),
     format: "iife",
     target: "es2018",
   });
@@ -185,12 +205,12 @@ async function bundle() {
  * For prerendering: leaves dynamic imports out of the bundle, and stubs linkedom's event listeners, which take half of
  * the time.
  */
-const withoutBrowser = {
+const prerenderPlugin = {
   name: "without-browser",
   setup({ onLoad, onResolve }) {
-    const silent = "addEventListener() {} removeEventListener() {} dispatchEvent() { return true; }";
+    const noOpMethods = "addEventListener() {} removeEventListener() {} dispatchEvent() { return true; }";
     onLoad({ filter: /linkedom[\\/]esm[\\/]interface[\\/]event-target\.js$/ }, () => ({
-      contents: `export class DOMEventTarget { ${silent} } export { DOMEventTarget as EventTarget };`,
+      contents: `export class DOMEventTarget { ${noOpMethods} } export { DOMEventTarget as EventTarget };`,
     }));
     onResolve({ filter: /^\./ }, ({ path, kind }) =>
       kind === "dynamic-import" ? { path, external: true, sideEffects: false } : undefined,
@@ -201,73 +221,75 @@ const withoutBrowser = {
 export async function buildPrerender() {
   const outfile = join(root, "app/dist/prerender/main.js");
   const { metafile, outputFiles } = await build({
-    ...common,
+    ...commonOptions,
     write: false,
     minify: false,
-    entryPoints: [join(source, "prerender/main.tsx")],
+    entryPoints: [join(sourceFolder, "prerender/main.tsx")],
     outfile,
     platform: "node",
     format: "esm",
     target: "node20.19",
-    plugins: [withoutBrowser],
+    plugins: [prerenderPlugin],
   });
   return { metafiles: [metafile], outputs: [replaceFile(outfile, outputFiles[0].contents)] };
 }
 
 /** The name of the built file with this prefix and suffix. */
-function builtFrom(outputs, beginning, ending) {
-  const found = Object.keys(outputs).map((path) => basename(path));
-  const name = found.find((file) => file.startsWith(beginning) && file.endsWith(ending));
-  if (name === undefined) throw new Error(`the page's build made no ${beginning}*${ending}`);
+function findOutputFile(outputs, prefix, suffix) {
+  const fileNames = Object.keys(outputs).map((path) => basename(path));
+  const name = fileNames.find((file) => file.startsWith(prefix) && file.endsWith(suffix));
+  if (name === undefined) throw new Error(`the page's build made no ${prefix}*${suffix}`);
   return name;
 }
 
 /** A script's imports of one kind, with their transitive static imports. */
-function scriptsBehind(outputs, script, kind) {
+function importedScripts(outputs, script, kind) {
   const entry = Object.entries(outputs).find(([path]) => basename(path) === script)[1];
-  const next = entry.imports.filter((one) => one.kind === kind).map(({ path }) => basename(path));
-  return new Set(next.flatMap((name) => [name, ...scriptsBehind(outputs, name, "import-statement")]));
+  const directImports = entry.imports
+    .filter((dependency) => dependency.kind === kind)
+    .map(({ path }) => basename(path));
+  return new Set(directImports.flatMap((name) => [name, ...importedScripts(outputs, name, "import-statement")]));
 }
 
 /**
- * Preload links for the entry's dynamic imports. A static site drops the links marked for the server, and uncomments
- * those of their replacements.
+ * Preload links for the entry's dynamic imports. `distlab site` later removes the links with `data-for="server"`, and
+ * uncomments those inside `<!--site … site-->`.
  */
 function scriptLinks(outputs, script) {
-  const scripts = scriptsBehind(outputs, script, "dynamic-import");
-  const server = builtFrom(outputs, "server-", ".js");
-  const forServer = [server, ...scriptsBehind(outputs, server, "import-statement")].filter(
+  const scripts = importedScripts(outputs, script, "dynamic-import");
+  const server = findOutputFile(outputs, "server-", ".js");
+  const serverScripts = [server, ...importedScripts(outputs, server, "import-statement")].filter(
     (name) => !scripts.has(name),
   );
-  const answering = ["readers-work-", "needs-"].map((beginning) => builtFrom(outputs, beginning, ".js"));
-  const behind = answering.flatMap((name) => [...scriptsBehind(outputs, name, "import-statement")]);
-  const forSite = [...new Set([...answering, ...behind])].filter((name) => !scripts.has(name));
+  const siteEntries = ["readers-work-", "needs-"].map((prefix) => findOutputFile(outputs, prefix, ".js"));
+  const siteDependencies = siteEntries.flatMap((name) => [...importedScripts(outputs, name, "import-statement")]);
+  const siteScripts = [...new Set([...siteEntries, ...siteDependencies])].filter((name) => !scripts.has(name));
   return [
     ...[...scripts].map((name) => `<link rel="modulepreload" href="${name}" />`),
-    ...forServer.map((name) => `<link rel="modulepreload" href="${name}" data-for="server" />`),
-    `<!--site ${forSite.map((name) => `<link rel="modulepreload" href="${name}" />`).join(" ")} site-->`,
+    ...serverScripts.map((name) => `<link rel="modulepreload" href="${name}" data-for="server" />`),
+    `<!--site ${siteScripts.map((name) => `<link rel="modulepreload" href="${name}" />`).join(" ")} site-->`,
   ].join("\n      ");
 }
 
-/** The fonts of the first screen. */
+/** Preload links for the fonts that are visible before scrolling. */
 const fontLinks = (outputs) =>
   ["source-serif-4-latin-wght-normal", "inter-latin-wght-normal"]
-    .map((name) => builtFrom(outputs, name, ".woff2"))
+    .map((name) => findOutputFile(outputs, name, ".woff2"))
     .map((name) => `<link rel="preload" href="${name}" as="font" type="font/woff2" crossorigin />`)
     .join("\n    ");
 
 function indexHtml(outputs) {
-  const script = builtFrom(outputs, "main-", ".js");
+  const script = findOutputFile(outputs, "main-", ".js");
   const names = {
     script,
-    style: builtFrom(outputs, "main-", ".css"),
-    icon: builtFrom(outputs, "icon-", ".svg"),
-    early: builtFrom(outputs, "early-", ".js"),
-    arrive: builtFrom(outputs, "arrive-", ".js"),
+    style: findOutputFile(outputs, "main-", ".css"),
+    icon: findOutputFile(outputs, "icon-", ".svg"),
+    early: findOutputFile(outputs, "early-", ".js"),
+    arrive: findOutputFile(outputs, "arrive-", ".js"),
     fonts: fontLinks(outputs),
     scripts: scriptLinks(outputs, script),
   };
-  const html = readFileSync(join(source, "index.html"), "utf8");
+  const html = readFileSync(join(sourceFolder, "index.html"), "utf8");
   return html.replaceAll(/\{\{(\w+)\}\}/g, (_, name) => names[name]);
 }
 
@@ -283,9 +305,9 @@ export async function buildPage() {
   const results = await bundle();
   const metafiles = results.map(({ metafile }) => metafile);
   const html = indexHtml(Object.assign({}, ...metafiles.map(({ outputs }) => outputs)));
-  // The index comes last, so that a server that runs meanwhile finds every file that it names.
-  const index = { path: join(output, "index.html"), contents: Buffer.from(html) };
+  // Write index.html last, so that a running server never serves an index whose files do not exist yet.
+  const index = { path: join(outputFolder, "index.html"), contents: Buffer.from(html) };
   const outputs = [...results.flatMap(({ outputFiles }) => outputFiles), index].flatMap(writeCompressed);
-  removeOthers(output, outputs);
+  removeOthers(outputFolder, outputs);
   return { metafiles, outputs };
 }

@@ -1,4 +1,5 @@
-// The steps of the build, and the targets that commands ask for. This file loads no package: every command reads it.
+// The steps of the build, and the targets that commands ask for. Every command loads this file, so it imports no
+// package. The "tab" steps build the kernel that runs in a browser tab.
 
 /**
  * @param {string} file the module beside this one that exports the step's function
@@ -12,8 +13,8 @@ const step = (file, name, { after = [], inputs = [] } = {}) => ({
   run: async (options) => (await import(`./${file}`))[name](options),
 });
 
-const pageSettings = ["package.json", "lib/package.json", "app/page/tsconfig.json"];
-const nodeForTabs = "app/browser-kernel/node";
+const pageConfigFiles = ["package.json", "lib/package.json", "app/page/tsconfig.json"];
+const nodePolyfills = "app/browser-kernel/node";
 
 export const steps = {
   library: step("build-library.mjs", "buildLibrary", {
@@ -28,7 +29,7 @@ export const steps = {
   page: step("build-page.mjs", "buildPage", {
     after: ["protocols"],
     inputs: [
-      ...pageSettings,
+      ...pageConfigFiles,
       "app/bin/count-protocols.mjs",
       "app/page/index.html",
       "app/site/browsers.json",
@@ -36,15 +37,15 @@ export const steps = {
       "lib/dist/lines/names.js",
     ],
   }),
-  prerender: step("build-page.mjs", "buildPrerender", { inputs: pageSettings }),
-  "tab-compiler": step("build-browser-kernel.mjs", "buildCompiler", { inputs: [nodeForTabs] }),
+  prerender: step("build-page.mjs", "buildPrerender", { inputs: pageConfigFiles }),
+  "tab-compiler": step("build-browser-kernel.mjs", "buildCompiler", { inputs: [nodePolyfills] }),
   "tab-packages": step("build-browser-kernel.mjs", "buildPackages", {
-    inputs: [nodeForTabs, "node_modules/@types/node/package.json"],
+    inputs: [nodePolyfills, "node_modules/@types/node/package.json"],
   }),
   "tab-library": step("build-browser-kernel.mjs", "buildCellsWorker", {
     after: ["protocols", "tab-packages"],
     inputs: [
-      nodeForTabs,
+      nodePolyfills,
       "lib",
       "lib/dist",
       "app/bin/browser-library.mjs",
@@ -58,12 +59,12 @@ export const steps = {
   }),
 };
 
-const commands = ["library", "protocols", "app"];
+const cliSteps = ["library", "protocols", "app"];
 
 /** Named groups of steps. A step's own name is a target too. */
 export const targets = {
-  commands,
-  server: [...commands, "page", "prerender"],
-  tab: [...commands, "tab-compiler", "tab-library", "tab-exercises"],
+  commands: cliSteps,
+  server: [...cliSteps, "page", "prerender"],
+  tab: [...cliSteps, "tab-compiler", "tab-library", "tab-exercises"],
   all: Object.keys(steps),
 };

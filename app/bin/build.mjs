@@ -7,12 +7,12 @@ import * as plan from "./build-steps.mjs";
 import { writeLicences } from "./licences.mjs";
 import { addMissing, root } from "./setup.mjs";
 
-const named = process.argv.slice(2).filter((word) => word !== "--stale");
-const targets = named.length === 0 ? ["all"] : named;
+const requestedTargets = process.argv.slice(2).filter((arg) => arg !== "--stale");
+const targets = requestedTargets.length === 0 ? ["all"] : requestedTargets;
 
 async function build() {
   addMissing();
-  // Read under the lock: the build that we waited for may have done the work.
+  // Read the build's state only while holding the lock: another build may just have done the work.
   const graph = new BuildGraph(root, plan);
   try {
     // `setUpToServe` starts the server when it gets this message.

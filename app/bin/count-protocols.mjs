@@ -1,4 +1,5 @@
-// The library's protocols with counters, which kernels load in place of the plain ones, and their texts for the page.
+// Instruments the library's protocols with counters that record which lines run. Kernels load the instrumented code
+// instead of the original, and the page gets the source texts, in which it highlights those lines.
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { createRequire, SourceMap } from "node:module";
@@ -12,12 +13,12 @@ const [codePath, filesPath] = ["counted-protocols", "protocol-files"].map((name)
   join(root, `app/dist/${name}.json`),
 );
 
-/** A clone on Windows may have other line ends; the build is the same everywhere. */
-const textOf = (path) => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
+/** Reads a text file with LF line endings, so that a Windows checkout gives the same build. */
+const readText = (path) => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 const hashOf = (text) => createHash("sha256").update(text).digest("hex").slice(0, 8);
-const read = (path) => JSON.parse(readFileSync(path, "utf8"));
+const readJson = (path) => JSON.parse(readFileSync(path, "utf8"));
 
-function compiled(ts, text) {
+function transpile(ts, text) {
   const compilerOptions = {
     target: "ES2022",
     module: "CommonJS",
@@ -27,44 +28,48 @@ function compiled(ts, text) {
   };
   const { outputText, sourceMapText } = ts.transpileModule(text, { compilerOptions });
   const map = new SourceMap(JSON.parse(sourceMapText));
-  const source = ({ line, column }) => {
+  const originalPositionOf = ({ line, column }) => {
     const { originalLine, originalColumn } = map.findEntry(line - 1, column - 1);
     return originalLine === undefined ? undefined : { line: originalLine + 1, column: originalColumn + 1 };
   };
-  return { code: outputText.replace(/\/\/# sourceMappingURL=.*$/, ""), source };
+  return { code: outputText.replace(/\/\/# sourceMappingURL=.*$/, ""), source: originalPositionOf };
 }
 
 /** Instruments the protocols, reusing the last build's result for unchanged files. Needs the built library. */
 export function countProtocols() {
-  const counters = join(root, "lib/dist/lines/counters.js");
+  const instrumenterPath = join(root, "lib/dist/lines/counters.js");
   const { hasRules, isProtocolFile, protocolName } = require(join(root, "lib/dist/lines/names.js"));
-  const tools = [counters, join(root, "lib/lines/marks.ts"), new URL(import.meta.url)].map(textOf).join("");
-  const [oldCode, oldFiles] = [codePath, filesPath].every(existsSync) ? [read(codePath), read(filesPath)] : [{}, {}];
+  const instrumenterSource = [instrumenterPath, join(root, "lib/lines/marks.ts"), new URL(import.meta.url)]
+    .map(readText)
+    .join("");
+  const [oldCode, oldFiles] = [codePath, filesPath].every(existsSync)
+    ? [readJson(codePath), readJson(filesPath)]
+    : [{}, {}];
   const [code, files] = [{}, {}];
   const paths = readdirSync(folder, { recursive: true }).map((path) => String(path).replaceAll("\\", "/"));
   for (const path of paths.filter(isProtocolFile).toSorted()) {
-    const [name, text] = [path.slice(0, -3), textOf(join(folder, path))];
+    const [name, text] = [path.slice(0, -3), readText(join(folder, path))];
     // The key lets a page verify that it shows the same source as the kernel runs.
-    const key = `${name} ${hashOf(tools + text)}`;
+    const key = `${name} ${hashOf(instrumenterSource + text)}`;
     if (oldFiles[key] && oldCode[name]?.includes(key)) {
       [code[name], files[key]] = [oldCode[name], oldFiles[key]];
       continue;
     }
     const ts = require("typescript");
-    const [written, script] = [{ name: `${protocolName(path)}.ts`, text }, compiled(ts, text)];
-    const counted = hasRules(path)
-      ? require(counters).withCounters(ts, written, "__code", script)
-      : { file: { ...written, rules: [], sites: [] }, code: script.code };
-    code[name] = counted.code.replace('"use strict";', `$& const __code = ${JSON.stringify(key)};`);
-    files[key] = counted.file;
+    const [sourceFile, script] = [{ name: `${protocolName(path)}.ts`, text }, transpile(ts, text)];
+    const instrumentation = hasRules(path)
+      ? require(instrumenterPath).withCounters(ts, sourceFile, "__code", script)
+      : { file: { ...sourceFile, rules: [], sites: [] }, code: script.code };
+    code[name] = instrumentation.code.replace('"use strict";', `$& const __code = ${JSON.stringify(key)};`);
+    files[key] = instrumentation.file;
   }
   return { outputs: [replaceFile(codePath, JSON.stringify(code)), replaceFile(filesPath, JSON.stringify(files))] };
 }
 
 /** The instrumented JavaScript, by path below `protocols/` without the extension. */
-export const countedProtocols = () => read(codePath);
+export const countedProtocols = () => readJson(codePath);
 
-/** Gives the page the modules that app/page/lines/built.d.ts declares. */
+/** An esbuild plugin for the page's virtual `built:protocol-…` modules: the protocols' sources and summaries. */
 export const protocolModules = {
   name: "protocol-modules",
   setup({ onLoad, onResolve }) {
@@ -74,7 +79,7 @@ export const protocolModules = {
     }));
     onLoad({ filter: /./, namespace: "built" }, ({ path }) => {
       const { summaryOf } = require(join(root, "lib/dist/lines/names.js"));
-      const files = read(filesPath);
+      const files = readJson(filesPath);
       const summaries = Object.values(files).map(({ name, text }) => [name.slice(0, -3), summaryOf(text)]);
       const value = path === "protocol-files" ? files : Object.fromEntries(summaries);
       return { contents: `export default JSON.parse(${JSON.stringify(JSON.stringify(value))});` };

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { root, setUp } from "./setup.mjs";
 
-/** The subjects in order, each with prefixes of paths in lib/. The longest prefix of a name's file decides. */
+/** The reference's categories in order, with their path prefixes in lib/. The longest matching prefix wins. */
 const subjects = {
   "Writing a protocol": ["protocol.ts", "model/", "step/", "options/"],
   "Sequential code and experiments": ["sequential/", "experiments/"],
@@ -44,12 +44,13 @@ const subjects = {
 
 /** @param {string} file a path in lib/ */
 function subjectOf(file) {
-  const [best] = Object.entries(subjects)
+  const [bestMatch] = Object.entries(subjects)
     .flatMap(([subject, prefixes]) => prefixes.map((prefix) => ({ subject, prefix })))
     .filter(({ prefix }) => file.startsWith(prefix))
-    .toSorted((one, other) => other.prefix.length - one.prefix.length);
-  if (best === undefined) throw new Error(`lib/${file} has no subject; add it to the subjects in app/bin/docs.mjs`);
-  return best.subject;
+    .toSorted((left, right) => right.prefix.length - left.prefix.length);
+  if (bestMatch === undefined)
+    throw new Error(`lib/${file} has no subject; add it to the subjects in app/bin/docs.mjs`);
+  return bestMatch.subject;
 }
 
 setUp([]);
@@ -69,16 +70,17 @@ const application = await Application.bootstrapWithPlugins({
   navigation: { includeCategories: true },
   // Within a subject, values come before types.
   kindSortOrder: ["Namespace", "Function", "Variable", "Class"],
-  // Types that only name a part of another are not public, and need no page of their own.
+  // Do not warn about helper types that public types use but that are not exported.
   validation: { notExported: false, invalidLink: true, notDocumented: false },
   logLevel: "Warn",
 });
-// An alias resolves to the declaration of the present name, so aliases are recognised by name.
+// Legacy aliases are recognised by name, because an alias resolves to the same declaration as the current name.
 const aliases = new Set(
   readFileSync(join(root, "lib/aliases/names.ts"), "utf8").match(/\w+(?=(?:,[\w\s,]*)?\s*\} from)/g),
 );
 application.converter.on(Converter.EVENT_RESOLVE_BEGIN, (context) => {
-  // TypeDoc gives the page to the first of two names that it meets. The page belongs to the present name.
+  // Of two names for one declaration, TypeDoc documents the first and links the other. If the legacy alias came first,
+  // swap the names.
   for (const link of context.project.children) {
     const page = link.tryGetTargetReflectionDeep?.();
     if (page === undefined || !aliases.has(page.name)) continue;
@@ -89,9 +91,9 @@ application.converter.on(Converter.EVENT_RESOLVE_BEGIN, (context) => {
     const symbol = context.getSymbolFromReflection(child.tryGetTargetReflectionDeep?.() ?? child);
     const file = relative(join(root, "lib"), symbol.declarations[0].getSourceFile().fileName).replaceAll(sep, "/");
     const text = subjectOf(aliases.has(child.name) ? "aliases/names.ts" : file);
-    const shown = child.comment ? child : (child.signatures?.[0] ?? child);
-    shown.comment ??= new Comment();
-    shown.comment.blockTags.push(new CommentTag("@category", [{ kind: "text", text }]));
+    const commentOwner = child.comment ? child : (child.signatures?.[0] ?? child);
+    commentOwner.comment ??= new Comment();
+    commentOwner.comment.blockTags.push(new CommentTag("@category", [{ kind: "text", text }]));
   }
 });
 const project = await application.convert();
@@ -99,17 +101,17 @@ if (project === undefined || application.logger.hasErrors()) process.exit(1);
 const examples = readFileSync(join(root, "docs/examples.md"), "utf8");
 for (const [, heading, code] of examples.matchAll(/^### (.*?)$.*?(^```ts$.*?^```$)/gms)) {
   for (const name of heading.match(/\w+/g)) {
-    const declared = project.children.find((child) => child.name === name);
-    const shown = declared.signatures?.[0] ?? declared;
-    shown.comment ??= new Comment();
-    shown.comment.blockTags.push(new CommentTag("@example", [{ kind: "code", text: code }]));
+    const declaration = project.children.find((child) => child.name === name);
+    const commentOwner = declaration.signatures?.[0] ?? declaration;
+    commentOwner.comment ??= new Comment();
+    commentOwner.comment.blockTags.push(new CommentTag("@example", [{ kind: "code", text: code }]));
   }
 }
-// The first page: the names of `distlab/core`, under the headings that they have in its file.
-const lead =
+// The front page lists the exports of `distlab/core`, grouped by the comment headings in lib/core.ts.
+const introduction =
   "Most programs need only these names, which `distlab/core` exports. The list at the side has all of `distlab`, " +
   "by subject. Its last group has the names that the course no longer uses, which still work.";
-project.readme = [{ kind: "text", text: `# distlab\n\n${lead}` }];
+project.readme = [{ kind: "text", text: `# distlab\n\n${introduction}` }];
 for (const [, subject, lines] of readFileSync(join(root, "lib/core.ts"), "utf8").matchAll(
   /^\/\/ (.*)\n((?:.+\n)+)/gm,
 )) {
@@ -120,5 +122,5 @@ for (const [, subject, lines] of readFileSync(join(root, "lib/core.ts"), "utf8")
   }
 }
 await application.generateDocs(project, out);
-const names = (project.children ?? []).length;
-console.log(`${names} public names: ${relative(process.cwd(), join(out, "index.html"))}`);
+const nameCount = (project.children ?? []).length;
+console.log(`${nameCount} public names: ${relative(process.cwd(), join(out, "index.html"))}`);

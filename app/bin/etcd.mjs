@@ -1,4 +1,4 @@
-// `npm run etcd [-- --seed N --seconds S]`: etcd under load, its leader killed, its history judged.
+// `npm run etcd [-- --seed N --seconds S]`: runs etcd under load, kills its leader, and checks the clients' history.
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { root, setUp } from "./setup.mjs";

@@ -1,4 +1,4 @@
-// Collects the licences of the packages that are bundled into the built course: most require that they go with it.
+// Collects the licences of the packages that are bundled into the course. Most licences must be shipped with the code.
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { replaceFile } from "./replace-files.mjs";
@@ -13,7 +13,7 @@ function licenceOf(folder) {
 /** @param {string[]} bundled the bundled files, with a package.json for each package */
 export function writeLicences(bundled, path) {
   const manifests = [...new Set(bundled)].filter((file) => file.includes("node_modules/") && existsSync(file));
-  // A package may be there more than once.
+  // Deduplicate, since a package may be installed in several folders.
   const licences = [...new Set(manifests.map((file) => licenceOf(dirname(file))))].toSorted();
   replaceFile(path, `${licences.join(`\n\n${"-".repeat(80)}\n\n`)}\n`);
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// `npm run mutants [-- …]`: tests the checks of the exercises with wrong answers and right ones.
+// `npm run mutants [-- …]`: tests that the exercises' checks reject wrong answers and accept correct ones.
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { root, setUp } from "./setup.mjs";

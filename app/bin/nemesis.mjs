@@ -1,4 +1,4 @@
-// `npm run nemesis [-- --seed N --seconds S]`: real processes under load, with random faults.
+// `npm run nemesis [-- --seed N --seconds S]`: runs a cluster of real processes under load, and injects random faults.
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { root, setUp } from "./setup.mjs";

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// The authors' tool for notebooks as text. It bundles itself at each call (a few hundredths of a second), so that it
-// also works while the library does not compile.
+// The tool with which authors convert notebooks to and from plain text. It is bundled on each call (a few hundredths of
+// a second), so that it also works while the library does not compile.
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { build } from "esbuild";

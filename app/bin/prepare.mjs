@@ -2,6 +2,6 @@
 // a clone. A package ships built, because nothing may be written into the folder that it is installed in.
 import { canBuild, setUp } from "./setup.mjs";
 
-// `npm ci --omit=dev` in a clone leaves out what only a build needs: the first start fetches it.
-const leftOut = !canBuild() && ["ci", "install"].includes(process.env.npm_command);
-if (!leftOut && process.env.DISTLAB_SETS_UP === undefined) setUp();
+// Skip the build after `npm ci --omit=dev`, which omits the build tools. The first start installs them and builds.
+const isProductionInstall = !canBuild() && ["ci", "install"].includes(process.env.npm_command);
+if (!isProductionInstall && process.env.DISTLAB_SETS_UP === undefined) setUp();

@@ -6,41 +6,43 @@ import { join, posix } from "node:path";
 import { replaceFile } from "./replace-files.mjs";
 import { root } from "./setup.mjs";
 
-const at = (path) => join(root, "lib", path);
+const fromLib = (path) => join(root, "lib", path);
 
-/** Writes `dist/<path>.js` and its declarations. They export all of the file `whole`, and `names` of other files. */
-function forward(path, whole, names = {}) {
-  const from = (file) => JSON.stringify(`./${posix.relative(posix.dirname(path), file)}`);
-  const types = whole === undefined ? [] : [`export * from ${from(whole)};`];
+/**
+ * Writes `dist/<path>.js` and its declarations, which re-export all of the file `mainFile`, and `names` of other files.
+ */
+function writeForwarder(path, mainFile, names = {}) {
+  const importPathOf = (file) => JSON.stringify(`./${posix.relative(posix.dirname(path), file)}`);
+  const types = mainFile === undefined ? [] : [`export * from ${importPathOf(mainFile)};`];
   const values = [];
   for (const [file, list] of Object.entries(names)) {
-    types.push(`export { ${list} } from ${from(file)};`);
-    for (const name of list.split(/,\s+/).filter((each) => !each.startsWith("type "))) {
-      const [present, former = present] = name.split(" as ");
-      values.push(`module.exports.${former} = require(${from(file)}).${present};`);
+    types.push(`export { ${list} } from ${importPathOf(file)};`);
+    for (const name of list.split(/,\s+/).filter((entry) => !entry.startsWith("type "))) {
+      const [currentName, legacyName = currentName] = name.split(" as ");
+      values.push(`module.exports.${legacyName} = require(${importPathOf(file)}).${currentName};`);
     }
   }
-  // Node finds the names for `import { … }` in both forms.
-  if (whole !== undefined) {
-    const loaded = `require(${from(whole)})`;
-    values.unshift(`module.exports = ${values.length === 0 ? loaded : `{ ...${loaded} }`};`);
+  // Node can detect the named exports for `import { … }` in both of these forms of `module.exports`.
+  if (mainFile !== undefined) {
+    const requireCall = `require(${importPathOf(mainFile)})`;
+    values.unshift(`module.exports = ${values.length === 0 ? requireCall : `{ ...${requireCall} }`};`);
   }
-  replaceFile(at(`dist/${path}.js`), `${values.join("\n")}\n`);
-  replaceFile(at(`dist/${path}.d.ts`), `${types.join("\n")}\n`);
+  replaceFile(fromLib(`dist/${path}.js`), `${values.join("\n")}\n`);
+  replaceFile(fromLib(`dist/${path}.d.ts`), `${types.join("\n")}\n`);
 }
 
-/** @returns the modules that it wrote, by their paths below `dist/` */
+/** Writes a forwarding module for each public path. @returns their paths below `dist/` */
 export function writePublicPaths() {
   const load = createRequire(import.meta.url);
-  const { movedFiles } = load(at("dist/aliases/files.js"));
-  const { movedNames } = load(at("dist/aliases/moved-names.js"));
-  const written = new Set();
-  for (const path of new Set(readFileSync(at("public-names.txt"), "utf8").match(/^[\w/-]+/gm))) {
-    const isInPlace = existsSync(at(`${path}.ts`));
-    // A former file is also found on the disk, by tools that do not read `exports`.
-    if (!isInPlace) forward(path, movedFiles[path], movedNames[path]);
-    forward(`public/${path}`, path, isInPlace ? movedNames[path] : {});
-    written.add(path).add(`public/${path}`);
+  const { movedFiles } = load(fromLib("dist/aliases/files.js"));
+  const { movedNames } = load(fromLib("dist/aliases/moved-names.js"));
+  const writtenPaths = new Set();
+  for (const path of new Set(readFileSync(fromLib("public-names.txt"), "utf8").match(/^[\w/-]+/gm))) {
+    const hasSource = existsSync(fromLib(`${path}.ts`));
+    // A moved file also gets a forwarding module at its old path, for tools that ignore package.json's `exports`.
+    if (!hasSource) writeForwarder(path, movedFiles[path], movedNames[path]);
+    writeForwarder(`public/${path}`, path, hasSource ? movedNames[path] : {});
+    writtenPaths.add(path).add(`public/${path}`);
   }
-  return written;
+  return writtenPaths;
 }

@@ -1,4 +1,4 @@
-// Writes built files so that a program that runs meanwhile never finds one missing or half written.
+// Writes build outputs atomically, so that a running program never finds one missing or half written.
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 

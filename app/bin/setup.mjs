@@ -30,9 +30,9 @@ export function endQuietly() {
   }
 }
 
-const at = (path) => join(root, path);
+const fromRoot = (path) => join(root, path);
 /** An installed package has neither the build scripts nor the app's source. */
-const isCheckout = existsSync(at("app/bin/build.mjs"));
+const isCheckout = existsSync(fromRoot("app/bin/build.mjs"));
 const { BuildGraph } = isCheckout ? await import("./build-graph.mjs") : {};
 const plan = isCheckout ? await import("./build-steps.mjs") : {};
 
@@ -59,43 +59,44 @@ export function npmEnvironment(env = process.env, home = homedir()) {
     : { ...env, npm_config_cache: join(tmpdir(), `distlab-npm-${process.getuid?.() ?? 0}`) };
 }
 
-function run(command, args, what, shell = false, env = npmEnvironment()) {
+function runOrExit(command, args, description, shell = false, env = npmEnvironment()) {
   const result = spawnSync(command, args, { cwd: root, stdio: ["ignore", 2, 2], env, shell });
   if (result.status === 0) return;
-  const why = result.error === undefined ? "" : ` (${result.error.message})`;
-  console.error(`${what} failed: ${[command, ...args].join(" ")}${why}`);
+  const reason = result.error === undefined ? "" : ` (${result.error.message})`;
+  console.error(`${description} failed: ${[command, ...args].join(" ")}${reason}`);
   process.exit(result.status ?? 1);
 }
 
 /** Runs npm through a shell, because on Windows it is a script that Node cannot spawn directly. */
-const runNpm = (options) => run(`npm ${options}`, [], "The installation", true);
+const runNpm = (options) => runOrExit(`npm ${options}`, [], "The installation", true);
 
 /** True when node_modules holds what the lock file names: npm writes its own lock there after an install. */
-function installed() {
+function arePackagesInstalled() {
   // An installation by pnpm or yarn is left to the user.
-  if (existsSync(at("node_modules/.modules.yaml")) || existsSync(at("node_modules/.yarn-integrity"))) return true;
-  const marker = at("node_modules/.package-lock.json");
+  if (existsSync(fromRoot("node_modules/.modules.yaml")) || existsSync(fromRoot("node_modules/.yarn-integrity")))
+    return true;
+  const marker = fromRoot("node_modules/.package-lock.json");
   if (!existsSync(marker)) return false;
-  return statSync(marker).mtimeMs >= statSync(at("package-lock.json")).mtimeMs || sameLock(marker);
+  return statSync(marker).mtimeMs >= statSync(fromRoot("package-lock.json")).mtimeMs || matchesLockFile(marker);
 }
 
-function sameLock(marker) {
-  const have = JSON.parse(readFileSync(marker, "utf8")).packages;
-  const want = JSON.parse(readFileSync(at("package-lock.json"), "utf8")).packages;
-  return Object.entries(want).every(
-    ([path, entry]) => path === "" || entry.optional || entry.dev || have[path]?.version === entry.version,
+function matchesLockFile(marker) {
+  const installedPackages = JSON.parse(readFileSync(marker, "utf8")).packages;
+  const lockedPackages = JSON.parse(readFileSync(fromRoot("package-lock.json"), "utf8")).packages;
+  return Object.entries(lockedPackages).every(
+    ([path, entry]) => path === "" || entry.optional || entry.dev || installedPackages[path]?.version === entry.version,
   );
 }
 
 /** Whether all devDependencies are installed. False after a production install, or an update that added some. */
 export function canBuild() {
-  const { devDependencies } = JSON.parse(readFileSync(at("package.json"), "utf8"));
-  return Object.keys(devDependencies).every((name) => existsSync(at(`node_modules/${name}`)));
+  const { devDependencies } = JSON.parse(readFileSync(fromRoot("package.json"), "utf8"));
+  return Object.keys(devDependencies).every((name) => existsSync(fromRoot(`node_modules/${name}`)));
 }
 
 /**
- * The lock file names no registry, so npm would first fetch the list of all versions of each package, which takes
- * longer than the packages themselves. This copy of it has the usual tarball URLs; npm still verifies their integrity.
+ * Returns a copy of the lock file with a predicted tarball URL for each package. Without URLs, npm would first fetch
+ * each package's list of versions, which takes longer than the downloads. npm still verifies the tarballs' integrity.
  */
 export function withAddresses(lock, registry) {
   const packages = Object.entries(lock.packages).map(([path, entry]) => {
@@ -108,41 +109,42 @@ export function withAddresses(lock, registry) {
 }
 
 /** The flags override those of an enclosing npm command, which may be a dry run, global, or omit dev packages. */
-const cleanInstall = "ci --include=dev --no-dry-run --no-global";
+const cleanInstallArgs = "ci --include=dev --no-dry-run --no-global";
 
-/** npm prefers this file to the lock file. It is there only while npm runs. */
-const addressed = at("npm-shrinkwrap.json");
-const ours = '{"madeBy":"distlab"';
+/** The temporary lock file with tarball URLs. npm prefers it to package-lock.json. It exists only while npm runs. */
+const shrinkwrapPath = fromRoot("npm-shrinkwrap.json");
+const shrinkwrapMarker = '{"madeBy":"distlab"';
 
 /** Installs from predicted tarball URLs. @returns false if that fails, as when the registry uses other URLs */
-function installQuickly(env) {
-  if (existsSync(addressed)) return false;
-  const how = { cwd: root, env, shell: true };
-  const registry = String(spawnSync("npm config get registry", how).stdout).trim();
+function installFromTarballUrls(env) {
+  if (existsSync(shrinkwrapPath)) return false;
+  const spawnOptions = { cwd: root, env, shell: true };
+  const registry = String(spawnSync("npm config get registry", spawnOptions).stdout).trim();
   if (!/^https?:/.test(registry)) return false;
-  const lock = JSON.parse(readFileSync(at("package-lock.json"), "utf8"));
-  writeFileSync(addressed, JSON.stringify({ madeBy: "distlab", ...withAddresses(lock, registry) }));
+  const lock = JSON.parse(readFileSync(fromRoot("package-lock.json"), "utf8"));
+  writeFileSync(shrinkwrapPath, JSON.stringify({ madeBy: "distlab", ...withAddresses(lock, registry) }));
   try {
-    const { status, signal } = spawnSync(`npm ${cleanInstall} --fetch-retries=0`, {
-      ...how,
+    const { status, signal } = spawnSync(`npm ${cleanInstallArgs} --fetch-retries=0`, {
+      ...spawnOptions,
       stdio: ["ignore", 2, "ignore"],
     });
     return status === 0 && signal === null;
   } finally {
-    rmSync(addressed, { force: true });
+    rmSync(shrinkwrapPath, { force: true });
   }
 }
 
 function install() {
   console.error("distlab: installing packages (once) …");
   // Remove the shrinkwrap file of an interrupted installation.
-  if (existsSync(addressed) && readFileSync(addressed, "utf8").startsWith(ours)) rmSync(addressed);
+  if (existsSync(shrinkwrapPath) && readFileSync(shrinkwrapPath, "utf8").startsWith(shrinkwrapMarker))
+    rmSync(shrinkwrapPath);
   // Stops prepare.mjs from building: the build runs afterwards, where its output is visible.
   const env = { ...npmEnvironment(), DISTLAB_SETS_UP: "1" };
-  if (!installQuickly(env)) run(`npm ${cleanInstall}`, [], "The installation", true, env);
+  if (!installFromTarballUrls(env)) runOrExit(`npm ${cleanInstallArgs}`, [], "The installation", true, env);
 }
 
-/** Adds the packages that a build needs and that are not there yet, such as those that an update has brought. */
+/** Installs missing devDependencies, such as those that an update has added. */
 export function addMissing() {
   if (canBuild()) return;
   console.error("distlab: installing new packages …");
@@ -151,7 +153,7 @@ export function addMissing() {
 
 /** In a read-only checkout, requires an existing build, which is used even if it is stale. */
 function requireBuild(targets) {
-  if (new BuildGraph(root, plan).wasBuilt(targets) && existsSync(at("node_modules"))) return;
+  if (new BuildGraph(root, plan).wasBuilt(targets) && existsSync(fromRoot("node_modules"))) return;
   console.error(
     `distlab: the course in ${root} has not been set up yet, and you cannot write there.\n` +
       "Ask its owner to run `npm start` in it once, or clone the course into a folder of your own.",
@@ -159,9 +161,11 @@ function requireBuild(targets) {
   process.exit(1);
 }
 
-/** A package ships built, unless it came from a git URL and npm was not allowed to build it. */
+/**
+ * Exits if an installed package is not built, as when it came from a git URL and npm was not allowed to run scripts.
+ */
 function requireBuiltPackage() {
-  if (existsSync(at("app/dist/cli/main.js"))) return;
+  if (existsSync(fromRoot("app/dist/cli/main.js"))) return;
   // npm identifies the package by its installed name or, outside a project, by its URL.
   const name = basename(root);
   console.error(
@@ -178,32 +182,35 @@ function setUpWith(targets, build) {
   requireNode();
   if (!isCheckout) return requireBuiltPackage();
   if (!isWritable(root)) return requireBuild(targets);
-  if (!installed()) install();
+  if (!arePackagesInstalled()) install();
   if (new BuildGraph(root, plan).stale(targets).length === 0) return undefined;
   if (!canBuild()) install();
   console.error("distlab: building …");
-  return build(at("app/bin/build.mjs"));
-}
-
-/** @param {string[]} targets what the caller needs, from build-steps.mjs; with none, packages are only installed */
-export function setUp(targets = ["all"]) {
-  setUpWith(targets, (script) => run(process.execPath, [script, ...targets], "The build"));
+  return build(fromRoot("app/bin/build.mjs"));
 }
 
 /**
- * As `setUp`, but it ends as soon as a server can start. The kernel for tabs is still being built then; the routes that
- * need it wait for the promise that is left here (app/server/link-routes.ts).
+ * Installs packages and builds, as far as necessary.
+ * @param {string[]} targets targets of build-steps.mjs; with an empty list, nothing is built
+ */
+export function setUp(targets = ["all"]) {
+  setUpWith(targets, (script) => runOrExit(process.execPath, [script, ...targets], "The build"));
+}
+
+/**
+ * Like `setUp`, but resolves as soon as the server can start, while the browser kernel is still being built. Routes
+ * that need that kernel await the promise in the global `distlab.building` (app/server/link-routes.ts).
  */
 export async function setUpToServe() {
   await setUpWith(["all"], async (script) => {
     const build = fork(script, { cwd: root, stdio: ["ignore", 2, 2, "ipc"], env: npmEnvironment(), execArgv: [] });
-    const ended = once(build, "exit").then(([status, signal]) => {
+    const exitCodePromise = once(build, "exit").then(([status, signal]) => {
       // Print no error after Ctrl-C.
       if (status !== 0 && signal !== "SIGINT") console.error(`The build failed: ${process.execPath} ${script}`);
       return status ?? 1;
     });
-    globalThis[Symbol.for("distlab.building")] = ended;
-    const status = await Promise.race([once(build, "message").then(() => 0), ended]);
+    globalThis[Symbol.for("distlab.building")] = exitCodePromise;
+    const status = await Promise.race([once(build, "message").then(() => 0), exitCodePromise]);
     if (status !== 0) process.exit(status);
   });
 }

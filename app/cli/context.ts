@@ -6,6 +6,7 @@ import type { Unsaved } from "../work/record";
 import type { CellRunner } from "../notebook/run";
 import type { Environment, Writer } from "./terminal";
 
+/** The course's own kernel, the unmodified tslab kernel ("stock"), or the kernel that runs in a browser. */
 export type KernelKind = "course" | "stock" | "browser";
 
 /** A kernel as the command line uses it; `KernelClient` is one. */
@@ -15,7 +16,7 @@ export interface Kernel extends CellRunner {
 
 export interface KernelWanted {
   readonly kernel: KernelKind;
-  /** Where its cells run and from where they import. */
+  /** The working directory of the kernel's cells, from which their imports are resolved. */
   readonly root: string;
 }
 
@@ -24,17 +25,17 @@ export interface Context {
   readonly root: string;
   /** The learner's folder, absolute; it need not exist yet. */
   readonly learner: string;
-  /** The working directory, against which typed paths are resolved. */
+  /** The working directory, against which paths on the command line are resolved. */
   readonly cwd: string;
   readonly environment: Environment;
   readonly out: Writer;
   readonly error: Writer;
-  startKernel(wanted: KernelWanted): Promise<Kernel>;
+  startKernel(request: KernelWanted): Promise<Kernel>;
   /** Calls `stop` at the first Ctrl-C or termination signal. Returns a function that removes the handler. */
   onInterrupt(stop: () => void): () => void;
 }
 
-/** A learner's file for display: relative if the learner's folder is the course or the cwd, otherwise absolute. */
+/** Formats a path in the learner's folder: relative if that folder is the course or the cwd, otherwise absolute. */
 export const shownPath = ({ root, learner, cwd }: Context, path: string): string =>
   learner === root || learner === cwd ? path : join(learner, path);
 

@@ -15,7 +15,7 @@ export class CommandError extends Error {
   }
 }
 
-/** The command was typed wrongly: nothing has been run. */
+/** Thrown for invalid arguments or options. */
 export class UsageError extends CommandError {
   override readonly name = "UsageError";
   override readonly exitCode = exitCodes.usage;

@@ -1,4 +1,4 @@
-/** The entry of the built command line: runs what was typed, with this process's terminal and real kernels. */
+/** The CLI's entry point: runs the command with this process's arguments, its terminal and real kernels. */
 import type { Context } from "./context";
 import { exitCodes } from "./errors";
 import { runCommandLine } from "./program";
@@ -7,11 +7,11 @@ import { findPlaces, homeVariable } from "../course/places";
 import { Writer } from "./terminal";
 
 function onInterrupt(stop: () => void): () => void {
-  let asked = false;
+  let isStopping = false;
   const handler = (): void => {
     // A second signal exits immediately.
-    if (asked) process.exit(exitCodes.interrupted);
-    asked = true;
+    if (isStopping) process.exit(exitCodes.interrupted);
+    isStopping = true;
     stop();
   };
   const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
@@ -39,5 +39,5 @@ const context: Context = {
 
 linkLibrary({ course, learner });
 const exitCode = await runCommandLine(process.argv.slice(2), context);
-// A program that `distlab run` has loaded may have set a code of its own.
+// A user's script that `distlab run` has loaded may have set its own exit code, which must not be reset to 0.
 if (exitCode !== exitCodes.done) process.exitCode = exitCode;

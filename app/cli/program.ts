@@ -9,7 +9,7 @@ import { CommandError, exitCodes, UsageError } from "./errors";
 import { nearest } from "./suggest";
 import { settle } from "./settle";
 
-const closing = `
+const helpFooter = `
 Examples:
   distlab start               read and run the course in the browser
   distlab run 05              run chapter 05 here, without a browser
@@ -25,32 +25,32 @@ export async function runCommandLine(args: readonly string[], context: Context):
   try {
     return await dispatch(args, context);
   } catch (error) {
-    return tell(error, context);
+    return reportError(error, context);
   }
 }
 
 async function dispatch(args: readonly string[], context: Context): Promise<number> {
-  const program = overview(context);
-  const wanted = args[0] === "help" ? args[1] : args.find((word) => !word.startsWith("-"));
-  const entry = commands.find(({ name }) => name === wanted);
+  const program = createProgram(context);
+  const commandName = args[0] === "help" ? args[1] : args.find((arg) => !arg.startsWith("-"));
+  const entry = commands.find(({ name }) => name === commandName);
   let exitCode: number = exitCodes.done;
   if (entry !== undefined) {
-    const command = program.commands.find((one) => one.name() === entry.name)!;
+    const command = program.commands.find((candidate) => candidate.name() === entry.name)!;
     (await entry.load()).define(command, context, (code) => (exitCode = code));
-    const parts = command.commands.map((part) => `distlab ${entry.name} ${part.name()}`);
-    if (parts.length > 0 && args.length === 1) throw new UsageError(`name one of: ${parts.join(", ")}?`);
-  } else if (wanted !== undefined) throw unknownCommand(wanted);
+    const subcommands = command.commands.map((subcommand) => `distlab ${entry.name} ${subcommand.name()}`);
+    if (subcommands.length > 0 && args.length === 1) throw new UsageError(`name one of: ${subcommands.join(", ")}?`);
+  } else if (commandName !== undefined) throw unknownCommandError(commandName);
   await program.parseAsync(args.length === 0 ? ["--help"] : [...args], { from: "user" });
   return exitCode;
 }
 
-function overview(context: Context): Command {
+function createProgram(context: Context): Command {
   const program = new Command("distlab")
     .description("A runnable course in distributed systems.")
-    .version(version(context.root), "-V, --version", "print the version")
+    .version(readVersion(context.root), "-V, --version", "print the version")
     .helpOption("-h, --help", "show this help")
     .helpCommand("help [command]", "show the help of a command")
-    .addHelpText("after", closing)
+    .addHelpText("after", helpFooter)
     .usage("<command> [options]");
   settle(program, context);
   for (const { name, usage, summary } of commands) {
@@ -59,40 +59,41 @@ function overview(context: Context): Command {
   return program;
 }
 
-function version(root: string): string {
+function readVersion(root: string): string {
   const file = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { readonly version?: unknown };
   return String(file.version ?? "unknown");
 }
 
-const notAllowed = "you are not allowed to open it";
+const permissionDeniedMessage = "you are not allowed to open it";
 
-const refusals: Readonly<Record<string, string>> = {
-  EACCES: notAllowed,
-  EPERM: notAllowed,
+const fileErrorMessages: Readonly<Record<string, string>> = {
+  EACCES: permissionDeniedMessage,
+  EPERM: permissionDeniedMessage,
   EROFS: "not saved, because the disk is read-only",
   ENOSPC: "not saved, because the disk is full",
   EDQUOT: "not saved, because your share of the disk is full",
 };
 
 /** A readable message for a permission or disk error; null for other errors. */
-function refusal(error: unknown): string | null {
-  const why = refusals[errorCode(error) ?? ""];
-  if (why === undefined) return null;
+function describeFileError(error: unknown): string | null {
+  const reason = fileErrorMessages[errorCode(error) ?? ""];
+  if (reason === undefined) return null;
   const { path = "a file", syscall = "" } = error as { readonly path?: string; readonly syscall?: string };
   const isWriting = /^(?:mkdir|rename|unlink|rmdir|copyfile|utime|chmod)/.test(syscall);
-  return `${path}: ${isWriting && why === notAllowed ? "not saved, because you may not write there" : why}`;
+  return `${path}: ${isWriting && reason === permissionDeniedMessage ? "not saved, because you may not write there" : reason}`;
 }
 
-function unknownCommand(word: string): CommanderError {
-  const meant = nearest(
-    word,
+function unknownCommandError(arg: string): CommanderError {
+  const suggestion = nearest(
+    arg,
     commands.map(({ name }) => name),
   );
-  const hint = meant === undefined ? "" : `; did you mean distlab ${meant}?`;
-  return new CommanderError(exitCodes.usage, "distlab.unknownCommand", `there is no command "${word}"${hint}`);
+  const hint = suggestion === undefined ? "" : `; did you mean distlab ${suggestion}?`;
+  return new CommanderError(exitCodes.usage, "distlab.unknownCommand", `there is no command "${arg}"${hint}`);
 }
 
-function tell(error: unknown, context: Context): number {
+/** Prints the error to stderr. @returns the exit code */
+function reportError(error: unknown, context: Context): number {
   if (error instanceof CommanderError && error.exitCode === 0) return exitCodes.done;
   const { error: writer } = context;
   const label = writer.style("red", "error:");
@@ -105,8 +106,8 @@ function tell(error: unknown, context: Context): number {
       writer.line("  distlab --help lists the commands, distlab <command> --help its options.");
     return exitCodes.usage;
   }
-  const refused = refusal(error);
-  const message = refused ?? (error instanceof Error ? error.message : String(error));
+  const fileErrorMessage = describeFileError(error);
+  const message = fileErrorMessage ?? (error instanceof Error ? error.message : String(error));
   writer.line(`${label} ${message === "" ? "unknown error" : message}`);
   if (error instanceof CommandError) {
     if (error.remedy !== "") writer.line(`  ${error.remedy}`);

@@ -1,4 +1,4 @@
-/** A thread of `distlab seeds`: loads the user's file, and tries the seeds that it is given. */
+/** A worker thread of `distlab seeds`: loads the user's file, and checks the seeds that the main thread sends. */
 import { parentPort, workerData } from "node:worker_threads";
 import { checkSeeds, SeedsReport, spaceTime } from "distlab";
 import { attacked } from "./own/attacked";
@@ -10,6 +10,7 @@ import { answerLooks } from "./own/watchdog";
 export interface Task {
   /** The URL of the bundle of the user's file. */
   readonly url: string;
+  /** Whether `--adversary` replaces the file's own faults. */
   readonly isAttacked: boolean;
 }
 
@@ -20,10 +21,12 @@ export type Asked =
   | { readonly kind: "try"; readonly seeds: readonly number[] }
   | { readonly kind: "tell"; readonly found: Tried; readonly alike: readonly number[] };
 
+/** The result of checking some seeds, without shrinking. */
 export type Tried = Pick<SeedsReport, "total" | "failing" | "neverHeld" | "notJudged" | "remarks" | "events">;
 
 export interface Told {
   readonly text: string;
+  /** The code of a notebook cell that replays the smallest failing run. */
   readonly replay: string;
 }
 
@@ -32,33 +35,33 @@ export type Answer =
   | ({ readonly kind: "told" } & Told)
   | { readonly kind: "failed"; readonly message: string };
 
-function answer(asked: Asked, file: OwnFile): Answer {
+function handleRequest(request: Asked, file: OwnFile): Answer {
   const options = { ...(task.isAttacked ? attacked : toSimulate)(file), onProgress: () => undefined };
-  if (asked.kind === "try") {
+  if (request.kind === "try") {
     const { total, failing, neverHeld, notJudged, remarks, events } = checkSeeds({
       ...options,
-      seeds: asked.seeds,
+      seeds: request.seeds,
       shrink: false,
     });
     return { kind: "tried", total, failing, neverHeld, notJudged, remarks: [...remarks, ...file.remarks], events };
   }
-  const small = asked.alike.length === 0 ? { replay: "" } : checkSeeds({ ...options, seeds: asked.alike });
-  const report = new SeedsReport({ ...small, ...asked.found });
-  const drawn = report.smallest && file.setup ? [spaceTime(report.smallest)] : [];
-  // The replay cell assumes a function `run`, so it is adapted for a file without one.
+  const shrunkReport = request.alike.length === 0 ? { replay: "" } : checkSeeds({ ...options, seeds: request.alike });
+  const report = new SeedsReport({ ...shrunkReport, ...request.found });
+  const diagrams = report.smallest && file.setup ? [spaceTime(report.smallest)] : [];
+  // The generated replay code calls `run(seed)`. If the file exports no `run`, use its `setup` instead.
   const replay = file.runIn
     ? report.replay
     : report.replay.replace(/\.\.\.run\(\d+\)(.*), properties/, "...toSimulation(setup)$1");
-  return { kind: "told", text: [report, ...drawn].join("\n\n"), replay };
+  return { kind: "told", text: [report, ...diagrams].join("\n\n"), replay };
 }
 
 answerLooks((message) => parentPort!.postMessage({ kind: "failed", message } satisfies Answer, []));
 
-let loading: Promise<OwnFile> | undefined;
+let filePromise: Promise<OwnFile> | undefined;
 
-parentPort!.on("message", (asked: Asked) => {
-  void (loading ??= load(task.url))
-    .then((file) => answer(asked, file))
+parentPort!.on("message", (request: Asked) => {
+  void (filePromise ??= load(task.url))
+    .then((file) => handleRequest(request, file))
     .catch((error: unknown): Answer => ({ kind: "failed", message: withLine(error) }))
     .then((reply) => parentPort!.postMessage(reply, []));
 });

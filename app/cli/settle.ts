@@ -1,8 +1,8 @@
-/** Makes a command of commander write to the context and throw, instead of ending the process. */
+/** Configures Commander for the `distlab` program and its subcommands. */
 import { Command } from "commander";
 import type { Context } from "./context";
 
-/** Commander's settings that subcommands do not inherit when they are made by hand. */
+/** Makes the command write to the context's streams, and throw instead of exiting. Call it for each subcommand too. */
 export function settle(command: Command, context: Context): Command {
   return command.exitOverride().configureOutput({
     writeOut: (text) => context.out.write(text),

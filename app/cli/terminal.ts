@@ -14,7 +14,7 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 
 export type Style = "bold" | "dim" | "red" | "green" | "yellow" | "cyan";
 
-const codes: Readonly<Record<Style, readonly [on: number, off: number]>> = {
+const ansiCodes: Readonly<Record<Style, readonly [on: number, off: number]>> = {
   bold: [1, 22],
   dim: [2, 22],
   red: [31, 39],
@@ -23,18 +23,18 @@ const codes: Readonly<Record<Style, readonly [on: number, off: number]>> = {
   cyan: [36, 39],
 };
 
-/** FORCE_COLOR and NO_COLOR decide (force-color.org, no-color.org); otherwise whether this is a terminal. */
+/** Whether to use colours. FORCE_COLOR and NO_COLOR take precedence; by default only a terminal gets colours. */
 export function wantsColours(sink: Sink, environment: Environment): boolean {
-  const forced = environment["FORCE_COLOR"];
-  if (forced !== undefined && forced !== "") return forced !== "0" && forced !== "false";
+  const forceColour = environment["FORCE_COLOR"];
+  if (forceColour !== undefined && forceColour !== "") return forceColour !== "0" && forceColour !== "false";
   if ((environment["NO_COLOR"] ?? "") !== "") return false;
   return sink.isTTY === true && environment["TERM"] !== "dumb";
 }
 
-const widthDefault = 100;
-const widthMin = 40;
+const defaultWidth = 100;
+const minWidth = 40;
 
-/** One stream with its colours. */
+/** Writes to an output stream, with ANSI colours if the stream supports them. */
 export class Writer {
   readonly colours: boolean;
   readonly #sink: Sink;
@@ -50,8 +50,8 @@ export class Writer {
 
   /** The terminal's width in columns; 100 without a terminal, or if it reports none or 0. */
   get width(): number {
-    const told = this.#sink.columns ?? 0;
-    return told > 0 ? Math.max(told, widthMin) : widthDefault;
+    const reportedWidth = this.#sink.columns ?? 0;
+    return reportedWidth > 0 ? Math.max(reportedWidth, minWidth) : defaultWidth;
   }
 
   write(text: string): void {
@@ -63,7 +63,7 @@ export class Writer {
   }
 
   style(style: Style, text: string): string {
-    const [on, off] = codes[style];
+    const [on, off] = ansiCodes[style];
     return this.colours && text !== "" ? `\u001B[${on}m${text}\u001B[${off}m` : text;
   }
 }
@@ -71,7 +71,7 @@ export class Writer {
 /** A status line that is redrawn in place. Prints nothing if the output is not a terminal. */
 export class StatusLine {
   readonly #writer: Writer;
-  #shown = "";
+  #currentText = "";
 
   constructor(writer: Writer) {
     this.#writer = writer;
@@ -79,57 +79,60 @@ export class StatusLine {
 
   show(text: string): void {
     if (!this.#writer.isTerminal) return;
-    const cut = truncate(text, this.#writer.width - 1);
-    if (cut === this.#shown) return;
-    this.#writer.write(`\r\u001B[2K${cut}`);
-    this.#shown = cut;
+    const truncatedText = truncate(text, this.#writer.width - 1);
+    if (truncatedText === this.#currentText) return;
+    this.#writer.write(`\r\u001B[2K${truncatedText}`);
+    this.#currentText = truncatedText;
   }
 
   clear(): void {
-    if (this.#shown === "") return;
+    if (this.#currentText === "") return;
     this.#writer.write("\r\u001B[2K");
-    this.#shown = "";
+    this.#currentText = "";
   }
 }
 
 /** Truncates a text to `width` columns. A truncated text loses its colours. */
 export function truncate(text: string, width: number): string {
-  const plain = [...stripVTControlCharacters(text)];
-  return plain.length <= width ? text : `${plain.slice(0, Math.max(0, width - 1)).join("")}…`;
+  const characters = [...stripVTControlCharacters(text)];
+  return characters.length <= width ? text : `${characters.slice(0, Math.max(0, width - 1)).join("")}…`;
 }
 
-const barCells = 20;
+const barWidth = 20;
 
-/** `[████████░░░░░░░░░░░░]` */
-export function bar(share: number): string {
-  const full = Math.round(Math.min(1, Math.max(0, share)) * barCells);
-  return `[${"█".repeat(full)}${"░".repeat(barCells - full)}]`;
+/** Formats a fraction from 0 to 1 as a progress bar: `[████████░░░░░░░░░░░░]`. */
+export function bar(fraction: number): string {
+  const filledWidth = Math.round(Math.min(1, Math.max(0, fraction)) * barWidth);
+  return `[${"█".repeat(filledWidth)}${"░".repeat(barWidth - filledWidth)}]`;
 }
 
-/** 850 ms, 4.2 s, 72 s, 5 min 3 s. */
+/** Formats a duration in a suitable unit: "850 ms", "4.2 s", "72 s", "5 min 3 s". */
 export function duration(milliseconds: number): string {
   if (milliseconds < 1000) return `${Math.round(milliseconds)} ms`;
   const seconds = milliseconds / 1000;
   if (seconds < 9.95) return `${seconds.toFixed(1)} s`;
-  const whole = Math.round(seconds);
-  return whole < 120 ? `${whole} s` : `${Math.floor(whole / 60)} min ${whole % 60} s`;
+  const wholeSeconds = Math.round(seconds);
+  return wholeSeconds < 120 ? `${wholeSeconds} s` : `${Math.floor(wholeSeconds / 60)} min ${wholeSeconds % 60} s`;
 }
 
 /** Aligns a table's columns by visible width, ignoring colour codes. The last column is not padded. */
 export function columns(rows: readonly (readonly string[])[], gap = 2): string[] {
   const widths: number[] = [];
-  for (const row of rows) row.forEach((cell, at) => (widths[at] = Math.max(widths[at] ?? 0, seenLength(cell))));
+  for (const row of rows)
+    row.forEach((cell, index) => (widths[index] = Math.max(widths[index] ?? 0, visibleLength(cell))));
   return rows.map((row) =>
     row
-      .map((cell, at) => (at === row.length - 1 ? cell : cell + " ".repeat(widths[at]! - seenLength(cell) + gap)))
+      .map((cell, index) =>
+        index === row.length - 1 ? cell : cell + " ".repeat(widths[index]! - visibleLength(cell) + gap),
+      )
       .join("")
       .trimEnd(),
   );
 }
 
-const seenLength = (text: string): number => [...stripVTControlCharacters(text)].length;
+const visibleLength = (text: string): number => [...stripVTControlCharacters(text)].length;
 
-/** 1 cell, 2 cells. */
-export function counted(count: number, one: string, many = `${one}s`): string {
-  return `${count} ${count === 1 ? one : many}`;
+/** Formats a count with its noun in the singular or plural: "1 cell", "2 cells". */
+export function counted(count: number, singular: string, plural = `${singular}s`): string {
+  return `${count} ${count === 1 ? singular : plural}`;
 }

@@ -1,4 +1,4 @@
-// Puts the routes together behind one guard: every request passes the same checks before any route sees it.
+// Creates the Fastify app with all routes. Every request passes the same security checks before any route sees it.
 import { join } from "node:path";
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { CourseReader } from "../course/map";
@@ -30,9 +30,9 @@ import fastifyWebsocket from "@fastify/websocket";
 import fastify from "fastify";
 
 /** The body size limit for all requests except saving a file. */
-const bodyBytesMax = 1024 * 1024;
-/** The largest message from a page to a kernel. */
-const messageBytesMax = 32 * 1024 * 1024;
+const maxBodyBytes = 1024 * 1024;
+/** The size limit for a WebSocket message from a page to a kernel. */
+const maxMessageBytes = 32 * 1024 * 1024;
 
 export interface AppOptions {
   readonly root: string;
@@ -42,14 +42,15 @@ export interface AppOptions {
   readonly security: () => Security;
   readonly kernels: Kernels;
   readonly grader: Grader | null;
+  /** The timeout for checking an exercise. */
   readonly checkMsMax: number;
   /** Called with internal server errors. */
   readonly report: (error: unknown) => void;
 }
 
-const isApi = (path: string): boolean => /^\/(api|course|files|kernelspecs)(\/|$)/.test(path);
+const isApiPath = (path: string): boolean => /^\/(api|course|files|kernelspecs)(\/|$)/.test(path);
 
-function factsOf(request: FastifyRequest): RequestFacts {
+function requestDetailsOf(request: FastifyRequest): RequestFacts {
   return { method: request.method, headers: request.headers, queryToken: queryField(request, "token") ?? null };
 }
 
@@ -61,44 +62,44 @@ function withoutToken(url: string): string {
 }
 
 /** Checks host, origin and login before any route runs or a WebSocket opens. */
-function guard(app: FastifyInstance, options: AppOptions, onUse: () => void): void {
+function addSecurityHook(app: FastifyInstance, options: AppOptions, onActivity: () => void): void {
   app.addHook("onRequest", async (request, reply) => {
     const security = options.security();
-    const facts = factsOf(request);
+    const details = requestDetailsOf(request);
     const path = request.url.split("?", 1)[0] ?? "/";
     setHeaders(reply, path, request.headers.host ?? "");
-    const refusal = security.refusal(facts);
-    if (refusal !== null) throw new HttpError(403, "forbidden", refusal);
-    const isPage = request.method === "GET" && !isApi(path) && request.headers.upgrade === undefined;
-    if (!security.isLoggedIn(facts)) {
+    const rejectionReason = security.refusal(details);
+    if (rejectionReason !== null) throw new HttpError(403, "forbidden", rejectionReason);
+    const isPage = request.method === "GET" && !isApiPath(path) && request.headers.upgrade === undefined;
+    if (!security.isLoggedIn(details)) {
       if (isPage)
         return reply
           .code(403)
           .type("text/html; charset=utf-8")
-          .send(loginPage(facts.queryToken !== null));
+          .send(loginPage(details.queryToken !== null));
       throw new HttpError(403, "forbidden", "Forbidden: open the address that the server printed, with its token.");
     }
-    if (isPage && facts.queryToken !== null && security.needsToken) {
-      const prefix = pathPrefix(facts);
+    if (isPage && details.queryToken !== null && security.needsToken) {
+      const prefix = pathPrefix(details);
       return reply.header("Set-Cookie", security.cookie(prefix)).redirect(prefix + withoutToken(request.url), 302);
     }
-    onUse();
+    onActivity();
     return undefined;
   });
 }
 
 function setHeaders(reply: FastifyReply, path: string, host: string): void {
   reply.headers(commonHeaders);
-  if (isApi(path)) reply.header("Content-Security-Policy", dataPolicy).header("Cache-Control", "no-store");
+  if (isApiPath(path)) reply.header("Content-Security-Policy", dataPolicy).header("Cache-Control", "no-store");
   else reply.header("Content-Security-Policy", pagePolicy(/^[\w.:[\]-]+$/.test(host) ? host : "'self'"));
 }
 
-/** Bodies are JSON whatever their type claims: Jupyter's client sends some of them as plain text. */
-function readJsonBodies(app: FastifyInstance): void {
+/** Parses every body as JSON, regardless of its Content-Type: Jupyter's client labels some bodies as plain text. */
+function addJsonParser(app: FastifyInstance): void {
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("*", { parseAs: "buffer" }, async (request: FastifyRequest, bytes: Buffer) => {
     if (bytes.length === 0) return undefined;
-    // Only a file to be saved may be so large.
+    // Only requests that save a file may be this large. They are parsed in a worker thread.
     if (bytes.length >= largeBytes) return decodeLarge(parameter(request, "*"), bytes);
     try {
       return JSON.parse(bytes.toString()) as unknown;
@@ -108,7 +109,7 @@ function readJsonBodies(app: FastifyInstance): void {
   });
 }
 
-function answerErrors(app: FastifyInstance, report: (error: unknown) => void): void {
+function setErrorHandlers(app: FastifyInstance, report: (error: unknown) => void): void {
   app.setErrorHandler((thrown, request, reply) => {
     const error = thrown instanceof Missing ? notFound(thrown.message) : thrown;
     if (error instanceof HttpError) return reply.code(error.status).send(error.body());
@@ -127,32 +128,32 @@ function answerErrors(app: FastifyInstance, report: (error: unknown) => void): v
   );
 }
 
-function answerBadAddress({ statusCode, message }: FastifyError, reply: FastifyReply): void {
+function replyToBadUrl({ statusCode, message }: FastifyError, reply: FastifyReply): void {
   void reply.headers(commonHeaders).header("Content-Security-Policy", dataPolicy);
   void reply.code(statusCode ?? 400).send({ message, reason: "bad-request" });
 }
 
-/** The server, ready to listen. */
+/** Creates the server, which is not listening yet. */
 export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   const { root, learner, kernels } = options;
-  const started = new Date();
-  let lastActivity = started;
+  const startTime = new Date();
+  let lastActivity = startTime;
   const app = fastify({
-    bodyLimit: bodyBytesMax,
+    bodyLimit: maxBodyBytes,
     forceCloseConnections: true,
-    // A URL that cannot be decoded reaches neither a route nor the guard.
-    frameworkErrors: (error, _request, reply) => answerBadAddress(error, reply as unknown as FastifyReply),
+    // A URL that cannot be decoded reaches neither a route nor the security hook.
+    frameworkErrors: (error, _request, reply) => replyToBadUrl(error, reply as unknown as FastifyReply),
     routerOptions: { ignoreTrailingSlash: true, maxParamLength: 4096 },
   });
   await app.register(fastifyWebsocket, {
     options: {
-      maxPayload: messageBytesMax,
-      handleProtocols: (offered: Set<string>) => (offered.has(v1Protocol) ? v1Protocol : false),
+      maxPayload: maxMessageBytes,
+      handleProtocols: (protocols: Set<string>) => (protocols.has(v1Protocol) ? v1Protocol : false),
     },
   });
-  readJsonBodies(app);
-  answerErrors(app, options.report);
-  guard(app, options, () => {
+  addJsonParser(app);
+  setErrorHandlers(app, options.report);
+  addSecurityHook(app, options, () => {
     lastActivity = new Date();
   });
   const paths = new CoursePaths(root, learner);
@@ -163,7 +164,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   kernelspecRoutes(app);
   kernelRoutes(app, kernels);
   sessionRoutes(app, sessions);
-  jupyterRoutes(app, kernels, { started, lastActivity: () => lastActivity });
+  jupyterRoutes(app, kernels, { started: startTime, lastActivity: () => lastActivity });
   const store = new GuardedStore(paths);
   const course = {
     reader: new CourseReader(paths),
@@ -189,7 +190,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   return app;
 }
 
-// A `DiskStore` for network requests: paths of answers pass the same access checks as all others.
+// A `DiskStore` that applies the server's access rules, because the paths of exercise files come from requests.
 class GuardedStore extends DiskStore {
   constructor(private readonly paths: CoursePaths) {
     super(paths);

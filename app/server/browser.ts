@@ -13,18 +13,18 @@ export function browserCommand(
   if (platform === "darwin") return { command: "open", args: [url] };
   // Under WSL, use the Windows browser.
   if (platform === "win32" || environment["WSL_DISTRO_NAME"] !== undefined) {
-    // Not explorer.exe: it takes "=" for a separator, and opens a folder.
+    // explorer.exe would not work: it splits the URL at "=", and opens a folder.
     return { command: "rundll32.exe", args: ["url.dll,FileProtocolHandler", url] };
   }
-  const shown = environment["DISPLAY"] !== undefined || environment["WAYLAND_DISPLAY"] !== undefined;
-  return shown ? { command: "xdg-open", args: [url] } : null;
+  const hasDisplay = environment["DISPLAY"] !== undefined || environment["WAYLAND_DISPLAY"] !== undefined;
+  return hasDisplay ? { command: "xdg-open", args: [url] } : null;
 }
 
 /** Opens the URL. Failures are ignored, since the URL has been printed. */
 export function openInBrowser(url: string): void {
-  const found = browserCommand(url, process.platform, process.env);
-  if (found === null) return;
-  const child = spawn(found.command, found.args, { stdio: "ignore", detached: true });
+  const opener = browserCommand(url, process.platform, process.env);
+  if (opener === null) return;
+  const child = spawn(opener.command, opener.args, { stdio: "ignore", detached: true });
   child.on("error", () => {});
   child.unref();
 }

@@ -24,7 +24,10 @@ export interface ChapterPageServices {
   readonly report: (error: unknown) => void;
 }
 
-async function exerciseOf(id: string, { answers, grader }: ChapterPageServices): Promise<KnownChapter["exercises"]> {
+async function loadExerciseData(
+  id: string,
+  { answers, grader }: ChapterPageServices,
+): Promise<KnownChapter["exercises"]> {
   const file = await answers.file(id).catch(() => null);
   if (file === null) return [];
   return [{ file, state: grader?.has(id) === true ? await grader.state(id) : null }];
@@ -32,33 +35,35 @@ async function exerciseOf(id: string, { answers, grader }: ChapterPageServices):
 
 export function chapterPages(app: FastifyInstance, pageFolder: string, services: ChapterPageServices): void {
   const { report } = services;
-  const writer = new Prerenderer();
-  app.addHook("onClose", () => writer.close());
+  const prerenderer = new Prerenderer();
+  app.addHook("onClose", () => prerenderer.close());
   // Warm up the renderer when the list of chapters is requested: a chapter usually follows.
   app.addHook("onResponse", async ({ url }) => {
-    if (/^\/(?:index\.html)?(?:\?|$)/.test(url)) writer.prepare();
+    if (/^\/(?:index\.html)?(?:\?|$)/.test(url)) prerenderer.prepare();
   });
 
-  /** If prerendering fails, the page comes without the chapter; its script then renders it or shows the error. */
-  const pageOf = async (id: string): Promise<string> => {
+  /** Renders a chapter's HTML. On failure it returns the empty page, whose script renders the chapter or the error. */
+  const renderChapter = async (id: string): Promise<string> => {
     const index = await readFile(join(pageFolder, "index.html"), "utf8");
     try {
-      const read = (content: boolean): Promise<ContentsModel> =>
+      const readNotebook = (content: boolean): Promise<ContentsModel> =>
         services.contents.get(`notebooks/${id}.ipynb`, { type: "notebook", format: null, content, hash: true });
       const [map, predictions, { hash = "" }] = await Promise.all([
         services.map(),
         services.predictions(),
-        read(false),
+        readNotebook(false),
       ]);
-      const ids = map.chapters.find((chapter) => chapter.id === id)?.exercises ?? [];
-      const exercises = (await Promise.all(ids.map((exercise) => exerciseOf(exercise.id, services)))).flat();
-      const known = { chapter: id, version: hash, map, predictions, exercises };
-      const kept = await writer.keptPage(index, known);
-      if (kept !== null) return kept;
+      const chapterExercises = map.chapters.find((chapter) => chapter.id === id)?.exercises ?? [];
+      const exercises = (
+        await Promise.all(chapterExercises.map((exercise) => loadExerciseData(exercise.id, services)))
+      ).flat();
+      const hydrationData = { chapter: id, version: hash, map, predictions, exercises };
+      const cachedPage = await prerenderer.keptPage(index, hydrationData);
+      if (cachedPage !== null) return cachedPage;
       // The file may have changed since its hash was read.
-      const { content, hash: version = "" } = await read(true);
+      const { content, hash: version = "" } = await readNotebook(true);
       if (content instanceof MadeJson) return withoutChapter(index, id);
-      return await writer.chapterPage(index, { ...known, version }, content as object);
+      return await prerenderer.chapterPage(index, { ...hydrationData, version }, content as object);
     } catch (error) {
       if (!(error instanceof HttpError)) report(error);
       return withoutChapter(index, id);
@@ -69,7 +74,7 @@ export function chapterPages(app: FastifyInstance, pageFolder: string, services:
     const name = parameter(request, "chapter");
     const failure = failureIn(name);
     const index = (): Promise<string> => readFile(join(pageFolder, "index.html"), "utf8");
-    const page = failure === null ? await pageOf(name) : withFailure(await index(), failure);
+    const page = failure === null ? await renderChapter(name) : withFailure(await index(), failure);
     return reply.header("Cache-Control", "no-store").type("text/html; charset=utf-8").send(page);
   });
 }

@@ -30,15 +30,15 @@ export interface ContentsModel {
 }
 
 export interface ModelQuery {
-  /** Null accepts any type. */
+  /** The type that the entry must have. Null accepts any type. */
   readonly type: EntryType | null;
-  /** Null is "text if it is UTF-8, otherwise base64". */
+  /** The encoding of a file's content. With null, it is text if the file is valid UTF-8, and otherwise base64. */
   readonly format: "text" | "base64" | null;
   readonly content: boolean;
   readonly hash: boolean;
 }
 
-/** Larger files are not sent: no chapter comes near, and a page could not show them. */
+/** The size limit for reading a file. Chapters are far smaller, and the page could not display a larger file. */
 export const fileBytesMax = 64 * 1024 * 1024;
 
 const mimeTypes: Readonly<Record<string, string>> = {
@@ -66,22 +66,22 @@ export function mimeTypeOf(path: string): string | null {
 export const isNotebook = (path: string): boolean => path.toLowerCase().endsWith(".ipynb");
 
 /** Whether the path may be written; for a folder, whether files may be created in it. */
-function mayWrite(place: CoursePath, info: Stats): boolean {
-  return allowed(info.isDirectory() ? `${place.api}/name` : place.api, "write");
+function mayWrite(location: CoursePath, stats: Stats): boolean {
+  return allowed(stats.isDirectory() ? `${location.api}/name` : location.api, "write");
 }
 
-async function baseModel(place: CoursePath, info: Stats): Promise<Omit<ContentsModel, "type">> {
-  const open = await access(place.savedIn ?? place.absolute, constants.W_OK).then(
+async function baseModel(location: CoursePath, stats: Stats): Promise<Omit<ContentsModel, "type">> {
+  const hasWritePermission = await access(location.savedIn ?? location.absolute, constants.W_OK).then(
     () => true,
     () => false,
   );
   return {
-    name: place.api.slice(place.api.lastIndexOf("/") + 1),
-    path: place.api,
-    created: info.ctime.toISOString(),
-    last_modified: info.mtime.toISOString(),
-    writable: open && mayWrite(place, info),
-    size: info.size,
+    name: location.api.slice(location.api.lastIndexOf("/") + 1),
+    path: location.api,
+    created: stats.ctime.toISOString(),
+    last_modified: stats.mtime.toISOString(),
+    writable: hasWritePermission && mayWrite(location, stats),
+    size: stats.size,
     mimetype: null,
     format: null,
     content: null,
@@ -97,54 +97,54 @@ export function decodeText(bytes: Uint8Array): string | null {
   }
 }
 
-function fileContent(bytes: Buffer, place: CoursePath, query: ModelQuery): Partial<ContentsModel> {
+function fileContent(bytes: Buffer, location: CoursePath, query: ModelQuery): Partial<ContentsModel> {
   const text = query.format === "base64" ? null : decodeText(bytes);
-  if (text === null && query.format === "text") throw badRequest(`"${place.api}" is not UTF-8 text.`);
-  const mimetype = mimeTypeOf(place.api);
+  if (text === null && query.format === "text") throw badRequest(`"${location.api}" is not UTF-8 text.`);
+  const mimetype = mimeTypeOf(location.api);
   if (text !== null) return { content: text, format: "text", mimetype: mimetype ?? "text/plain" };
   return { content: bytes.toString("base64"), format: "base64", mimetype: mimetype ?? "application/octet-stream" };
 }
 
-async function notebookContent(bytes: Buffer, place: CoursePath): Promise<Partial<ContentsModel>> {
+async function notebookContent(bytes: Buffer, location: CoursePath): Promise<Partial<ContentsModel>> {
   try {
-    if (bytes.length >= largeBytes) return { content: await readLarge(place.absolute), format: "json" };
+    if (bytes.length >= largeBytes) return { content: await readLarge(location.absolute), format: "json" };
     return { content: parseNotebook(decodeText(bytes) ?? ""), format: "json" };
   } catch (error) {
-    throw badRequest(`"${place.api}" cannot be read. ${error instanceof Error ? error.message : ""}`.trim());
+    throw badRequest(`"${location.api}" cannot be read. ${error instanceof Error ? error.message : ""}`.trim());
   }
 }
 
-async function fileModel(place: CoursePath, info: Stats, query: ModelQuery): Promise<ContentsModel> {
-  if (!info.isFile()) throw notFound(`"${place.api}" is not an ordinary file.`);
-  const type = query.type === "notebook" || (query.type === null && isNotebook(place.api)) ? "notebook" : "file";
-  const mimetype = type === "file" ? mimeTypeOf(place.api) : null;
-  const base: ContentsModel = { ...(await baseModel(place, info)), type, mimetype };
+async function fileModel(location: CoursePath, stats: Stats, query: ModelQuery): Promise<ContentsModel> {
+  if (!stats.isFile()) throw notFound(`"${location.api}" is not an ordinary file.`);
+  const type = query.type === "notebook" || (query.type === null && isNotebook(location.api)) ? "notebook" : "file";
+  const mimetype = type === "file" ? mimeTypeOf(location.api) : null;
+  const base: ContentsModel = { ...(await baseModel(location, stats)), type, mimetype };
   if (!query.content && !query.hash) return base;
-  if (info.size > fileBytesMax) {
-    throw new HttpError(413, "too-large", `"${place.api}" has ${info.size} bytes; ${fileBytesMax} is the most.`);
+  if (stats.size > fileBytesMax) {
+    throw new HttpError(413, "too-large", `"${location.api}" has ${stats.size} bytes; ${fileBytesMax} is the most.`);
   }
-  const bytes = await readFile(place.absolute);
+  const bytes = await readFile(location.absolute);
   const hash = { hash: digest(bytes), hash_algorithm: "sha256" };
   if (!query.content) return { ...base, ...hash };
-  const content = type === "notebook" ? await notebookContent(bytes, place) : fileContent(bytes, place, query);
+  const content = type === "notebook" ? await notebookContent(bytes, location) : fileContent(bytes, location, query);
   return { ...base, ...hash, ...content };
 }
 
-async function folderModel(place: CoursePath, info: Stats, query: ModelQuery): Promise<ContentsModel> {
-  const base: ContentsModel = { ...(await baseModel(place, info)), type: "directory", size: null };
+async function folderModel(location: CoursePath, stats: Stats, query: ModelQuery): Promise<ContentsModel> {
+  const base: ContentsModel = { ...(await baseModel(location, stats)), type: "directory", size: null };
   if (!query.content) return base;
   const children: ContentsModel[] = [];
-  const own = await readdir(place.absolute);
-  const others = place.below === undefined ? [] : await readdir(place.below);
-  for (const name of [...new Set([...own, ...others])].toSorted()) {
-    const api = place.api === "" ? name : `${place.api}/${name}`;
-    if (!allowed(api, "read")) continue;
-    const folder = own.includes(name) ? place.absolute : place.below!;
-    const child = { api, absolute: join(folder, name), exists: true };
-    const childInfo = await stat(child.absolute).catch(() => null);
-    if (childInfo === null || !(childInfo.isFile() || childInfo.isDirectory())) continue;
-    const childBase = await baseModel(child, childInfo);
-    if (childInfo.isDirectory()) children.push({ ...childBase, type: "directory", size: null });
+  const names = await readdir(location.absolute);
+  const courseNames = location.below === undefined ? [] : await readdir(location.below);
+  for (const name of [...new Set([...names, ...courseNames])].toSorted()) {
+    const apiPath = location.api === "" ? name : `${location.api}/${name}`;
+    if (!allowed(apiPath, "read")) continue;
+    const folder = names.includes(name) ? location.absolute : location.below!;
+    const child = { api: apiPath, absolute: join(folder, name), exists: true };
+    const childStats = await stat(child.absolute).catch(() => null);
+    if (childStats === null || !(childStats.isFile() || childStats.isDirectory())) continue;
+    const childBase = await baseModel(child, childStats);
+    if (childStats.isDirectory()) children.push({ ...childBase, type: "directory", size: null });
     else if (isNotebook(name)) children.push({ ...childBase, type: "notebook" });
     else children.push({ ...childBase, type: "file", mimetype: mimeTypeOf(name) });
   }
@@ -152,21 +152,22 @@ async function folderModel(place: CoursePath, info: Stats, query: ModelQuery): P
 }
 
 /**
- * The model of what is at `place`.
- * @throws HttpError 404 when there is nothing, 400 when it is not of the type or format that was asked for
+ * Reads the model of a file, notebook or folder.
+ * @throws HttpError 404 if the path does not exist, 400 if it is not of the requested type or format
  */
-export async function readModel(place: CoursePath, query: ModelQuery): Promise<ContentsModel> {
-  const info = await stat(place.absolute).catch((error: unknown) => {
+export async function readModel(location: CoursePath, query: ModelQuery): Promise<ContentsModel> {
+  const stats = await stat(location.absolute).catch((error: unknown) => {
     if (errorCode(error) === "ENOENT" || errorCode(error) === "ENOTDIR") return null;
     throw error;
   });
-  if (info === null) throw notFound(`There is no "${place.api}" in this course.`);
-  if (info.isDirectory()) {
-    if (query.type !== null && query.type !== "directory") throw badRequest(`"${place.api}" is a folder, not a file.`);
-    return folderModel(place, info, query);
+  if (stats === null) throw notFound(`There is no "${location.api}" in this course.`);
+  if (stats.isDirectory()) {
+    if (query.type !== null && query.type !== "directory")
+      throw badRequest(`"${location.api}" is a folder, not a file.`);
+    return folderModel(location, stats, query);
   }
-  if (query.type === "directory") throw badRequest(`"${place.api}" is not a folder.`);
-  return fileModel(place, info, query);
+  if (query.type === "directory") throw badRequest(`"${location.api}" is not a folder.`);
+  return fileModel(location, stats, query);
 }
 
 /** The fields of a save request. */
@@ -181,9 +182,9 @@ export interface Sent {
 /** Encodes a client's `content` as bytes. A notebook is validated, whichever type it is sent as. */
 export function encodeContent({ path, type, format, content }: Sent): Buffer {
   if (content instanceof Uint8Array) return Buffer.from(content.buffer, content.byteOffset, content.byteLength);
-  if (type === "notebook") return Buffer.from(formatNotebook(asked(() => checkNotebook(content))));
+  if (type === "notebook") return Buffer.from(formatNotebook(parseOrBadRequest(() => checkNotebook(content))));
   const bytes = fileBytes(format, content);
-  if (isNotebook(path)) asked(() => parseNotebook(decodeText(bytes) ?? ""));
+  if (isNotebook(path)) parseOrBadRequest(() => parseNotebook(decodeText(bytes) ?? ""));
   return bytes;
 }
 
@@ -193,21 +194,21 @@ export async function requireNotebook(file: string): Promise<void> {
   else encodeContent({ path: ".ipynb", format: "base64", content: await readFile(file, "base64") });
 }
 
-function asked(read: () => Notebook): Notebook {
+function parseOrBadRequest(parse: () => Notebook): Notebook {
   try {
-    return read();
+    return parse();
   } catch (error) {
     throw badRequest(error instanceof Error ? error.message : String(error));
   }
 }
 
-/** A file's bytes from its text or its base64. */
+/** Decodes a request's `content`, which is text or base64, to bytes. */
 export function fileBytes(format: unknown, content: unknown): Buffer {
   if (typeof content !== "string") throw badRequest("A file's content must be a string.");
   if (format === "text") return Buffer.from(content);
   if (format !== "base64")
     throw badRequest(`A file's format must be "text" or "base64", not ${JSON.stringify(format)}.`);
-  const compact = content.replaceAll(/\s/g, "");
-  if (!/^[A-Za-z0-9+/]*={0,2}$/.test(compact)) throw badRequest("The content is not base64.");
-  return Buffer.from(compact, "base64");
+  const base64 = content.replaceAll(/\s/g, "");
+  if (!/^[A-Za-z0-9+/]*={0,2}$/.test(base64)) throw badRequest("The content is not base64.");
+  return Buffer.from(base64, "base64");
 }

@@ -1,4 +1,4 @@
-// Jupyter's /api/contents over HTTP, and /files for what a page shows or downloads as it is.
+// The HTTP routes of Jupyter's contents API (/api/contents), and /files, which serves raw files.
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
@@ -11,15 +11,15 @@ import { MadeJson } from "./large";
 import type { CoursePaths } from "./paths";
 import { body, choice, parameter, queryField } from "./requests";
 
-/** A chapter with its outputs is below 2 MB; pasted pictures make it larger. */
-const saveBytesMax = 64 * 1024 * 1024;
+/** The body size limit for saving a file. A chapter with its outputs is below 2 MB, but pasted pictures add to that. */
+const maxSaveBytes = 64 * 1024 * 1024;
 
 /** Notifies open pages that a file has changed. */
 export type ContentsEvent = (action: "save" | "rename" | "delete", path: string, sourcePath?: string) => void;
 
 interface Target {
   readonly path: string;
-  /** Undefined: the file itself. Empty: its checkpoints. Else one of them. */
+  /** The id of a checkpoint. It is "" for the file's list of checkpoints, and undefined for the file itself. */
   readonly checkpoint: string | undefined;
 }
 
@@ -29,17 +29,17 @@ function targetOf(request: FastifyRequest): Target {
   return match === null ? { path, checkpoint: undefined } : { path: match[1] ?? "", checkpoint: match[2] ?? "" };
 }
 
-const location = (path: string): string => `/api/contents/${path.split("/").map(encodeURIComponent).join("/")}`;
+const contentsUrlOf = (path: string): string => `/api/contents/${path.split("/").map(encodeURIComponent).join("/")}`;
 
-function answer(reply: FastifyReply, model: ContentsModel, located: boolean): ContentsModel {
-  if (located) reply.header("Location", location(model.path));
+function setModelHeaders(reply: FastifyReply, model: ContentsModel, withLocation: boolean): ContentsModel {
+  if (withLocation) reply.header("Location", contentsUrlOf(model.path));
   if (model.hash !== undefined) reply.header("ETag", `"${model.hash}"`);
   reply.header("Last-Modified", new Date(model.last_modified).toUTCString());
   return model;
 }
 
-/** The version that an edit is based on: the body says it, or the header If-Match. */
-function baseOf(request: FastifyRequest, fields: Fields): string | null | undefined {
+/** The hash of the version that an edit is based on, from the body or If-Match. Null if the file must not exist yet. */
+function baseHashOf(request: FastifyRequest, fields: Fields): string | null | undefined {
   const base = fields["distlab_base"];
   if (base === null || typeof base === "string") return base;
   if (base !== undefined) throw badRequest("distlab_base must be a hash or null.");
@@ -71,38 +71,38 @@ const get: Handler = async ({ contents }, request, reply) => {
     content: choice(request, "content", ["0", "1"]) !== "0",
     hash: choice(request, "hash", ["0", "1"]) === "1",
   };
-  const model = answer(reply, await contents.get(path, query), false);
+  const model = setModelHeaders(reply, await contents.get(path, query), false);
   if (!(model.content instanceof MadeJson)) return model;
-  const rest = JSON.stringify({ ...model, content: undefined }).slice(0, -1);
-  const json = Buffer.concat([Buffer.from(`${rest},"content":`), model.content.bytes, Buffer.from("}")]);
+  const jsonPrefix = JSON.stringify({ ...model, content: undefined }).slice(0, -1);
+  const json = Buffer.concat([Buffer.from(`${jsonPrefix},"content":`), model.content.bytes, Buffer.from("}")]);
   return reply.type("application/json; charset=utf-8").send(json);
 };
 
-const put: Handler = async ({ contents, tell }, request, reply) => {
+const put: Handler = async ({ contents, tell: notify }, request, reply) => {
   const fields = body(request);
   const path = parameter(request, "*");
   if (fields["copy_from"] !== undefined) throw badRequest("Copying is done with POST, not PUT.");
-  const { type, format, content, chunk: part } = fields;
-  const save: SaveRequest = { type, format, content, base: baseOf(request, fields) };
-  const isPart = typeof part === "number";
-  const { model, created } = await (isPart ? contents.savePart(path, part, save) : contents.save(path, save));
-  if (!isPart || part === -1) tell("save", model.path);
+  const { type, format, content, chunk } = fields;
+  const save: SaveRequest = { type, format, content, base: baseHashOf(request, fields) };
+  const isChunk = typeof chunk === "number";
+  const { model, created } = await (isChunk ? contents.savePart(path, chunk, save) : contents.save(path, save));
+  if (!isChunk || chunk === -1) notify("save", model.path);
   reply.code(created ? 201 : 200);
-  return answer(reply, model, true);
+  return setModelHeaders(reply, model, true);
 };
 
-const post: Handler = async ({ contents, tell }, request, reply) => {
+const post: Handler = async ({ contents, tell: notify }, request, reply) => {
   const { path, checkpoint } = targetOf(request);
   if (checkpoint === "") {
-    const made = await contents.createCheckpoint(path);
+    const newCheckpoint = await contents.createCheckpoint(path);
     return reply
       .code(201)
-      .header("Location", `${location(path)}/checkpoints/${made.id}`)
-      .send(made);
+      .header("Location", `${contentsUrlOf(path)}/checkpoints/${newCheckpoint.id}`)
+      .send(newCheckpoint);
   }
   if (checkpoint !== undefined) {
     await contents.restoreCheckpoint(path, checkpoint);
-    tell("save", path);
+    notify("save", path);
     return reply.code(204).send();
   }
   const { copy_from: from, type, ext } = body(request);
@@ -110,37 +110,37 @@ const post: Handler = async ({ contents, tell }, request, reply) => {
   if (kind === "file") throw badRequest("Cannot POST to files, use PUT instead.");
   if (kind === null) throw notFound(`There is no folder "${path}" in this course.`);
   const extension = typeof ext === "string" ? ext : "";
-  const copied = typeof from === "string";
-  const model = copied ? await contents.copy(from, path) : await contents.newUntitled(path, type, extension);
+  const isCopy = typeof from === "string";
+  const model = isCopy ? await contents.copy(from, path) : await contents.newUntitled(path, type, extension);
   reply.code(201);
-  return answer(reply, model, true);
+  return setModelHeaders(reply, model, true);
 };
 
-const patch: Handler = async ({ contents, tell }, request, reply) => {
+const patch: Handler = async ({ contents, tell: notify }, request, reply) => {
   const [from, to] = [parameter(request, "*"), body(request)["path"]];
   if (typeof to !== "string") throw badRequest("The new path is missing.");
   const model = await contents.rename(from, to);
-  tell("rename", model.path, from);
-  return answer(reply, model, true);
+  notify("rename", model.path, from);
+  return setModelHeaders(reply, model, true);
 };
 
-const remove: Handler = async ({ contents, tell }, request, reply) => {
+const remove: Handler = async ({ contents, tell: notify }, request, reply) => {
   const { path, checkpoint } = targetOf(request);
   if (checkpoint === "") throw badRequest("Which checkpoint is to be deleted?");
   if (checkpoint !== undefined) await contents.deleteCheckpoint(path, checkpoint);
   else {
     await contents.delete(path);
-    tell("delete", path);
+    notify("delete", path);
   }
   return reply.code(204).send();
 };
 
-export function contentsRoutes(app: FastifyInstance, contents: Contents, tell: ContentsEvent): void {
-  const service = { contents, tell };
+export function contentsRoutes(app: FastifyInstance, contents: Contents, notify: ContentsEvent): void {
+  const service = { contents, tell: notify };
   app.get("/api/contents", (request, reply) => get(service, request, reply));
   app.post("/api/contents", (request, reply) => post(service, request, reply));
   app.get("/api/contents/*", (request, reply) => get(service, request, reply));
-  app.put("/api/contents/*", { bodyLimit: saveBytesMax }, (request, reply) => put(service, request, reply));
+  app.put("/api/contents/*", { bodyLimit: maxSaveBytes }, (request, reply) => put(service, request, reply));
   app.post("/api/contents/*", (request, reply) => post(service, request, reply));
   app.patch("/api/contents/*", (request, reply) => patch(service, request, reply));
   app.delete("/api/contents/*", (request, reply) => remove(service, request, reply));
@@ -149,17 +149,17 @@ export function contentsRoutes(app: FastifyInstance, contents: Contents, tell: C
 /** Serves raw files: pictures in a chapter's prose, and downloads. */
 export function filesRoute(app: FastifyInstance, paths: CoursePaths): void {
   app.get("/files/*", async (request, reply) => {
-    const place = await paths.resolve(parameter(request, "*"), "read");
-    const info = await stat(place.absolute).catch(() => null);
-    if (info?.isFile() !== true) throw notFound(`There is no file "${place.api}" in this course.`);
+    const file = await paths.resolve(parameter(request, "*"), "read");
+    const stats = await stat(file.absolute).catch(() => null);
+    if (stats?.isFile() !== true) throw notFound(`There is no file "${file.api}" in this course.`);
     if (queryField(request, "download") !== undefined) {
-      const name = encodeURIComponent(place.api.slice(place.api.lastIndexOf("/") + 1));
+      const name = encodeURIComponent(file.api.slice(file.api.lastIndexOf("/") + 1));
       reply.header("Content-Disposition", `attachment; filename*=UTF-8''${name}`);
     }
-    reply.header("Content-Length", info.size).header("Last-Modified", info.mtime.toUTCString());
-    const type = mimeTypeOf(place.api) ?? "application/octet-stream";
-    // Markup is shown as text: the policy would keep its scripts from running, but there is no reason to render it.
+    reply.header("Content-Length", stats.size).header("Last-Modified", stats.mtime.toUTCString());
+    const type = mimeTypeOf(file.api) ?? "application/octet-stream";
+    // HTML is sent as plain text. The Content-Security-Policy would block its scripts, but it need not be rendered.
     reply.type(type === "text/html" ? "text/plain; charset=utf-8" : type);
-    return reply.send(createReadStream(place.absolute));
+    return reply.send(createReadStream(file.absolute));
   });
 }

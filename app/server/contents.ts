@@ -1,6 +1,6 @@
-// Jupyter's contents service over the course's folder: reading, saving, making, renaming and deleting, and the one
-// checkpoint per file that Jupyter's clients expect. A save based on an old version is refused; deleted files are
-// backed up in .distlab/kept/. A chapter is saved as the learner's copy: deleting that brings the course's own back.
+// Implements Jupyter's contents service: reading, saving, creating, renaming and deleting files, with one checkpoint
+// per file. A save based on an outdated version is rejected. Deleted files are backed up in .distlab/kept/. Saving a
+// chapter writes the learner's copy of it, and deleting that copy restores the original.
 import { appendFile, readdir, readFile, rename, rmdir, stat, unlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { ContentsModel, EntryType, ModelQuery } from "./contents-model";
@@ -18,16 +18,16 @@ import {
 } from "../work/disk/files";
 import type { CoursePath, CoursePaths } from "./paths";
 
-const hashOnly: ModelQuery = { type: null, format: null, content: false, hash: true };
-const bare: ModelQuery = { ...hashOnly, hash: false };
+const hashOnlyQuery: ModelQuery = { type: null, format: null, content: false, hash: true };
+const metadataQuery: ModelQuery = { ...hashOnlyQuery, hash: false };
 
 export interface SaveRequest {
   readonly type: unknown;
   readonly format: unknown;
   readonly content: unknown;
   /**
-   * The hash of the version that the edit is based on; null when the file must not exist yet; undefined when the
-   * client does not say, as Jupyter's own do not.
+   * The hash of the version that the edit is based on. Null if the file must not exist yet. Undefined skips the
+   * conflict check, for Jupyter's clients, which send no hash.
    */
   readonly base: string | null | undefined;
 }
@@ -39,13 +39,13 @@ export interface Checkpoint {
 
 const checkpointId = "checkpoint";
 
-async function isThere(path: string): Promise<"file" | "directory" | null> {
-  const info = await stat(path).catch(() => null);
-  return info === null ? null : info.isDirectory() ? "directory" : "file";
+async function entryKindOf(path: string): Promise<"file" | "directory" | null> {
+  const stats = await stat(path).catch(() => null);
+  return stats === null ? null : stats.isDirectory() ? "directory" : "file";
 }
 
 /** Runs a task, and converts file system errors to HTTP errors that name the client's path. */
-async function explained<Result>(path: string, task: () => Promise<Result>): Promise<Result> {
+async function withHttpErrors<Result>(path: string, task: () => Promise<Result>): Promise<Result> {
   try {
     return await task();
   } catch (error) {
@@ -57,33 +57,37 @@ export class Contents {
   constructor(private readonly paths: CoursePaths) {}
 
   async get(path: string, query: ModelQuery): Promise<ContentsModel> {
-    const place = await this.paths.resolve(path, "read");
-    return explained(path, () => readModel(place, query));
+    const location = await this.paths.resolve(path, "read");
+    return withHttpErrors(path, () => readModel(location, query));
   }
 
   async kind(path: string): Promise<"file" | "directory" | null> {
-    return isThere((await this.paths.resolve(path, "read")).absolute);
+    return entryKindOf((await this.paths.resolve(path, "read")).absolute);
   }
 
-  /** Writes a file or makes a folder. `created` says that it was not there before. */
+  /** Writes a file or creates a folder. `created` is true if the path did not exist before. */
   async save(path: string, request: SaveRequest): Promise<{ model: ContentsModel; created: boolean }> {
-    const place = await this.paths.resolve(path, "write");
-    const before = await isThere(place.absolute);
+    const location = await this.paths.resolve(path, "write");
+    const existingKind = await entryKindOf(location.absolute);
     if (request.type === "directory") {
-      if (before === "file") throw conflict(`"${path}" is a file, not a folder.`);
-      await explained(path, () => makeFolder(place.absolute));
-      return { model: await readModel(place, bare), created: before === null };
+      if (existingKind === "file") throw conflict(`"${path}" is a file, not a folder.`);
+      await withHttpErrors(path, () => makeFolder(location.absolute));
+      return { model: await readModel(location, metadataQuery), created: existingKind === null };
     }
     if (request.type !== "file" && request.type !== "notebook") {
       throw badRequest(`The type must be "file", "notebook" or "directory", not ${JSON.stringify(request.type)}.`);
     }
-    if (before === "directory") throw badRequest(`"${path}" is a folder.`);
+    if (existingKind === "directory") throw badRequest(`"${path}" is a folder.`);
     const bytes = encodeContent({ ...request, path });
-    if (before === "file") await this.keepFirst(place);
+    if (existingKind === "file") await this.keepFirst(location);
     const isText = request.type === "notebook" || request.format === "text";
-    const old = isText && before === "file" ? await explained(path, () => readFile(place.absolute)) : null;
-    await this.write(place, withLineEndsOf(old, bytes), request.base);
-    return { model: await readModel(place, { ...hashOnly, type: request.type }), created: before === null };
+    const oldBytes =
+      isText && existingKind === "file" ? await withHttpErrors(path, () => readFile(location.absolute)) : null;
+    await this.write(location, withLineEndsOf(oldBytes, bytes), request.base);
+    return {
+      model: await readModel(location, { ...hashOnlyQuery, type: request.type }),
+      created: existingKind === null,
+    };
   }
 
   /**
@@ -92,63 +96,67 @@ export class Contents {
    */
   async savePart(
     path: string,
-    part: number,
+    chunkNumber: number,
     request: SaveRequest,
   ): Promise<{ model: ContentsModel; created: boolean }> {
-    const place = await this.paths.resolve(path, "write");
+    const location = await this.paths.resolve(path, "write");
     if (request.type !== "file")
       throw badRequest(`Only a file can be uploaded in parts, not ${JSON.stringify(request.type)}.`);
-    const gathered = join(this.paths.learner, ".distlab", "uploads", digest(place.api));
+    const uploadFile = join(this.paths.learner, ".distlab", "uploads", digest(location.api));
     const bytes = fileBytes(request.format, request.content);
-    return explained(path, async () => {
-      await makeFolder(dirname(gathered));
-      if (part === 1) await writeFile(gathered, bytes);
-      else if ((await isThere(gathered)) === null) throw badRequest("The first part of this file has not arrived.");
-      else await appendFile(gathered, bytes);
-      if (part !== -1) {
-        return { model: await readModel({ ...place, absolute: gathered }, { ...bare, type: "file" }), created: false };
+    return withHttpErrors(path, async () => {
+      await makeFolder(dirname(uploadFile));
+      if (chunkNumber === 1) await writeFile(uploadFile, bytes);
+      else if ((await entryKindOf(uploadFile)) === null)
+        throw badRequest("The first part of this file has not arrived.");
+      else await appendFile(uploadFile, bytes);
+      if (chunkNumber !== -1) {
+        return {
+          model: await readModel({ ...location, absolute: uploadFile }, { ...metadataQuery, type: "file" }),
+          created: false,
+        };
       }
-      if (isNotebook(path)) await requireNotebook(gathered);
-      const content = await readFile(gathered);
-      await unlink(gathered);
+      if (isNotebook(path)) await requireNotebook(uploadFile);
+      const content = await readFile(uploadFile);
+      await unlink(uploadFile);
       return this.save(path, { ...request, content });
     });
   }
 
-  /** As with Jupyter, the first save makes a checkpoint of what was there before. */
-  private async keepFirst(place: CoursePath): Promise<void> {
-    if ((await isThere(this.checkpointPath(place))) === null) await this.createCheckpoint(place.api);
+  /** Creates a checkpoint unless the file has one. As in Jupyter, the first save thus preserves the old content. */
+  private async keepFirst(location: CoursePath): Promise<void> {
+    if ((await entryKindOf(this.checkpointPath(location))) === null) await this.createCheckpoint(location.api);
   }
 
-  private async write(place: CoursePath, bytes: Buffer, base: string | null | undefined): Promise<void> {
-    const verify = base === undefined ? async () => {} : () => requireUnchanged(place, base);
-    await explained(place.api, () =>
+  private async write(location: CoursePath, bytes: Buffer, base: string | null | undefined): Promise<void> {
+    const verify = base === undefined ? async () => {} : () => requireUnchanged(location, base);
+    await withHttpErrors(location.api, () =>
       exclusively(this.paths.learner, async () => {
         await verify();
-        await writeAtomically(place.absolute, bytes, verify);
+        await writeAtomically(location.absolute, bytes, verify);
       }),
     );
   }
 
-  /** A new file, notebook or folder in `folder`, under the first free name. */
+  /** Creates a file, notebook or folder in `folder`, under the first unused "Untitled" name. */
   async newUntitled(folder: string, type: unknown, extension: string): Promise<ContentsModel> {
     const kind: unknown = type === undefined || type === "" ? (extension === ".ipynb" ? "notebook" : "file") : type;
     if (kind === "directory") {
       return this.create(folder, (n) => (n === 0 ? "Untitled Folder" : `Untitled Folder ${n}`), kind, null);
     }
-    if (kind === "notebook") return this.create(folder, numbered("Untitled", ".ipynb"), kind, emptyNotebook);
-    if (kind === "file") return this.create(folder, numbered("untitled", extension), kind, "");
+    if (kind === "notebook") return this.create(folder, numberedNames("Untitled", ".ipynb"), kind, emptyNotebook);
+    if (kind === "file") return this.create(folder, numberedNames("untitled", extension), kind, "");
     throw badRequest(`The type must be "file", "notebook" or "directory", not ${JSON.stringify(kind)}.`);
   }
 
   async copy(from: string, folder: string): Promise<ContentsModel> {
-    const place = await this.paths.resolve(from, "read");
-    const source = await this.get(from, bare);
+    const location = await this.paths.resolve(from, "read");
+    const source = await this.get(from, metadataQuery);
     if (source.type === "directory") throw badRequest("Folders cannot be copied.");
     const dot = source.type === "notebook" ? source.name.lastIndexOf(".") : source.name.indexOf(".");
     const [stem, extension] = dot < 1 ? [source.name, ""] : [source.name.slice(0, dot), source.name.slice(dot)];
-    const name = numbered(stem.replace(/-Copy\d*$/, ""), extension, "-Copy");
-    return this.create(folder, name, source.type, await explained(from, () => readFile(place.absolute)));
+    const name = numberedNames(stem.replace(/-Copy\d*$/, ""), extension, "-Copy");
+    return this.create(folder, name, source.type, await withHttpErrors(from, () => readFile(location.absolute)));
   }
 
   private async create(
@@ -159,50 +167,50 @@ export class Contents {
   ): Promise<ContentsModel> {
     for (let attempt = 0; ; attempt += 1) {
       const path = folder === "" ? name(attempt) : `${folder}/${name(attempt)}`;
-      const place = await this.paths.resolve(path, "write");
-      if (await isThere(place.absolute)) continue;
+      const location = await this.paths.resolve(path, "write");
+      if (await entryKindOf(location.absolute)) continue;
       return (await this.save(path, { type, format: "text", content, base: null })).model;
     }
   }
 
   async rename(from: string, to: string): Promise<ContentsModel> {
     const [source, target] = [await this.paths.resolve(from, "write"), await this.paths.resolve(to, "write")];
-    await explained(from, async () => {
-      if ((await isThere(source.absolute)) === null) throw notFound(`There is no "${from}" in this course.`);
+    await withHttpErrors(from, async () => {
+      if ((await entryKindOf(source.absolute)) === null) throw notFound(`There is no "${from}" in this course.`);
       if (source.absolute === target.absolute) return;
       if (isNotebook(to) && !isNotebook(from)) await requireNotebook(source.absolute);
-      if ((await isThere(target.absolute)) !== null) throw conflict(`"${to}" exists already.`);
+      if ((await entryKindOf(target.absolute)) !== null) throw conflict(`"${to}" exists already.`);
       await rename(source.absolute, target.absolute);
       await this.moveCheckpoint(source, target);
     });
-    return readModel(target, bare);
+    return readModel(target, metadataQuery);
   }
 
   async delete(path: string): Promise<void> {
-    const place = await this.paths.resolve(path, "write");
-    await explained(path, async () => {
-      const kind = await isThere(place.absolute);
+    const location = await this.paths.resolve(path, "write");
+    await withHttpErrors(path, async () => {
+      const kind = await entryKindOf(location.absolute);
       if (kind === null) throw notFound(`There is no "${path}" in this course.`);
       if (kind === "directory") {
-        if ((await readdir(place.absolute)).length > 0) throw badRequest(`The folder "${path}" is not empty.`);
-        return rmdir(place.absolute);
+        if ((await readdir(location.absolute)).length > 0) throw badRequest(`The folder "${path}" is not empty.`);
+        return rmdir(location.absolute);
       }
-      await keepAside(this.paths.learner, place.api, await readFile(place.absolute), new Date());
-      await unlink(place.absolute);
-      await unlink(this.checkpointPath(place)).catch(() => {});
+      await keepAside(this.paths.learner, location.api, await readFile(location.absolute), new Date());
+      await unlink(location.absolute);
+      await unlink(this.checkpointPath(location)).catch(() => {});
     });
   }
 
   async checkpoints(path: string): Promise<readonly Checkpoint[]> {
-    const info = await stat(this.checkpointPath(await this.paths.resolve(path, "read"))).catch(() => null);
-    return info === null ? [] : [{ id: checkpointId, last_modified: info.mtime.toISOString() }];
+    const stats = await stat(this.checkpointPath(await this.paths.resolve(path, "read"))).catch(() => null);
+    return stats === null ? [] : [{ id: checkpointId, last_modified: stats.mtime.toISOString() }];
   }
 
   async createCheckpoint(path: string): Promise<Checkpoint> {
-    const place = await this.paths.resolve(path, "write");
-    return explained(path, async () => {
-      const bytes = await readFile(place.absolute);
-      const target = this.checkpointPath(place);
+    const location = await this.paths.resolve(path, "write");
+    return withHttpErrors(path, async () => {
+      const bytes = await readFile(location.absolute);
+      const target = this.checkpointPath(location);
       await makeFolder(dirname(target));
       await writeAtomically(target, bytes);
       return { id: checkpointId, last_modified: (await stat(target)).mtime.toISOString() };
@@ -210,32 +218,33 @@ export class Contents {
   }
 
   async restoreCheckpoint(path: string, id: string): Promise<void> {
-    const place = await this.paths.resolve(path, "write");
-    const bytes = id === checkpointId ? await readIfPresent(this.checkpointPath(place)) : null;
+    const location = await this.paths.resolve(path, "write");
+    const bytes = id === checkpointId ? await readIfPresent(this.checkpointPath(location)) : null;
     if (bytes === null) throw notFound(`"${path}" has no checkpoint "${id}".`);
-    const current = await readIfPresent(place.absolute);
-    if (current !== null && !current.equals(bytes)) await keepAside(this.paths.learner, place.api, current, new Date());
-    await this.write(place, bytes, undefined);
+    const current = await readIfPresent(location.absolute);
+    if (current !== null && !current.equals(bytes))
+      await keepAside(this.paths.learner, location.api, current, new Date());
+    await this.write(location, bytes, undefined);
   }
 
   async deleteCheckpoint(path: string, id: string): Promise<void> {
-    const place = await this.paths.resolve(path, "write");
+    const location = await this.paths.resolve(path, "write");
     try {
       if (id !== checkpointId) throw notFound(`"${path}" has no checkpoint "${id}".`);
-      await unlink(this.checkpointPath(place));
+      await unlink(this.checkpointPath(location));
     } catch (error) {
       if (errorCode(error) === "ENOENT") throw notFound(`"${path}" has no checkpoint "${id}".`);
       throw error;
     }
   }
 
-  private checkpointPath(place: CoursePath): string {
-    return join(this.paths.learner, ".distlab", "checkpoints", ...place.api.split("/"));
+  private checkpointPath(location: CoursePath): string {
+    return join(this.paths.learner, ".distlab", "checkpoints", ...location.api.split("/"));
   }
 
   private async moveCheckpoint(from: CoursePath, to: CoursePath): Promise<void> {
     const [source, target] = [this.checkpointPath(from), this.checkpointPath(to)];
-    if ((await isThere(source)) === null) return;
+    if ((await entryKindOf(source)) === null) return;
     await makeFolder(dirname(target));
     await rename(source, target);
   }
@@ -243,19 +252,19 @@ export class Contents {
 
 const emptyNotebook = { nbformat: 4, nbformat_minor: 5, metadata: {}, cells: [] };
 
-function numbered(stem: string, extension: string, insert = ""): (attempt: number) => string {
-  return (attempt) => (attempt === 0 ? `${stem}${extension}` : `${stem}${insert}${attempt}${extension}`);
+function numberedNames(stem: string, extension: string, separator = ""): (attempt: number) => string {
+  return (attempt) => (attempt === 0 ? `${stem}${extension}` : `${stem}${separator}${attempt}${extension}`);
 }
 
-async function requireUnchanged(place: CoursePath, base: string | null): Promise<void> {
-  const bytes = await readIfPresent(place.absolute);
+async function requireUnchanged(location: CoursePath, base: string | null): Promise<void> {
+  const bytes = await readIfPresent(location.absolute);
   const hash = bytes === null ? null : digest(bytes);
   if (hash === base) return;
   if (bytes === null || hash === null) {
-    throw conflict(`"${place.api}" was not saved: the file is gone.`, { current: null });
+    throw conflict(`"${location.api}" was not saved: the file is gone.`, { current: null });
   }
-  const { mtime } = await stat(place.absolute);
-  throw conflict(`"${place.api}" was not saved: the file was changed in another place meanwhile.`, {
+  const { mtime } = await stat(location.absolute);
+  throw conflict(`"${location.api}" was not saved: the file was changed in another place meanwhile.`, {
     current: { hash, last_modified: mtime.toISOString() },
   });
 }

@@ -1,4 +1,5 @@
-// The routes that Jupyter does not have: see contract.ts for their shapes.
+// The /course routes, which are not part of Jupyter's API: chapters, search, progress and predictions. The types of
+// their requests and responses are in app/course/contract.ts.
 import { join } from "node:path";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { readSummaries } from "../course/summaries";
@@ -29,12 +30,14 @@ export interface CourseServices {
   readonly answers: Answers;
   readonly kernels: Kernels;
   readonly grader: Grader | null;
+  /** The timeout for checking an exercise. */
   readonly checkMsMax: number;
 }
 
 const courseTitle = "Distributed systems";
-const idLengthMax = 200;
+const maxIdLength = 200;
 
+/** Lists the chapters with the learner's progress and points, as `GET /course` returns them. */
 export async function courseMap({
   answers,
   grader,
@@ -42,17 +45,17 @@ export async function courseMap({
   reader,
   records,
 }: Pick<CourseServices, "answers" | "grader" | "places" | "reader" | "records">): Promise<CourseMap> {
-  const [infos, earned] = await Promise.all([reader.chapters(), grader?.best() ?? {}]);
-  const about = { title: courseTitle, homepage: homepageOf(places.course) };
+  const [infos, bestScores] = await Promise.all([reader.chapters(), grader?.best() ?? {}]);
+  const courseInfo = { title: courseTitle, homepage: homepageOf(places.course) };
   const chapters = infos.map(({ places: _places, ...info }) => info);
-  return readersMap(about, chapters, { answers, records, earned });
+  return readersMap(courseInfo, chapters, { answers, records, earned: bestScores });
 }
 
 function isId(value: unknown): value is string {
-  return typeof value === "string" && value.length <= idLengthMax;
+  return typeof value === "string" && value.length <= maxIdLength;
 }
 
-function progressChange(request: FastifyRequest): ProgressChange {
+function parseProgressChange(request: FastifyRequest): ProgressChange {
   const { cell, ran, finished } = body(request);
   if (cell !== undefined && cell !== null && !isId(cell)) throw badRequest("cell must be a cell's id or null.");
   if (ran !== undefined && !(Array.isArray(ran) && ran.every(isId)))
@@ -65,7 +68,7 @@ function progressChange(request: FastifyRequest): ProgressChange {
   };
 }
 
-function newPrediction(request: FastifyRequest): NewPrediction {
+function parsePrediction(request: FastifyRequest): NewPrediction {
   const { answer, confidence } = body(request);
   if (typeof confidence !== "number" || !(confidence >= 0 && confidence <= 1)) {
     throw badRequest(`confidence is ${JSON.stringify(confidence) ?? "missing"}; it must be a number from 0 to 1.`);
@@ -87,8 +90,8 @@ function chapterRoutes(app: FastifyInstance, { reader, library, places }: Course
   });
   app.post("/course/chapters/:id/original", async (request): Promise<OriginalChapter> => {
     const id = parameter(request, "id");
-    const isKnown = (await reader.chapters()).some((chapter) => chapter.id === id);
-    const original = isKnown ? await originalOf(places, `${id}.ipynb`, new Date()) : null;
+    const chapterExists = (await reader.chapters()).some((chapter) => chapter.id === id);
+    const original = chapterExists ? await originalOf(places, `${id}.ipynb`, new Date()) : null;
     if (original === null) throw notFound(`The course has no chapter "${id}".`);
     return { notebook: parseNotebook(original.content.toString("utf8")), kept: original.kept };
   });
@@ -105,9 +108,9 @@ export function courseRoutes(app: FastifyInstance, services: CourseServices): vo
   app.get("/course/progress", () => records.progress());
   app.patch("/course/progress/:chapter", async (request) => {
     const chapter = parameter(request, "chapter");
-    const change = progressChange(request);
-    const known = (await reader.chapters()).some(({ id }) => id === chapter);
-    if (!known) throw notFound(`There is no chapter "${chapter}".`);
+    const change = parseProgressChange(request);
+    const chapterExists = (await reader.chapters()).some(({ id }) => id === chapter);
+    if (!chapterExists) throw notFound(`There is no chapter "${chapter}".`);
     return records.changeProgress(chapter, change);
   });
   app.get("/course/predictions", () => records.predictions());
@@ -117,7 +120,7 @@ export function courseRoutes(app: FastifyInstance, services: CourseServices): vo
   app.put("/course/predictions/:id", async (request) => {
     const id = parameter(request, "id");
     if (!/^[\w./-]{1,200}$/.test(id)) throw badRequest(`${JSON.stringify(id)} cannot be a prediction's id.`);
-    return records.predict(id, newPrediction(request));
+    return records.predict(id, parsePrediction(request));
   });
   app.get("/course/kernels/:id/executions", async (request) => kernels.get(parameter(request, "id")).executions());
   app.get("/course/frame", async (_request, reply) =>
@@ -130,28 +133,26 @@ export function courseRoutes(app: FastifyInstance, services: CourseServices): vo
   exerciseRoutes(app, services);
 }
 
-// Request coalescing.
-
 /**
  * Coalesces calls of `task`. All callers that arrive during a run share the next run, so no result is older than its
  * call.
  */
 export function shared<Result>(task: () => Promise<Result>): () => Promise<Result> {
-  let running: Promise<Result> | null = null;
-  let next: Promise<Result> | null = null;
+  let currentRun: Promise<Result> | null = null;
+  let nextRun: Promise<Result> | null = null;
   const start = (): Promise<Result> => {
-    next = null;
+    nextRun = null;
     const run = task();
-    running = run;
-    const forget = (): void => {
-      if (running === run) running = null;
+    currentRun = run;
+    const clearCurrentRun = (): void => {
+      if (currentRun === run) currentRun = null;
     };
-    run.then(forget, forget);
+    run.then(clearCurrentRun, clearCurrentRun);
     return run;
   };
   return () => {
-    if (running === null) return start();
-    next ??= running.then(start, start);
-    return next;
+    if (currentRun === null) return start();
+    nextRun ??= currentRun.then(start, start);
+    return nextRun;
   };
 }

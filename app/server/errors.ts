@@ -1,5 +1,4 @@
-// The errors that routes throw on purpose. Anything else that is thrown is a fault of the server: it is answered with
-// 500 and a sentence that gives nothing away.
+// The HTTP errors that routes throw deliberately. An unexpected error becomes a 500 response with a generic message.
 import { errorCode } from "../work/disk/files";
 
 export class HttpError extends Error {
@@ -7,9 +6,9 @@ export class HttpError extends Error {
 
   /**
    * @param status the HTTP status, 400 to 599
-   * @param reason a fixed word for programs ("conflict", "not-found")
-   * @param message a sentence for people
-   * @param details further fields of the answer's body
+   * @param reason a machine-readable code ("conflict", "not-found")
+   * @param message a human-readable explanation
+   * @param details additional fields of the response body
    */
   constructor(
     readonly status: number,

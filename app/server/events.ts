@@ -1,11 +1,11 @@
-// Jupyter's event stream: notifies every page that a file was saved, renamed or deleted, so that a second tab on the
-// same chapter need not find out when its own save is refused.
+// Jupyter's event stream: notifies every page that a file was saved, renamed or deleted. A second tab with the same
+// chapter thus learns of a change before its own save would conflict.
 import type { FastifyInstance } from "fastify";
 import type { WebSocket } from "@fastify/websocket";
 import type { ContentsEvent } from "./contents-routes";
 
 const schema = "https://events.jupyter.org/jupyter_server/contents_service/v1";
-const unsentBytesMax = 1024 * 1024;
+const maxUnsentBytes = 1024 * 1024;
 
 /** Adds the stream's route. @returns a function that broadcasts a file's change */
 export function eventRoutes(app: FastifyInstance): ContentsEvent {
@@ -25,7 +25,7 @@ export function eventRoutes(app: FastifyInstance): ContentsEvent {
       ...(sourcePath === undefined ? {} : { source_path: sourcePath }),
     };
     for (const socket of listeners) {
-      if (socket.bufferedAmount > unsentBytesMax) socket.terminate();
+      if (socket.bufferedAmount > maxUnsentBytes) socket.terminate();
       else socket.send(JSON.stringify(event));
     }
   };

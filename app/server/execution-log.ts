@@ -6,9 +6,9 @@ import { toJson } from "./wire";
 import type { Message } from "../kernel/messages";
 
 /** Limits on recorded output, per run and in total, in approximate bytes. */
-const runBytesMax = 8 * 1024 * 1024;
-const totalBytesMax = 32 * 1024 * 1024;
-const finishedRunsMax = 200;
+const maxRunBytes = 8 * 1024 * 1024;
+const maxTotalBytes = 32 * 1024 * 1024;
+const maxFinishedRuns = 200;
 
 interface Run {
   readonly request: Message;
@@ -20,7 +20,7 @@ interface Run {
   idle: boolean;
 }
 
-/** About how much memory a message holds; exact for long texts, which are what counts. */
+/** Estimates a message's size in memory. The estimate is close for long strings, which dominate large outputs. */
 export function sizeOf(message: Message): number {
   let bytes = 300;
   const queue: unknown[] = [message.content];
@@ -36,7 +36,7 @@ export function sizeOf(message: Message): number {
 const isDone = (run: Run): boolean => run.replied && run.idle;
 
 export class ExecutionLog {
-  /** By the request's msg_id, oldest first. */
+  /** The recorded executions, keyed by the request's msg_id, oldest first. */
   private readonly runs = new Map<string, Run>();
   private bytes = 0;
 
@@ -64,11 +64,11 @@ export class ExecutionLog {
     const bytes = sizeOf(message.message);
     run.messages.push({ message, bytes });
     this.grow(run, bytes);
-    while (run.bytes > runBytesMax && run.messages.length > 1) this.dropFirst(run);
-    if (isDone(run) || this.bytes > totalBytesMax) this.forgetOld();
+    while (run.bytes > maxRunBytes && run.messages.length > 1) this.dropFirst(run);
+    if (isDone(run) || this.bytes > maxTotalBytes) this.forgetOld();
   }
 
-  /** The runs that the kernel has not finished, in the order in which they were asked for. */
+  /** The execute requests that the kernel has not finished, oldest first. */
   unfinished(): Message[] {
     return [...this.runs.values()].filter((run) => !isDone(run)).map((run) => run.request);
   }
@@ -97,10 +97,10 @@ export class ExecutionLog {
   }
 
   private forgetOld(): void {
-    const done = [...this.runs].filter(([, run]) => isDone(run));
-    let surplus = done.length - finishedRunsMax;
-    for (const [id, run] of done) {
-      if (surplus <= 0 && this.bytes <= totalBytesMax) return;
+    const finishedRuns = [...this.runs].filter(([, run]) => isDone(run));
+    let surplus = finishedRuns.length - maxFinishedRuns;
+    for (const [id, run] of finishedRuns) {
+      if (surplus <= 0 && this.bytes <= maxTotalBytes) return;
       surplus -= 1;
       this.bytes -= run.bytes;
       this.runs.delete(id);

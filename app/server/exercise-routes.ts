@@ -1,5 +1,5 @@
-// The routes of an exercise, which validate requests and forward them. The grader is optional. So that it cannot block
-// the server, checks of one exercise run one at a time and have a timeout.
+// The routes for an exercise: its answer file, checks, hints and solution. All except the file routes need a grader. To
+// protect the server, checks of one exercise run one at a time and have a timeout.
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Answers } from "../work/answers";
 import type { CheckProgress, ExerciseResult, Grader } from "../course/contract";
@@ -10,32 +10,33 @@ import { exclusively } from "../work/disk/files";
 export interface ExerciseServices {
   readonly answers: Answers;
   readonly grader: Grader | null;
+  /** The timeout for checking an exercise. */
   readonly checkMsMax: number;
 }
 
 /** The size limit for type checking. A longer text would block other requests. */
-const contentLengthMax = 200_000;
+const maxContentLength = 200_000;
 
 function exerciseId(request: FastifyRequest): string {
   return `${parameter(request, "chapter")}/${parameter(request, "name")}`;
 }
 
 /** Rejects with 504 after the timeout. The check is not cancelled: it has its own limits. */
-async function within<Result>(work: Promise<Result>, milliseconds: number, id: string): Promise<Result> {
+async function withTimeout<Result>(work: Promise<Result>, milliseconds: number, id: string): Promise<Result> {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const late = new Promise<never>((_resolve, reject) => {
+  const timeout = new Promise<never>((_resolve, reject) => {
     const message = `The check of "${id}" did not come to an end within ${milliseconds / 1000} seconds.`;
     timer = setTimeout(() => reject(new HttpError(504, "check-timeout", message)), milliseconds);
   });
   try {
-    return await Promise.race([work, late]);
+    return await Promise.race([work, timeout]);
   } finally {
     clearTimeout(timer);
   }
 }
 
-/** The checks that are under way. A page asks how far one is, and may stop it. */
-class Checks {
+/** Tracks the running checks by exercise id, so that a page can poll a check's progress or cancel it. */
+class RunningChecks {
   private readonly running = new Map<
     string,
     { readonly stopper: AbortController; readonly isThorough: boolean; progress: CheckProgress | null }
@@ -44,16 +45,16 @@ class Checks {
   constructor(private readonly checkMsMax: number) {}
 
   run(grader: Grader, id: string, isThorough: boolean): Promise<ExerciseResult> {
-    // Stop a running thorough check: its page may be gone, and the new check would wait for minutes.
+    // Cancel a running thorough check, which can take minutes and would delay this one. Its page may be closed.
     if (this.running.get(id)?.isThorough === true) this.stop(id);
     // Two checks at once would judge the same file twice at half the speed.
     return exclusively(`check ${id}`, async () => {
-      const now = { stopper: new AbortController(), isThorough, progress: null as CheckProgress | null };
-      const onProgress = (progress: CheckProgress): void => void (now.progress = progress);
-      this.running.set(id, now);
+      const check = { stopper: new AbortController(), isThorough, progress: null as CheckProgress | null };
+      const onProgress = (progress: CheckProgress): void => void (check.progress = progress);
+      this.running.set(id, check);
       try {
-        return await within(
-          grader.check(id, { isThorough, onProgress, signal: now.stopper.signal }),
+        return await withTimeout(
+          grader.check(id, { isThorough, onProgress, signal: check.stopper.signal }),
           this.checkMsMax,
           id,
         );
@@ -76,7 +77,7 @@ class Checks {
 type Action = (id: string, request: FastifyRequest) => Promise<unknown>;
 
 /** Wraps an action to convert file system errors to HTTP errors that name the exercise's file. */
-const told = (action: Action) => async (request: FastifyRequest) => {
+const withHttpErrors = (action: Action) => async (request: FastifyRequest) => {
   const id = exerciseId(request);
   try {
     return await action(id, request);
@@ -102,30 +103,30 @@ function fileRoutes(app: FastifyInstance, route: string, answers: Answers): void
   };
   app.get(
     route,
-    told((id) => answers.file(id)),
+    withHttpErrors((id) => answers.file(id)),
   );
-  app.put(route, told(save));
+  app.put(route, withHttpErrors(save));
   app.get(
     `${route}/kept`,
-    told((id) => answers.kept(id)),
+    withHttpErrors((id) => answers.kept(id)),
   );
   app.post(
     `${route}/kept`,
-    told((id, request) => answers.keep(id, contentOf(request))),
+    withHttpErrors((id, request) => answers.keep(id, contentOf(request))),
   );
   app.post(
     `${route}/reset`,
-    told((id) => answers.reset(id)),
+    withHttpErrors((id) => answers.reset(id)),
   );
 }
 
 export function exerciseRoutes(app: FastifyInstance, { answers, grader, checkMsMax }: ExerciseServices): void {
   const route = "/course/exercises/:chapter/:name";
-  const checks = new Checks(checkMsMax);
+  const checks = new RunningChecks(checkMsMax);
   fileRoutes(app, route, answers);
 
-  /** The exercise's id and its grader. @throws HttpError 404 for what is no exercise, 501 without a grader */
-  const graded = async (request: FastifyRequest): Promise<{ id: string; grader: Grader }> => {
+  /** The request's exercise id, and the grader. @throws HttpError 404 for an unknown exercise, 501 without a grader */
+  const requireGrader = async (request: FastifyRequest): Promise<{ id: string; grader: Grader }> => {
     const { id } = await answers.file(exerciseId(request));
     if (grader === null)
       throw new HttpError(501, "no-grader", `"${id}" cannot be checked here: this course has no grader.`);
@@ -134,34 +135,34 @@ export function exerciseRoutes(app: FastifyInstance, { answers, grader, checkMsM
   };
 
   app.post(`${route}/check`, async (request) => {
-    const { id, grader: judge } = await graded(request);
-    return checks.run(judge, id, (request.body as { readonly thorough?: unknown } | null)?.thorough === true);
+    const { id, grader: exerciseGrader } = await requireGrader(request);
+    return checks.run(exerciseGrader, id, (request.body as { readonly thorough?: unknown } | null)?.thorough === true);
   });
-  app.get(`${route}/check`, async (request) => ({ progress: checks.progress((await graded(request)).id) }));
+  app.get(`${route}/check`, async (request) => ({ progress: checks.progress((await requireGrader(request)).id) }));
   app.post(`${route}/stop`, async (request) => {
-    checks.stop((await graded(request)).id);
+    checks.stop((await requireGrader(request)).id);
     return {};
   });
   app.get(`${route}/state`, async (request) => {
-    const { id, grader: judge } = await graded(request);
-    return judge.state(id);
+    const { id, grader: exerciseGrader } = await requireGrader(request);
+    return exerciseGrader.state(id);
   });
   app.post(`${route}/hint`, async (request) => {
-    const { id, grader: judge } = await graded(request);
-    return judge.hint(id);
+    const { id, grader: exerciseGrader } = await requireGrader(request);
+    return exerciseGrader.hint(id);
   });
   app.post(`${route}/solution`, async (request) => {
-    const { id, grader: judge } = await graded(request);
-    const solution = await judge.solution(id, body(request)["show"] === true);
+    const { id, grader: exerciseGrader } = await requireGrader(request);
+    const solution = await exerciseGrader.solution(id, body(request)["show"] === true);
     if (solution !== null) return solution;
     throw forbidden(`"${id}" has not been passed yet; send { "show": true } to see the solution all the same.`);
   });
   app.post(`${route}/types`, async (request) => {
-    const { id, grader: judge } = await graded(request);
+    const { id, grader: exerciseGrader } = await requireGrader(request);
     const { content } = body(request);
-    if (typeof content !== "string" || content.length > contentLengthMax) {
-      throw badRequest(`content must be a string of at most ${contentLengthMax} characters.`);
+    if (typeof content !== "string" || content.length > maxContentLength) {
+      throw badRequest(`content must be a string of at most ${maxContentLength} characters.`);
     }
-    return judge.typeErrors(id, content);
+    return exerciseGrader.typeErrors(id, content);
   });
 }

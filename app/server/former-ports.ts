@@ -7,7 +7,7 @@ import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
 import type { Settings } from "./options";
 
-const portsKept = 4;
+const maxStoredPorts = 4;
 
 function readPorts(path: string): readonly number[] {
   try {
@@ -20,7 +20,7 @@ function readPorts(path: string): readonly number[] {
 const isPort = (port: number): boolean => Number.isInteger(port) && port > 0 && port <= 65_535;
 
 /** Listens on an additional port. Resolves to null if that fails, as when another program uses it. */
-function listenToo(app: FastifyInstance, host: string, port: number): Promise<Server | null> {
+function listenOnExtraPort(app: FastifyInstance, host: string, port: number): Promise<Server | null> {
   const server = createServer((socket) => void app.server.emit("connection", socket));
   return new Promise((resolve) => {
     server.once("error", () => resolve(null));
@@ -31,14 +31,14 @@ function listenToo(app: FastifyInstance, host: string, port: number): Promise<Se
 /** @returns a function that stops listening */
 export async function listenOnFormerPorts(
   app: FastifyInstance,
-  { host, learner, unsaved, socket }: Settings,
+  { host, learner, unsaved: readOnlyWarning, socket }: Settings,
   port: number,
 ): Promise<() => void> {
-  if (unsaved !== null || socket !== null) return () => {};
+  if (readOnlyWarning !== null || socket !== null) return () => {};
   const path = join(learner, ".distlab", "ports");
-  const former = readPorts(path).filter((one) => one !== port);
-  writeFileSync(path, [port, ...former].slice(0, portsKept).join("\n"));
-  const servers = await Promise.all(former.map((one) => listenToo(app, host, one)));
+  const previousPorts = readPorts(path).filter((previousPort) => previousPort !== port);
+  writeFileSync(path, [port, ...previousPorts].slice(0, maxStoredPorts).join("\n"));
+  const servers = await Promise.all(previousPorts.map((previousPort) => listenOnExtraPort(app, host, previousPort)));
   return () => {
     for (const server of servers) server?.close();
   };

@@ -8,20 +8,20 @@ import { body, parameter } from "./requests";
 const userName = "learner";
 
 /** The version of Jupyter Server whose API is implemented. */
-const contractVersion = "2.14.0";
+const jupyterApiVersion = "2.14.0";
 
 export interface StatusFacts {
   readonly started: Date;
   readonly lastActivity: () => Date;
 }
 
-export function jupyterRoutes(app: FastifyInstance, kernels: Kernels, facts: StatusFacts): void {
-  app.get("/api", async () => ({ version: contractVersion }));
+export function jupyterRoutes(app: FastifyInstance, kernels: Kernels, status: StatusFacts): void {
+  app.get("/api", async () => ({ version: jupyterApiVersion }));
   app.get("/api/status", async () => {
     const models = kernels.list();
     return {
-      started: facts.started.toISOString(),
-      last_activity: facts.lastActivity().toISOString(),
+      started: status.started.toISOString(),
+      last_activity: status.lastActivity().toISOString(),
       kernels: models.length,
       connections: models.reduce((sum, model) => sum + model.connections, 0),
     };
@@ -50,16 +50,16 @@ export function jupyterRoutes(app: FastifyInstance, kernels: Kernels, facts: Sta
   workspaceRoutes(app);
 }
 
-/** A client's own settings, for as long as the server runs: the course's page keeps its own in the browser. */
+/** Stores the settings of Jupyter clients in memory. The course's own page uses browser storage instead. */
 function configRoutes(app: FastifyInstance): void {
   const sections = new Map<string, Fields>();
   const route = "/api/config/:section";
   app.get(route, async (request) => sections.get(parameter(request, "section")) ?? {});
   app.patch(route, async (request) => {
     const section = parameter(request, "section");
-    const next = { ...sections.get(section), ...body(request) };
-    remember(sections, section, next);
-    return next;
+    const mergedConfig = { ...sections.get(section), ...body(request) };
+    setWithLimit(sections, section, mergedConfig);
+    return mergedConfig;
   });
 }
 
@@ -73,7 +73,7 @@ function workspaceRoutes(app: FastifyInstance): void {
     return workspaces.get(id) ?? { data: {}, metadata: { id } };
   });
   app.put("/api/workspaces/*", async (request, reply) => {
-    remember(workspaces, parameter(request, "*"), body(request));
+    setWithLimit(workspaces, parameter(request, "*"), body(request));
     return reply.code(204).send();
   });
   app.delete("/api/workspaces/*", async (request, reply) => {
@@ -83,7 +83,7 @@ function workspaceRoutes(app: FastifyInstance): void {
 }
 
 /** Stores at most 100 entries, so that a client cannot use unbounded memory. */
-function remember(store: Map<string, Fields>, key: string, value: Fields): void {
+function setWithLimit(store: Map<string, Fields>, key: string, value: Fields): void {
   if (!store.has(key) && store.size >= 100) throw new HttpError(507, "too-many", "Too many are kept already.");
   store.set(key, value);
 }

@@ -10,15 +10,15 @@ import type { SessionRequest, Sessions } from "./sessions";
 import { BadFrame, decodeFrame, encodeFrame } from "./wire";
 
 /** A page with more unsent data than this is disconnected, to bound the server's memory. It may reconnect. */
-const unsentBytesMax = 128 * 1024 * 1024;
-const pingEveryMs = 30_000;
+const maxUnsentBytes = 128 * 1024 * 1024;
+const pingIntervalMs = 30_000;
 
 const logo =
   '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 64 64" width="64" height="64"><rect width="64" height="64" ' +
   'rx="6" fill="#3178c6"/><text x="58" y="56" text-anchor="end" font-family="sans-serif" font-weight="700" ' +
   'font-size="32" fill="#fff">TS</text></svg>';
 
-const spec = {
+const kernelspec = {
   name: kernelName,
   spec: {
     argv: ["distlab", "kernel", "--config-path", "{connection_file}"],
@@ -32,9 +32,9 @@ const spec = {
 };
 
 export function kernelspecRoutes(app: FastifyInstance): void {
-  app.get("/api/kernelspecs", async () => ({ default: kernelName, kernelspecs: { [kernelName]: spec } }));
+  app.get("/api/kernelspecs", async () => ({ default: kernelName, kernelspecs: { [kernelName]: kernelspec } }));
   app.get("/api/kernelspecs/:name", async (request) => {
-    if (parameter(request, "name") === kernelName) return spec;
+    if (parameter(request, "name") === kernelName) return kernelspec;
     throw notFound(`There is no kernelspec ${JSON.stringify(parameter(request, "name"))}.`);
   });
   app.get("/kernelspecs/:name/:resource", async (request, reply) => {
@@ -46,7 +46,7 @@ export function kernelspecRoutes(app: FastifyInstance): void {
 }
 
 /** Converts a failed kernel start to an HTTP error that includes the reason. */
-async function explained(task: Promise<void>): Promise<void> {
+async function withStartError(task: Promise<void>): Promise<void> {
   try {
     await task;
   } catch (error) {
@@ -73,26 +73,26 @@ export function kernelRoutes(app: FastifyInstance, kernels: Kernels): void {
   });
   app.post("/api/kernels/:id/restart", async (request) => {
     const kernel = kernels.get(parameter(request, "id"));
-    await explained(kernel.restart());
+    await withStartError(kernel.restart());
     return kernel.model;
   });
-  const known = async (request: FastifyRequest): Promise<void> => void kernels.get(parameter(request, "id"));
-  app.get("/api/kernels/:id/channels", { websocket: true, preValidation: known }, (socket, request) => {
-    join(kernels, parameter(request, "id"), queryField(request, "session_id") ?? request.id, socket);
+  const requireKernel = async (request: FastifyRequest): Promise<void> => void kernels.get(parameter(request, "id"));
+  app.get("/api/kernels/:id/channels", { websocket: true, preValidation: requireKernel }, (socket, request) => {
+    connectSocket(kernels, parameter(request, "id"), queryField(request, "session_id") ?? request.id, socket);
   });
 }
 
 /** Connects a page's WebSocket to its kernel until either closes. */
-function join(kernels: Kernels, id: string, session: string, socket: WebSocket): void {
+function connectSocket(kernels: Kernels, id: string, session: string, socket: WebSocket): void {
   let alive = true;
-  const beat = setInterval(() => {
+  const pingTimer = setInterval(() => {
     if (!alive) return socket.terminate();
     alive = false;
     socket.ping();
-  }, pingEveryMs);
+  }, pingIntervalMs);
   const connection = kernels.connect(id, session, {
     send: (message) => {
-      if (socket.bufferedAmount > unsentBytesMax) return socket.terminate();
+      if (socket.bufferedAmount > maxUnsentBytes) return socket.terminate();
       socket.send(encodeFrame(message, socket.protocol));
     },
     close: (code, reason) => socket.close(code, reason),
@@ -110,7 +110,7 @@ function join(kernels: Kernels, id: string, session: string, socket: WebSocket):
   });
   socket.on("error", () => socket.terminate());
   socket.on("close", () => {
-    clearInterval(beat);
+    clearInterval(pingTimer);
     connection.leave();
   });
 }
@@ -123,12 +123,12 @@ function toBuffer(data: Buffer | ArrayBuffer | Buffer[]): Buffer {
 export function sessionRoutes(app: FastifyInstance, sessions: Sessions): void {
   app.get("/api/sessions", async () => sessions.list());
   app.post("/api/sessions", async (request, reply) => {
-    const model = await sessions.open(sessionRequest(body(request)));
+    const model = await sessions.open(normaliseSessionRequest(body(request)));
     return reply.code(201).header("Location", `/api/sessions/${model.id}`).send(model);
   });
   app.get("/api/sessions/:id", async (request) => sessions.get(parameter(request, "id")));
   app.patch("/api/sessions/:id", async (request) =>
-    sessions.change(parameter(request, "id"), sessionRequest(body(request))),
+    sessions.change(parameter(request, "id"), normaliseSessionRequest(body(request))),
   );
   app.delete("/api/sessions/:id", async (request, reply) => {
     await sessions.close(parameter(request, "id"));
@@ -137,7 +137,7 @@ export function sessionRoutes(app: FastifyInstance, sessions: Sessions): void {
 }
 
 /** Older clients put the path into a field `notebook`. */
-function sessionRequest(fields: SessionRequest & { readonly notebook?: unknown }): SessionRequest {
+function normaliseSessionRequest(fields: SessionRequest & { readonly notebook?: unknown }): SessionRequest {
   const { notebook } = fields;
   if (fields.path !== undefined || typeof notebook !== "object" || notebook === null || !("path" in notebook))
     return fields;

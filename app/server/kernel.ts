@@ -1,5 +1,5 @@
-// A kernel as the page knows it: one id, one state, any number of connected pages, and a process that may die and be
-// replaced. Every message between the page and the process passes through here.
+// The server's proxy for one kernel: relays messages between the kernel's process and any number of connected pages.
+// The kernel's id stays the same when its process dies or is restarted.
 import pLimit from "p-limit";
 import { createMessage } from "../kernel/messages";
 import type { Channel, Message } from "../kernel/messages";
@@ -16,7 +16,7 @@ export type KernelState = "starting" | "idle" | "busy" | "restarting" | "dead";
 /** The interface to a kernel's process, implemented by `RunningKernel`. */
 export interface KernelProcessLink {
   readonly pid: number;
-  /** The session that all its messages carry to the page. */
+  /** The Jupyter session id with which the process's messages are sent to pages. */
   readonly session: string;
   readonly ready: Promise<void>;
   readonly ended: Promise<Ending>;
@@ -36,7 +36,7 @@ export interface KernelModel {
 }
 
 /** How long messages are buffered for a disconnected page while another page is connected. */
-const awayMsMax = 5 * 60_000;
+const maxDisconnectedMs = 5 * 60_000;
 
 export class Kernel {
   private state: KernelState = "starting";
@@ -47,7 +47,7 @@ export class Kernel {
   private waiting: { readonly channel: "shell" | "control" | "stdin"; readonly message: Message }[] = [];
   private readonly subscribers = new Map<string, Subscriber>();
   private readonly log = new ExecutionLog();
-  /** Which session asked, by the request's msg_id: replies go to that page alone. */
+  /** The session that sent each pending request, by msg_id. A reply goes only to that session's page. */
   private readonly askers = new Map<string, string>();
   private session = "";
   /** Serialises start, restart and shutdown. */
@@ -89,23 +89,23 @@ export class Kernel {
   }
 
   /** Connects a page. @returns functions that forward its messages to the kernel and disconnect it */
-  connect(session: string, outlet: Outlet): { receive(message: ChannelMessage): void; leave(): void } {
+  connect(session: string, socket: Outlet): { receive(message: ChannelMessage): void; leave(): void } {
     const subscriber = this.subscriberFor(session);
-    subscriber.attach(outlet);
+    subscriber.attach(socket);
     // Send the current status, so that a page that connects while a cell runs knows that the kernel is busy.
-    const settled = this.state !== "starting" && this.state !== "restarting";
-    if (settled) outlet.send(this.statusMessage(this.state));
+    const isStartupOver = this.state !== "starting" && this.state !== "restarting";
+    if (isStartupOver) socket.send(this.statusMessage(this.state));
     return {
       receive: (message) => this.receive(session, message),
       leave: () => {
-        if (subscriber.detach(outlet)) this.forgetAbsent();
+        if (subscriber.detach(socket)) this.forgetAbsent();
       },
     };
   }
 
   private subscriberFor(session: string): Subscriber {
-    const known = this.subscribers.get(session);
-    if (known !== undefined) return known;
+    const existingSubscriber = this.subscribers.get(session);
+    if (existingSubscriber !== undefined) return existingSubscriber;
     const subscriber = new Subscriber(session);
     if (this.connections === 0) {
       const latest = this.absent().at(-1);
@@ -117,16 +117,16 @@ export class Kernel {
 
   /** The disconnected pages, in order of disconnection. */
   private absent(): Subscriber[] {
-    const away = [...this.subscribers.values()].filter((subscriber) => !subscriber.connected);
-    return away.toSorted((a, b) => a.awaySince - b.awaySince);
+    const disconnectedPages = [...this.subscribers.values()].filter((subscriber) => !subscriber.connected);
+    return disconnectedPages.toSorted((a, b) => a.awaySince - b.awaySince);
   }
 
   private forgetAbsent(): void {
-    const away = this.absent();
-    // If no page is connected, the last one to leave stays: the next page inherits its backlog.
-    const candidates = this.connections === 0 ? away.slice(0, -1) : away;
-    for (const one of candidates) {
-      if (Date.now() - one.awaySince > awayMsMax) this.subscribers.delete(one.session);
+    const disconnectedPages = this.absent();
+    // If no page is connected, retain the last subscriber: the next page to connect gets its buffered messages.
+    const candidates = this.connections === 0 ? disconnectedPages.slice(0, -1) : disconnectedPages;
+    for (const subscriber of candidates) {
+      if (Date.now() - subscriber.awaySince > maxDisconnectedMs) this.subscribers.delete(subscriber.session);
     }
   }
 
@@ -144,13 +144,13 @@ export class Kernel {
     this.lastActivity = new Date();
     const type = message.header.msg_type;
     if (channel === "iopub" && type === "status") this.follow(message.content["execution_state"]);
-    // Pages take a change of the sender's session for a restart, so one process has one session.
-    const stamped = { channel, message: { ...message, header: { ...message.header, session: this.session } } };
-    this.log.add(stamped);
-    if (channel === "iopub") return this.broadcast(stamped);
-    const asker = this.askers.get(message.parent_header.msg_id ?? "");
+    // Give all messages of a process the same session id, because pages interpret a new id as a restart.
+    const outgoingMessage = { channel, message: { ...message, header: { ...message.header, session: this.session } } };
+    this.log.add(outgoingMessage);
+    if (channel === "iopub") return this.broadcast(outgoingMessage);
+    const requestSession = this.askers.get(message.parent_header.msg_id ?? "");
     if (channel !== "stdin") this.askers.delete(message.parent_header.msg_id ?? "");
-    this.subscribers.get(asker ?? "")?.deliver(stamped);
+    this.subscribers.get(requestSession ?? "")?.deliver(outgoingMessage);
   }
 
   private follow(state: unknown): void {
@@ -190,16 +190,16 @@ export class Kernel {
       throw error;
     }
     this.state = "idle";
-    const waiting = this.waiting;
+    const queuedMessages = this.waiting;
     this.waiting = [];
-    if (waiting.length === 0) this.announce("idle");
-    for (const { channel, message } of waiting) this.current?.send(channel, message);
+    if (queuedMessages.length === 0) this.announce("idle");
+    for (const { channel, message } of queuedMessages) this.current?.send(channel, message);
   }
 
   private async watch(process: KernelProcessLink): Promise<void> {
-    const ending = await process.ended;
-    const [running] = this.log.unfinished();
-    if (process === this.current) this.die(describeEnding(ending, String(running?.content["code"] ?? "")));
+    const exitStatus = await process.ended;
+    const [runningRequest] = this.log.unfinished();
+    if (process === this.current) this.die(describeEnding(exitStatus, String(runningRequest?.content["code"] ?? "")));
   }
 
   /** Handles an unexpected exit of the process. There is no automatic restart. */
@@ -215,16 +215,16 @@ export class Kernel {
   private endRuns(error: { readonly ename: string; readonly evalue: string } | null): void {
     this.waiting = [];
     for (const [index, request] of this.log.unfinished().entries()) {
-      const say = (channel: Channel, type: string, content: Message["content"]): void =>
+      const respond = (channel: Channel, type: string, content: Message["content"]): void =>
         this.publish(channel, createMessage({ type, session: this.session, parent: request.header, content }));
       if (index === 0 && error !== null) {
         const traceback = [`\u001b[31m${error.ename}\u001b[39m: ${error.evalue}`];
-        say("iopub", "error", { ...error, traceback });
-        say("shell", "execute_reply", { status: "error", execution_count: null, ...error, traceback });
+        respond("iopub", "error", { ...error, traceback });
+        respond("shell", "execute_reply", { status: "error", execution_count: null, ...error, traceback });
       } else {
-        say("shell", "execute_reply", { status: "aborted", execution_count: null });
+        respond("shell", "execute_reply", { status: "aborted", execution_count: null });
       }
-      say("iopub", "status", { execution_state: "idle" });
+      respond("iopub", "status", { execution_state: "idle" });
     }
     this.askers.clear();
   }
@@ -247,12 +247,12 @@ export class Kernel {
 
   private async renew(): Promise<void> {
     if (this.closed) throw new Error("the kernel has been shut down");
-    const old = this.current;
+    const oldProcess = this.current;
     this.current = null;
     this.endRuns(null);
     this.state = "restarting";
     this.announce("restarting");
-    await old?.stop();
+    await oldProcess?.stop();
     await this.launch();
   }
 
@@ -261,13 +261,13 @@ export class Kernel {
     return this.inTurn(async () => {
       if (this.closed) return;
       this.closed = true;
-      const old = this.current;
+      const oldProcess = this.current;
       this.current = null;
       this.endRuns(null);
       this.state = "dead";
       this.announce("dead");
       for (const subscriber of this.subscribers.values()) subscriber.close(1000, "the kernel was shut down");
-      await old?.stop();
+      await oldProcess?.stop();
     });
   }
 }

@@ -1,5 +1,5 @@
-// All kernels of the server: starting, listing, ending, and the spare one that is kept ready so that a chapter's first
-// cell need not wait for a compiler to load.
+// Starts, lists and shuts down the server's kernels. A spare process is started in advance, so that a chapter's first
+// cell need not wait for the compiler to load.
 import { randomUUID } from "node:crypto";
 import { notFound } from "./errors";
 import { Kernel } from "./kernel";
@@ -10,10 +10,10 @@ import type { ChannelMessage } from "./wire";
 /** The name of the only kernelspec that this server offers. */
 export const kernelName = "tslab";
 
-/** Kernels that no page is connected to and that run nothing: more than these are ended, the longest unused first. */
-const unusedMax = 3;
+/** The limit on idle kernels without a connected page. Beyond it, the least recently used are shut down. */
+const maxUnusedKernels = 3;
 
-/** A process that can be kept in reserve. */
+/** A kernel process that can be started in advance, as the spare. */
 export interface SparableKernel extends KernelProcessLink {
   readonly alive: boolean;
   kill(): void;
@@ -21,9 +21,9 @@ export interface SparableKernel extends KernelProcessLink {
 
 export interface KernelsOptions {
   readonly start: () => Promise<SparableKernel>;
-  /** Keep a started kernel in reserve: costs its memory, saves its start. */
+  /** Whether to keep a spare process running, which costs memory but saves start-up time. */
   readonly spare: boolean;
-  /** How long after a kernel was taken the next spare is started: its start must not slow the first cell down. */
+  /** The delay before a used spare is replaced, so that the new process does not slow down the first cell. */
   readonly spareDelayMs: number;
 }
 
@@ -62,8 +62,8 @@ export class Kernels {
         this.prepare();
       }, this.options.spareDelayMs).unref();
     }
-    const ready = await spare?.catch(() => null);
-    const process = ready?.alive === true ? ready : await this.options.start();
+    const spareProcess = await spare?.catch(() => null);
+    const process = spareProcess?.alive === true ? spareProcess : await this.options.start();
     if (this.closed) process.kill();
     return process;
   }
@@ -89,8 +89,8 @@ export class Kernels {
     return [...this.kernels.values()].map((kernel) => kernel.model);
   }
 
-  connect(id: string, session: string, outlet: Outlet): { receive(message: ChannelMessage): void; leave(): void } {
-    const connection = this.get(id).connect(session, outlet);
+  connect(id: string, session: string, socket: Outlet): { receive(message: ChannelMessage): void; leave(): void } {
+    const connection = this.get(id).connect(session, socket);
     return {
       receive: connection.receive,
       leave: () => {
@@ -107,18 +107,18 @@ export class Kernels {
   }
 
   private endUnused(): void {
-    const unused = [...this.kernels.values()]
+    const unusedKernels = [...this.kernels.values()]
       .map((kernel) => kernel.model)
       .filter(
         (model) => model.connections === 0 && (model.execution_state === "idle" || model.execution_state === "dead"),
       )
       .toSorted((a, b) => (a.last_activity < b.last_activity ? -1 : 1));
-    for (const { id } of unused.slice(0, Math.max(0, unused.length - unusedMax))) {
+    for (const { id } of unusedKernels.slice(0, Math.max(0, unusedKernels.length - maxUnusedKernels))) {
       this.shutdown(id).catch(() => {});
     }
   }
 
-  /** Ends all kernels. */
+  /** Shuts down all kernels and the spare process. */
   async close(): Promise<void> {
     this.closed = true;
     if (this.spareTimer !== null) clearTimeout(this.spareTimer);

@@ -8,9 +8,9 @@ import { badRequest } from "./errors";
 export const largeBytes = 2 * 1024 * 1024;
 
 export type Question =
-  /** The body of a request to save the file at `path`. */
+  /** Parses the body of a request to save the file at `path`. */
   | { readonly kind: "save"; readonly path: string; readonly body: Uint8Array }
-  /** A notebook's file, as JSON for a client. */
+  /** Reads a notebook's file, and serialises it as JSON for a client. */
   | { readonly kind: "read"; readonly path: string };
 
 export type Answer =
@@ -22,24 +22,25 @@ export class MadeJson {
   constructor(readonly bytes: Uint8Array) {}
 }
 
-async function ask(question: Question): Promise<Extract<Answer, { readonly kind: "done" }>> {
-  const worker = new Worker(join(courseRoot(), "app/dist/server/large-thread.js"), { workerData: question });
-  const answer = await new Promise<Answer>((resolve, reject) => {
+async function runInWorker(request: Question): Promise<Extract<Answer, { readonly kind: "done" }>> {
+  const worker = new Worker(join(courseRoot(), "app/dist/server/large-thread.js"), { workerData: request });
+  const response = await new Promise<Answer>((resolve, reject) => {
     worker.once("message", resolve);
     worker.once("error", reject);
     worker.once("exit", () => reject(new Error("the thread for large notebooks has ended without an answer")));
   });
-  if (answer.kind !== "done") throw answer.kind === "refused" ? badRequest(answer.message) : new Error(answer.message);
-  return answer;
+  if (response.kind !== "done")
+    throw response.kind === "refused" ? badRequest(response.message) : new Error(response.message);
+  return response;
 }
 
-/** Reads a notebook's file. @throws HttpError 400 that says what is wrong with it */
+/** Reads a notebook's file in the worker. @throws HttpError 400 if the notebook is invalid */
 export async function readLarge(path: string): Promise<MadeJson> {
-  return new MadeJson((await ask({ kind: "read", path })).bytes!);
+  return new MadeJson((await runInWorker({ kind: "read", path })).bytes!);
 }
 
-/** The fields of a request to save a file, with the bytes to be written as its `content`. @throws HttpError 400 */
+/** Parses a save request in the worker. The result's `content` holds the bytes to write. @throws HttpError 400 */
 export async function decodeLarge(path: string, body: Uint8Array): Promise<unknown> {
-  const { fields, bytes } = await ask({ kind: "save", path, body });
+  const { fields, bytes } = await runInWorker({ kind: "save", path, body });
   return bytes === undefined ? fields : { ...(fields as object), content: bytes };
 }

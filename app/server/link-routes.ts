@@ -16,14 +16,14 @@ interface LinkServices {
   readonly places: Places;
 }
 
-/** After a first start, the kernel for tabs is ready some seconds later than the server: see app/bin/setup.mjs. */
-const untilBuilt = (): Promise<unknown> | undefined => Reflect.get(globalThis, Symbol.for("distlab.building"));
+/** Waits for a background build (app/bin/setup.mjs), which finishes the browser kernel after the server has started. */
+const waitForBuild = (): Promise<unknown> | undefined => Reflect.get(globalThis, Symbol.for("distlab.building"));
 
 export function linkRoutes(app: FastifyInstance, { reader, places }: LinkServices): void {
   const chapterOf = async (request: FastifyRequest): Promise<string> => {
     const id = parameter(request, "id");
-    const isKnown = (await reader.chapters()).some((chapter) => chapter.id === id && !chapter.own);
-    if (!isKnown) throw notFound(`The course has no chapter "${id}".`);
+    const chapterExists = (await reader.chapters()).some((chapter) => chapter.id === id && !chapter.own);
+    if (!chapterExists) throw notFound(`The course has no chapter "${id}".`);
     return id;
   };
   app.get("/course/chapters/:id/text", async (request) => {
@@ -37,7 +37,7 @@ export function linkRoutes(app: FastifyInstance, { reader, places }: LinkService
     const { opens = "", notebook } = body(request);
     if (typeof opens !== "string") throw badRequest("opens must be a string.");
     if (notebook !== undefined && typeof notebook !== "string") throw badRequest("notebook must be a notebook's text.");
-    await untilBuilt();
+    await waitForBuild();
     const { makeOneFile } = await import("../site/make-one-file");
     const text = await makeOneFile(courseRoot(), { chapter, opens, notebook });
     // Sent as plain text, so that its scripts cannot run in this origin.
@@ -45,10 +45,10 @@ export function linkRoutes(app: FastifyInstance, { reader, places }: LinkService
   });
   app.get("/course/tab-kernel/:file", async (request, reply) => {
     const file = parameter(request, "file");
-    // Code from links checks no answers, so the exercises and solutions are not served.
-    const isName = /^(?!exercises|solutions)[\w-]+\.(?:js|json|wasm|data)$/.test(file);
-    await untilBuilt();
-    const content = isName
+    // Code from a shared link never checks exercises, so the files with exercises and solutions are not served.
+    const isAllowedName = /^(?!exercises|solutions)[\w-]+\.(?:js|json|wasm|data)$/.test(file);
+    await waitForBuild();
+    const content = isAllowedName
       ? await readFile(join(courseRoot(), "app/dist/browser-kernel", file)).catch(() => null)
       : null;
     if (content === null) throw notFound(`The kernel has no file "${file}".`);

@@ -1,8 +1,8 @@
 // The login page for a browser without the token.
 
-/** @param wrong whether a token was given that is not the right one */
-export function loginPage(wrong: boolean): string {
-  const hint = wrong
+/** @param hasWrongToken whether the request had an incorrect token, rather than none */
+export function loginPage(hasWrongToken: boolean): string {
+  const hint = hasWrongToken
     ? "That token is not the right one: the server makes a new one each time it starts."
     : "The address that the server printed when it started has a token in it. Open that address, or copy the token here.";
   return `<!doctype html>

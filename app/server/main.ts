@@ -21,21 +21,22 @@ export interface CourseServer {
   readonly url: string;
   readonly port: number;
   readonly token: string;
-  /** Ends the kernels and stops listening. Can be called again. */
+  /** Shuts down the kernels and stops listening. Safe to call more than once. */
   close(): Promise<void>;
 }
 
-/** How many ports after the default are tried. */
-const portsTried = 50;
-/** How long after listening the spare kernel's start begins: the page's own files come first. */
-const spareAfterMs = 150;
-/** How long after a kernel was taken the next spare is started: the cell that waits for it comes first. */
-const nextSpareAfterMs = 4000;
+/** How many ports are tried, starting with the default. */
+const maxPortAttempts = 50;
+/** The delay before a spare kernel process is started in advance, so that the page's files are served first. */
+const firstSpareDelayMs = 150;
+/** The delay before a used spare process is replaced, so that the new process does not slow down the first cell. */
+const nextSpareDelayMs = 4000;
 
-/** Listens on the first port that is free, of those that may be used. @throws StartError */
+/** Listens on the configured socket or port, or else on the first free port. @returns the port @throws StartError */
 async function listen(app: FastifyInstance, { host, port, socket }: Settings): Promise<number> {
   if (socket !== null) return listenOnSocket(app, socket).then(() => 0);
-  const candidates = port === null ? Array.from({ length: portsTried }, (_, index) => defaultPort + index) : [port];
+  const candidates =
+    port === null ? Array.from({ length: maxPortAttempts }, (_, index) => defaultPort + index) : [port];
   for (const candidate of candidates) {
     try {
       await app.listen({ host, port: candidate });
@@ -44,24 +45,24 @@ async function listen(app: FastifyInstance, { host, port, socket }: Settings): P
     } catch (error) {
       // Windows reports EACCES for ports reserved for other programs, such as Docker.
       const isTaken = ["EADDRINUSE", "EACCES"].includes(errorCode(error) ?? "");
-      if (!isTaken || port !== null) throw explainListen(error, host, candidate);
+      if (!isTaken || port !== null) throw toStartError(error, host, candidate);
     }
   }
-  const last = defaultPort + portsTried - 1;
+  const lastPort = defaultPort + maxPortAttempts - 1;
   throw new StartError(
-    `The ports ${defaultPort} to ${last} are all in use. Name another with --port, or 0 for any free one.`,
+    `The ports ${defaultPort} to ${lastPort} are all in use. Name another with --port, or 0 for any free one.`,
   );
 }
 
 async function listenOnSocket(app: FastifyInstance, path: string): Promise<void> {
-  // A server that was killed leaves its socket behind, and the proxy starts the next one with the same path.
+  // A server that was killed leaves its socket file behind, and JupyterHub's proxy reuses the same path.
   if (lstatSync(path, { throwIfNoEntry: false })?.isSocket() === true) rmSync(path);
   await app.listen({ path }).catch((error: unknown) => {
     throw new StartError(`socket is ${path}, and the server cannot listen there (${errorCode(error)}).`);
   });
 }
 
-function explainListen(error: unknown, host: string, port: number): unknown {
+function toStartError(error: unknown, host: string, port: number): unknown {
   switch (errorCode(error)) {
     case "EADDRINUSE":
       return new StartError(
@@ -82,15 +83,17 @@ function urlHost(host: string): string {
   return host.includes(":") ? `[${host}]` : host;
 }
 
-/** Ends everything on a signal; a second one ends the process at once. The kernels go in every case. */
-function closeOnSignals(close: () => Promise<void>, say: (line: string) => void): () => void {
+/**
+ * Closes the server and exits on a signal. A second signal exits at once. @returns a function that removes the handlers
+ */
+function closeOnSignals(close: () => Promise<void>, log: (line: string) => void): () => void {
   const signals = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 } as const;
   let closing = false;
   const handlers = Object.entries(signals).map(([signal, code]) => {
     const handler = (): void => {
       if (closing) process.exit(code);
       closing = true;
-      say("Stopping the kernels …");
+      log("Stopping the kernels …");
       void close().finally(() => process.exit(signal === "SIGINT" ? 0 : code));
     };
     process.on(signal, handler);
@@ -103,11 +106,11 @@ function closeOnSignals(close: () => Promise<void>, say: (line: string) => void)
 
 interface KernelProcesses {
   start(): Promise<SparableKernel>;
-  /** Ends all of them at once. */
+  /** Kills all kernel processes immediately. */
   killAll(): void;
 }
 
-/** Kernels' processes. Their code, and ZeroMQ with it, is loaded when the first one starts: the page does not wait. */
+/** Starts and kills kernel processes. Their module, with ZeroMQ, is imported lazily so as not to delay the page. */
 function kernelProcesses(root: string, encrypted: boolean): KernelProcesses {
   let kill = (): void => {};
   return {
@@ -127,7 +130,7 @@ function kernelProcesses(root: string, encrypted: boolean): KernelProcesses {
  */
 export async function startServer(options: StartServerOptions): Promise<CourseServer> {
   const settings = checkOptions(options);
-  const say = (line: string): void => {
+  const log = (line: string): void => {
     if (options.quiet !== true) console.log(line);
   };
   const processes = kernelProcesses(
@@ -137,14 +140,14 @@ export async function startServer(options: StartServerOptions): Promise<CourseSe
   const kernels = new Kernels({
     start: processes.start,
     spare: settings.spareKernel,
-    spareDelayMs: nextSpareAfterMs,
+    spareDelayMs: nextSpareDelayMs,
   });
   let security: Security | null = null;
   const app = await createApp({
     root: settings.root,
     learner: settings.learner,
     pageFolder: settings.pageFolder,
-    security: () => security ?? unready(),
+    security: () => security ?? throwNotReady(),
     kernels,
     grader: settings.grader,
     checkMsMax: settings.checkMsMax,
@@ -152,43 +155,43 @@ export async function startServer(options: StartServerOptions): Promise<CourseSe
   });
   const port = await listen(app, settings);
   security = new Security({ ...settings, port });
-  const leaveFormerPorts = await listenOnFormerPorts(app, settings, port);
-  const place = options.notebook === undefined ? "" : `#/${encodeURIComponent(options.notebook)}`;
-  const url = `http://${urlHost(settings.host)}:${port}/?token=${settings.token}${place}`;
+  const closePreviousPorts = await listenOnFormerPorts(app, settings, port);
+  const fragment = options.notebook === undefined ? "" : `#/${encodeURIComponent(options.notebook)}`;
+  const url = `http://${urlHost(settings.host)}:${port}/?token=${settings.token}${fragment}`;
 
-  let closed: Promise<void> | null = null;
-  const spareTimer = setTimeout(() => kernels.prepare(), spareAfterMs);
+  let closePromise: Promise<void> | null = null;
+  const spareTimer = setTimeout(() => kernels.prepare(), firstSpareDelayMs);
   const stop = async (): Promise<void> => {
     clearTimeout(spareTimer);
-    forgetSignals();
-    leaveFormerPorts();
+    removeSignalHandlers();
+    closePreviousPorts();
     await Promise.all([kernels.close(), app.close()]);
     process.off("exit", processes.killAll);
   };
-  const close = (): Promise<void> => (closed ??= stop());
+  const close = (): Promise<void> => (closePromise ??= stop());
   process.on("exit", processes.killAll);
-  const forgetSignals = options.handleSignals === false ? () => {} : closeOnSignals(close, say);
+  const removeSignalHandlers = options.handleSignals === false ? () => {} : closeOnSignals(close, log);
 
-  announce(settings, url, say);
+  printStartMessage(settings, url, log);
   if (options.openBrowser === true && settings.socket === null) openInBrowser(url);
-  const written = ["notebooks", "exercises", copiesFolder];
-  void Promise.all(written.map((folder) => sweepTemporaries(join(settings.learner, folder))));
+  const writableFolders = ["notebooks", "exercises", copiesFolder];
+  void Promise.all(writableFolders.map((folder) => sweepTemporaries(join(settings.learner, folder))));
   return { url, port, token: settings.token, close };
 }
 
-function unready(): never {
+function throwNotReady(): never {
   throw new Error("a request came before the server was ready");
 }
 
-function announce(settings: Settings, url: string, say: (line: string) => void): void {
-  say(`\ndistlab is ready: ${settings.socket ?? url}\n`);
+function printStartMessage(settings: Settings, url: string, log: (line: string) => void): void {
+  log(`\ndistlab is ready: ${settings.socket ?? url}\n`);
   if (settings.unsaved !== null) console.warn(settings.unsaved);
-  else if (settings.learner !== settings.root) say(`Your answers and notebooks are saved in ${settings.learner}`);
+  else if (settings.learner !== settings.root) log(`Your answers and notebooks are saved in ${settings.learner}`);
   if (!isLoopback(settings.host)) {
     console.warn(
       `Warning: the server listens on ${settings.host}, so other machines can reach it. Whoever knows the address ` +
         "with its token can run programs as you, and the connection is not encrypted.",
     );
   }
-  say("Ctrl-C stops it.");
+  log("Ctrl-C stops it.");
 }

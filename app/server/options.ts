@@ -7,15 +7,15 @@ import { homeVariable } from "../course/places";
 import type { Grader } from "../course/contract";
 import { newToken } from "./security";
 
-/** Tried first when no port is asked for, then the ones after it. */
+/** The first port to try if none is specified. If it is in use, the following ports are tried. */
 export const defaultPort = 8800;
 
 export interface StartServerOptions {
   /** The course's folder. */
   readonly root: string;
-  /** Where everything is saved. Default: the course's folder. */
+  /** The folder in which the learner's work is saved. Default: the course's folder. */
   readonly learner?: string;
-  /** 0 to 65535; 0 takes any free one. Default: the first free one from 8800 on. */
+  /** The port to listen on; 0 takes any free one. Default: the first free one from 8800 on. */
   readonly port?: number;
   /** The address to listen on. Default 127.0.0.1: only this machine. */
   readonly host?: string;
@@ -33,7 +33,7 @@ export interface StartServerOptions {
   readonly quiet?: boolean;
   /** Further origins under which browsers reach the server, as behind a proxy: "https://name.example". */
   readonly origins?: readonly string[];
-  /** The built page. Default: app/dist/page in the course's folder. */
+  /** The folder of the built page. Default: app/dist/page in the course's folder. */
   readonly pageFolder?: string;
   /** Keeps a started kernel in reserve, so that a chapter's first cell runs at once. Default true. */
   readonly spareKernel?: boolean;
@@ -41,20 +41,17 @@ export interface StartServerOptions {
   readonly handleSignals?: boolean;
   /** Checks answers, and provides hints and solutions. Default: none. */
   readonly grader?: Grader;
-  /**
-   * Milliseconds after which a check that does not end is given up, at least 1. Default: an hour; a grader has limits
-   * of its own.
-   */
+  /** The timeout for checking an exercise, at least 1 ms. Default: an hour, since the grader has its own limits. */
   readonly checkMsMax?: number;
 }
 
 export interface Settings {
   readonly root: string;
   readonly learner: string;
-  /** Why nothing can be saved; null when it can. */
+  /** The warning to print if the learner's folder is not writable; otherwise null. */
   readonly unsaved: string | null;
   readonly host: string;
-  /** Null: the first free one from the default on. */
+  /** The port to listen on. With null, the first free one from `defaultPort` on is used. */
   readonly port: number | null;
   readonly socket: string | null;
   readonly token: string;
@@ -101,7 +98,7 @@ function checkToken(token: string | undefined): string {
   throw new StartError("token must have at least 16 characters, each a letter, a digit or one of - . _ ~");
 }
 
-function checkMs(milliseconds: number | undefined): number {
+function checkTimeout(milliseconds: number | undefined): number {
   if (milliseconds === undefined) return 3_600_000;
   if (milliseconds >= 1 && milliseconds <= 2 ** 31 - 1) return milliseconds;
   throw new StartError(`checkMsMax is ${milliseconds}; it must be a number of milliseconds from 1 to 2147483647.`);
@@ -115,8 +112,8 @@ function checkOrigin(origin: string): string {
   );
 }
 
-/** Why .distlab/ cannot be written, or null. Tries a real write, since permission checks can be wrong. */
-function whyUnsaved(learner: string): string | null {
+/** Returns a warning if .distlab/ is not writable, or null. Tries a real write, as permission checks can be wrong. */
+function checkWritable(learner: string): string | null {
   const folder = join(learner, ".distlab");
   try {
     mkdirSync(folder, { recursive: true });
@@ -125,9 +122,9 @@ function whyUnsaved(learner: string): string | null {
     rmSync(probe);
     return null;
   } catch (error) {
-    const why = errorCode(error) ?? (error instanceof Error ? error.message : String(error));
+    const reason = errorCode(error) ?? (error instanceof Error ? error.message : String(error));
     return (
-      `What you do is not saved: the folder ${learner} cannot be written (${why}). ` +
+      `What you do is not saved: the folder ${learner} cannot be written (${reason}). ` +
       `Name one of your own: ${homeVariable}=FOLDER distlab start`
     );
   }
@@ -147,12 +144,12 @@ function requireCourse(root: string): void {
  * The secret that signs cookies: stored on disk if possible, so that a page that is open survives a restart of the
  * server.
  */
-function keptSecret(learner: string, unsaved: string | null): string {
+function loadOrCreateSecret(learner: string, readOnlyWarning: string | null): string {
   const path = join(learner, ".distlab", "cookie-secret");
-  const kept = existsSync(path) ? readFileSync(path, "utf8").trim() : "";
-  if (/^[0-9a-f]{64}$/.test(kept)) return kept;
+  const storedSecret = existsSync(path) ? readFileSync(path, "utf8").trim() : "";
+  if (/^[0-9a-f]{64}$/.test(storedSecret)) return storedSecret;
   const secret = randomBytes(32).toString("hex");
-  if (unsaved === null) writeFileSync(path, `${secret}\n`, { mode: 0o600 });
+  if (readOnlyWarning === null) writeFileSync(path, `${secret}\n`, { mode: 0o600 });
   return secret;
 }
 
@@ -166,20 +163,20 @@ export function checkOptions(options: StartServerOptions): Settings {
   const origins = (options.origins ?? []).map(checkOrigin);
   requireCourse(root);
   const learner = resolve(options.learner ?? root);
-  const unsaved = whyUnsaved(learner);
+  const readOnlyWarning = checkWritable(learner);
   return {
     root,
     learner,
-    unsaved,
+    unsaved: readOnlyWarning,
     host: options.host ?? "127.0.0.1",
     port,
     socket,
     token,
-    secret: keptSecret(learner, unsaved),
+    secret: loadOrCreateSecret(learner, readOnlyWarning),
     origins,
     pageFolder: options.pageFolder ?? join(root, "app", "dist", "page"),
     spareKernel: options.spareKernel ?? true,
     grader: options.grader ?? null,
-    checkMsMax: checkMs(options.checkMsMax),
+    checkMsMax: checkTimeout(options.checkMsMax),
   };
 }

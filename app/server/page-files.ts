@@ -6,10 +6,10 @@ import fastifyStatic from "@fastify/static";
 import type { FastifyInstance } from "fastify";
 
 /** Assets that a browser never renders as a document. */
-const part = /\.(?:js|css|woff2)$/;
+const assetPattern = /\.(?:js|css|woff2)$/;
 
 /** Headers that an immutable asset does not need. */
-const needless = [
+const unneededAssetHeaders = [
   "Content-Security-Policy",
   "Permissions-Policy",
   "Cross-Origin-Opener-Policy",
@@ -18,8 +18,8 @@ const needless = [
   "Accept-Ranges",
 ];
 
-/** The digest that esbuild puts before the extension: "main-5QX7KDPL.js". */
-const digestInName = /-[A-Z0-9]{8}\.\w+(?:\.map)?$/;
+/** Matches the content hash that esbuild puts before the extension: "main-5QX7KDPL.js". */
+const hashedNamePattern = /-[A-Z0-9]{8}\.\w+(?:\.map)?$/;
 
 export async function pageRoutes(app: FastifyInstance, folder: string): Promise<void> {
   if (!existsSync(join(folder, "index.html"))) {
@@ -31,9 +31,9 @@ export async function pageRoutes(app: FastifyInstance, folder: string): Promise<
   await app.register(async (scope) => {
     scope.addHook("onSend", async (request, reply, payload) => {
       const path = request.url.split("?", 1)[0] ?? "";
-      const forGood = reply.statusCode < 400 && digestInName.test(path);
-      if (forGood && part.test(path)) for (const name of needless) reply.removeHeader(name);
-      reply.header("Cache-Control", forGood ? "private, max-age=31536000, immutable" : "no-cache");
+      const isImmutable = reply.statusCode < 400 && hashedNamePattern.test(path);
+      if (isImmutable && assetPattern.test(path)) for (const name of unneededAssetHeaders) reply.removeHeader(name);
+      reply.header("Cache-Control", isImmutable ? "private, max-age=31536000, immutable" : "no-cache");
       return payload;
     });
     await scope.register(fastifyStatic, { root: folder, preCompressed: true, cacheControl: false });

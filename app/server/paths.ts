@@ -1,6 +1,6 @@
-// Access control and resolution of paths. The learner's files are in the learner's folder, the rest in the course's
-// (app/course/places.ts). Every path that comes over the network passes through here, twice: once as it was written,
-// once as the disk resolves it (links, short names, other case), and both must be allowed.
+// Resolves the paths in requests to files, and controls access to them. The learner's folder overlays the course's
+// folder. Each path is checked twice: as requested, and as the file system resolves it (symlinks, Windows short names,
+// letter case). Both forms must be allowed.
 import { lstat, realpath } from "node:fs/promises";
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
@@ -9,55 +9,59 @@ import { errorCode, makeFolder } from "../work/disk/files";
 import type { Places } from "../course/places";
 import { forbidden, fromFileSystem, notFound } from "./errors";
 
-/** What may be done below a top-level folder. Everything that is not listed does not exist for the server. */
-const folders: Readonly<Record<string, "read" | "write">> = {
+/** The access allowed in each top-level folder. The server treats other folders as if they did not exist. */
+const folderAccess: Readonly<Record<string, "read" | "write">> = {
   notebooks: "write",
   exercises: "write",
   docs: "read",
   lib: "read",
 };
 
-const neverServed = new Set(["node_modules", "dist", "__pycache__"]);
-const rootFile = /^[^/]+\.md$/i;
+const blockedNames = new Set(["node_modules", "dist", "__pycache__"]);
+const rootMarkdownPattern = /^[^/]+\.md$/i;
 // Reserved device names on Windows, with any extension.
-const device = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
-// Forbidden in names: control characters, backslashes and NTFS streams; on Windows, all its reserved characters.
-// Elsewhere "What is 1 % of 50?.ipynb" is a name like any other.
-const unsafe = process.platform === "win32" ? /[\p{Cc}\\:*?"<>|]/u : /[\p{Cc}\\]|::/u;
+const deviceNamePattern = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
+// Forbidden in names: control characters, backslashes and NTFS streams ("::"). Windows's other reserved characters,
+// such as "?", are forbidden only on Windows.
+const unsafeCharacterPattern = process.platform === "win32" ? /[\p{Cc}\\:*?"<>|]/u : /[\p{Cc}\\]|::/u;
 
 export type Access = "read" | "write";
 
 export interface CoursePath {
   /** The API path: separated by `/`, with none at either end. The root is "". */
   readonly api: string;
-  /** Where it is on the disk, all links resolved. */
+  /** The path on disk, with all symlinks resolved. */
   readonly absolute: string;
   readonly exists: boolean;
-  /** For a folder of the learner's: the course's folder of the same name, whose files show there too. */
+  /** For a path in the learner's folder: the same path in the course, if it exists. A folder listing merges both. */
   readonly below?: string;
-  /** For a file of the course's that is saved in the learner's folder: that folder. */
+  /** For a course file that the learner has no copy of: the learner's folder, where a save would write it. */
   readonly savedIn?: string;
 }
 
-function safeSegment(segment: string): boolean {
+function isSafeSegment(segment: string): boolean {
   if (segment === "" || segment.startsWith(".") || /[. ]$/.test(segment)) return false;
-  return !unsafe.test(segment) && !device.test(segment) && !neverServed.has(segment.toLowerCase());
+  return (
+    !unsafeCharacterPattern.test(segment) &&
+    !deviceNamePattern.test(segment) &&
+    !blockedNames.has(segment.toLowerCase())
+  );
 }
 
 /**
- * Whether the course's rules allow `path` (with `/`, relative to the course). Case does not matter, since it does not
- * matter to some disks.
+ * Whether this access to `path` (with `/`, relative to the course) is allowed. Ignores case, as some file systems do.
  */
 export function allowed(path: string, access: Access): boolean {
   if (path === "") return access === "read";
   const segments = path.split("/");
-  if (!segments.every(safeSegment)) return false;
-  const top = topOf(path);
-  if (Object.hasOwn(folders, top)) return access === "read" || (folders[top] === "write" && segments.length > 1);
-  return access === "read" && segments.length === 1 && rootFile.test(path);
+  if (!segments.every(isSafeSegment)) return false;
+  const topFolder = topFolderOf(path);
+  if (Object.hasOwn(folderAccess, topFolder))
+    return access === "read" || (folderAccess[topFolder] === "write" && segments.length > 1);
+  return access === "read" && segments.length === 1 && rootMarkdownPattern.test(path);
 }
 
-/** The real path of the deepest part that exists, and the segments below it that do not. */
+/** Splits a path into the real path of its longest existing prefix, and the remaining segments. */
 async function resolveExisting(absolute: string): Promise<{ real: string; missing: string[] }> {
   const missing: string[] = [];
   let current = absolute;
@@ -79,7 +83,7 @@ async function resolveExisting(absolute: string): Promise<{ real: string; missin
 const chapterName = (path: string): string | null => /^notebooks\/([^/]+\.ipynb)$/i.exec(path)?.[1] ?? null;
 
 /** Converts a task's file system errors to HTTP errors that name the client's path. */
-async function explained<Result>(path: string, task: Promise<Result>): Promise<Result> {
+async function withHttpErrors<Result>(path: string, task: Promise<Result>): Promise<Result> {
   try {
     return await task;
   } catch (error) {
@@ -87,12 +91,12 @@ async function explained<Result>(path: string, task: Promise<Result>): Promise<R
   }
 }
 
-/** The folder with all links resolved, whether it is there yet or not. */
-function realPlace(folder: string): string {
-  return existsSync(folder) ? realpathSync.native(folder) : join(realPlace(dirname(folder)), basename(folder));
+/** Resolves the symlinks in a folder's path, even if the folder does not exist yet. */
+function realPathOf(folder: string): string {
+  return existsSync(folder) ? realpathSync.native(folder) : join(realPathOf(dirname(folder)), basename(folder));
 }
 
-const topOf = (path: string): string => (path.split("/")[0] ?? "").toLowerCase();
+const topFolderOf = (path: string): string => (path.split("/")[0] ?? "").toLowerCase();
 
 export class CoursePaths implements Places {
   readonly course: string;
@@ -105,51 +109,62 @@ export class CoursePaths implements Places {
    */
   constructor(course: string, learner = course) {
     this.course = realpathSync.native(course);
-    this.learner = realPlace(learner);
+    this.learner = realPathOf(learner);
     this.copies = new ChapterCopies(this);
   }
 
   /**
-   * Resolves a requested path to a path on disk. Writing goes to the learner's folder, and to the learner's own copy of
-   * a chapter, which is made if there is none.
-   * @throws HttpError 404 for what the course does not have or does not show, 403 for what may only be read
+   * Resolves a requested path to a path on disk. Writes go to the learner's folder. Writing a chapter first creates the
+   * learner's copy of it, if there is none.
+   * @throws HttpError 404 for a path that is not served, 403 for a write to a read-only path
    */
   async resolve(requested: string, access: Access): Promise<CoursePath> {
-    const api = requested.replace(/^\//, "").replace(/\/$/, "");
-    this.require(api, access, api);
-    const isOne = this.learner === this.course;
-    const { inside, ...theirs } = await this.within(this.course, api, isOne ? access : "read");
-    if (folders[topOf(api)] !== "write") return { api, ...theirs };
-    const own = isOne ? theirs : await this.within(this.learner, api, access);
-    const chapter = isOne || !own.exists ? chapterName(inside) : null;
+    const apiPath = requested.replace(/^\//, "").replace(/\/$/, "");
+    this.require(apiPath, access, apiPath);
+    const isSameFolder = this.learner === this.course;
+    const { inside: relativePath, ...courseEntry } = await this.within(
+      this.course,
+      apiPath,
+      isSameFolder ? access : "read",
+    );
+    if (folderAccess[topFolderOf(apiPath)] !== "write") return { api: apiPath, ...courseEntry };
+    const learnerEntry = isSameFolder ? courseEntry : await this.within(this.learner, apiPath, access);
+    const chapter = isSameFolder || !learnerEntry.exists ? chapterName(relativePath) : null;
     if (chapter !== null) {
       const copy = access === "write" ? this.copies.make(chapter) : this.copies.find(chapter);
-      const absolute = await explained(api, copy);
-      if (absolute !== null) return { api, absolute, exists: true };
+      const absolute = await withHttpErrors(apiPath, copy);
+      if (absolute !== null) return { api: apiPath, absolute, exists: true };
     }
-    if (isOne) return { api, ...theirs };
-    if (access === "read" && !own.exists) return { api, ...theirs, savedIn: this.learner };
-    if (access === "write") await explained(api, makeFolder(join(this.learner, topOf(api))));
-    return { api, absolute: own.absolute, exists: own.exists, ...(theirs.exists ? { below: theirs.absolute } : {}) };
+    if (isSameFolder) return { api: apiPath, ...courseEntry };
+    if (access === "read" && !learnerEntry.exists) return { api: apiPath, ...courseEntry, savedIn: this.learner };
+    if (access === "write") await withHttpErrors(apiPath, makeFolder(join(this.learner, topFolderOf(apiPath))));
+    return {
+      api: apiPath,
+      absolute: learnerEntry.absolute,
+      exists: learnerEntry.exists,
+      ...(courseEntry.exists ? { below: courseEntry.absolute } : {}),
+    };
   }
 
   private async within(
     root: string,
-    api: string,
+    apiPath: string,
     access: Access,
   ): Promise<{ absolute: string; inside: string; exists: boolean }> {
-    const found = await explained(api, resolveExisting(join(root, ...api.split("/"))));
-    const absolute = join(found.real, ...found.missing);
-    const inside = relative(root, absolute).split(sep).join("/");
-    this.require(inside, access, api);
-    return { absolute, inside, exists: found.missing.length === 0 };
+    const resolution = await withHttpErrors(apiPath, resolveExisting(join(root, ...apiPath.split("/"))));
+    const absolute = join(resolution.real, ...resolution.missing);
+    const relativePath = relative(root, absolute).split(sep).join("/");
+    this.require(relativePath, access, apiPath);
+    return { absolute, inside: relativePath, exists: resolution.missing.length === 0 };
   }
 
-  private require(path: string, access: Access, shown: string): void {
+  private require(path: string, access: Access, requestedPath: string): void {
     if (allowed(path, access)) return;
-    if (access === "write" && path !== "" && path.split("/").every(safeSegment)) {
-      throw forbidden(`"${shown}" may not be written: the course's page writes in notebooks/ and exercises/ only.`);
+    if (access === "write" && path !== "" && path.split("/").every(isSafeSegment)) {
+      throw forbidden(
+        `"${requestedPath}" may not be written: the course's page writes in notebooks/ and exercises/ only.`,
+      );
     }
-    throw notFound(`There is no "${shown}" in this course.`);
+    throw notFound(`There is no "${requestedPath}" in this course.`);
   }
 }

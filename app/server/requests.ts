@@ -15,8 +15,8 @@ export function parameter(request: FastifyRequest, name: string): string {
 export function queryField(request: FastifyRequest, name: string): string | undefined {
   const query = request.query;
   const value: unknown = isFields(query) ? query[name] : undefined;
-  const one: unknown = Array.isArray(value) ? value.at(-1) : value;
-  return typeof one === "string" ? one : undefined;
+  const lastValue: unknown = Array.isArray(value) ? value.at(-1) : value;
+  return typeof lastValue === "string" ? lastValue : undefined;
 }
 
 /** A field of the query that must be one of `choices`. @throws HttpError 400 */
@@ -27,10 +27,10 @@ export function choice<Choice extends string>(
 ): Choice | undefined {
   const value = queryField(request, name);
   if (value === undefined) return undefined;
-  const found = choices.find((one) => one === value);
-  if (found === undefined)
+  const match = choices.find((candidate) => candidate === value);
+  if (match === undefined)
     throw badRequest(`${name} is ${JSON.stringify(value)}; it must be one of ${choices.join(", ")}.`);
-  return found;
+  return match;
 }
 
 /** The body, which must be a JSON object or empty. @throws HttpError 400 */

@@ -16,10 +16,10 @@ export interface SecurityOptions {
   /** The address that the server listens on. */
   readonly host: string;
   readonly port: number;
-  /** The private socket that it listens on instead. */
+  /** The private Unix socket that the server listens on instead of a port. */
   readonly socket?: string | null;
   readonly token: string;
-  /** Signs the cookie; the same after a restart, so that an open page can go on. */
+  /** The key that signs the login cookie. It survives a restart, so that open pages stay logged in. */
   readonly secret: string;
   /** Further origins ("https://name.example") from which the page is served to the browser, as behind a proxy. */
   readonly origins: readonly string[];
@@ -37,13 +37,13 @@ export function newToken(): string {
   return randomBytes(24).toString("hex");
 }
 
-function fixedLength(text: string): Buffer {
+function sha256(text: string): Buffer {
   return createHash("sha256").update(text).digest();
 }
 
 /** Compares secrets in constant time. */
-export function sameSecret(given: string, expected: string): boolean {
-  return timingSafeEqual(fixedLength(given), fixedLength(expected));
+export function sameSecret(actual: string, expected: string): boolean {
+  return timingSafeEqual(sha256(actual), sha256(expected));
 }
 
 /** True for the addresses that only this machine can reach. */
@@ -57,7 +57,7 @@ function hostName(header: string): string | null {
 }
 
 /** An IP address is not subject to DNS rebinding, so a server that is open to the network accepts any as Host. */
-function isAddress(name: string): boolean {
+function isIpAddress(name: string): boolean {
   return isIP(name.replace(/^\[(.*)\]$/, "$1")) !== 0;
 }
 
@@ -68,7 +68,7 @@ export function pathPrefix({ headers }: RequestFacts): string {
 
 export class Security {
   readonly cookieName: string;
-  /** False on a private socket, where there is no cookie either. */
+  /** Whether requests need the token or the login cookie. False on a private Unix socket. */
   readonly needsToken: boolean;
   private readonly cookieValue: string;
   private readonly hosts: ReadonlySet<string>;
@@ -80,47 +80,47 @@ export class Security {
     this.cookieName = `distlab-${options.port}`;
     this.cookieValue = createHmac("sha256", options.secret).update("distlab cookie").digest("hex");
     this.anyAddress = !isLoopback(options.host);
-    const own = this.anyAddress ? [options.host, hostname(), `${hostname()}.local`] : [options.host];
-    const trusted = options.origins.map((origin) => new URL(origin).host);
-    this.hosts = new Set([...loopbackNames, ...own, ...trusted].map((name) => name.toLowerCase()));
+    const ownNames = this.anyAddress ? [options.host, hostname(), `${hostname()}.local`] : [options.host];
+    const proxyHosts = options.origins.map((origin) => new URL(origin).host);
+    this.hosts = new Set([...loopbackNames, ...ownNames, ...proxyHosts].map((name) => name.toLowerCase()));
   }
 
   /** Why a request fails the host or origin check; null if it passes. */
-  refusal(facts: RequestFacts): string | null {
-    const host = facts.headers.host ?? "";
+  refusal(request: RequestFacts): string | null {
+    const host = request.headers.host ?? "";
     const name = hostName(host);
     if (name === null || !(this.hosts.has(name) || this.hosts.has(host.toLowerCase()) || this.allowsOtherName(name))) {
       return `This server does not answer to the name ${JSON.stringify(host)}.`;
     }
-    const origin = facts.headers.origin;
+    const origin = request.headers.origin;
     if (origin !== undefined) {
       return this.isOwnOrigin(origin, host) ? null : `Requests from ${JSON.stringify(origin)} are not accepted.`;
     }
-    return this.isForeignFetch(facts) ? "Requests from other sites are not accepted." : null;
+    return this.isForeignFetch(request) ? "Requests from other sites are not accepted." : null;
   }
 
   private allowsOtherName(name: string): boolean {
-    return !this.needsToken || (this.anyAddress && isAddress(name));
+    return !this.needsToken || (this.anyAddress && isIpAddress(name));
   }
 
   private isOwnOrigin(origin: string, host: string): boolean {
     return origin === `http://${host}` || origin === `https://${host}` || this.options.origins.includes(origin);
   }
 
-  /** Browsers say where a request comes from even when they send no Origin. Following a link to us is allowed. */
+  /** Detects a cross-site request without an Origin header, by Sec-Fetch-Site. Following a link here is allowed. */
   private isForeignFetch({ method, headers }: RequestFacts): boolean {
     const site = headers["sec-fetch-site"];
     if (site === undefined || site === "same-origin" || site === "none") return false;
-    const follows = headers["sec-fetch-mode"] === "navigate" && headers["sec-fetch-dest"] === "document";
-    return !(follows && method === "GET");
+    const isNavigation = headers["sec-fetch-mode"] === "navigate" && headers["sec-fetch-dest"] === "document";
+    return !(isNavigation && method === "GET");
   }
 
-  isLoggedIn(facts: RequestFacts): boolean {
+  isLoggedIn(request: RequestFacts): boolean {
     if (!this.needsToken) return true;
-    const header = /^(?:token|bearer)\s+(\S+)$/i.exec(facts.headers.authorization ?? "")?.[1];
+    const header = /^(?:token|bearer)\s+(\S+)$/i.exec(request.headers.authorization ?? "")?.[1];
     if (header !== undefined) return sameSecret(header, this.options.token);
-    if (facts.queryToken !== null) return sameSecret(facts.queryToken, this.options.token);
-    return this.cookies(facts.headers.cookie ?? "").some((value) => sameSecret(value, this.cookieValue));
+    if (request.queryToken !== null) return sameSecret(request.queryToken, this.options.token);
+    return this.cookies(request.headers.cookie ?? "").some((value) => sameSecret(value, this.cookieValue));
   }
 
   /** The login cookies of all ports: after a restart on another port, an open page still has the earlier one. */
@@ -131,7 +131,7 @@ export class Security {
     });
   }
 
-  /** For `Set-Cookie`. Scripts cannot read it, and other sites' requests do not carry it. */
+  /** The `Set-Cookie` header for a login. Scripts cannot read the cookie, and cross-site fetches do not send it. */
   cookie(prefix = ""): string {
     return `${this.cookieName}=${this.cookieValue}; Path=${prefix}/; HttpOnly; SameSite=Lax; Max-Age=31536000`;
   }

@@ -1,4 +1,4 @@
-// Sessions tie a notebook's path to its kernel, so that a reload and a second tab find the same one.
+// Jupyter's sessions map a notebook's path to its kernel, so that a reloaded page or a second tab gets the same kernel.
 import { randomUUID } from "node:crypto";
 import { badRequest, HttpError, notFound } from "./errors";
 import type { KernelModel } from "./kernel";
@@ -20,7 +20,7 @@ export interface SessionModel {
   readonly name: string;
   readonly type: string;
   readonly kernel: KernelModel;
-  /** The older form of path and name, for notebooks. */
+  /** A notebook's path and name again, in the form that older Jupyter clients read. */
   readonly notebook?: { readonly path: string; readonly name: string };
 }
 
@@ -31,9 +31,9 @@ export interface SessionRequest {
   readonly kernel?: { readonly id?: unknown; readonly name?: unknown } | null;
 }
 
-const text = (value: unknown): value is string => typeof value === "string";
+const isString = (value: unknown): value is string => typeof value === "string";
 
-/** @throws HttpError 501, as Jupyter's server answers */
+/** @throws HttpError 501 for an unknown kernel name, as Jupyter Server does */
 export function requireKernelName(name: unknown): void {
   if (name === undefined || name === null || name === kernelName) return;
   throw new HttpError(
@@ -68,7 +68,7 @@ export class Sessions {
   }
 
   private find(id: string): Session {
-    const session = this.present().find((one) => one.id === id);
+    const session = this.present().find((candidate) => candidate.id === id);
     if (session === undefined) throw notFound(`There is no session ${id}.`);
     return session;
   }
@@ -78,50 +78,50 @@ export class Sessions {
     return session.type === "notebook" ? { ...model, notebook: { path: session.path, name: session.name } } : model;
   }
 
-  /** The path's session; a new one with a new kernel if there is none. A dead kernel is started again for it. */
+  /** Returns the path's session, and restarts its kernel if that has died. Creates the session if there is none. */
   async open(request: SessionRequest): Promise<SessionModel> {
-    if (!text(request.path) || request.path === "") throw badRequest("Missing field in JSON data: path");
-    if (!text(request.type)) throw badRequest("Missing field in JSON data: type");
+    if (!isString(request.path) || request.path === "") throw badRequest("Missing field in JSON data: path");
+    if (!isString(request.type)) throw badRequest("Missing field in JSON data: type");
     const { path, type } = request;
     const existing = this.present().find((session) => session.path === path);
     if (existing !== undefined) {
       await this.kernels.get(existing.kernelId).revive();
       return this.model(existing);
     }
-    const name = text(request.name) ? request.name : path.slice(path.lastIndexOf("/") + 1);
+    const name = isString(request.name) ? request.name : path.slice(path.lastIndexOf("/") + 1);
     const session = { id: randomUUID(), path, name, type, kernelId: this.kernelFor(request.kernel) };
     this.sessions.set(session.id, session);
     return this.model(session);
   }
 
-  private kernelFor(wanted: SessionRequest["kernel"]): string {
-    if (text(wanted?.id) && this.kernels.has(wanted.id)) return wanted.id;
-    requireKernelName(wanted?.name);
+  private kernelFor(requestedKernel: SessionRequest["kernel"]): string {
+    if (isString(requestedKernel?.id) && this.kernels.has(requestedKernel.id)) return requestedKernel.id;
+    requireKernelName(requestedKernel?.name);
     return this.kernels.start().id;
   }
 
-  /** Renames, moves, or gives another kernel; the old kernel is then shut down unless another session uses it. */
+  /** Updates a session's path, name, type or kernel. A replaced kernel is shut down unless another session uses it. */
   async change(id: string, request: SessionRequest): Promise<SessionModel> {
-    const before = this.find(id);
-    const kernelId = this.changedKernel(before, request.kernel);
-    const after: Session = {
+    const oldSession = this.find(id);
+    const kernelId = this.changedKernel(oldSession, request.kernel);
+    const newSession: Session = {
       id,
-      path: text(request.path) ? request.path : before.path,
-      name: text(request.name) ? request.name : before.name,
-      type: text(request.type) ? request.type : before.type,
+      path: isString(request.path) ? request.path : oldSession.path,
+      name: isString(request.name) ? request.name : oldSession.name,
+      type: isString(request.type) ? request.type : oldSession.type,
       kernelId,
     };
-    this.sessions.set(id, after);
-    if (kernelId !== before.kernelId) await this.release(before.kernelId);
-    return this.model(after);
+    this.sessions.set(id, newSession);
+    if (kernelId !== oldSession.kernelId) await this.release(oldSession.kernelId);
+    return this.model(newSession);
   }
 
-  private changedKernel(session: Session, wanted: SessionRequest["kernel"]): string {
-    if (text(wanted?.id)) {
-      if (!this.kernels.has(wanted.id)) throw badRequest(`No such kernel: ${wanted.id}`);
-      return wanted.id;
+  private changedKernel(session: Session, requestedKernel: SessionRequest["kernel"]): string {
+    if (isString(requestedKernel?.id)) {
+      if (!this.kernels.has(requestedKernel.id)) throw badRequest(`No such kernel: ${requestedKernel.id}`);
+      return requestedKernel.id;
     }
-    return text(wanted?.name) ? this.kernelFor({ name: wanted.name }) : session.kernelId;
+    return isString(requestedKernel?.name) ? this.kernelFor({ name: requestedKernel.name }) : session.kernelId;
   }
 
   async close(id: string): Promise<void> {
@@ -131,7 +131,7 @@ export class Sessions {
   }
 
   private async release(kernelId: string): Promise<void> {
-    const used = [...this.sessions.values()].some((session) => session.kernelId === kernelId);
-    if (!used && this.kernels.has(kernelId)) await this.kernels.shutdown(kernelId);
+    const isInUse = [...this.sessions.values()].some((session) => session.kernelId === kernelId);
+    if (!isInUse && this.kernels.has(kernelId)) await this.kernels.shutdown(kernelId);
   }
 }

@@ -4,7 +4,7 @@ import { sizeOf } from "./execution-log";
 import type { ChannelMessage } from "./wire";
 
 /** The buffer limit for a disconnected page. Further outputs are replaced by a notice. */
-const backlogBytesMax = 32 * 1024 * 1024;
+const maxBacklogBytes = 32 * 1024 * 1024;
 
 export interface Outlet {
   send(message: ChannelMessage): void;
@@ -12,7 +12,7 @@ export interface Outlet {
 }
 
 /** Message types that are never dropped: without them a page would wait for ever. */
-const essential = new Set(["status", "execute_reply", "execute_input", "error"]);
+const essentialTypes = new Set(["status", "execute_reply", "execute_input", "error"]);
 
 export class Subscriber {
   private outlet: Outlet | null = null;
@@ -26,25 +26,25 @@ export class Subscriber {
     return this.outlet !== null;
   }
 
-  /** When it lost its connection, in milliseconds since the epoch; of no meaning while it has one. */
+  /** When the page last disconnected, in milliseconds since the epoch. Meaningless while it is connected. */
   get awaySince(): number {
     return this.lostAt;
   }
 
-  /** Takes a connection; an older one of the same session is stale and is closed. */
-  attach(outlet: Outlet): void {
-    const stale = this.outlet;
-    this.outlet = outlet;
-    stale?.close(4000, "the same session has connected again");
-    const missed = this.backlog;
+  /** Attaches a connection and sends it the buffered messages. Closes the session's previous connection, if any. */
+  attach(socket: Outlet): void {
+    const staleSocket = this.outlet;
+    this.outlet = socket;
+    staleSocket?.close(4000, "the same session has connected again");
+    const missedMessages = this.backlog;
     this.backlog = [];
     this.backlogBytes = 0;
-    for (const message of missed) outlet.send(message);
+    for (const message of missedMessages) socket.send(message);
   }
 
   /** Detaches a connection, unless another has replaced it. @returns whether it was the current one */
-  detach(outlet: Outlet): boolean {
-    if (this.outlet !== outlet) return false;
+  detach(socket: Outlet): boolean {
+    if (this.outlet !== socket) return false;
     this.outlet = null;
     this.lostAt = Date.now();
     return true;
@@ -53,7 +53,7 @@ export class Subscriber {
   deliver(message: ChannelMessage): void {
     if (this.outlet !== null) return this.outlet.send(message);
     const bytes = sizeOf(message.message);
-    if (this.backlogBytes + bytes > backlogBytesMax && !essential.has(message.message.header.msg_type)) {
+    if (this.backlogBytes + bytes > maxBacklogBytes && !essentialTypes.has(message.message.header.msg_type)) {
       this.sayThatSomethingIsMissing(message);
       return;
     }

@@ -11,19 +11,19 @@ export interface ChannelMessage {
   readonly message: Message;
 }
 
-/** A frame that is not a message; it is dropped. */
+/** Thrown for a WebSocket frame that is not a valid kernel message. */
 export class BadFrame extends Error {
   override readonly name = "BadFrame";
 }
 
-/** A message as JSON, without its buffers: what the default framing's text is. */
+/** Converts a message to the JSON object of the default framing, which omits the binary buffers. */
 export function toJson({ channel, message }: ChannelMessage): Record<string, unknown> {
   const { buffers: _, ...rest } = message;
   const { msg_id, msg_type } = message.header;
   return { ...rest, msg_id, msg_type, channel, buffers: [] };
 }
 
-/** A string for a text frame, bytes for a binary one. */
+/** Encodes a message as a string for a text frame, or as bytes for a binary frame. */
 export function encodeFrame(message: ChannelMessage, protocol: string): string | Uint8Array {
   if (protocol === v1Protocol) return encodeV1(message);
   const text = JSON.stringify(toJson(message));
@@ -59,20 +59,20 @@ function headerOf(value: unknown): Header {
 
 function fromJson(value: unknown, buffers: readonly Uint8Array[]): ChannelMessage {
   if (!isObject(value)) throw new BadFrame("not an object");
-  const object = (field: string): Record<string, unknown> => (isObject(value[field]) ? value[field] : {});
+  const objectField = (field: string): Record<string, unknown> => (isObject(value[field]) ? value[field] : {});
   return {
     channel: channelOf(value["channel"]),
     message: {
       header: headerOf(value["header"]),
-      parent_header: object("parent_header") as Header | Record<string, never>,
-      metadata: object("metadata"),
-      content: object("content"),
+      parent_header: objectField("parent_header") as Header | Record<string, never>,
+      metadata: objectField("metadata"),
+      content: objectField("content"),
       buffers,
     },
   };
 }
 
-/** A count, that many offsets (32 bits, big-endian), then the parts: the JSON first. */
+/** Encodes a default binary frame: the number of parts, their offsets (32 bits, big-endian), the JSON, the buffers. */
 function encodeBinary(json: Uint8Array, buffers: readonly Uint8Array[]): Uint8Array {
   const parts = [json, ...buffers];
   const head = Buffer.alloc(4 * (parts.length + 1));
@@ -89,10 +89,13 @@ function decodeBinary(data: Buffer): Buffer[] {
   const count = data.readUInt32BE(0);
   if (count < 1 || 4 * (count + 1) > data.length) throw new BadFrame("wrong number of parts");
   const offsets = Array.from({ length: count }, (_, index) => data.readUInt32BE(4 * (index + 1)));
-  return slices(data, [...offsets, data.length]);
+  return sliceAtOffsets(data, [...offsets, data.length]);
 }
 
-/** A count, that many offsets (64 bits, little-endian, the last one is the end), then channel, four parts, buffers. */
+/**
+ * Encodes a v1 frame: the number of offsets, the offsets (64 bits, little-endian; the last marks the end), the
+ * channel's name, four JSON parts, and the buffers.
+ */
 function encodeV1({ channel, message }: ChannelMessage): Uint8Array {
   const json = [message.header, message.parent_header, message.metadata, message.content].map((part) =>
     Buffer.from(JSON.stringify(part)),
@@ -113,7 +116,7 @@ function decodeV1(data: Buffer): ChannelMessage {
   const count = Number(data.readBigUInt64LE(0));
   if (count < 6 || 8 * (count + 1) > data.length) throw new BadFrame("wrong number of parts");
   const offsets = Array.from({ length: count }, (_, index) => Number(data.readBigUInt64LE(8 * (index + 1))));
-  const [channel, header, parent, metadata, content, ...buffers] = slices(data, offsets);
+  const [channel, header, parent, metadata, content, ...buffers] = sliceAtOffsets(data, offsets);
   const fields = {
     channel: channel?.toString("utf8"),
     header: readJson(header),
@@ -128,7 +131,7 @@ function readJson(part: Buffer | undefined): unknown {
   return JSON.parse(part?.toString("utf8") ?? "");
 }
 
-function slices(data: Buffer, offsets: readonly number[]): Buffer[] {
+function sliceAtOffsets(data: Buffer, offsets: readonly number[]): Buffer[] {
   return offsets.slice(0, -1).map((start, index) => {
     const end = offsets[index + 1] ?? 0;
     if (start > end || end > data.length) throw new BadFrame("a part lies outside the frame");

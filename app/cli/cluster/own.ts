@@ -9,20 +9,30 @@ import { runCluster } from "./run";
 import type { ClusterFlags } from "./run";
 import { unheard } from "./unheard";
 
-/** The bundle exists until the end, so that a restarted process runs the same code. @returns the exit code */
-export function runOwnCluster(file: string, flags: ClusterFlags, context: Context, entry: string): Promise<number> {
+/**
+ * Bundles the file and runs it as a cluster. The bundle exists until the cluster stops, so that a restarted process
+ * runs the same code.
+ * @returns the exit code
+ */
+export function runOwnCluster(
+  file: string,
+  flags: ClusterFlags,
+  context: Context,
+  processScript: string,
+): Promise<number> {
   return withModule(file, context, async (url) => {
     const protocol = await blaming(file, async () => {
-      const own = await loadOwn(basename(file, extname(file)), { url, nodes: flags.nodes });
-      // A simulated second finds a missing handler or a Math.random() before any process starts, and says it only once.
-      const servers = own.servers(flags.nodes ?? own.nodesDefault);
+      const userProtocol = await loadOwn(basename(file, extname(file)), { url, nodes: flags.nodes });
+      // Simulate one second first, so that a mistake such as a missing handler or a call of Math.random() is reported
+      // once, rather than by every process.
+      const servers = userProtocol.servers(flags.nodes ?? userProtocol.nodesDefault);
       const trial = unheard(() =>
         simulate({ protocol: servers, untilMs: 1000, maxEvents: 10_000, onFailure: "report" }),
       );
       if (trial.failure) throw new Error(trial.failure.message.split("\n")[0], { cause: trial.failure.cause });
       for (const line of remarkLines(trial.remarks)) context.error.line(line);
-      return own;
+      return userProtocol;
     });
-    return runCluster(protocol, flags, context, entry);
+    return runCluster(protocol, flags, context, processScript);
   });
 }

@@ -24,26 +24,26 @@ export interface ClusterFlags {
   readonly json?: true;
 }
 
-/** Longer runs are drawn only in part: every step of a player carries the states that it changed. */
-const drawnEventsMax = 20_000;
+/** The HTML player shows only this many events, to limit its size: it stores the changed states for each event. */
+const maxPlayerEvents = 20_000;
 
-/** The most events that the space-time diagram shows. */
-const diagramEventsMax = 1000;
+/** The maximum number of events in the space-time diagram. */
+const maxDiagramEvents = 1000;
 
-/** @param entry the program that each process runs */
+/** Runs a cluster session, and returns the exit code. @param processScript the script that each process runs */
 export async function runCluster(
   protocol: ClusterProtocol,
   flags: ClusterFlags,
   context: Context,
-  entry: string,
+  processScript: string,
 ): Promise<number> {
-  const lines = await scriptOf(flags, context);
+  const lines = await readScript(flags, context);
   const script = lines && parseScript(lines);
   const folder = runFolder(isWritable(context.learner) ? context.learner : tmpdir(), protocol.name);
   let session: Session | undefined;
   let interrupted = false;
-  const news: string[] = [];
-  const release = context.onInterrupt(() => {
+  const failures: string[] = [];
+  const removeInterruptHandler = context.onInterrupt(() => {
     interrupted = true;
     session?.interrupt();
   });
@@ -52,10 +52,10 @@ export async function runCluster(
       protocol,
       nodes: flags.nodes ?? protocol.nodesDefault,
       folder,
-      entry,
+      entry: processScript,
       groupCommit: flags.fsync === "batched",
       onNews: (text) => {
-        news.push(text);
+        failures.push(text);
         session?.tell(text);
       },
       onRemark: (text) => session?.tell(text),
@@ -65,17 +65,17 @@ export async function runCluster(
     await (script === undefined ? typedLines(session, context) : session.runAll(script));
     await cluster.end(!interrupted);
     if (interrupted) return exitCodes.interrupted;
-    return await conclude(session, flags, context, news);
+    return await checkAndReport(session, flags, context, failures);
   } finally {
     await session?.cluster.end(false);
-    release();
+    removeInterruptHandler();
     if (flags.keep) context.error.line(`the processes' files are in ${folder}`);
     else await removeRun(folder);
   }
 }
 
 /** The lines of the script; undefined in an interactive session. */
-async function scriptOf({ script }: ClusterFlags, context: Context): Promise<readonly string[] | undefined> {
+async function readScript({ script }: ClusterFlags, context: Context): Promise<readonly string[] | undefined> {
   if (script === undefined && process.stdin.isTTY === true && context.out.isTerminal) return undefined;
   if (script === undefined || script === "-") {
     const chunks: Buffer[] = [];
@@ -89,8 +89,11 @@ async function scriptOf({ script }: ClusterFlags, context: Context): Promise<rea
   }
 }
 
-async function conclude(
-  { cluster, answers, isMute }: Session,
+/**
+ * Merges the processes' traces, checks the history and the properties, and prints the result. @returns the exit code
+ */
+async function checkAndReport(
+  { cluster, answers, isMute: isUnresponsive }: Session,
   flags: ClusterFlags,
   context: Context,
   failures: readonly string[],
@@ -98,32 +101,34 @@ async function conclude(
   const run = await cluster.merged();
   const judgement = cluster.load === undefined && cluster.typedKeys.size === 0 ? undefined : judge(run.trace);
   const { judged, module } = cluster.entry;
-  const found = judged && unheard(() => judgeTrace(run, judged.properties, judged.nodes));
+  const propertyResults = judged && unheard(() => judgeTrace(run, judged.properties, judged.nodes));
   if (flags.trace !== undefined) await writeTrace(run, resolve(context.cwd, flags.trace), context);
   if (flags.json) {
     const { verdict, acknowledged, open, lost, holds } = judgement ?? {};
     const events = run.trace.events.length;
-    const onHistory = { holds, verdict: verdict?.verdict, acknowledged, open, lost };
-    const typed = answers.length === 0 ? {} : { answers };
-    context.out.line(JSON.stringify({ events, failures, ...onHistory, properties: found, ...typed }, null, 2));
+    const historyFields = { holds, verdict: verdict?.verdict, acknowledged, open, lost };
+    const answerFields = answers.length === 0 ? {} : { answers };
+    context.out.line(
+      JSON.stringify({ events, failures, ...historyFields, properties: propertyResults, ...answerFields }, null, 2),
+    );
   } else {
     context.out.line(`${run.trace.events.length} events in one trace`);
     if (judgement !== undefined) context.out.line(judgementText(judgement));
     else if (cluster.entry.client !== undefined)
       context.out.line("nothing was asked, so nothing was judged: try put, get or load");
-    if (found !== undefined) context.out.line(propertiesText(judged!.properties, found));
-    if (isMute) context.out.line("the last reads got no answer, although every fault was healed");
+    if (propertyResults !== undefined) context.out.line(propertiesText(judged!.properties, propertyResults));
+    if (isUnresponsive) context.out.line("the last reads got no answer, although every fault was healed");
   }
-  if (found?.violation !== undefined || (isMute && module !== undefined)) return exitCodes.failed;
-  const wrong = failures.length > 0 || (judgement !== undefined && judgement.verdict.verdict === "violation");
-  return wrong || judgement?.lost.length ? exitCodes.failed : exitCodes.done;
+  if (propertyResults?.violation !== undefined || (isUnresponsive && module !== undefined)) return exitCodes.failed;
+  const hasFailed = failures.length > 0 || (judgement !== undefined && judgement.verdict.verdict === "violation");
+  return hasFailed || judgement?.lost.length ? exitCodes.failed : exitCodes.done;
 }
 
 async function writeTrace(run: Traced, path: string, context: Context): Promise<void> {
   const { nodes, events } = run.trace;
-  const drawn = events.slice(0, drawnEventsMax);
+  const playerEvents = events.slice(0, maxPlayerEvents);
   const html = unheard(() =>
-    player({ ...run, trace: { ...run.trace, events: drawn } }, { maxEvents: diagramEventsMax }).toMimeBundle(),
+    player({ ...run, trace: { ...run.trace, events: playerEvents } }, { maxEvents: maxDiagramEvents }).toMimeBundle(),
   )["text/html"];
   const page = `<!doctype html><meta charset="utf-8"><title>${run.trace.origin}</title>${String(html)}\n`;
   try {
@@ -132,6 +137,7 @@ async function writeTrace(run: Traced, path: string, context: Context): Promise<
   } catch (error) {
     throw new CommandError(`the trace cannot be written: ${(error as Error).message}`);
   }
-  const part = drawn.length < events.length ? `, of which the player shows the first ${drawn.length}` : "";
-  context.error.line(`${path}: ${events.length} events${part}; ${path}.html plays them`);
+  const truncationNote =
+    playerEvents.length < events.length ? `, of which the player shows the first ${playerEvents.length}` : "";
+  context.error.line(`${path}: ${events.length} events${truncationNote}; ${path}.html plays them`);
 }

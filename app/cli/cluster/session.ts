@@ -11,22 +11,22 @@ import type { Context } from "../context";
 import { CommandError, UsageError } from "../errors";
 import { columns } from "../terminal";
 
-/** The timeout for `wait for …` and for the final reads. */
-const patienceMs = 60_000;
+/** The timeout for `wait for …` and for the reads with which `check` ends a session. */
+const waitTimeoutMs = 60_000;
 
-/** The timeouts for a typed request's answer, and for a reply to `send`, which may never come. */
-const answerMs = 5000;
-const replyMs = 2000;
+/** The timeouts for the result of `put`, `get` or `append`, and for a reply to `send`, which may never come. */
+const requestTimeoutMs = 5000;
+const replyTimeoutMs = 2000;
 
-/** A client asks for at most so many operations: enough for hours. */
-const operationsMax = 20_000;
+/** The maximum number of operations per client of the `load` command, which is enough for hours. */
+const maxOperations = 20_000;
 
 export class Session {
   /** Receives status messages in an interactive session. Without it, they go to stderr. */
   onTell: ((text: string) => void) | undefined;
-  /** The typed requests and their results, for `--json`. An operation without an answer has no result. */
+  /** The user's requests and their results, for `--json`. An operation without an answer has no result. */
   readonly answers: { readonly asked: Data; readonly result?: Data }[] = [];
-  /** Whether `check` healed every fault and still got no answer. */
+  /** Whether the final reads of `check` timed out, although all faults were healed. */
   isMute = false;
   private over = false;
   private readonly interruption = new AbortController();
@@ -42,7 +42,7 @@ export class Session {
     return this.over;
   }
 
-  /** Ends whatever is under way, with all processes, at once. */
+  /** Aborts the running command, and stops all processes immediately. */
   interrupt(): void {
     this.over = true;
     this.interruption.abort();
@@ -106,20 +106,22 @@ export class Session {
   }
 
   private async request(operation: KeyValueOperation): Promise<void> {
-    const result = await this.cluster.request(operation, answerMs);
+    const result = await this.cluster.request(operation, requestTimeoutMs);
     this.answers.push({ asked: operation, ...(result === undefined ? {} : { result }) });
     const isRead = operation.kind === "get";
     if (result !== undefined) this.answer(isRead ? JSON.stringify(result) : "ok");
     else
-      this.answer(`no answer within ${answerMs / 1000} s${isRead ? "" : "; it may have taken effect, or still do so"}`);
+      this.answer(
+        `no answer within ${requestTimeoutMs / 1000} s${isRead ? "" : "; it may have taken effect, or still do so"}`,
+      );
   }
 
   private async send(name: string, message: Data): Promise<void> {
     await this.cluster.look();
-    const replies = await this.cluster.send(this.cluster.resolve(name), message, replyMs);
+    const replies = await this.cluster.send(this.cluster.resolve(name), message, replyTimeoutMs);
     this.answers.push({ asked: message, result: replies });
     for (const reply of replies) this.answer(`${reply.from}: ${JSON.stringify(reply.message)}`);
-    if (replies.length === 0) this.answer(`no reply within ${replyMs / 1000} s`);
+    if (replies.length === 0) this.answer(`no reply within ${replyTimeoutMs / 1000} s`);
   }
 
   /** Prints a command's result: in the interactive view, or on stdout for a script. */
@@ -144,16 +146,16 @@ export class Session {
 
   private async partition(groups: readonly (readonly string[])[]): Promise<void> {
     await this.cluster.look();
-    const resolved = groups.map((group) => group.map((name) => this.cluster.resolve(name)));
-    const all = resolved.flat();
-    const twice = all.find((node, index) => all.indexOf(node) !== index);
-    if (twice !== undefined) throw new RangeError(`${twice} is in two groups`);
-    this.cluster.partition(resolved);
+    const nodeGroups = groups.map((group) => group.map((name) => this.cluster.resolve(name)));
+    const nodes = nodeGroups.flat();
+    const duplicate = nodes.find((node, index) => nodes.indexOf(node) !== index);
+    if (duplicate !== undefined) throw new RangeError(`${duplicate} is in two groups`);
+    this.cluster.partition(nodeGroups);
   }
 
   private load(clients: number): Promise<void> {
     const pauseMs = [5, 25] as const;
-    return this.cluster.startLoad({ clients, seed: 1, operations: operationsMax, pauseMs, kind: "mixed" });
+    return this.cluster.startLoad({ clients, seed: 1, operations: maxOperations, pauseMs, kind: "mixed" });
   }
 
   private hasRole(role: string): boolean {
@@ -165,13 +167,13 @@ export class Session {
     }
   }
 
-  private async until(what: string, holds: () => boolean): Promise<void> {
+  private async until(description: string, condition: () => boolean): Promise<void> {
     const { cluster } = this;
-    const deadline = cluster.nowMs + patienceMs;
+    const deadline = cluster.nowMs + waitTimeoutMs;
     for (;;) {
       await cluster.look();
-      if (holds() || this.over) return;
-      if (cluster.nowMs > deadline) throw new Error(`there was no ${what} within ${patienceMs / 1000} s`);
+      if (condition() || this.over) return;
+      if (cluster.nowMs > deadline) throw new Error(`there was no ${description} within ${waitTimeoutMs / 1000} s`);
       await sleep(50);
     }
   }
@@ -188,7 +190,7 @@ export class Session {
     }
     const keys = [...new Set([...(cluster.load === undefined ? [] : keysOf(cluster.load)), ...cluster.typedKeys])];
     if (keys.length > 0) this.tell("  all faults are healed; reading every key once more");
-    if (keys.length > 0 && !(await cluster.readAll(keys, patienceMs))) {
+    if (keys.length > 0 && !(await cluster.readAll(keys, waitTimeoutMs))) {
       this.isMute = true;
       if (!this.over)
         this.tell(
@@ -202,7 +204,7 @@ export class Session {
   async look(): Promise<readonly string[]> {
     const { cluster } = this;
     await cluster.look();
-    const now: ClusterLook = {
+    const snapshot: ClusterLook = {
       atMs: cluster.nowMs,
       processes: cluster.all
         .filter(({ up, spec }) => up || spec.part.kind === "server")
@@ -210,8 +212,8 @@ export class Session {
           return { process: spec.process, pid, condition: up ? (paused ? "paused" : "up") : "down", status };
         }),
     };
-    const rows = lookRows(now, this.before);
-    this.before = now;
+    const rows = lookRows(snapshot, this.before);
+    this.before = snapshot;
     return columns(rows);
   }
 

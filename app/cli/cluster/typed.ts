@@ -6,16 +6,16 @@ import type { Context } from "../context";
 import { truncate } from "../terminal";
 import type { Session } from "./session";
 
-const redrawMs = 500;
-const newsMax = 20;
+const redrawIntervalMs = 500;
+const maxLogLines = 20;
 const prompt = "> ";
 
-/** Reads commands until one of them, Ctrl-C or Ctrl-D ends it. */
+/** Reads commands from the terminal until `quit`, `check`, Ctrl-C or Ctrl-D ends the session. */
 export async function typedLines(session: Session, context: Context): Promise<void> {
-  await new TypedSession(session, context).run();
+  await new InteractiveView(session, context).run();
 }
 
-class TypedSession {
+class InteractiveView {
   private news: string[] = ["help lists the commands"];
   private busy: Promise<void> = Promise.resolve();
   private readonly lines: Interface;
@@ -26,23 +26,23 @@ class TypedSession {
   ) {
     this.lines = createInterface({ input: process.stdin, output: process.stdout, prompt });
     session.onTell = (text) => {
-      this.news = [...this.news, ...text.split("\n")].slice(-newsMax);
+      this.news = [...this.news, ...text.split("\n")].slice(-maxLogLines);
     };
   }
 
   async run(): Promise<void> {
-    const { lines, session, context } = this;
-    const ended = new Promise<void>((resolve) => lines.once("close", resolve));
-    lines.on("line", (line) => this.take(line));
-    // In a terminal that readline reads from, Ctrl-C is a key, not a signal. On Windows, a real SIGINT would kill the
-    // process.
-    lines.on("SIGINT", () => process.emit("SIGINT"));
+    const { lines: readline, session, context } = this;
+    const inputClosed = new Promise<void>((resolve) => readline.once("close", resolve));
+    readline.on("line", (line) => this.take(line));
+    // Readline receives Ctrl-C as a key, so no signal arrives. Emit the event rather than send a real SIGINT, which on
+    // Windows would kill the process.
+    readline.on("SIGINT", () => process.emit("SIGINT"));
     context.out.write("\u001B[2J");
-    const drawing = setInterval(() => void this.draw(), redrawMs);
-    const over = setInterval(() => session.isOver && lines.close(), 50);
-    await ended;
-    clearInterval(drawing);
-    clearInterval(over);
+    const redrawTimer = setInterval(() => void this.draw(), redrawIntervalMs);
+    const endPollTimer = setInterval(() => session.isOver && readline.close(), 50);
+    await inputClosed;
+    clearInterval(redrawTimer);
+    clearInterval(endPollTimer);
     await this.busy;
     context.out.line();
   }
@@ -52,9 +52,9 @@ class TypedSession {
     this.busy = this.carryOut(line, this.busy);
   }
 
-  private async carryOut(line: string, before: Promise<void>): Promise<void> {
+  private async carryOut(line: string, previousCommand: Promise<void>): Promise<void> {
     const { session } = this;
-    await before;
+    await previousCommand;
     try {
       const command = parseCommand(line);
       if (command === undefined || session.isOver) return;
@@ -67,13 +67,13 @@ class TypedSession {
   }
 
   private async draw(): Promise<void> {
-    const { context, lines, session } = this;
+    const { context, lines: readline, session } = this;
     if (session.isOver) return;
     const table = await session.look();
     const width = context.out.width;
-    const shown = [...table, "", ...this.news].map((line) => `${truncate(line, width - 1)}\u001B[K\n`);
-    context.out.write(`\u001B[H${shown.join("")}\u001B[J`);
+    const screenLines = [...table, "", ...this.news].map((line) => `${truncate(line, width - 1)}\u001B[K\n`);
+    context.out.write(`\u001B[H${screenLines.join("")}\u001B[J`);
     // Redraw the prompt with the partly typed line.
-    lines.prompt(true);
+    readline.prompt(true);
   }
 }

@@ -1,13 +1,16 @@
-/** Mutes the console while handlers are rerun in this process: their own processes print their output. */
+/**
+ * Mutes the console while `distlab cluster` reruns a protocol's handlers to check or draw a run. The nodes' processes
+ * print the handlers' output, which would otherwise appear twice.
+ */
 
-const ways = ["log", "info", "debug", "warn", "error", "table"] as const;
+const consoleMethods = ["log", "info", "debug", "warn", "error", "table"] as const;
 
 export function unheard<Result>(work: () => Result): Result {
-  const before = Object.fromEntries(ways.map((way) => [way, console[way]]));
-  for (const way of ways) console[way] = () => undefined;
+  const originalMethods = Object.fromEntries(consoleMethods.map((method) => [method, console[method]]));
+  for (const method of consoleMethods) console[method] = () => undefined;
   try {
     return work();
   } finally {
-    Object.assign(console, before);
+    Object.assign(console, originalMethods);
   }
 }

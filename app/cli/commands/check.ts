@@ -24,18 +24,18 @@ interface Flags {
   readonly timeout?: number;
   readonly thorough?: true;
   readonly stage?: number;
-  /** With a seed alone, the check is 0 until `--stage` has named it. */
+  /** The number of the check to replay, from 1, and the seed. Check 0 means that `--stage` selects the check. */
   readonly replay?: readonly [check: number, seed: number];
 }
 
-function readSeconds(typed: string): number {
-  const seconds = Number(typed);
+function parseSeconds(text: string): number {
+  const seconds = Number(text);
   if (seconds >= 1 && seconds <= 3600) return seconds;
   throw new InvalidArgumentError("Allowed is a number of seconds from 1 to 3600.");
 }
 
-function readReplay(typed: string): Flags["replay"] {
-  const [, check = 0, seed] = /^(?:([1-9]\d*):)?(\d{1,15})$/.exec(typed) ?? [];
+function parseReplay(text: string): Flags["replay"] {
+  const [, check = 0, seed] = /^(?:([1-9]\d*):)?(\d{1,15})$/.exec(text) ?? [];
   if (seed !== undefined) return [Number(check), Number(seed)];
   throw new InvalidArgumentError("Allowed is a seed, such as 1306.");
 }
@@ -53,28 +53,28 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .option("--full", "print long failing runs in full")
     .option("--thorough", "check an exercise with stages thoroughly, which awards its points")
     .addOption(stageOption())
-    .option("--replay <seed>", "show the run of one seed, in the stage that --stage names", readReplay)
-    .option("--timeout <seconds>", "give up an exercise after this time (default: 120, with stages 1800)", readSeconds)
+    .option("--replay <seed>", "show the run of one seed, in the stage that --stage names", parseReplay)
+    .option("--timeout <seconds>", "give up an exercise after this time (default: 120, with stages 1800)", parseSeconds)
     .option("--json", "print the results as JSON (docs/schemas/check.schema.json)")
     .addHelpText("after", "\nExit code: 0 if everything passed, 1 otherwise.")
-    .action(async (typed: readonly string[], flags: Flags) => {
-      const path = typed.find((one) => one.endsWith(".ts"));
+    .action(async (args: readonly string[], flags: Flags) => {
+      const path = args.find((arg) => arg.endsWith(".ts"));
       if (path !== undefined)
         throw new UsageError(
           `${path} is no exercise; to check a file, write for example: distlab check 24 --file ${path}`,
         );
-      const ids = await idsFrom(context, typed, flags.solutions === true);
-      if (flags.file !== undefined) refuseFile(flags.file, typed.length === 0 ? [] : ids, context);
+      const ids = await idsFrom(context, args, flags.solutions === true);
+      if (flags.file !== undefined) validateFileOption(flags.file, args.length === 0 ? [] : ids, context);
       else if (flags.solutions !== true) {
         for (const remark of await prepareAnswers(placesOf(context), ids)) context.error.line(remark);
       }
-      const how = withReplayedCheck(ids, flags, context);
-      if (flags.watch === true) return watching(ids, how, context);
-      finish(await checkAll(ids, how, context));
+      const resolvedFlags = resolveReplayCheck(ids, flags, context);
+      if (flags.watch === true) return watchAnswers(ids, resolvedFlags, context);
+      finish(await checkAll(ids, resolvedFlags, context));
     });
 }
 
-function refuseFile(file: string, ids: readonly string[], { cwd }: Context): void {
+function validateFileOption(file: string, ids: readonly string[], { cwd }: Context): void {
   if (ids.length === 0) throw new UsageError(`--file needs an exercise, as in: distlab check 24 --file ${file}`);
   if (ids.length > 1) throw new UsageError(`--file needs one exercise; choose from ${ids.join(", ")}`);
   if (statSync(resolvePath(cwd, file), { throwIfNoEntry: false })?.isFile() !== true)
@@ -82,13 +82,13 @@ function refuseFile(file: string, ids: readonly string[], { cwd }: Context): voi
 }
 
 /** The file that is checked instead of the learner's answer, if any. */
-function otherFile(id: string, { file, solutions }: Flags, { root, cwd }: Context): string | undefined {
+function overrideFileOf(id: string, { file, solutions }: Flags, { root, cwd }: Context): string | undefined {
   if (file !== undefined) return resolvePath(cwd, file);
   return solutions === true ? grading.exerciseFiles(root, id).solution : undefined;
 }
 
-/** `--replay 4:1306` names a check by its number, and `--stage 3 --replay 1306` the last check of a stage. */
-function withReplayedCheck(ids: readonly string[], flags: Flags, { root }: Context): Flags {
+/** Resolves which check to replay: `--replay 4:1306` means check 4, `--stage 3 --replay 1306` the last of stage 3. */
+function resolveReplayCheck(ids: readonly string[], flags: Flags, { root }: Context): Flags {
   if (flags.replay === undefined) return flags;
   const exercise = ids.length === 1 ? grading.loadExercise(root, ids[0]!) : undefined;
   if (exercise?.stages === undefined) throw new UsageError("--replay needs one exercise, which has stages");
@@ -102,63 +102,65 @@ function withReplayedCheck(ids: readonly string[], flags: Flags, { root }: Conte
 
 async function checkAll(ids: readonly string[], flags: Flags, context: Context): Promise<number> {
   const exercises: grading.ExerciseResult[] = [];
-  const stopper = new AbortController();
-  // The stages that a thorough check has finished keep their points.
-  const release = flags.thorough === true ? context.onInterrupt(() => stopper.abort()) : undefined;
+  const controller = new AbortController();
+  // Ctrl-C aborts a thorough check gracefully, so that the points of its finished stages are saved.
+  const removeInterruptHandler = flags.thorough === true ? context.onInterrupt(() => controller.abort()) : undefined;
   for (const id of ids) {
-    if (stopper.signal.aborted) break;
-    const result = await checkOne(id, flags, context, stopper.signal);
+    if (controller.signal.aborted) break;
+    const result = await checkWithProgress(id, flags, context, controller.signal);
     exercises.push(result);
-    if (flags.json !== true) context.out.line(`${explained(result, flags, context)}\n`);
+    if (flags.json !== true) context.out.line(`${formatResult(result, flags, context)}\n`);
   }
-  release?.();
-  const score = exercises.reduce((sum, one) => sum + one.score, 0);
-  const maxScore = exercises.reduce((sum, one) => sum + one.maxScore, 0);
+  removeInterruptHandler?.();
+  const score = exercises.reduce((sum, exercise) => sum + exercise.score, 0);
+  const maxScore = exercises.reduce((sum, exercise) => sum + exercise.maxScore, 0);
   if (flags.json === true) {
-    const told = exercises.map((one) => ({ ...one, checks: one.checks.map(withoutPictures) }));
-    context.out.line(JSON.stringify({ score, maxScore, exercises: told }, null, 2));
+    const jsonResults = exercises.map((exercise) => ({ ...exercise, checks: exercise.checks.map(withoutPictures) }));
+    context.out.line(JSON.stringify({ score, maxScore, exercises: jsonResults }, null, 2));
   } else if (ids.length === 0)
     context.out.line("You have not started an exercise yet: distlab next shows the next one.");
   else if (ids.length > 1) context.out.line(`${score} of ${counted(maxScore, "point")}`);
-  if (stopper.signal.aborted) return exitCodes.interrupted;
-  const isRight = ({ passed, checks }: grading.ExerciseResult): boolean =>
+  if (controller.signal.aborted) return exitCodes.interrupted;
+  const hasPassed = ({ passed, checks }: grading.ExerciseResult): boolean =>
     flags.replay === undefined ? passed : checks[flags.replay[0] - 1]?.passed === true;
-  return exercises.every(isRight) ? 0 : 1;
+  return exercises.every(hasPassed) ? 0 : 1;
 }
 
-function explained(result: grading.ExerciseResult, flags: Flags, { out }: Context): string {
+function formatResult(result: grading.ExerciseResult, flags: Flags, { out }: Context): string {
   const { id, checks, passed, isQuick } = result;
-  const manner = { emphasis: emphasis(out), full: flags.full === true };
-  const replayed = flags.replay && checks[flags.replay[0] - 1];
-  if (replayed) return grading.explainCheck(replayed, manner);
+  const formatOptions = { emphasis: emphasis(out), full: flags.full === true };
+  const replayedCheck = flags.replay && checks[flags.replay[0] - 1];
+  if (replayedCheck) return grading.explainCheck(replayedCheck, formatOptions);
   if (flags.file !== undefined) {
-    // A notebook's `replay` would run the learner's answer instead of this file.
-    const ofFile = { ...result, checks: checks.map(({ replay: _replay, ...check }) => check) };
-    return grading.explainResult(ofFile, { ...manner, seeAll: "the same command with --full" });
+    // Omit the suggested `replay` cell, which would run the learner's answer instead of the `--file`.
+    const resultWithoutReplay = { ...result, checks: checks.map(({ replay: _replay, ...check }) => check) };
+    return grading.explainResult(resultWithoutReplay, { ...formatOptions, seeAll: "the same command with --full" });
   }
-  const told = grading.explainResult(result, manner);
-  if (flags.solutions === true) return told;
-  const failing = checks.findIndex((check) => !check.passed);
-  const { seed, stage } = checks[failing] ?? {};
-  const again =
-    checks[failing + 1]?.stage === stage ? `--replay ${failing + 1}:${seed}` : `--stage ${stage} --replay ${seed}`;
-  const more = [
-    ...(seed === undefined ? [] : [["This seed again:", `check ${id} ${again}`]]),
+  const explanation = grading.explainResult(result, formatOptions);
+  if (flags.solutions === true) return explanation;
+  const failingIndex = checks.findIndex((check) => !check.passed);
+  const { seed, stage } = checks[failingIndex] ?? {};
+  const replayArgs =
+    checks[failingIndex + 1]?.stage === stage
+      ? `--replay ${failingIndex + 1}:${seed}`
+      : `--stage ${stage} --replay ${seed}`;
+  const nextSteps = [
+    ...(seed === undefined ? [] : [["This seed again:", `check ${id} ${replayArgs}`]]),
     ...(isQuick === true && result.score > 0 ? [["For the points:", `check ${id} --thorough`]] : []),
     ...(passed ? [] : [["More help:", `hint ${id}`]]),
-  ].map(([lead = "", command]) => `  ${out.style("dim", lead)} distlab ${command}`);
-  return more.length === 0 ? told : `${told}\n\n${more.join("\n")}`;
+  ].map(([label = "", command]) => `  ${out.style("dim", label)} distlab ${command}`);
+  return nextSteps.length === 0 ? explanation : `${explanation}\n\n${nextSteps.join("\n")}`;
 }
 
 function withoutPictures({ run, ...check }: grading.CheckResult): object {
   if (run === undefined) return check;
-  const { bundle: _bundle, ...words } = run;
-  return { ...check, run: words };
+  const { bundle: _bundle, ...textFields } = run;
+  return { ...check, run: textFields };
 }
 
 const barWidth = 20;
 
-async function checkOne(
+async function checkWithProgress(
   id: string,
   flags: Flags,
   context: Context,
@@ -168,78 +170,80 @@ async function checkOne(
   const onProgress = ({ share, check }: grading.CheckProgress): void =>
     status.show(`[${"#".repeat(Math.floor(share * barWidth)).padEnd(barWidth)}] ${check}`);
   const { types, timeout, stage, thorough } = flags;
-  const how = { seedOffset: seedOffset(flags.seedFrom), types, timeMsMax: timeout && timeout * 1000, stage };
+  const options = { seedOffset: seedOffset(flags.seedFrom), types, timeMsMax: timeout && timeout * 1000, stage };
   try {
-    return await judged(id, { ...how, isQuick: thorough !== true, onProgress, signal }, flags, context);
+    return await runChecks(id, { ...options, isQuick: thorough !== true, onProgress, signal }, flags, context);
   } finally {
     status.clear();
   }
 }
 
-function judged(id: string, how: How, flags: Flags, context: Context): Promise<grading.ExerciseResult> {
+function runChecks(id: string, options: How, flags: Flags, context: Context): Promise<grading.ExerciseResult> {
   const { root, learner } = context;
-  const other = otherFile(id, flags, context);
-  const path = other ?? answerOrStub(placesOf(context), id);
+  const overrideFile = overrideFileOf(id, flags, context);
+  const path = overrideFile ?? answerOrStub(placesOf(context), id);
   if (flags.replay !== undefined) {
-    const only = grading.loadExercise(root, id).checks[flags.replay[0] - 1]!.name;
+    const checkName = grading.loadExercise(root, id).checks[flags.replay[0] - 1]!.name;
     return grading.checkFile({
       root,
       id,
       path,
-      ...how,
+      ...options,
       stage: undefined,
-      only,
+      only: checkName,
       seed: flags.replay[1],
       drawings: "all",
     });
   }
-  if (other !== undefined) return grading.checkFile({ root, id, path, ...how });
+  if (overrideFile !== undefined) return grading.checkFile({ root, id, path, ...options });
   if (root === learner && !existsSync(answerPath(placesOf(context), id))) {
     context.error.line(
       `exercises/${id}.ts is missing, so the original file is checked: distlab reset ${id} restores it`,
     );
   }
-  return learnersWork(placesOf(context), tellUnsaved(context)).attempts.check(id, how);
+  return learnersWork(placesOf(context), tellUnsaved(context)).attempts.check(id, options);
 }
 
-/** Resolves at Ctrl-C. Editors save by renaming, so it is the folders that are watched. */
-async function watching(ids: readonly string[], flags: Flags, context: Context): Promise<void> {
+/** Rechecks each answer when it is saved, until Ctrl-C. Watches the folders, because editors save by renaming files. */
+async function watchAnswers(ids: readonly string[], flags: Flags, context: Context): Promise<void> {
   if (ids.length === 0)
     throw new UsageError(
       "--watch needs an exercise: you have not started one yet, and distlab next shows the next one",
     );
-  const answers = new Map(ids.map((id) => [otherFile(id, flags, context) ?? answerPath(placesOf(context), id), id]));
-  const waiting = new Map<string, ReturnType<typeof setTimeout>>();
-  let work: Promise<void> = Promise.resolve();
-  const stoppers = new Map<string, AbortController>();
-  const queue = (id: string): void => {
-    // A thorough check of a text that has changed since is not worth waiting for.
-    if (flags.thorough === true) stoppers.get(id)?.abort();
-    const { signal } = stoppers.set(id, new AbortController()).get(id)!;
-    work = work
+  const idsByPath = new Map(
+    ids.map((id) => [overrideFileOf(id, flags, context) ?? answerPath(placesOf(context), id), id]),
+  );
+  const debounceTimers = new Map<string, ReturnType<typeof setTimeout>>();
+  let checkQueue: Promise<void> = Promise.resolve();
+  const controllers = new Map<string, AbortController>();
+  const enqueueCheck = (id: string): void => {
+    // Cancel a slow thorough check that is still running on the file's previous version.
+    if (flags.thorough === true) controllers.get(id)?.abort();
+    const { signal } = controllers.set(id, new AbortController()).get(id)!;
+    checkQueue = checkQueue
       .then(() => checkAgain(id, ids, flags, context, signal))
       .catch((error: unknown) => context.error.line(String(error)));
   };
   /** Debounce: some editors write a file in several steps. */
-  const soon = (id: string): void => {
-    clearTimeout(waiting.get(id));
-    waiting.set(id, setTimeout(queue, 60, id));
+  const scheduleCheck = (id: string): void => {
+    clearTimeout(debounceTimers.get(id));
+    debounceTimers.set(id, setTimeout(enqueueCheck, 60, id));
   };
-  const folders = new Set([...answers.keys()].map((path) => dirname(path)));
+  const folders = new Set([...idsByPath.keys()].map((path) => dirname(path)));
   await Promise.all([...folders].map(makeFolder));
   const watchers = [...folders].map((folder) =>
     watch(folder, (_event, name) => {
-      for (const [path, id] of answers) {
-        if (dirname(path) === folder && (name === null || basename(path) === name)) soon(id);
+      for (const [path, id] of idsByPath) {
+        if (dirname(path) === folder && (name === null || basename(path) === name)) scheduleCheck(id);
       }
     }).on("error", (error) => context.error.line(`watching failed: ${error.message}`)),
   );
-  for (const id of ids) queue(id);
+  for (const id of ids) enqueueCheck(id);
   await new Promise<void>((resolve) => context.onInterrupt(resolve));
   for (const watcher of watchers) watcher.close();
-  for (const timer of waiting.values()) clearTimeout(timer);
-  if (flags.thorough === true) for (const stopper of stoppers.values()) stopper.abort();
-  await work;
+  for (const timer of debounceTimers.values()) clearTimeout(timer);
+  if (flags.thorough === true) for (const controller of controllers.values()) controller.abort();
+  await checkQueue;
 }
 
 async function checkAgain(
@@ -249,11 +253,13 @@ async function checkAgain(
   context: Context,
   signal: AbortSignal,
 ): Promise<void> {
-  const result = await checkOne(id, flags, context, signal);
+  const result = await checkWithProgress(id, flags, context, signal);
   if (signal.aborted) return;
-  const what =
+  const watchedLabel =
     ids.length === 1 ? (flags.file ?? shownPath(context, `exercises/${id}.ts`)) : `one of ${ids.length} files`;
   if (context.out.isTerminal && ids.length === 1) context.out.write("\u001B[2J\u001B[H");
-  context.out.line(explained(result, flags, context));
-  context.out.line(`\nchecked in ${duration(result.milliseconds)}; waiting for ${what} to be saved (Ctrl-C ends)`);
+  context.out.line(formatResult(result, flags, context));
+  context.out.line(
+    `\nchecked in ${duration(result.milliseconds)}; waiting for ${watchedLabel} to be saved (Ctrl-C ends)`,
+  );
 }

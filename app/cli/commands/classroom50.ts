@@ -1,4 +1,4 @@
-/** `distlab classroom50`: the grader for GitHub Actions. */
+/** `distlab classroom50`: writes an autograder for Classroom 50, which grades submissions in GitHub Actions. */
 import type { Command } from "commander";
 import { mkdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -13,7 +13,7 @@ interface Flags {
   readonly stage?: number;
 }
 
-const notes = `
+const helpFooter = `
 Classroom 50 grades each submission in GitHub Actions. The files belong in the folder
 CLASSROOM/autograders/ASSIGNMENT/ of your classroom50 repository: name that folder as
 --out, or copy them there.
@@ -24,13 +24,13 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .argument("[id...]", "exercises that count (05-two-generals/idempotent-receiver) or chapters (05); default: all")
     .requiredOption("--out <folder>", "where autograder.py, grader.zip and workflow.yml are written")
     .addOption(stageOption())
-    .addHelpText("after", notes)
-    .action(async (wanted: readonly string[], flags: Flags) => finish(await write(wanted, flags, context)));
+    .addHelpText("after", helpFooter)
+    .action(async (args: readonly string[], flags: Flags) => finish(await writeAutograder(args, flags, context)));
 }
 
-async function write(wanted: readonly string[], { out, stage }: Flags, context: Context): Promise<number> {
+async function writeAutograder(args: readonly string[], { out, stage }: Flags, context: Context): Promise<number> {
   const { classroom50Files } = await import("../../grade/portable/classroom50");
-  const ids = await idsFrom(context, wanted, true);
+  const ids = await idsFrom(context, args, true);
   const folder = resolve(context.cwd, out);
   try {
     const files = classroom50Files(context.root, ids, stage);

@@ -1,4 +1,4 @@
-/** `distlab cluster`: a protocol as real processes. */
+/** `distlab cluster`: runs a protocol's nodes as operating-system processes, and injects faults. */
 import { join } from "node:path";
 import { InvalidArgumentError } from "commander";
 import type { Command } from "commander";
@@ -6,16 +6,16 @@ import type { Context } from "../context";
 import { UsageError } from "../errors";
 import type { ClusterFlags } from "../cluster/run";
 
-function whole(most: number): (typed: string) => number {
-  return (typed) => {
-    const value = Number(typed);
-    if (/^\d+$/.test(typed) && value >= 1 && value <= most) return value;
-    throw new InvalidArgumentError(`It must be a whole number from 1 to ${most}.`);
+function integerParser(max: number): (text: string) => number {
+  return (text) => {
+    const value = Number(text);
+    if (/^\d+$/.test(text) && value >= 1 && value <= max) return value;
+    throw new InvalidArgumentError(`It must be a whole number from 1 to ${max}.`);
   };
 }
 
-function readFsync(typed: string): "batched" | "each" {
-  if (typed === "batched" || typed === "each") return typed;
+function parseFsync(text: string): "batched" | "each" {
+  if (text === "batched" || text === "each") return text;
   throw new InvalidArgumentError("It must be batched or each.");
 }
 
@@ -23,17 +23,17 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
   command
     .usage("[options] <protocol> | <file>")
     .argument("<protocol>", "the protocol's name, or a file of your own; see below")
-    .option("--nodes <n>", "how many servers (default: the protocol's own)", whole(26))
+    .option("--nodes <n>", "how many servers (default: the protocol's own)", integerParser(26))
     .option("--script <file>", "run commands from a file, one per line; - is standard input")
     .option("--trace <file>", "write the merged trace to this file, and a player to <file>.html")
-    .option("--fsync <how>", "batched: waiting saves share one fsync; each: one fsync per save", readFsync, "batched")
+    .option("--fsync <how>", "batched: waiting saves share one fsync; each: one fsync per save", parseFsync, "batched")
     .option("--keep", "do not delete the processes' files")
     .option("--json", "print the results as JSON")
-    .addHelpText("after", () => `\n${notes}`)
+    .addHelpText("after", () => `\n${helpFooter}`)
     .action(async (protocol: string, flags: ClusterFlags) => {
-      const program = join(context.root, "app/dist/cluster/process.js");
+      const processScript = join(context.root, "app/dist/cluster/process.js");
       if (/\.[cm]?[jt]s$/.test(protocol)) {
-        return finish(await (await import("../cluster/own")).runOwnCluster(protocol, flags, context, program));
+        return finish(await (await import("../cluster/own")).runOwnCluster(protocol, flags, context, processScript));
       }
       const { catalogue } = await import("../../cluster/catalogue");
       const entry = catalogue.find(({ name }) => name === protocol);
@@ -44,11 +44,11 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
         );
       }
       const { runCluster } = await import("../cluster/run");
-      finish(await runCluster(entry, flags, context, program));
+      finish(await runCluster(entry, flags, context, processScript));
     });
 }
 
-const notes = `Protocols: raft, raft-paper (with the paper's timeouts), raft-commits-early
+const helpFooter = `Protocols: raft, raft-paper (with the paper's timeouts), raft-commits-early
 (broken), raft-election, bully, chang-roberts, two-phase-commit,
 three-phase-commit.
 

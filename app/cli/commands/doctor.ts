@@ -1,4 +1,4 @@
-/** `distlab doctor`: what is missing here, and how to get it. */
+/** `distlab doctor`: reports which requirements and tools this machine lacks, and how to install them. */
 import type { Command } from "commander";
 import type { Context } from "../context";
 

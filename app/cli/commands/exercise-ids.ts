@@ -11,50 +11,57 @@ import { UsageError } from "../errors";
 import { nearest } from "../suggest";
 import type { Writer } from "../terminal";
 
-/** Resolves typed ids, names or chapters to exercise ids. With none typed: the started exercises, or `all`. */
-export async function idsFrom(context: Context, typed: readonly string[], all: boolean): Promise<readonly string[]> {
-  const known = inReadingOrder(grading.exerciseIds(context.root));
-  if (typed.length > 0) return [...new Set(typed.flatMap((word) => meant(word, known)))];
-  if (all) return known;
-  const begun = await Promise.all(known.map((id) => isBegun(context, id)));
-  return known.filter((_, index) => begun[index]);
+/**
+ * Resolves arguments (exercise ids, exercise names or chapters) to exercise ids. Without arguments, returns the
+ * exercises that the learner has started, or every exercise if `all` is set.
+ */
+export async function idsFrom(context: Context, args: readonly string[], all: boolean): Promise<readonly string[]> {
+  const allIds = inReadingOrder(grading.exerciseIds(context.root));
+  if (args.length > 0) return [...new Set(args.flatMap((arg) => findMatchingIds(arg, allIds)))];
+  if (all) return allIds;
+  const startedFlags = await Promise.all(allIds.map((id) => isBegun(context, id)));
+  return allIds.filter((_, index) => startedFlags[index]);
 }
 
-/** Whether a word matches a chapter's name or number. The leading zero is optional. */
-export function isChapterMeant(word: string, chapter: string): boolean {
-  const number = /^\d+$/.test(word) ? word.padStart(2, "0") : word;
-  return chapter === word || chapter.startsWith(`${number}-`);
+/** Whether an argument matches a chapter's name or number. The leading zero is optional. */
+export function isChapterMeant(arg: string, chapter: string): boolean {
+  const number = /^\d+$/.test(arg) ? arg.padStart(2, "0") : arg;
+  return chapter === arg || chapter.startsWith(`${number}-`);
 }
 
-function meant(word: string, known: readonly string[]): readonly string[] {
-  const found = known.filter((id) => {
+function findMatchingIds(arg: string, allIds: readonly string[]): readonly string[] {
+  const matches = allIds.filter((id) => {
     const [chapter = "", name = ""] = id.split("/");
-    return id === word || name === word || isChapterMeant(word, chapter);
+    return id === arg || name === arg || isChapterMeant(arg, chapter);
   });
-  if (found.length > 0) return found;
-  const near =
-    nearest(word, known) ??
+  if (matches.length > 0) return matches;
+  const suggestion =
+    nearest(arg, allIds) ??
     nearest(
-      word,
-      known.map((id) => id.split("/")[1] ?? ""),
+      arg,
+      allIds.map((id) => id.split("/")[1] ?? ""),
     );
-  const hint = near === undefined ? "distlab list shows them" : `did you mean ${near}?`;
-  throw new UsageError(`there is no exercise or chapter with exercises "${word}"; ${hint}`);
+  const hint = suggestion === undefined ? "distlab list shows them" : `did you mean ${suggestion}?`;
+  throw new UsageError(`there is no exercise or chapter with exercises "${arg}"; ${hint}`);
 }
 
-/** Resolves a word to exactly one exercise id, or throws. */
-export async function oneId(context: Context, typed: string): Promise<string> {
-  const ids = await idsFrom(context, [typed], false);
+/** Resolves an argument to exactly one exercise id, or throws. */
+export async function oneId(context: Context, arg: string): Promise<string> {
+  const ids = await idsFrom(context, [arg], false);
   if (ids.length === 1) return ids[0]!;
-  throw new UsageError(`"${typed}" means ${ids.join(", ")}: which of them?`);
+  throw new UsageError(`"${arg}" means ${ids.join(", ")}: which of them?`);
 }
 
-/** Whether the learner's file differs from the stub that it began as. */
+/** Whether the learner's file differs from the exercise's starter code. */
 export async function isBegun(context: Context, id: string): Promise<boolean> {
   const { stub } = grading.exerciseFiles(context.root, id);
   const answer = answerOrStub(placesOf(context), id);
-  const [mine, theirs] = await Promise.all([answer, stub].map((path) => readIfPresent(path)));
-  return mine !== null && mine !== undefined && !(theirs && unixLines(mine).equals(unixLines(theirs)));
+  const [answerBytes, stubBytes] = await Promise.all([answer, stub].map((path) => readIfPresent(path)));
+  return (
+    answerBytes !== null &&
+    answerBytes !== undefined &&
+    !(stubBytes && unixLines(answerBytes).equals(unixLines(stubBytes)))
+  );
 }
 
 /** Hashes the text of `--seed-from` to an offset for all seeds. */
@@ -63,7 +70,7 @@ export function seedOffset(text: string | undefined): number {
   return createHash("sha256").update(text).digest().readUInt32BE(0) % 1_000_000_000;
 }
 
-/** A terminal's colours for a result. */
+/** The terminal styles with which a check's result is printed. */
 export function emphasis(out: Writer): grading.Emphasis {
   return {
     good: (text) => out.style("green", text),
@@ -73,11 +80,11 @@ export function emphasis(out: Writer): grading.Emphasis {
   };
 }
 
-/** The option `--stage`, of all commands that check or grade. */
+/** Creates the `--stage` option, which the commands that check or grade share. */
 export function stageOption(): Option {
   return new Option("--stage <number>", "of an exercise with stages, count only those up to this one").argParser(
-    (typed) => {
-      if (/^[1-9]\d?$/.test(typed)) return Number(typed);
+    (arg) => {
+      if (/^[1-9]\d?$/.test(arg)) return Number(arg);
       throw new InvalidArgumentError("Allowed is the number of a stage, from 1.");
     },
   );

@@ -1,9 +1,9 @@
-/** `distlab explore`: every run of the protocol in a file, within its bounds. */
+/** `distlab explore`: model-checks the protocol in a user's file, within the bounds that the file sets. */
 import type { Command } from "commander";
 import type { Context } from "../context";
 import type { ExploreFlags } from "../own/run";
 
-const notes = `
+const helpFooter = `
 The file exports what explore takes, as its default (distlab new makes one):
 
   import { twoGenerals } from "distlab";
@@ -25,7 +25,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .argument("<file>", "a TypeScript or JavaScript file")
     .option("--json", "print the results as JSON")
     .option("--open", "open the file in the page instead")
-    .addHelpText("after", notes)
+    .addHelpText("after", helpFooter)
     .action(async (file: string, flags: ExploreFlags) => {
       if (flags.open === true) await (await import("../own/notebook")).openInPage(file, context);
       else finish(await (await import("../own/run")).exploreFile(file, flags, context));

@@ -28,7 +28,7 @@ interface Flags extends TeachersFlags {
   readonly json?: true;
 }
 
-const notes = `
+const helpFooter = `
 A submission is a file, a folder, an archive (.zip, .tar, .tgz) or a notebook, in
 which answers are the cells tagged with an exercise's id; a folder of these is a
 class, and so is a download from Canvas, Moodle or Gradescope as it comes. Files
@@ -70,39 +70,39 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .option("--extension <who=time...>", "another deadline for a learner (ada=2026-03-08)")
     .option("--assignment <name>", "the assignment's name in the gradebook given as --roster")
     .option("--json", "print all results as in results.json")
-    .addHelpText("after", notes)
+    .addHelpText("after", helpFooter)
     .action(async (paths: readonly string[], flags: Flags) => finish(await grade(paths, flags, context)));
 }
 
-async function grade(given: readonly string[], flags: Flags, context: Context): Promise<number> {
-  const jobs = jobsOf(flags.jobs);
-  const paths = given.map((path) => resolve(context.cwd, path));
-  const missing = paths.find((path) => !existsSync(path));
-  if (missing !== undefined) throw new UsageError(`there is no ${missing}`);
-  const known = await knownFrom(flags, context);
-  const stopper = new AbortController();
-  const release = context.onInterrupt(() => stopper.abort());
+async function grade(args: readonly string[], flags: Flags, context: Context): Promise<number> {
+  const jobs = parseJobs(flags.jobs);
+  const paths = args.map((path) => resolve(context.cwd, path));
+  const missingPath = paths.find((path) => !existsSync(path));
+  if (missingPath !== undefined) throw new UsageError(`there is no ${missingPath}`);
+  const teacherInputs = await knownFrom(flags, context);
+  const controller = new AbortController();
+  const removeInterruptHandler = context.onInterrupt(() => controller.abort());
   try {
-    const batch = await run(paths, jobs, flags, known, stopper.signal, context);
-    tell(batch, flags, context);
-    return stopper.signal.aborted ? exitCodes.interrupted : exitCodes.done;
+    const batch = await gradeAndWriteReports(paths, jobs, flags, teacherInputs, controller.signal, context);
+    printSummary(batch, flags, context);
+    return controller.signal.aborted ? exitCodes.interrupted : exitCodes.done;
   } finally {
-    release();
+    removeInterruptHandler();
   }
 }
 
-function jobsOf(text: string | undefined): number {
+function parseJobs(text: string | undefined): number {
   if (text === undefined) return availableParallelism();
   const jobs = Number(text);
   if (Number.isInteger(jobs) && jobs >= 1 && jobs <= 256) return jobs;
   throw new UsageError(`--jobs is ${text}; it must be a whole number from 1 to 256`);
 }
 
-async function run(
+async function gradeAndWriteReports(
   paths: readonly string[],
   jobs: number,
   flags: Flags,
-  known: Known,
+  teacherInputs: Known,
   signal: AbortSignal,
   context: Context,
 ): Promise<Batch> {
@@ -115,13 +115,13 @@ async function run(
   const { writeReports, writeScores } = await import("../../grade/reports/write");
   const out = resolve(context.cwd, flags.out);
   const exercises = flags.exercise && (await idsFrom(context, flags.exercise, false));
-  const { roster, corrections } = known;
-  const where = { root: context.root, paths, out };
+  const { roster, corrections } = teacherInputs;
+  const locations = { root: context.root, paths, out };
   const separator = roster?.table.separator === ";" ? ";" : ",";
   const ownersOf = roster && ownersAmong(roster.people);
   try {
-    const graded = await gradeBatch({
-      ...where,
+    const gradedBatch = await gradeBatch({
+      ...locations,
       jobs,
       signal,
       stage: flags.stage,
@@ -132,25 +132,25 @@ async function run(
       ...(ownersOf && { isLearner: (name: string) => ["known", "guessed"].includes(ownersOf(name).kind) }),
       ...(corrections && { exerciseOf: corrections.exerciseOf }),
       ...(flags.seedFrom === undefined ? {} : { seedFrom: flags.seedFrom }),
-      onProgress: (done, total, result) => context.error.line(progress(done, total, result)),
-      async onScores(scored) {
-        await writeScores(out, withKnown(scored, known), separator);
+      onProgress: (gradedCount, total, result) => context.error.line(formatProgress(gradedCount, total, result)),
+      async onScores(scoredBatch) {
+        await writeScores(out, withKnown(scoredBatch, teacherInputs), separator);
         context.error.line("scores.csv is written. Comparing wrong answers with known mistakes, for the summary …");
       },
     });
     // Reread the manual marks: the teacher may have edited them during grading.
-    const { marks, remarks: ofMarks } = await marksNow(out, known.marks);
-    const withMarks = withKnown(graded, { ...known, marks });
-    const unclear = unclearIn(withMarks);
+    const { marks, remarks: markRemarks } = await marksNow(out, teacherInputs.marks);
+    const markedBatch = withKnown(gradedBatch, { ...teacherInputs, marks });
+    const unassignedNames = unclearIn(markedBatch);
     const batch = {
-      ...withMarks,
-      remarks: [...toAssign(correctionsFile, unclear.length), ...ofMarks, ...withMarks.remarks],
+      ...markedBatch,
+      remarks: [...unassignedRemarks(correctionsFile, unassignedNames.length), ...markRemarks, ...markedBatch.remarks],
     };
     await writeReports(out, batch, context.environment, new Date(), { separator, assistants: flags.assistants ?? [] });
-    await addUnclear(join(out, correctionsFile), unclear, separator);
+    await addUnclear(join(out, correctionsFile), unassignedNames, separator);
     const remarks = await writeForUpload(out, batch, {
       paths,
-      ...(known.roster === undefined ? {} : { roster: known.roster }),
+      ...(teacherInputs.roster === undefined ? {} : { roster: teacherInputs.roster }),
       ...(flags.assignment === undefined ? {} : { assignment: flags.assignment }),
     });
     return { ...batch, remarks: [...batch.remarks, ...remarks] };
@@ -159,23 +159,23 @@ async function run(
   }
 }
 
-function toAssign(file: string, names: number): readonly string[] {
-  if (names === 0) return [];
+function unassignedRemarks(file: string, nameCount: number): readonly string[] {
+  if (nameCount === 0) return [];
   return [
-    `${file} lists ${counted(names, "name")} that could not be assigned. Write behind each ` +
+    `${file} lists ${counted(nameCount, "name")} that could not be assigned. Write behind each ` +
       "what it is (a learner, an exercise, or nobody), and grade again with --resume",
   ];
 }
 
-function progress(done: number, total: number, result: grading.SubmissionResult): string {
+function formatProgress(gradedCount: number, total: number, result: grading.SubmissionResult): string {
   const { learner } = result;
-  const [problem, ...more] = problemsOf(result);
-  const others = more.length === 0 ? "" : `, and ${counted(more.length, "problem")} more`;
-  const told = problem === undefined ? "" : `  (${problem}${others})`;
-  return `${String(done).padStart(String(total).length)}/${total}  ${learner}  ${pointsText(result)}${told}`;
+  const [problem, ...otherProblems] = problemsOf(result);
+  const othersNote = otherProblems.length === 0 ? "" : `, and ${counted(otherProblems.length, "problem")} more`;
+  const problemNote = problem === undefined ? "" : `  (${problem}${othersNote})`;
+  return `${String(gradedCount).padStart(String(total).length)}/${total}  ${learner}  ${pointsText(result)}${problemNote}`;
 }
 
-function tell(
+function printSummary(
   { sandbox, results, remarks, missing, ungraded, milliseconds }: Batch,
   flags: Flags,
   context: Context,
@@ -184,19 +184,20 @@ function tell(
   if (flags.json === true) {
     const { level, description } = sandbox;
     const submissions = results.map(withoutPictures);
-    const incomplete = ungraded.length === 0 ? {} : { ungraded };
-    out.line(JSON.stringify({ sandbox: { level, description }, submissions, remarks, ...incomplete }, null, 2));
+    const ungradedField = ungraded.length === 0 ? {} : { ungraded };
+    out.line(JSON.stringify({ sandbox: { level, description }, submissions, remarks, ...ungradedField }, null, 2));
     return;
   }
   // People on the roster who handed in nothing have no submission.
-  const done = results.filter(
-    (result) => result.problems.length > 0 || result.exercises.some((one) => !one.missing),
+  const gradedCount = results.filter(
+    (result) => result.problems.length > 0 || result.exercises.some((exercise) => !exercise.missing),
   ).length;
-  const all = done + missing;
-  const graded = missing === 0 ? counted(all, "submission") : `${done} of ${counted(all, "submission")}`;
-  out.line(`${graded} graded in ${duration(milliseconds)}; reports are in ${flags.out}`);
+  const totalCount = gradedCount + missing;
+  const countText =
+    missing === 0 ? counted(totalCount, "submission") : `${gradedCount} of ${counted(totalCount, "submission")}`;
+  out.line(`${countText} graded in ${duration(milliseconds)}; reports are in ${flags.out}`);
   out.line(`Sandbox: ${sandbox.level}: ${sandbox.description}.`);
-  const told = remarkLines(allRemarks(remarks, results));
-  if (told.length > 0) out.line(`\nRemarks, which are in summary.html too:`);
-  for (const line of told) out.line(`- ${line}`);
+  const lines = remarkLines(allRemarks(remarks, results));
+  if (lines.length > 0) out.line(`\nRemarks, which are in summary.html too:`);
+  for (const line of lines) out.line(`- ${line}`);
 }

@@ -1,4 +1,4 @@
-/** `distlab gradescope`: the grader as a file to upload to Gradescope. */
+/** `distlab gradescope`: writes an autograder archive to upload to Gradescope. */
 import { Option } from "commander";
 import type { Command } from "commander";
 import { resolve } from "node:path";
@@ -15,7 +15,7 @@ interface Flags extends GradescopeOptions {
   readonly stage?: number;
 }
 
-const notes = `
+const helpFooter = `
 Upload the file in Gradescope: a programming assignment, Configure Autograder. Choose
 Ubuntu 22.04 or later; the archive includes Node. Set the assignment's points to the
 sum that this command prints. In the assignment's settings, under Autograder, choose
@@ -33,14 +33,18 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .addOption(
       new Option("--show-results <when>", "delay points and checks").choices(["after-due-date", "after-published"]),
     )
-    .addHelpText("after", notes)
-    .action(async (wanted: readonly string[], flags: Flags) => finish(await write(wanted, flags, context)));
+    .addHelpText("after", helpFooter)
+    .action(async (args: readonly string[], flags: Flags) => finish(await writeAutograder(args, flags, context)));
 }
 
-async function write(wanted: readonly string[], { out, stage, ...options }: Flags, context: Context): Promise<number> {
+async function writeAutograder(
+  args: readonly string[],
+  { out, stage, ...options }: Flags,
+  context: Context,
+): Promise<number> {
   const { gradescopeFiles } = await import("../../grade/portable/gradescope");
   const { zipOf } = await import("../../grade/zip");
-  const ids = await idsFrom(context, wanted, true);
+  const ids = await idsFrom(context, args, true);
   try {
     const archive = zipOf(gradescopeFiles(context.root, ids, undefined, stage, options));
     await writeAtomically(resolve(context.cwd, out), archive);

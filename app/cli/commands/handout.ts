@@ -1,4 +1,4 @@
-/** `distlab handout`: a copy of the course for learners whose marks count. */
+/** `distlab handout`: writes a copy of the course without solutions, for a class that is graded. */
 import type { Command } from "commander";
 import { resolve } from "node:path";
 import type { Context } from "../context";
@@ -11,7 +11,7 @@ interface Flags {
   readonly updatesFrom?: string;
 }
 
-const notes = `
+const helpFooter = `
 The copy has no solutions, no known mistakes and no git history. It contains the
 original exercises, not your answers. Checks, hints, reset and the page work.
 
@@ -24,11 +24,11 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .requiredOption("--out <folder>", "a new folder for the copy, or an earlier handout")
     .option("--release <id...>", "include only these solutions: chapters, exercises, or stages (store:3)")
     .option("--updates-from <url>", "the git repository from which distlab update fetches the handout")
-    .addHelpText("after", notes)
-    .action(async (flags: Flags) => finish(await write(flags, context)));
+    .addHelpText("after", helpFooter)
+    .action(async (flags: Flags) => finish(await createHandout(flags, context)));
 }
 
-async function write({ out, release = [], updatesFrom }: Flags, context: Context): Promise<number> {
+async function createHandout({ out, release = [], updatesFrom }: Flags, context: Context): Promise<number> {
   const { root, cwd, out: terminal } = context;
   const { writeHandout } = await import("../../grade/portable/handout");
   const { releasesFrom, warnOfRehearsal } = await import("./publishing");

@@ -1,4 +1,4 @@
-/** `distlab hint`: show the next hint. */
+/** `distlab hint`: shows an exercise's next hint. */
 import type { Command } from "commander";
 import { learnersWork } from "../../work/disk/grader";
 import { placesOf, tellUnsaved } from "../context";
@@ -10,12 +10,12 @@ export function define(command: Command, context: Context): void {
     .argument("<id>", "NN-slug/name")
     .option("--all", "show all hints")
     .addHelpText("after", "\nEach call shows the next hint. Hints cost no points.")
-    .action((typed: string, flags: { readonly all?: true }) => hint(typed, flags.all === true, context));
+    .action((arg: string, flags: { readonly all?: true }) => showHints(arg, flags.all === true, context));
 }
 
-async function hint(typed: string, all: boolean, context: Context): Promise<void> {
+async function showHints(arg: string, all: boolean, context: Context): Promise<void> {
   const { out } = context;
-  const id = await oneId(context, typed);
+  const id = await oneId(context, arg);
   const { hints, hintCount, stage } = await learnersWork(placesOf(context), tellUnsaved(context)).attempts.hint(
     id,
     all,

@@ -9,7 +9,7 @@ import type { Context } from "../context";
 import { UsageError } from "../errors";
 import { counted } from "../terminal";
 
-const notes = `
+const helpFooter = `
 Brings over your answers, edited and run chapters, notebooks of your own, predictions
 and progress. FROM is one of these, and is not changed:
 
@@ -23,63 +23,72 @@ other is put into .distlab/kept/. Importing again changes nothing.`;
 export function define(command: Command, context: Context): void {
   command
     .argument("<from>", "the other copy, or a file of saved work")
-    .addHelpText("after", notes)
-    .action(async (typed: string) => {
-      const from = resolve(context.cwd, typed);
+    .addHelpText("after", helpFooter)
+    .action(async (arg: string) => {
+      const sourcePath = resolve(context.cwd, arg);
       const { takeOver } = await import("../../work/disk/take-over");
-      if (statSync(from, { throwIfNoEntry: false })?.isFile() === true && /\.json(?:\.txt)?$/.test(from)) {
+      if (statSync(sourcePath, { throwIfNoEntry: false })?.isFile() === true && /\.json(?:\.txt)?$/.test(sourcePath)) {
         const { unpackWork } = await import("../../work/disk/unpack-work");
-        await unpackWork(from, async (folder) => tell(await takeOver(folder, placesOf(context)), from, context));
+        await unpackWork(sourcePath, async (folder) =>
+          printSummary(await takeOver(folder, placesOf(context)), sourcePath, context),
+        );
         return;
       }
-      const folder = requireCopy(from, context);
-      tell(await takeOver(folder, placesOf(context)), folder, context);
+      const folder = requireCourseCopy(sourcePath, context);
+      printSummary(await takeOver(folder, placesOf(context)), folder, context);
     });
 }
 
-const isCopy = (folder: string): boolean =>
+const isCourseCopy = (folder: string): boolean =>
   ["exercises", ".distlab"].some((name) => statSync(join(folder, name), { throwIfNoEntry: false })?.isDirectory());
 
 /** @throws UsageError if the folder is not another copy of the course */
-function requireCopy(folder: string, { learner }: Context): string {
+function requireCourseCopy(folder: string, { learner }: Context): string {
   const info = statSync(folder, { throwIfNoEntry: false });
   if (info === undefined) throw new UsageError(`there is no folder ${folder}`);
   if (!info.isDirectory()) throw new UsageError(`${folder} is a file`, "If it is an archive, unpack it first.");
-  const real = realpathSync(folder);
+  const realPath = realpathSync(folder);
   if (isSamePlace(folder, learner)) {
     throw new UsageError(`${folder} is this copy of the course`, "Name the folder of the other one.");
   }
-  if (isCopy(real)) return real;
-  const near = isCopy(dirname(real)) ? ` Did you mean ${dirname(folder)}?` : "";
-  throw new UsageError(`${folder} is no copy of the course: it has neither exercises/ nor .distlab/ in it.${near}`);
+  if (isCourseCopy(realPath)) return realPath;
+  const suggestion = isCourseCopy(dirname(realPath)) ? ` Did you mean ${dirname(folder)}?` : "";
+  throw new UsageError(
+    `${folder} is no copy of the course: it has neither exercises/ nor .distlab/ in it.${suggestion}`,
+  );
 }
 
-function tell({ files, chapters, both, known, unreadable }: TakenOver, folder: string, context: Context): void {
+function printSummary(
+  { files, chapters, both: conflicts, known: importedRecords, unreadable }: TakenOver,
+  folder: string,
+  context: Context,
+): void {
   const { out, error } = context;
   const answers = files.filter((path) => /^exercises\/[^/]+\/[^/]+\.ts$/.test(path));
-  const others = files.filter((path) => !answers.includes(path));
-  const list = (what: string, paths: readonly string[]): string[] =>
-    paths.length === 0 ? [] : [counted(paths.length, what), ...paths.map((path) => `  ${path}`)];
+  const otherFiles = files.filter((path) => !answers.includes(path));
+  const formatList = (noun: string, paths: readonly string[]): string[] =>
+    paths.length === 0 ? [] : [counted(paths.length, noun), ...paths.map((path) => `  ${path}`)];
   const lines = [
-    ...list("answer", answers),
-    ...list(
+    ...formatList("answer", answers),
+    ...formatList(
       "chapter",
       chapters.map(({ path, edited }) => `${path}${edited === 0 ? "" : `  (${counted(edited, "cell")} edited)`}`),
     ),
-    ...list("other file", others),
+    ...formatList("other file", otherFiles),
   ];
   for (const line of lines) out.line(line);
-  for (const { path, counts, kept } of both) {
-    const whose = counts === "other" ? "the imported one is newer and counts" : "the one here is newer and stays";
-    out.line(`${path}: both copies had one; ${whose}. The other is in ${shownPath(context, kept)}`);
+  for (const { path, counts: winner, kept: backupPath } of conflicts) {
+    const resolution = winner === "other" ? "the imported one is newer and counts" : "the one here is newer and stays";
+    out.line(`${path}: both copies had one; ${resolution}. The other is in ${shownPath(context, backupPath)}`);
   }
   for (const path of unreadable) error.line(`${join(folder, path)} is damaged and was left out`);
-  const { ran, predictions, exercises } = known;
+  const { ran: cellsRun, predictions, exercises } = importedRecords;
   const records = [
-    ...(ran > 0 ? [`${counted(ran, "cell")} run`] : []),
+    ...(cellsRun > 0 ? [`${counted(cellsRun, "cell")} run`] : []),
     ...(predictions > 0 ? [counted(predictions, "prediction")] : []),
     ...(exercises > 0 ? [`points of ${counted(exercises, "exercise")}`] : []),
   ];
   if (records.length > 0) out.line(`Progress: ${records.join(", ")}`);
-  if (lines.length + both.length + records.length === 0) out.line("Nothing to bring over: nothing was written there.");
+  if (lines.length + conflicts.length + records.length === 0)
+    out.line("Nothing to bring over: nothing was written there.");
 }

@@ -1,6 +1,6 @@
 /**
- * The commands: one file each. Only the one that is called is loaded, so that `distlab --help` is quick; each command's
- * summary is therefore listed here.
+ * The list of CLI commands. A command's module is loaded only when it is called. The summaries are listed here, so that
+ * `distlab --help` need not load any module.
  */
 import type { Command } from "commander";
 import type { Context } from "../context";
@@ -12,9 +12,9 @@ export interface CommandModule {
 
 export interface CommandEntry {
   readonly name: string;
-  /** Its arguments, as the overview shows them. */
+  /** The command's arguments, as its help shows them. */
   readonly usage: string;
-  /** What it does, in a few words. */
+  /** The command's one-line description in `distlab --help`. */
   readonly summary: string;
   load(): Promise<CommandModule>;
 }

@@ -10,31 +10,31 @@ interface Flags {
   readonly remove?: true;
 }
 
-const notes = `
+const helpFooter = `
 The kernel is written for this user, under the name "tslab", with the absolute
 paths of this Node and this clone: install it again after either has moved. A
 kernel of that name that is there already is kept and comes back on removal.
 Afterwards JupyterLab, Notebook and VS Code offer "TypeScript".`;
 
 export function define(command: Command, context: Context): void {
-  const folder = ["--dir <folder>", "Jupyter's data folder (default: this user's)"] as const;
+  const folderOption = ["--dir <folder>", "Jupyter's data folder (default: this user's)"] as const;
   settle(command.command("install"), context)
     .description("write the kernelspec; Python is not needed")
-    .option(...folder)
+    .option(...folderOption)
     .option("--remove", "the same as distlab jupyter remove")
-    .addHelpText("after", notes)
-    .action((flags: Flags) => change(flags.remove === true ? "remove" : "install", flags, context));
+    .addHelpText("after", helpFooter)
+    .action((flags: Flags) => changeKernelspec(flags.remove === true ? "remove" : "install", flags, context));
   settle(command.command("remove"), context)
     .description("remove the kernelspec; others stay as they are")
-    .option(...folder)
-    .action((flags: Flags) => change("remove", flags, context));
-  command.addHelpText("after", notes);
+    .option(...folderOption)
+    .action((flags: Flags) => changeKernelspec("remove", flags, context));
+  command.addHelpText("after", helpFooter);
 }
 
-async function change(what: "install" | "remove", { dir }: Flags, context: Context): Promise<void> {
+async function changeKernelspec(action: "install" | "remove", { dir }: Flags, context: Context): Promise<void> {
   const { installKernelspec, removeKernelspec } = await import("../../kernel/kernelspec");
   const run: (options: KernelspecOptions) => KernelspecResult =
-    what === "install" ? installKernelspec : removeKernelspec;
+    action === "install" ? installKernelspec : removeKernelspec;
   try {
     for (const message of run(dir === undefined ? {} : { dir }).messages) context.out.line(message);
   } catch (error) {

@@ -16,10 +16,10 @@ import { columns, counted } from "../terminal";
 export function define(command: Command, context: Context): void {
   command
     .option("--json", "print [{id, title, minutes, exercises: [{id, title, points}]}] instead")
-    .action((flags: { readonly json?: true }) => list(flags.json === true, context));
+    .action((flags: { readonly json?: true }) => listChapters(flags.json === true, context));
 }
 
-async function list(json: boolean, context: Context): Promise<void> {
+async function listChapters(json: boolean, context: Context): Promise<void> {
   const chapters = await new CourseReader(placesOf(context), "overview").chapters();
   if (json) {
     const rows = chapters.map(({ id, title, minutes, exercises }) => ({ id, title, minutes, exercises }));
@@ -28,21 +28,26 @@ async function list(json: boolean, context: Context): Promise<void> {
   }
   const store = new DiskStore(placesOf(context));
   const records = new Records(store);
-  const [progress, made, earned] = await Promise.all([records.progress(), records.predictions(), attemptsIn(store)]);
+  const [progress, predictions, attempts] = await Promise.all([
+    records.progress(),
+    records.predictions(),
+    attemptsIn(store),
+  ]);
   if (chapters.length === 0) context.out.line("There are no chapters in notebooks/ yet.");
   const rows = chapters.map((chapter) => {
-    const standing = standingOf({
-      exercises: chapter.exercises.map(({ id, points }) => ({ points, best: earned[id]?.best ?? 0 })),
-      predictions: answeredOf(chapter.questions, made),
+    const completion = standingOf({
+      exercises: chapter.exercises.map(({ id, points }) => ({ points, best: attempts[id]?.best ?? 0 })),
+      predictions: answeredOf(chapter.questions, predictions),
     });
-    return row(chapter, standing, progress.chapters[chapter.id] !== undefined, earned, context);
+    return chapterRow(chapter, completion, progress.chapters[chapter.id] !== undefined, attempts, context);
   });
   for (const [index, line] of columns(rows).entries()) {
     context.out.line(line);
-    for (const { id, points } of chapters[index]!.exercises) context.out.line(exercise(id, points, earned, context));
+    for (const { id, points } of chapters[index]!.exercises)
+      context.out.line(formatExercise(id, points, attempts, context));
   }
-  for (const { path, fault } of chapters) {
-    if (fault !== null) context.error.line(`${context.error.style("yellow", "warning:")} ${path}: ${fault}`);
+  for (const { path, fault: readError } of chapters) {
+    if (readError !== null) context.error.line(`${context.error.style("yellow", "warning:")} ${path}: ${readError}`);
   }
   if (progress.leftOff !== null) {
     context.out.line(`\nYou left off in ${progress.leftOff.chapter}: distlab start continues there.`);
@@ -50,35 +55,35 @@ async function list(json: boolean, context: Context): Promise<void> {
 }
 
 /** Formats an exercise's line: its id and points. */
-function exercise(id: string, points: number | null, earned: AllAttempts, { out }: Context): string {
-  const best = earned[id]?.best ?? 0;
-  const told = points === null ? "" : `  ${best > 0 ? `${best} of ` : ""}${counted(points, "point")}`;
-  const mark = points !== null && best >= points ? out.style("green", "✓") : " ";
-  return `       ${mark} ${id}${out.style("dim", told)}`;
+function formatExercise(id: string, points: number | null, attempts: AllAttempts, { out }: Context): string {
+  const bestScore = attempts[id]?.best ?? 0;
+  const pointsText = points === null ? "" : `  ${bestScore > 0 ? `${bestScore} of ` : ""}${counted(points, "point")}`;
+  const mark = points !== null && bestScore >= points ? out.style("green", "✓") : " ";
+  return `       ${mark} ${id}${out.style("dim", pointsText)}`;
 }
 
-function row(
-  { id: name, own, title, minutes, exercises: tasks }: ChapterInfo,
-  standing: Standing,
-  begun: boolean,
-  earned: AllAttempts,
+function chapterRow(
+  { id: name, own: isUserNotebook, title, minutes, exercises: tasks }: ChapterInfo,
+  completion: Standing,
+  isStarted: boolean,
+  attempts: AllAttempts,
   { out }: Context,
 ): string[] {
-  const best = tasks.reduce((sum, { id }) => sum + (earned[id]?.best ?? 0), 0);
-  const number = own ? "" : (/^\d+/.exec(name)?.[0] ?? "");
-  const points = tasks.reduce((sum, { points: some }) => sum + (some ?? 0), 0);
+  const bestScore = tasks.reduce((sum, { id }) => sum + (attempts[id]?.best ?? 0), 0);
+  const number = isUserNotebook ? "" : (/^\d+/.exec(name)?.[0] ?? "");
+  const points = tasks.reduce((sum, { points: exercisePoints }) => sum + (exercisePoints ?? 0), 0);
   const exercises =
     tasks.length === 0
       ? ""
-      : `${counted(tasks.length, "exercise")}, ${best > 0 ? `${best} of ` : ""}${counted(points, "point")}`;
-  const hasTasks = standing.exercises + standing.predictions > 0;
-  const howFar = hasTasks ? standingInWords(standing, begun) : "not begun";
+      : `${counted(tasks.length, "exercise")}, ${bestScore > 0 ? `${bestScore} of ` : ""}${counted(points, "point")}`;
+  const hasTasks = completion.exercises + completion.predictions > 0;
+  const progressText = hasTasks ? standingInWords(completion, isStarted) : "not begun";
   return [
-    standing.done ? out.style("green", "✓") : howFar === "not begun" ? " " : out.style("cyan", "▸"),
+    completion.done ? out.style("green", "✓") : progressText === "not begun" ? " " : out.style("cyan", "▸"),
     out.style("bold", number),
     title,
     out.style("dim", minutes === null ? "" : timeFor(name, minutes)),
     out.style("dim", exercises),
-    howFar === "not begun" ? "" : howFar,
+    progressText === "not begun" ? "" : progressText,
   ];
 }

@@ -15,7 +15,7 @@ interface Flags {
   readonly solutions?: true;
 }
 
-const notes = `
+const helpFooter = `
 Writes source/<chapter>/<chapter>.ipynb and nbgrader_config.py, as nbgrader wants
 them: nbgrader generate_assignment <chapter> makes what is handed out. The kernel
 is the course's (distlab jupyter install). nbgrader runs answers unguarded: grade
@@ -26,19 +26,19 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .argument("[id...]", "exercises (05-two-generals/idempotent-receiver) or chapters (05); default: all")
     .requiredOption("--out <folder>", "where they are written")
     .option("--solutions", "with the reference solutions instead of the stubs, to try them out")
-    .addHelpText("after", notes)
-    .action(async (wanted: readonly string[], flags: Flags) => finish(await write(wanted, flags, context)));
+    .addHelpText("after", helpFooter)
+    .action(async (args: readonly string[], flags: Flags) => finish(await writeAssignments(args, flags, context)));
 }
 
-async function write(wanted: readonly string[], flags: Flags, context: Context): Promise<number> {
+async function writeAssignments(args: readonly string[], flags: Flags, context: Context): Promise<number> {
   const { assignmentNotebook, nbgraderConfiguration } = await import("../../grade/nbgrader");
-  const ids = await idsFrom(context, wanted, true);
+  const ids = await idsFrom(context, args, true);
   const out = resolve(context.cwd, flags.out);
-  const byChapter = grouped(await inChapterOrder(ids, context.root));
-  for (const [chapter, members] of byChapter) {
+  const byChapter = groupByChapter(await inChapterOrder(ids, context.root));
+  for (const [chapter, exerciseIds] of byChapter) {
     const folder = join(out, "source", chapter);
     await mkdir(folder, { recursive: true });
-    const exercises = await assignables(members, flags.solutions === true, context.root);
+    const exercises = await loadExercises(exerciseIds, flags.solutions === true, context.root);
     await writeAtomically(join(folder, `${chapter}.ipynb`), assignmentNotebook(chapter, exercises));
   }
   await writeAtomically(join(out, "nbgrader_config.py"), nbgraderConfiguration);
@@ -46,35 +46,35 @@ async function write(wanted: readonly string[], flags: Flags, context: Context):
   return exitCodes.done;
 }
 
-/** The order in which the chapters set the exercises. Those that no chapter lists come last. */
+/** Sorts exercise ids in the order in which the chapters list them. Unlisted exercises come last. */
 async function inChapterOrder(ids: readonly string[], root: string): Promise<readonly string[]> {
   const { CourseReader } = await import("../../course/map");
   const chapters = await new CourseReader({ course: root, learner: root }).chapters();
-  const listed = chapters.flatMap(({ exercises }) => exercises.map(({ id }) => id));
-  return [...new Set([...listed.filter((id) => ids.includes(id)), ...ids])];
+  const listedIds = chapters.flatMap(({ exercises }) => exercises.map(({ id }) => id));
+  return [...new Set([...listedIds.filter((id) => ids.includes(id)), ...ids])];
 }
 
 const chapterOf = (id: string): string => id.split("/")[0] ?? id;
 
-function grouped(ids: readonly string[]): Map<string, string[]> {
+function groupByChapter(ids: readonly string[]): Map<string, string[]> {
   const groups = new Map<string, string[]>();
   for (const id of ids) groups.set(chapterOf(id), [...(groups.get(chapterOf(id)) ?? []), id]);
   return groups;
 }
 
-async function assignables(ids: readonly string[], solutions: boolean, root: string): Promise<readonly Assignable[]> {
+async function loadExercises(ids: readonly string[], solutions: boolean, root: string): Promise<readonly Assignable[]> {
   const { makeJudge } = await import("../../grade/entry");
   const { exerciseFiles } = await import("../../grade/nbgrader");
-  const scratch = await mkdtemp(join(tmpdir(), "distlab-nbgrader-"));
+  const tempFolder = await mkdtemp(join(tmpdir(), "distlab-nbgrader-"));
   try {
     return await Promise.all(
       ids.map(async (id) => {
         const files = exerciseFiles(root, id);
-        const { exercise } = await makeJudge(root, files.checks, scratch);
+        const { exercise } = await makeJudge(root, files.checks, tempFolder);
         return { exercise, answer: await readFile(solutions ? files.solution : files.stub, "utf8") };
       }),
     );
   } finally {
-    await rm(scratch, { recursive: true, force: true, maxRetries: 5 });
+    await rm(tempFolder, { recursive: true, force: true, maxRetries: 5 });
   }
 }

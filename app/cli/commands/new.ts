@@ -1,4 +1,4 @@
-/** `distlab new`: a small project with a protocol, its properties, a test and a notebook. */
+/** `distlab new`: creates a starter project with a protocol, its properties, a test and a notebook. */
 import { readdirSync, statSync } from "node:fs";
 import { copyFile, mkdir, realpath, symlink, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
@@ -12,39 +12,41 @@ import type { Context } from "../context";
 import { UsageError } from "../errors";
 import { columns } from "../terminal";
 
-const notes = `
+const helpFooter = `
 The folder gets protocol.ts, an election that you can change or replace, a test
 and a notebook. Its package.json links to this copy of the course, so nothing is
 downloaded. See docs/tutorial.md.`;
 
 /** Hidden files of git and file managers. A folder with only these counts as empty. */
-const unseen = [".git", ".DS_Store", ".localized", ".directory", "Thumbs.db", "desktop.ini"];
+const ignoredFiles = [".git", ".DS_Store", ".localized", ".directory", "Thumbs.db", "desktop.ini"];
 
 export function define(command: Command, context: Context): void {
   command
     .argument("<folder>", "a folder that is new or empty")
-    .addHelpText("after", notes)
-    .action((folder: string) => begin(folder, context));
+    .addHelpText("after", helpFooter)
+    .action((folder: string) => createProject(folder, context));
 }
 
-async function begin(typed: string, context: Context): Promise<void> {
-  const wanted = resolve(context.cwd, typed);
-  const found = statSync(wanted, { throwIfNoEntry: false });
-  const inTheWay = found?.isDirectory() === true ? readdirSync(wanted).filter((name) => !unseen.includes(name)) : [];
-  if (found?.isDirectory() === false || inTheWay.length > 0) {
-    const such = inTheWay.length === 0 ? "" : `: it holds ${inTheWay[0]}${inTheWay.length > 1 ? " and more" : ""}`;
+async function createProject(folderArg: string, context: Context): Promise<void> {
+  const targetPath = resolve(context.cwd, folderArg);
+  const stats = statSync(targetPath, { throwIfNoEntry: false });
+  const existingFiles =
+    stats?.isDirectory() === true ? readdirSync(targetPath).filter((name) => !ignoredFiles.includes(name)) : [];
+  if (stats?.isDirectory() === false || existingFiles.length > 0) {
+    const detail =
+      existingFiles.length === 0 ? "" : `: it holds ${existingFiles[0]}${existingFiles.length > 1 ? " and more" : ""}`;
     throw new UsageError(
-      `${typed} already exists and is not an empty folder${such}`,
+      `${folderArg} already exists and is not an empty folder${detail}`,
       "Name a folder that is new or empty.",
     );
   }
-  await mkdir(wanted, { recursive: true });
-  const folder = await realpath(wanted);
+  await mkdir(targetPath, { recursive: true });
+  const folder = await realpath(targetPath);
   const isPnpm = context.environment["npm_config_user_agent"]?.startsWith("pnpm") === true;
   for (const name of ["protocol.ts", "protocol.test.ts"]) {
     await copyFile(join(context.root, "app/cli/template", name), join(folder, name));
   }
-  const files = { ...settings(folder, isPnpm, context), ".gitignore": "node_modules/\n" };
+  const files = { ...configFiles(folder, isPnpm, context), ".gitignore": "node_modules/\n" };
   for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text);
   const { writeNotebook } = await import("../own/notebook");
   await writeNotebook(join(folder, "protocol.ts"), { explores: true, simulates: true, runIn: undefined });
@@ -53,14 +55,14 @@ async function begin(typed: string, context: Context): Promise<void> {
     () => true,
     () => false,
   );
-  tell(typed, isPnpm, isLinked, context);
+  printNextSteps(folderArg, isPnpm, isLinked, context);
 }
 
 /** The packages that a new project links to, each with its folder, command and script. */
 function packagesOf({ root, learner }: Context) {
-  // Prefer the path through node_modules: a package manager may keep each version in another folder.
-  const installed = installedCourse(learner);
-  const course = installed !== undefined && isSamePlace(installed, root) ? installed : root;
+  // Prefer the path through node_modules, which survives upgrades: the real folder may differ for each version.
+  const installedPath = installedCourse(learner);
+  const course = installedPath !== undefined && isSamePlace(installedPath, root) ? installedPath : root;
   const compiler = dirname(createRequire(join(root, "package.json")).resolve("typescript/package.json"));
   return [
     { name: "distlab", path: course, command: "distlab", script: "app/bin/distlab.mjs" },
@@ -69,28 +71,28 @@ function packagesOf({ root, learner }: Context) {
 }
 
 /**
- * Links the library and the commands: without them, `npx` would fetch whatever is published under those names. The
- * course itself is left for `npm install` to link, which would otherwise take all the course's packages for the
- * project's.
+ * Links the library and the `distlab` and `tsc` commands into the project's node_modules. Without these links, `npx`
+ * would download whatever is published under those names. The course's whole folder is not linked here, because `npm
+ * install` would then treat the course's dependencies as the project's.
  */
 async function linkPackages(folder: string, context: Context): Promise<void> {
   linkLibrary({ course: context.root, learner: folder });
-  const commands = join(folder, "node_modules/.bin");
-  await mkdir(commands, { recursive: true });
+  const binFolder = join(folder, "node_modules/.bin");
+  await mkdir(binFolder, { recursive: true });
   for (const { path, command, script } of packagesOf(context)) {
-    const [bin, target] = [join(commands, command), join(path, script)];
+    const [bin, target] = [join(binFolder, command), join(path, script)];
     if (process.platform === "win32") {
       await writeFile(`${bin}.cmd`, `@node "${target}" %*\r\n`);
       await writeFile(bin, `#!/bin/sh\nexec node "${target.replaceAll("\\", "/")}" "$@"\n`);
-    } else await symlink(relative(commands, target), bin);
+    } else await symlink(relative(binFolder, target), bin);
   }
 }
 
-function settings(folder: string, isPnpm: boolean, context: Context): Readonly<Record<string, string>> {
-  const from = (path: string): string => relative(folder, path).replaceAll("\\", "/");
-  // Both are links: with "file:" pnpm would make a copy, and npm does not know "link:".
+function configFiles(folder: string, isPnpm: boolean, context: Context): Readonly<Record<string, string>> {
+  const relativePath = (path: string): string => relative(folder, path).replaceAll("\\", "/");
+  // The dependencies must be symlinks, which pnpm makes for "link:" and npm for "file:".
   const links = packagesOf(context).map(
-    ({ name, path }) => [name, `${isPnpm ? "link" : "file"}:${from(path)}`] as const,
+    ({ name, path }) => [name, `${isPnpm ? "link" : "file"}:${relativePath(path)}`] as const,
   );
   const manifest = {
     name: basename(folder)
@@ -100,7 +102,7 @@ function settings(folder: string, isPnpm: boolean, context: Context): Readonly<R
     type: "module",
     scripts: { test: "distlab run protocol.test.ts" },
     devDependencies: Object.fromEntries(links),
-    // The course is built already, and npm would warn about its script.
+    // Disable the course's install script, about which npm would warn. The course is built already.
     ...(isPnpm ? {} : { allowScripts: { [links[0]![1]]: false } }),
   };
   const compilerOptions = {
@@ -112,14 +114,14 @@ function settings(folder: string, isPnpm: boolean, context: Context): Readonly<R
     noEmit: true,
     skipLibCheck: true,
     types: ["node"],
-    typeRoots: [from(nodeTypesFolder())],
+    typeRoots: [relativePath(nodeTypesFolder())],
   };
-  return { "package.json": json(manifest), "tsconfig.json": json({ compilerOptions }) };
+  return { "package.json": formatJson(manifest), "tsconfig.json": formatJson({ compilerOptions }) };
 }
 
-const json = (value: object): string => `${JSON.stringify(value, null, 2)}\n`;
+const formatJson = (value: object): string => `${JSON.stringify(value, null, 2)}\n`;
 
-function tell(typed: string, isPnpm: boolean, isLinked: boolean, { out, root }: Context): void {
+function printNextSteps(folderArg: string, isPnpm: boolean, isLinked: boolean, { out, root }: Context): void {
   const [manager, distlab] = isPnpm ? ["pnpm", "pnpm exec distlab"] : ["npm", "npx distlab"];
   const steps = columns([
     ...(isLinked ? [] : [[`${manager} install`, "# links the library and the command"]]),
@@ -128,7 +130,7 @@ function tell(typed: string, isPnpm: boolean, isLinked: boolean, { out, root }: 
     [`${distlab} seeds protocol.ts`, "# checks 1,000 simulated runs"],
     [`${manager} test`, "# runs protocol.test.ts"],
   ]);
-  out.line(`Made ${join(typed, "protocol.ts")}, with a test and a notebook. Go to that folder, and then:\n`);
+  out.line(`Made ${join(folderArg, "protocol.ts")}, with a test and a notebook. Go to that folder, and then:\n`);
   for (const step of steps) out.line(`  ${step}`);
   out.line(`\nThe tutorial is ${join(root, "docs/tutorial.md")}`);
 }

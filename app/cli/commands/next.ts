@@ -10,20 +10,25 @@ import { placesOf, shownPath, tellUnsaved } from "../context";
 import type { Context } from "../context";
 
 export function define(command: Command, context: Context): void {
-  command.action(() => next(context));
+  command.action(() => showNextExercise(context));
 }
 
-async function next(context: Context): Promise<void> {
+async function showNextExercise(context: Context): Promise<void> {
   const { root, out } = context;
-  const places = placesOf(context);
+  const folders = placesOf(context);
   const [records, chapters] = await Promise.all([
-    attemptsIn(new DiskStore(places)),
-    new CourseReader(places, "overview").chapters(),
+    attemptsIn(new DiskStore(folders)),
+    new CourseReader(folders, "overview").chapters(),
   ]);
-  // The current maximum points, as in `distlab list`. A stored maximum may be outdated.
-  const points = new Map(chapters.flatMap(({ exercises }) => exercises.map((one) => [one.id, one.points])));
+  // Take each exercise's maximum points from the course: the maximum saved with an attempt may be outdated.
+  const maxPointsById = new Map(
+    chapters.flatMap(({ exercises }) => exercises.map((candidate) => [candidate.id, candidate.points])),
+  );
   const ids = inReadingOrder(grading.exerciseIds(root));
-  const id = ids.find((one) => (records[one]?.best ?? 0) < (points.get(one) ?? (records[one]?.maxScore || 1)));
+  const id = ids.find(
+    (candidate) =>
+      (records[candidate]?.best ?? 0) < (maxPointsById.get(candidate) ?? (records[candidate]?.maxScore || 1)),
+  );
   if (id === undefined) {
     out.line(ids.length === 0 ? "There are no exercises." : "Every exercise has all its points. Well done!");
     return;
@@ -33,7 +38,7 @@ async function next(context: Context): Promise<void> {
   out.line(
     `${out.style("bold", exercise.title)}  ${record ? `${record.best} of ` : ""}${grading.pointsOf(exercise)} points`,
   );
-  for (const remark of await prepareAnswers(places, [id], tellUnsaved(context))) out.line(remark);
+  for (const remark of await prepareAnswers(folders, [id], tellUnsaved(context))) out.line(remark);
   out.line(`  edit    ${shownPath(context, `exercises/${id}.ts`)}`);
   out.line(`  check   distlab check ${id} --watch`);
   out.line(`  hint    distlab hint ${id}`);

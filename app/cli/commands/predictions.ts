@@ -1,4 +1,7 @@
-/** `distlab predictions`: lists the learner's predictions, the correct answers, and the calibration. */
+/**
+ * `distlab predictions`: lists the learner's answers to the chapters' prediction questions, the correct answers, and
+ * how well the learner's confidence matched the results (the calibration).
+ */
 import type { Command } from "commander";
 import { calibrationInWords, calibrationOf } from "../../course/calibration";
 import { CourseReader } from "../../course/map";
@@ -11,33 +14,36 @@ import type { Context } from "../context";
 import { columns } from "../terminal";
 
 export function define(command: Command, context: Context): void {
-  command.action(() => predictions(context));
+  command.action(() => printPredictions(context));
 }
 
-const percent = (share: number): string => `${Math.round(share * 100)}%`;
+const formatPercent = (fraction: number): string => `${Math.round(fraction * 100)}%`;
 
-async function predictions(context: Context): Promise<void> {
+async function printPredictions(context: Context): Promise<void> {
   const { out } = context;
   const chapters = await new CourseReader(placesOf(context)).chapters();
   const answers = settledPredictions(chapters, await new Records(new DiskStore(placesOf(context))).predictions());
   for (const { id, title } of chapters) {
-    const here = answers.filter(({ chapter }) => chapter === id);
-    if (here.length === 0) continue;
+    const chapterAnswers = answers.filter(({ chapter }) => chapter === id);
+    if (chapterAnswers.length === 0) continue;
     out.line(out.style("bold", title));
-    for (const answer of here) out.line(described(answer, context));
+    for (const answer of chapterAnswers) out.line(formatPrediction(answer, context));
     out.line("");
   }
   const calibration = calibrationOf(answers);
   out.line(calibrationInWords(calibration));
-  const rows = calibration.levels.map(({ sure, right, answers: all }) => [
-    `  ${percent(sure)} sure`,
-    `${right} of ${all} right`,
+  const rows = calibration.levels.map(({ sure, right, answers: total }) => [
+    `  ${formatPercent(sure)} sure`,
+    `${right} of ${total} right`,
   ]);
   for (const line of columns(rows)) out.line(line);
 }
 
-function described({ question, answer, confidence, right, why, isRight }: SettledPrediction, { out }: Context): string {
+function formatPrediction(
+  { question, answer, confidence, right, why, isRight }: SettledPrediction,
+  { out }: Context,
+): string {
   const mark = isRight ? out.style("green", "✓") : out.style("red", "✗");
-  const said = `You said: ${answer}${confidence === null ? "" : `, ${percent(confidence)} sure`}.`;
-  return `${mark} ${question}\n  ${said}${isRight ? "" : ` The answer is: ${right}.`}\n  ${out.style("dim", why)}`;
+  const answerText = `You said: ${answer}${confidence === null ? "" : `, ${formatPercent(confidence)} sure`}.`;
+  return `${mark} ${question}\n  ${answerText}${isRight ? "" : ` The answer is: ${right}.`}\n  ${out.style("dim", why)}`;
 }

@@ -1,4 +1,7 @@
-/** What `distlab handout` and `distlab site` share: released solutions, and the warning about a rehearsal. */
+/**
+ * Helpers of `distlab handout` and `distlab site`: parsing `--release`, which selects the solutions to publish, and
+ * warning about changes that a teacher left in the chapters while trying them out.
+ */
 import { existsSync } from "node:fs";
 import { grading } from "distlab";
 import { rehearsalTraces } from "../../course/rehearsal";
@@ -7,32 +10,41 @@ import type { Context } from "../context";
 import { UsageError } from "../errors";
 import { idsFrom } from "./exercise-ids";
 
-/** @param typed the values of `--release`: chapters, exercises, or labs up to a stage (`store:3`) */
-export async function releasesFrom(typed: readonly string[], context: Context): Promise<Releases> {
+/**
+ * Maps each exercise whose solution is published to its last published stage, or to Infinity for all stages.
+ * @param args the values of `--release`: chapters, exercises, or labs up to a stage (`store:3`)
+ */
+export async function releasesFrom(args: readonly string[], context: Context): Promise<Releases> {
   const releases = new Map<string, number>();
-  for (const word of typed) {
-    const [, name = word, stage] = /^(.+):(\d+)$/.exec(word) ?? [];
+  for (const arg of args) {
+    const [, name = arg, stage] = /^(.+):(\d+)$/.exec(arg) ?? [];
     for (const id of await idsFrom(context, [name], false)) {
-      const last = stage === undefined ? Infinity : releasedStage(context.root, id, Number(stage));
-      releases.set(id, Math.max(last, releases.get(id) ?? 0));
+      const lastStage = stage === undefined ? Infinity : resolveReleasedStage(context.root, id, Number(stage));
+      releases.set(id, Math.max(lastStage, releases.get(id) ?? 0));
     }
   }
   return releases;
 }
 
-function releasedStage(root: string, id: string, stage: number): number {
-  const stages = grading.loadExercise(root, id).stages?.map((_, at) => at + 1) ?? [];
-  const allowed = stages.filter((one) => one === stages.length || existsSync(grading.stageSolution(root, id, one)));
-  if (allowed.includes(stage)) return stage === stages.length ? Infinity : stage;
-  const has = stages.length === 0 ? "no stages" : `solutions for these stages: ${allowed.join(", ")}`;
-  throw new UsageError(`--release names stage ${stage} of ${id}, which has ${has}`);
+function resolveReleasedStage(root: string, id: string, stage: number): number {
+  const stages = grading.loadExercise(root, id).stages?.map((_, index) => index + 1) ?? [];
+  const stagesWithSolution = stages.filter(
+    (number) => number === stages.length || existsSync(grading.stageSolution(root, id, number)),
+  );
+  if (stagesWithSolution.includes(stage)) return stage === stages.length ? Infinity : stage;
+  const availableText =
+    stages.length === 0 ? "no stages" : `solutions for these stages: ${stagesWithSolution.join(", ")}`;
+  throw new UsageError(`--release names stage ${stage} of ${id}, which has ${availableText}`);
 }
 
-/** @param paths the notebooks that are published, absolute. Default: all */
+/**
+ * Warns if chapters still contain changes from a teacher's trial run, which learners would see.
+ * @param paths the absolute paths of the notebooks to publish. Default: all
+ */
 export async function warnOfRehearsal({ root, error }: Context, paths?: readonly string[]): Promise<void> {
-  const traces = await rehearsalTraces(root, paths);
-  if (traces.length === 0) return;
+  const leftovers = await rehearsalTraces(root, paths);
+  if (leftovers.length === 0) return;
   error.line("Warning: learners will see the following in these chapters.");
-  for (const trace of traces) error.line(`  ${trace}`);
+  for (const leftover of leftovers) error.line(`  ${leftover}`);
   error.line("To leave out what is not committed, run git stash push notebooks, and then this command again.");
 }

@@ -17,49 +17,50 @@ export function define(command: Command, context: Context): void {
     .option("--all", "all exercises of the course")
     .option("--predictions", "reset predictions instead: those of the chapters named, or all")
     .addHelpText("after", "\nNothing is lost: your text is backed up in .distlab/kept/.")
-    .action((typed: readonly string[], flags: { readonly all?: true; readonly predictions?: true }) =>
-      flags.predictions === true ? resetPredictions(typed, context) : reset(typed, flags.all === true, context),
+    .action((args: readonly string[], flags: { readonly all?: true; readonly predictions?: true }) =>
+      flags.predictions === true ? resetPredictions(args, context) : reset(args, flags.all === true, context),
     );
 }
 
-async function resetPredictions(typed: readonly string[], context: Context): Promise<void> {
+async function resetPredictions(args: readonly string[], context: Context): Promise<void> {
   const { out } = context;
-  const chapters = new Set((await idsFrom(context, typed, true)).map((id) => id.split("/")[0]));
-  const isMeant = ({ id }: { readonly id: string }): boolean => typed.length === 0 || chapters.has(id.split("/")[0]);
+  const chapters = new Set((await idsFrom(context, args, true)).map((id) => id.split("/")[0]));
+  const isSelected = ({ id }: { readonly id: string }): boolean => args.length === 0 || chapters.has(id.split("/")[0]);
   const { records } = learnersWork(placesOf(context), tellUnsaved(context));
-  const forgotten = (await records.predictions()).filter(isMeant);
-  if (forgotten.length === 0) return out.line("There are no predictions to reset.");
-  const text = `${JSON.stringify(forgotten, null, 2)}\n`;
-  const place = await keepText(new DiskStore(placesOf(context)), "predictions/made.json", text);
-  const kept = shownPath(context, place);
-  await records.forgetPredictions(isMeant);
-  const what = forgotten.length === 1 ? "1 prediction is" : `${forgotten.length} predictions are`;
-  out.line(`${what} reset; a backup is in ${kept}. Reload the page to answer again.`);
+  const selectedPredictions = (await records.predictions()).filter(isSelected);
+  if (selectedPredictions.length === 0) return out.line("There are no predictions to reset.");
+  const text = `${JSON.stringify(selectedPredictions, null, 2)}\n`;
+  const backupPath = await keepText(new DiskStore(placesOf(context)), "predictions/made.json", text);
+  const backupLabel = shownPath(context, backupPath);
+  await records.forgetPredictions(isSelected);
+  const countText =
+    selectedPredictions.length === 1 ? "1 prediction is" : `${selectedPredictions.length} predictions are`;
+  out.line(`${countText} reset; a backup is in ${backupLabel}. Reload the page to answer again.`);
 }
 
-async function reset(typed: readonly string[], all: boolean, context: Context): Promise<void> {
-  if (typed.length === 0 && !all) throw new UsageError("name an exercise or a chapter to reset, or use --all");
-  const ids = await idsFrom(context, typed, all);
+async function reset(args: readonly string[], all: boolean, context: Context): Promise<void> {
+  if (args.length === 0 && !all) throw new UsageError("name an exercise or a chapter to reset, or use --all");
+  const ids = await idsFrom(context, args, all);
   for (const chapter of new Set(ids.map((id) => id.split("/")[0] ?? ""))) {
-    if (typed.some((word) => isChapterMeant(word, chapter))) {
-      context.out.line(await resetText(context, chapter));
+    if (args.some((arg) => isChapterMeant(arg, chapter))) {
+      context.out.line(await resetNotebook(context, chapter));
     }
   }
-  for (const id of ids) context.out.line(await resetOne(context, id));
+  for (const id of ids) context.out.line(await resetExercise(context, id));
 }
 
-async function resetText(context: Context, chapter: string): Promise<string> {
+async function resetNotebook(context: Context, chapter: string): Promise<string> {
   const original = await resetChapter(placesOf(context), `${chapter}.ipynb`, new Date());
   if (original === null) return `${chapter}: there is no original chapter to restore`;
   if (original.kept === null) return `${chapter}: the chapter is unchanged`;
   return `${chapter}: the original chapter is restored; yours is in ${shownPath(context, original.kept)}`;
 }
 
-async function resetOne(context: Context, id: string): Promise<string> {
-  const places = placesOf(context);
-  const { answers } = learnersWork(places);
-  if ((await stubOf(places)(id)) === null) return `${id}: there is no original file to restore`;
-  if (existsSync(answerPath(places, id)) && (await answers.file(id)).pristine) return `${id}: is unchanged`;
-  const { kept } = await answers.reset(id);
-  return `${id}: the original file is restored${kept === null ? "" : `; your text is in ${shownPath(context, kept)}`}`;
+async function resetExercise(context: Context, id: string): Promise<string> {
+  const folders = placesOf(context);
+  const { answers } = learnersWork(folders);
+  if ((await stubOf(folders)(id)) === null) return `${id}: there is no original file to restore`;
+  if (existsSync(answerPath(folders, id)) && (await answers.file(id)).pristine) return `${id}: is unchanged`;
+  const { kept: backupPath } = await answers.reset(id);
+  return `${id}: the original file is restored${backupPath === null ? "" : `; your text is in ${shownPath(context, backupPath)}`}`;
 }

@@ -5,7 +5,7 @@ import type { Context } from "../context";
 import { UsageError } from "../errors";
 import type { RunFlags } from "../run/run";
 
-const notes = `
+const helpFooter = `
 A notebook is a path, a chapter's name (05-two-generals) or its number (05).
 Cells run in order in a fresh kernel; the notebook itself is not touched, except
 by --write. After a cell that fails its notebook ends, unless --keep-going.
@@ -27,34 +27,35 @@ begin with a dash. See docs/tutorial.md.
 Exit codes: 0 all cells ran (and showed the same) · 1 a cell failed or differs
             2 wrong usage · 130 interrupted`;
 
-function readPositive(typed: string): number {
-  const value = Number(typed);
-  if (typed.trim() !== "" && Number.isFinite(value) && value > 0) return value;
+function parsePositiveNumber(text: string): number {
+  const value = Number(text);
+  if (text.trim() !== "" && Number.isFinite(value) && value > 0) return value;
   throw new InvalidArgumentError("It must be a number above 0.");
 }
 
-function readCount(typed: string): number {
-  if (/^[1-9]\d{0,2}$/.test(typed)) return Number(typed);
+function parseCount(text: string): number {
+  if (/^[1-9]\d{0,2}$/.test(text)) return Number(text);
   throw new InvalidArgumentError("It must be a whole number from 1 to 999.");
 }
 
-function readSeed(typed: string): number {
-  if (/^\d{1,15}$/.test(typed)) return Number(typed);
+function parseSeed(text: string): number {
+  if (/^\d{1,15}$/.test(text)) return Number(text);
   throw new InvalidArgumentError("It must be a whole number, 0 or more.");
 }
 
-const isFile = (name: string): boolean => /\.[cm]?[jt]s$/.test(name);
-const forFiles = ["seed", "open"];
+const isSourceFile = (name: string): boolean => /\.[cm]?[jt]s$/.test(name);
+const sourceFileOptions = ["seed", "open"];
 
-/** @throws UsageError for an option that is for the other kind of file, and would be without effect */
-function checkKind(command: Command, names: readonly string[]): void {
-  const file = names.find(isFile);
+/** @throws UsageError if an option for notebooks is used with a source file, or the reverse */
+function validateOptions(command: Command, names: readonly string[]): void {
+  const file = names.find(isSourceFile);
   if (file !== undefined && file !== names[0]) throw new UsageError(`${file} runs alone: name only one file`);
   for (const option of command.options) {
     const name = option.attributeName();
-    if (command.getOptionValueSource(name) !== "cli" || forFiles.includes(name) === (file !== undefined)) continue;
-    const meant = file === undefined ? "a file with a protocol, not for notebooks" : `notebooks, not for ${file}`;
-    throw new UsageError(`${option.long} is for ${meant}`);
+    if (command.getOptionValueSource(name) !== "cli" || sourceFileOptions.includes(name) === (file !== undefined))
+      continue;
+    const intendedUse = file === undefined ? "a file with a protocol, not for notebooks" : `notebooks, not for ${file}`;
+    throw new UsageError(`${option.long} is for ${intendedUse}`);
   }
 }
 
@@ -75,18 +76,18 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .option("--write", "write the outputs into the notebook, in canonical form")
     .option("--json", "print the results as JSON")
     .option("--keep-going", "continue after a cell that fails")
-    .option("--timeout <seconds>", "time limit for each cell; a cell that runs longer fails", readPositive, 120)
-    .option("--jobs <n>", "how many notebooks run at a time (default: one per core, at most 4)", readCount)
-    .option("--seed <n>", "for a file: which of its runs is drawn (default: 1)", readSeed)
+    .option("--timeout <seconds>", "time limit for each cell; a cell that runs longer fails", parsePositiveNumber, 120)
+    .option("--jobs <n>", "how many notebooks run at a time (default: one per core, at most 4)", parseCount)
+    .option("--seed <n>", "for a file: which of its runs is drawn (default: 1)", parseSeed)
     .option("--open", "for a file: open it in the page instead")
-    .addHelpText("after", notes)
+    .addHelpText("after", helpFooter)
     .action(async (notebooks: readonly string[], flags: RunFlags) => {
       if (notebooks.length === 0 && flags.all !== true) {
         throw new UsageError("which notebooks?", "Name one (distlab run 05), or use distlab run --all.");
       }
       if (notebooks.length > 0 && flags.all === true) throw new UsageError("use either --all or names, not both");
-      checkKind(command, notebooks);
-      if (notebooks.some(isFile)) {
+      validateOptions(command, notebooks);
+      if (notebooks.some(isSourceFile)) {
         finish(await (await import("../own/run")).runFile([notebooks[0]!, ...notebooks.slice(1)], flags, context));
         return;
       }

@@ -1,11 +1,11 @@
-/** `distlab seeds`: run one simulation with many seeds, on all cores. */
+/** `distlab seeds`: runs one simulation with many seeds, on all cores. */
 import { availableParallelism } from "node:os";
 import { InvalidArgumentError, Option } from "commander";
 import type { Command } from "commander";
 import type { Context } from "../context";
 import type { SeedsFlags } from "../own/seeds";
 
-const notes = `
+const helpFooter = `
 The file is the one that distlab run and distlab explore take (distlab new makes
 one). Or it exports what checkSeeds takes, as its default:
 
@@ -25,11 +25,11 @@ and remarks where there are any.
 
 Exit codes: 0 every seed passed · 1 one failed · 2 wrong usage · 130 interrupted`;
 
-function whole(most: number): (typed: string) => number {
-  return (typed) => {
-    const value = Number(typed);
-    if (/^\d+$/.test(typed) && value >= 1 && value <= most) return value;
-    throw new InvalidArgumentError(`It must be a whole number from 1 to ${most}.`);
+function integerParser(max: number): (text: string) => number {
+  return (text) => {
+    const value = Number(text);
+    if (/^\d+$/.test(text) && value >= 1 && value <= max) return value;
+    throw new InvalidArgumentError(`It must be a whole number from 1 to ${max}.`);
   };
 }
 
@@ -37,17 +37,17 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
   command
     .usage("[options] <file>")
     .argument("<file>", "a TypeScript or JavaScript file")
-    .option("--seeds <n>", "how many", whole(10_000_000), 1000)
-    .option("--from <seed>", "the first", whole(1_000_000_000), 1)
+    .option("--seeds <n>", "how many", integerParser(10_000_000), 1000)
+    .option("--from <seed>", "the first", integerParser(1_000_000_000), 1)
     .addOption(
       new Option("--jobs <n>", "how many threads")
-        .argParser(whole(256))
+        .argParser(integerParser(256))
         .default(availableParallelism(), "one per core"),
     )
     .option("--adversary", "inject many more faults, and aim them")
     .option("--json", "print the results as JSON")
     .option("--open", "open the file in the page instead")
-    .addHelpText("after", notes)
+    .addHelpText("after", helpFooter)
     .action(async (file: string, flags: SeedsFlags) => {
       if (flags.open === true) await (await import("../own/notebook")).openInPage(file, context);
       else finish(await (await import("../own/seeds")).seeds(file, flags, context));

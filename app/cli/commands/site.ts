@@ -1,4 +1,4 @@
-/** `distlab site`: the course as static files that any web server can host. */
+/** `distlab site`: writes the course as static files that any web server can host. */
 import { InvalidArgumentError } from "commander";
 import type { Command } from "commander";
 import type { Context } from "../context";
@@ -12,7 +12,7 @@ interface Flags {
   readonly oneFile?: string;
 }
 
-const notes = `
+const helpFooter = `
 The folder works under any address, for example at the root of a server or in
 a subfolder. The site contacts no other server. Cells run in the reader's browser,
 and what a reader writes stays there.
@@ -31,8 +31,8 @@ With --one-file, one chapter is written as a single HTML file. It opens with a
 double-click, and its cells run without the internet. --out names the file or its
 folder (default: here).`;
 
-function readName(typed: string): string {
-  if (/^[a-z0-9]+(?:-[a-z0-9]+)*$/.test(typed) && typed.length <= 40) return typed;
+function parseSiteName(arg: string): string {
+  if (/^[a-z0-9]+(?:-[a-z0-9]+)*$/.test(arg) && arg.length <= 40) return arg;
   throw new InvalidArgumentError('Allowed are up to 40 small letters, digits and hyphens, as in "spring-2027".');
 }
 
@@ -43,9 +43,9 @@ export function define(command: Command, context: Context): void {
     .option("--out <folder>", "where to write the site")
     .option("--no-solutions", "leave the exercises' solutions out")
     .option("--release <id...>", "include only these solutions: chapters, exercises, or stages (store:3)")
-    .option("--name <name>", "keep readers' work apart from other sites on the same host", readName)
+    .option("--name <name>", "keep readers' work apart from other sites on the same host", parseSiteName)
     .option("--one-file <chapter>", "write this chapter as one HTML file instead")
-    .addHelpText("after", notes)
+    .addHelpText("after", helpFooter)
     .action(async (chapters: readonly string[], { out, name, solutions, release, oneFile }: Flags) => {
       const { findNotebook } = await import("../run/notebooks");
       const { releasesFrom, warnOfRehearsal } = await import("./publishing");
@@ -63,7 +63,7 @@ export function define(command: Command, context: Context): void {
       }
       if (out === undefined) throw new UsageError("--out is missing", "Name a folder: distlab site --out site");
       const { writeSite } = await import("../site/write");
-      const paths = chapters.map((typed) => findNotebook(typed, context));
+      const paths = chapters.map((arg) => findNotebook(arg, context));
       const releases = await releasesFrom(release ?? [], context);
       await warnOfRehearsal(context, paths.length === 0 ? undefined : paths);
       await writeSite(

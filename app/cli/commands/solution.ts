@@ -1,4 +1,4 @@
-/** `distlab solution`: shows the course's solution after a pass, or on explicit request. */
+/** `distlab solution`: shows the course's solution once the learner has passed the exercise, or with `--show`. */
 import type { Command } from "commander";
 import { learnersWork } from "../../work/disk/grader";
 import { Missing } from "../../work/store";
@@ -17,27 +17,27 @@ export function define(command: Command, context: Context): void {
     .argument("<id>", "NN-slug/name")
     .option("--show", "show it even if you have not passed the exercise")
     .option("--continue", "in an exercise with stages, go on from the solution of your stage; your file is kept")
-    .action((typed: string, flags: Flags) => solution(typed, flags, context));
+    .action((arg: string, flags: Flags) => showSolution(arg, flags, context));
 }
 
-async function solution(typed: string, flags: Flags, context: Context): Promise<void> {
+async function showSolution(arg: string, flags: Flags, context: Context): Promise<void> {
   const { out } = context;
-  const id = await oneId(context, typed);
+  const id = await oneId(context, arg);
   const { answers, attempts } = learnersWork(placesOf(context), tellUnsaved(context));
-  const shown = await attempts
+  const solution = await attempts
     .solution(id, flags.show === true || flags.continue === true)
     .catch(async (error: unknown) => {
       if (!(error instanceof Missing)) throw error;
-      // A teacher may have sent the solutions of earlier stages.
+      // Name the stage in the error, because the teacher may have released the solutions of earlier stages.
       const { stage } = await attempts.state(id);
-      const what = stage === undefined ? "solutions" : `solution for stage ${stage.number}`;
-      throw new CommandError(`this copy of the course has no ${what}`, "Ask the person who gave it to you.");
+      const missingItem = stage === undefined ? "solutions" : `solution for stage ${stage.number}`;
+      throw new CommandError(`this copy of the course has no ${missingItem}`, "Ask the person who gave it to you.");
     });
-  if (shown === null) {
+  if (solution === null) {
     const remedy = `distlab hint ${id} helps without giving it away; distlab solution ${id} --show shows it anyway.`;
     throw new CommandError(`${id} has not been passed yet`, remedy);
   }
-  const { stage } = shown;
+  const { stage } = solution;
   if (flags.continue === true) {
     if (stage === undefined) {
       throw new CommandError(
@@ -45,12 +45,12 @@ async function solution(typed: string, flags: Flags, context: Context): Promise<
         `distlab solution ${id} --show shows the whole one.`,
       );
     }
-    const { path, kept } = await answers.replace(id, stage.continued);
-    const yours = kept === null ? "" : `; your text is in ${shownPath(context, kept)}`;
-    return out.line(`${shownPath(context, path)} is now the course's solution of stage ${stage.number}${yours}`);
+    const { path, kept: backupPath } = await answers.replace(id, stage.continued);
+    const backupNote = backupPath === null ? "" : `; your text is in ${shownPath(context, backupPath)}`;
+    return out.line(`${shownPath(context, path)} is now the course's solution of stage ${stage.number}${backupNote}`);
   }
-  out.write(shown.content);
+  out.write(solution.content);
   if (stage !== undefined)
     return out.line(`\nThis solves stage ${stage.number}. To go on from it: distlab solution ${id} --continue`);
-  out.line(`\n${out.style("dim", "What it does that the others do not need to do:")} ${shown.difference}`);
+  out.line(`\n${out.style("dim", "What it does that the others do not need to do:")} ${solution.difference}`);
 }

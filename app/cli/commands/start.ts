@@ -14,15 +14,15 @@ interface Flags {
   readonly open: boolean;
 }
 
-function readPort(typed: string): number {
-  const port = Number(typed);
-  if (/^\d+$/.test(typed) && port <= 65_535) return port;
+function parsePort(text: string): number {
+  const port = Number(text);
+  if (/^\d+$/.test(text) && port <= 65_535) return port;
   throw new InvalidArgumentError("It must be a whole number from 0 to 65535; 0 takes any free port.");
 }
 
 export function define(command: Command, context: Context): void {
   command
-    .option("--port <number>", "listen on this port (default: the first free one from 8800 on)", readPort)
+    .option("--port <number>", "listen on this port (default: the first free one from 8800 on)", parsePort)
     .option("--host <address>", "listen on this address (default: 127.0.0.1, so only this machine can connect)")
     .option("--origin <url...>", "also answer at this address of a proxy, such as https://name.example")
     .option("--socket <path>", "listen on a private Unix socket, without a token: for JupyterHub")
@@ -31,12 +31,12 @@ export function define(command: Command, context: Context): void {
     .action((flags: Flags) => start(flags, context));
 }
 
-async function start({ open, origin = [], ...where }: Flags, context: Context): Promise<void> {
+async function start({ open, origin = [], ...listenOptions }: Flags, context: Context): Promise<void> {
   const { prepareAnswers } = await import("../../work/disk/answers");
   const { grading } = await import("distlab");
   const remarks = await prepareAnswers(placesOf(context), grading.exerciseIds(context.root));
   for (const remark of remarks) context.out.line(remark);
-  await serve({ ...where, origins: origin, openBrowser: open }, context);
+  await serve({ ...listenOptions, origins: origin, openBrowser: open }, context);
 }
 
 /** Starts the server, which keeps running after the command returns and exits the process itself. */

@@ -21,18 +21,18 @@ export async function knownFrom(flags: TeachersFlags, { cwd, root }: Context): P
   const { deadlineOf } = await import("../../grade/roster/class");
   const { correctionsFile, readCorrections } = await import("../../grade/roster/corrections");
   const { grading: library } = await import("distlab");
-  const time = deadline === undefined ? undefined : deadlineOf(deadline);
-  if (deadline !== undefined && time === undefined) {
+  const deadlineTime = deadline === undefined ? undefined : deadlineOf(deadline);
+  if (deadline !== undefined && deadlineTime === undefined) {
     throw new UsageError(`--deadline is ${deadline}; write a day, 2026-03-01, or a time, 2026-03-01T18:00`);
   }
-  const extensions = (flags.extension ?? []).map((typed): Extension => {
-    const [, learner = "", until = ""] = /^(.+)=(.+)$/.exec(typed) ?? [];
-    const extended = deadlineOf(until);
-    if (extended === undefined)
-      throw new UsageError(`--extension is ${typed}; write a learner and a day or time: "Ada Lovelace=2026-03-08"`);
-    return { learner: learner.trim(), deadline: extended };
+  const extensions = (flags.extension ?? []).map((arg): Extension => {
+    const [, learner = "", until = ""] = /^(.+)=(.+)$/.exec(arg) ?? [];
+    const extendedDeadline = deadlineOf(until);
+    if (extendedDeadline === undefined)
+      throw new UsageError(`--extension is ${arg}; write a learner and a day or time: "Ada Lovelace=2026-03-08"`);
+    return { learner: learner.trim(), deadline: extendedDeadline };
   });
-  const roster = await rosterFrom(flags, cwd);
+  const roster = await loadRoster(flags, cwd);
   const folder = resolve(cwd, out);
   try {
     const marks = await allMarks(folder);
@@ -43,34 +43,34 @@ export async function knownFrom(flags: TeachersFlags, { cwd, root }: Context): P
       corrections,
       extensions,
       ...(roster && { roster }),
-      ...(time === undefined ? {} : { deadline: time }),
+      ...(deadlineTime === undefined ? {} : { deadline: deadlineTime }),
     };
   } catch (error) {
-    throw new UsageError(wordsOf(error));
+    throw new UsageError(messageOf(error));
   }
 }
 
-const wordsOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Reads the roster. Groups come from `--groups` if given, otherwise from the roster. */
-async function rosterFrom({ roster, groups }: TeachersFlags, cwd: string): Promise<Roster | undefined> {
+async function loadRoster({ roster, groups }: TeachersFlags, cwd: string): Promise<Roster | undefined> {
   const { readRoster, withGroups } = await import("../../grade/roster/people");
   const read = async (flag: string, file: string): Promise<Roster> => {
     try {
       return readRoster(await readFile(resolve(cwd, file)));
     } catch (error) {
-      throw new UsageError(`${flag} ${file}: ${wordsOf(error)}`);
+      throw new UsageError(`${flag} ${file}: ${messageOf(error)}`);
     }
   };
-  const own = roster === undefined ? undefined : await read("--roster", roster);
-  if (groups === undefined) return own;
-  const others = await read("--groups", groups);
-  if (others.people.every(({ group }) => group === undefined))
+  const classRoster = roster === undefined ? undefined : await read("--roster", roster);
+  if (groups === undefined) return classRoster;
+  const groupRoster = await read("--groups", groups);
+  if (groupRoster.people.every(({ group }) => group === undefined))
     throw new UsageError(`--groups ${groups}: it has no column group`);
   try {
-    const base = own ?? others;
-    return { ...base, people: withGroups(base.people, others.people) };
+    const base = classRoster ?? groupRoster;
+    return { ...base, people: withGroups(base.people, groupRoster.people) };
   } catch (error) {
-    throw new UsageError(`--groups ${groups}: ${wordsOf(error)}`);
+    throw new UsageError(`--groups ${groups}: ${messageOf(error)}`);
   }
 }

@@ -10,7 +10,7 @@ import type { Context } from "../context";
 import { CommandError } from "../errors";
 import { counted } from "../terminal";
 
-const notes = `
+const helpFooter = `
 Your answers stay in exercises/, also where the course has a new stub. Chapters that you
 have edited or run keep your changes; the page shows what is new. An update that is cut
 off is ended or taken back by the next command.
@@ -20,35 +20,38 @@ A handout is updated from your teacher's repository. Files that you have edited 
 export function define(command: Command, context: Context): void {
   command
     .option("--from <url>", "in a handout: your teacher's git repository, which is remembered")
-    .addHelpText("after", notes)
+    .addHelpText("after", helpFooter)
     .action(({ from }: { readonly from?: string }) => update(context, from));
 }
 
 async function update(context: Context, from?: string): Promise<void> {
   const { root, learner, out, error } = context;
-  if (await updatedAsHandout(context, from)) return;
+  if (await tryUpdateHandout(context, from)) return;
   if (isInstalled(root)) {
-    out.line(`A newer course comes with the package:\n  ${installation(learner)}`);
+    out.line(`A newer course comes with the package:\n  ${reinstallCommand(learner)}`);
     out.line(`Your answers and notebooks stay: they are in ${learner}`);
     return;
   }
   error.line("Fetching the newest course …");
   const { updateCourse, UpdateError } = await import("../../work/disk/update");
-  let updated: Updated;
+  let result: Updated;
   try {
-    updated = await updateCourse(root);
+    result = await updateCourse(root);
   } catch (failure) {
     if (failure instanceof UpdateError) throw new CommandError(failure.message, failure.remedy);
     throw failure;
   }
-  tell(updated, context);
-  if (updated.commits > 0) prepare(root);
+  printSummary(result, context);
+  if (result.commits > 0) installAndBuild(root);
 }
 
-/** False if this is no handout, or a clone that follows the teacher's repository by itself. */
-async function updatedAsHandout({ root, out, error }: Context, from?: string): Promise<boolean> {
+/**
+ * Updates a handout (the copy of the course that a teacher gives out) from the teacher's repository.
+ * @returns false if the course is not a handout, or is a clone of that repository and so is updated through git
+ */
+async function tryUpdateHandout({ root, out, error }: Context, from?: string): Promise<boolean> {
   const { readManifest, updateHandout } = await import("../../work/disk/handout-files");
-  const manifest = await readManifest(root).catch(refuse);
+  const manifest = await readManifest(root).catch(throwHandoutError);
   if (manifest === null && from !== undefined)
     throw new CommandError("--from is for a handout, and this course has no handout.json");
   if (manifest === null) return false;
@@ -62,40 +65,40 @@ async function updatedAsHandout({ root, out, error }: Context, from?: string): P
     );
   if (repository === origin) return false;
   error.line(`Fetching the newest handout from ${repository} …`);
-  const { changed, skipped } = await updateHandout(root, repository).catch(refuse);
+  const { changed, skipped } = await updateHandout(root, repository).catch(throwHandoutError);
   out.line(`This is the newest handout: ${counted(changed, "file")} changed.`);
   for (const path of skipped)
     out.line(`  ${path}: your version stays. To get your teacher's, rename yours and update again`);
-  if (changed > 0) prepare(root);
+  if (changed > 0) installAndBuild(root);
   return true;
 }
 
-function refuse(failure: unknown): never {
+function throwHandoutError(failure: unknown): never {
   throw new CommandError(
     `the handout could not be updated: ${failure instanceof Error ? failure.message : String(failure)}`,
   );
 }
 
 /** The command that reinstalls the course, from the dependency in the learner's package.json. */
-function installation(learner: string): string {
+function reinstallCommand(learner: string): string {
   const path = join(learner, "package.json");
-  const about = (existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : {}) as Partial<
+  const manifest = (existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : {}) as Partial<
     Record<"dependencies" | "devDependencies", { readonly [name: string]: string }>
   >;
-  const packages = { ...about.devDependencies, ...about.dependencies };
-  const name = ["distlab", "distlab-course"].find((one) => packages[one] !== undefined);
+  const packages = { ...manifest.devDependencies, ...manifest.dependencies };
+  const name = ["distlab", "distlab-course"].find((candidate) => packages[candidate] !== undefined);
   if (name === undefined) return "npm install --global PACKAGE, or as you installed it the first time";
-  const from = packages[name]!;
-  if (from.startsWith("file:")) return `npm install ${name}@file:PACKAGE    (the newer package's file)`;
-  return `npm install ${name}@${from.replace(/^[\d^~*].*/, "latest")}`;
+  const versionSpec = packages[name]!;
+  if (versionSpec.startsWith("file:")) return `npm install ${name}@file:PACKAGE    (the newer package's file)`;
+  return `npm install ${name}@${versionSpec.replace(/^[\d^~*].*/, "latest")}`;
 }
 
-function tell({ commits, answers, chapters, branch }: Updated, { out }: Context): void {
+function printSummary({ commits, answers, chapters, branch }: Updated, { out }: Context): void {
   if (commits === 0) return out.line("This is the newest course.");
   out.line(`The course is the newest now: ${counted(commits, "change")} came.`);
-  for (const { path, kept } of answers) {
-    if (kept === null) out.line(`  ${path}: your answer is in its place; the new stub is test/${path}`);
-    else out.line(`  ${path}: the course has this exercise no more; your answer is in ${kept}`);
+  for (const { path, kept: backupPath } of answers) {
+    if (backupPath === null) out.line(`  ${path}: your answer is in its place; the new stub is test/${path}`);
+    else out.line(`  ${path}: the course has this exercise no more; your answer is in ${backupPath}`);
   }
   for (const path of chapters) {
     out.line(`  ${path}: what you had edited there is in your own copy, which the page and distlab run show`);
@@ -104,8 +107,8 @@ function tell({ commits, answers, chapters, branch }: Updated, { out }: Context)
   out.line(`Your own commits are on the branch ${branch}. Your answers are here as uncommitted changes.`);
 }
 
-/** Runs the updated program once, so that it installs and builds while online. It reports failures itself. */
-function prepare(root: string): void {
+/** Runs the updated CLI once, so that it installs packages and builds while still online. It prints its own errors. */
+function installAndBuild(root: string): void {
   const program = join(root, "app/bin/distlab.mjs");
   if (existsSync(program))
     spawnSync(process.execPath, [program, "--version"], { stdio: ["ignore", "ignore", "inherit"] });

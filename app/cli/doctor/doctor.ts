@@ -15,32 +15,32 @@ import { checkChromium, checkEtcd, checkJupyter, checkKernelspec, checkNbclient,
 
 type Check = readonly [name: string, run: () => Finding | Promise<Finding>];
 
-function checks(context: Context, machine: Machine): Check[] {
+function listChecks(context: Context, machine: Machine): Check[] {
   const { root, learner, environment } = context;
-  const ofCheckout: Check[] = [
+  const checkoutChecks: Check[] = [
     ["packages", () => checkPackages(root, machine)],
     ["build", () => checkBuild(root, machine)],
     ["folder", () => checkFolders(root, machine)],
   ];
-  const ofPackage: Check[] = [
+  const packageChecks: Check[] = [
     ["packages", () => checkDependencies(root, machine)],
     ["folder", () => checkLearnersFolder(learner, machine)],
   ];
-  const forTests: Check[] = [
+  const testToolChecks: Check[] = [
     ["nbclient", () => checkNbclient(machine)],
     ["Chromium", () => checkChromium(machine)],
   ];
-  const isHere = isCheckout(root, machine);
+  const inCheckout = isCheckout(root, machine);
   const folder = workingFolder(placesOf(context));
-  const remedy = isHere ? "npm ci, then npm run build" : installAgain;
+  const remedy = inCheckout ? "npm ci, then npm run build" : installAgain;
   return [
     ["Node", () => checkNode(machine)],
-    ...(isHere ? ofCheckout : ofPackage),
+    ...(inCheckout ? checkoutChecks : packageChecks),
     ["port", () => checkPort(defaultPort, machine)],
     ["kernel", () => checkKernel(() => context.startKernel({ kernel: "course", root: folder }), remedy)],
     ["Jupyter", () => checkJupyter(machine)],
     ["kernelspec", () => checkKernelspec(root, machine, environment)],
-    ...(isHere ? forTests : []),
+    ...(inCheckout ? testToolChecks : []),
     ["sandbox", () => checkSandbox(machine)],
     ["etcd", () => checkEtcd(machine)],
   ];
@@ -54,35 +54,35 @@ export async function doctor(
 ): Promise<number> {
   const status = new StatusLine(context.error);
   const findings: Finding[] = [];
-  for (const [name, check] of checks(context, machine)) {
+  for (const [name, check] of listChecks(context, machine)) {
     status.show(`checking ${name} …`);
     findings.push(await check());
   }
   status.clear();
   if (json) context.out.line(JSON.stringify(findings, null, 2));
-  else for (const line of table(findings, context.out)) context.out.line(line);
+  else for (const line of formatFindings(findings, context.out)) context.out.line(line);
   return findings.some((finding) => finding.status === "missing") ? exitCodes.failed : exitCodes.done;
 }
 
-const marks: Readonly<Record<Status, readonly [mark: string, style: "green" | "red" | "dim"]>> = {
+const statusMarks: Readonly<Record<Status, readonly [mark: string, style: "green" | "red" | "dim"]>> = {
   ok: ["✓", "green"],
   missing: ["✗", "red"],
   optional: ["–", "dim"],
 };
 
-function table(findings: readonly Finding[], writer: Writer): string[] {
+function formatFindings(findings: readonly Finding[], writer: Writer): string[] {
   const rows = findings.map(({ name, status, detail }) => {
-    const [mark, style] = marks[status];
+    const [mark, style] = statusMarks[status];
     return [writer.style(style, mark), name, status === "ok" ? writer.style("dim", detail) : detail];
   });
   const lines = columns(rows).flatMap((line, index) => {
     const { remedy } = findings[index]!;
     return remedy === "" ? [line] : [line, `${" ".repeat(15)}${writer.style("cyan", `→ ${remedy}`)}`];
   });
-  const lacking = findings.filter(({ status }) => status === "missing").map(({ name }) => name);
+  const missingNames = findings.filter(({ status }) => status === "missing").map(({ name }) => name);
   const verdict =
-    lacking.length === 0
+    missingNames.length === 0
       ? writer.style("green", "This machine has everything that the course needs.")
-      : writer.style("red", `Missing, and needed by the course (✗): ${lacking.join(", ")}.`);
+      : writer.style("red", `Missing, and needed by the course (✗): ${missingNames.join(", ")}.`);
   return [...lines, "", verdict, ...(findings.some(({ status }) => status === "optional") ? ["– is optional."] : [])];
 }

@@ -8,7 +8,7 @@ export interface Finding {
   readonly status: Status;
   /** What was found, or what is wrong. */
   readonly detail: string;
-  /** One line: how to get it. Empty where all is well. */
+  /** How to fix the problem, in one line. Empty if the status is "ok". */
   readonly remedy: string;
 }
 

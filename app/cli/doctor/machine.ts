@@ -15,13 +15,13 @@ export interface Machine {
   exists(path: string): boolean;
   /** The file's text; undefined when it cannot be read. */
   read(path: string): string | undefined;
-  /** Why a file cannot be made in the folder; undefined when it can. */
+  /** The error message from creating a file in the folder; undefined if the folder is writable. */
   whyUnwritable(folder: string): string | undefined;
-  /** Why nothing can listen on this port of the loopback address; undefined when something can. */
+  /** The error message from listening on this loopback port; undefined if the port is free. */
   whyPortTaken(port: number): Promise<string | undefined>;
 }
 
-const askTimeoutMs = 10_000;
+const runTimeoutMs = 10_000;
 
 export function thisMachine(environment: Environment): Machine {
   const find = (program: string) => findProgram(program, environment);
@@ -30,12 +30,12 @@ export function thisMachine(environment: Environment): Machine {
     platform: process.platform,
     find,
     ask(program, args) {
-      const answer = spawnSync(program, args, {
+      const result = spawnSync(program, args, {
         encoding: "utf8",
-        timeout: askTimeoutMs,
+        timeout: runTimeoutMs,
         stdio: ["ignore", "pipe", "pipe"],
       });
-      return answer.status === 0 ? answer.stdout.trim() : undefined;
+      return result.status === 0 ? result.stdout.trim() : undefined;
     },
     exists: existsSync,
     read(path) {
@@ -51,10 +51,10 @@ export function thisMachine(environment: Environment): Machine {
 }
 
 function findProgram(program: string, environment: Environment): string | undefined {
-  const endings = process.platform === "win32" ? [".exe", ".cmd", ""] : [""];
+  const extensions = process.platform === "win32" ? [".exe", ".cmd", ""] : [""];
   for (const folder of (environment["PATH"] ?? "").split(delimiter)) {
-    for (const ending of endings) {
-      const path = join(folder, program + ending);
+    for (const extension of extensions) {
+      const path = join(folder, program + extension);
       if (folder !== "" && isExecutable(path)) return path;
     }
   }

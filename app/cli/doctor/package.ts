@@ -1,5 +1,6 @@
 /**
- * The doctor's checks for a course installed as a package, which ships built, and nothing is written into its folder.
+ * `distlab doctor`'s checks for a course that is installed as an npm package. Unlike a git checkout, the package is
+ * already built, and its folder need not be writable.
  */
 import { dirname, join } from "node:path";
 import { fine, missing } from "./findings";
@@ -16,20 +17,22 @@ export function checkDependencies(root: string, machine: Machine): Finding {
   const text = machine.read(join(root, "package.json")) ?? "{}";
   const { dependencies = {} } = JSON.parse(text) as { readonly dependencies?: { readonly [name: string]: string } };
   const names = Object.keys(dependencies);
-  const folders = upwards(root).map((folder) => join(folder, "node_modules"));
-  const absent = names.filter((name) => !folders.some((folder) => machine.exists(join(folder, name, "package.json"))));
-  if (absent.length === 0) return fine("packages", `${names.length} that the course depends on`);
-  return missing("packages", `not found: ${absent.join(", ")}`, installAgain);
+  const folders = folderAndAncestors(root).map((folder) => join(folder, "node_modules"));
+  const missingNames = names.filter(
+    (name) => !folders.some((folder) => machine.exists(join(folder, name, "package.json"))),
+  );
+  if (missingNames.length === 0) return fine("packages", `${names.length} that the course depends on`);
+  return missing("packages", `not found: ${missingNames.join(", ")}`, installAgain);
 }
 
 /** Checks that the learner's folder, or its nearest existing ancestor, is writable. */
 export function checkLearnersFolder(learner: string, machine: Machine): Finding {
-  const folder = upwards(learner).find((path) => machine.exists(path)) ?? learner;
-  const why = machine.whyUnwritable(folder);
-  if (why === undefined) return fine("folder", `your work is saved in ${learner}`);
-  return missing("folder", why, "start in a folder of your own, or name one with DISTLAB_HOME");
+  const folder = folderAndAncestors(learner).find((path) => machine.exists(path)) ?? learner;
+  const reason = machine.whyUnwritable(folder);
+  if (reason === undefined) return fine("folder", `your work is saved in ${learner}`);
+  return missing("folder", reason, "start in a folder of your own, or name one with DISTLAB_HOME");
 }
 
-function upwards(folder: string): string[] {
-  return folder === dirname(folder) ? [folder] : [folder, ...upwards(dirname(folder))];
+function folderAndAncestors(folder: string): string[] {
+  return folder === dirname(folder) ? [folder] : [folder, ...folderAndAncestors(dirname(folder))];
 }

@@ -1,18 +1,21 @@
-/** `distlab seeds --adversary`: a user's system with the adversary in place of its own faults. */
+/** `distlab seeds --adversary`: replaces the faults in a user's file with the adversary, a random fault injector. */
 import { adversary } from "distlab";
 import type { AdversaryOptions, CheckSeedsOptions, ExploreOptions, SimulateOptions } from "distlab";
 import { toSimulate } from "./file";
 import type { OwnFile } from "./file";
 
-type Bound = NonNullable<ExploreOptions["faults"]>["crashes"];
+type FaultLimit = NonNullable<ExploreOptions["faults"]>["crashes"];
 
-const total = (bound: Bound = 0): number =>
-  typeof bound === "number" ? bound : Object.values(bound).reduce((sum, count) => sum + count, 0);
+const totalOf = (limit: FaultLimit = 0): number =>
+  typeof limit === "number" ? limit : Object.values(limit).reduce((sum, count) => sum + count, 0);
 
-/** The kinds of fault that `explore` would try, without a limit on their number, except for nodes that stay down. */
-function optionsOf({ faults = {}, network, time }: ExploreOptions, simulation: SimulateOptions): AdversaryOptions {
+/** Lets the adversary inject the kinds of fault that `explore` would try. Only permanent crashes keep their limit. */
+function adversaryOptionsOf(
+  { faults = {}, network, time }: ExploreOptions,
+  simulation: SimulateOptions,
+): AdversaryOptions {
   const { crashes = 0, restarts, drops = 0, duplicates = 0 } = faults;
-  const failures = total(crashes) === 0 ? "none" : total(restarts) === 0 ? "stop" : "recovery";
+  const failures = totalOf(crashes) === 0 ? "none" : totalOf(restarts) === 0 ? "stop" : "recovery";
   const isPersistent = network === "persistent";
   const links = {
     loss: isPersistent || drops > 0,
@@ -22,12 +25,15 @@ function optionsOf({ faults = {}, network, time }: ExploreOptions, simulation: S
   const nodes = Object.keys(simulation.protocol);
   return {
     card: { failures, links, ...(time && { time }) },
-    stopsMax: Math.min(total(crashes), nodes.length),
+    stopsMax: Math.min(totalOf(crashes), nodes.length),
     spared: typeof crashes === "number" ? [] : nodes.filter((node) => !crashes[node]),
   };
 }
 
-/** A file with its own function `run` keeps its network, and the adversary follows the protocol's contract card. */
+/**
+ * The file's options for `checkSeeds`, with the adversary as their faults. If the file exports a function `run`, its
+ * network is unchanged, and the protocol's declared assumptions (its contract card) decide which faults are allowed.
+ */
 export function attacked(file: OwnFile): CheckSeedsOptions {
   const options = toSimulate(file);
   const setup = file.runIn ? undefined : file.setup;
@@ -37,7 +43,7 @@ export function attacked(file: OwnFile): CheckSeedsOptions {
       const simulation = options.run(seed);
       if (setup === undefined) return { ...simulation, faults: adversary() };
       const ordered = simulation.network?.ordered ?? false;
-      return { ...simulation, network: { ordered }, faults: adversary(optionsOf(setup, simulation)) };
+      return { ...simulation, network: { ordered }, faults: adversary(adversaryOptionsOf(setup, simulation)) };
     },
   };
 }

@@ -9,12 +9,12 @@ import type { BuildFailure, BuildOptions, Plugin } from "esbuild";
 import type { Context } from "../context";
 import { CommandError, UsageError } from "../errors";
 
-/** CommonJS packages call `require`, which an ES module lacks. */
-const requireFor = (path: string): string =>
+/** Code that defines `require` at the top of the bundle. CommonJS packages call it, and an ES module lacks it. */
+const requireShim = (path: string): string =>
   `import { createRequire as requireFrom } from "node:module"; var require = requireFrom(${JSON.stringify(path)});`;
 
 /** Resolves `distlab`, `distlab/core` and `distlab/protocols` to this URL, for `import` and `require`. */
-const libraryAt = (url: string): Plugin => ({
+const libraryPlugin = (url: string): Plugin => ({
   name: "library",
   setup({ onResolve, onLoad }) {
     onResolve({ filter: /^distlab(?:\/core|\/protocols)?$/ }, ({ kind }) =>
@@ -27,7 +27,7 @@ const libraryAt = (url: string): Plugin => ({
 });
 
 /** Preserves each source file's `import.meta.url`, `__dirname` and the like in the bundle. */
-const ownPlaces: Plugin = {
+const sourcePathsPlugin: Plugin = {
   name: "own-places",
   setup({ onLoad }) {
     onLoad({ filter: /\.[cm]?[jt]s$/, namespace: "file" }, async ({ path }) => {
@@ -53,8 +53,8 @@ const ownPlaces: Plugin = {
 };
 
 /**
- * A `tsconfig.json` is read only where an import needs its `paths`: its other settings would change what a file means
- * from one folder to the next.
+ * Builds without the user's `tsconfig.json`, so that a file compiles the same way in every folder. If an import cannot
+ * be resolved, builds again with the `tsconfig.json`, whose `paths` may define an alias.
  */
 const buildWithAliases = (options: BuildOptions): Promise<unknown> =>
   build({ ...options, tsconfigRaw: {} }).catch((error: Partial<BuildFailure>) => {
@@ -63,9 +63,9 @@ const buildWithAliases = (options: BuildOptions): Promise<unknown> =>
   });
 
 /**
- * Bundles the file, passes the bundle's URL to `use`, and deletes it afterwards. `distlab` always resolves to this
- * course's library.
- * @param file as it was typed
+ * Bundles the file, passes the bundle's URL to `use`, and deletes the bundle afterwards. `distlab` always resolves to
+ * this course's library.
+ * @param file the path from the command line
  */
 export async function withModule<Result>(
   file: string,
@@ -79,7 +79,7 @@ export async function withModule<Result>(
   const library = pathToFileURL(join(root, "lib/dist/index.js")).href;
   const folder = await realpath(await mkdtemp(join(tmpdir(), "distlab-file-")));
   const outfile = join(folder, "file.mjs");
-  // A program may end the process while it is loaded.
+  // Also clean up on exit: the user's code may call `process.exit` while it is being imported.
   const remove = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   process.once("exit", remove);
   try {
@@ -90,16 +90,18 @@ export async function withModule<Result>(
       platform: "node",
       format: "esm",
       target: "node20.19",
-      plugins: [libraryAt(library), ownPlaces],
-      banner: { js: requireFor(path) },
+      plugins: [libraryPlugin(library), sourcePathsPlugin],
+      banner: { js: requireShim(path) },
       sourcemap: "inline",
       outfile,
       logLevel: "silent",
     }).catch((error: Partial<BuildFailure>) => {
-      const [first] = error.errors ?? [];
-      const { file: where, line } = first?.location ?? {};
-      const other = where === undefined || resolve(cwd, where) === path ? "" : ` of ${where}`;
-      throw new CommandError(`${file}: ${first?.text ?? String(error)}${line ? ` (line ${line}${other})` : ""}`);
+      const [firstError] = error.errors ?? [];
+      const { file: errorFile, line } = firstError?.location ?? {};
+      const fileSuffix = errorFile === undefined || resolve(cwd, errorFile) === path ? "" : ` of ${errorFile}`;
+      throw new CommandError(
+        `${file}: ${firstError?.text ?? String(error)}${line ? ` (line ${line}${fileSuffix})` : ""}`,
+      );
     });
     return await use(pathToFileURL(outfile).href);
   } finally {

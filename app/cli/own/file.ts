@@ -9,9 +9,9 @@ export interface OwnFile {
   readonly setup: ExploreOptions | undefined;
   /** The options for `checkSeeds`: exported by the file, or derived from `setup`. */
   readonly seeds: CheckSeedsOptions | undefined;
-  /** Where the file has its own function `run`, if it has one. */
+  /** How the file exports its own function `run`, which maps a seed to simulation options. Undefined if it has none. */
   readonly runIn: "default export" | "named export" | undefined;
-  /** Whether it seems to be meant for these commands. If not, it is a program. */
+  /** Whether the exports look like a system to check. If not, `distlab run` treats the file as an ordinary script. */
   readonly isMeant: boolean;
   /** Warnings about exports that no command reads. */
   readonly remarks: readonly string[];
@@ -26,81 +26,97 @@ const isProperty = (value: unknown): boolean => typeof (value as Partial<Propert
 /** Imports the file, which runs it. @param url the bundle's URL */
 export async function load(url: string): Promise<OwnFile> {
   process.setSourceMapsEnabled(true);
-  const named = (await import(url)) as Module;
-  const file = read(named);
-  return { ...file, remarks: remarksOn(named, file) };
+  const userModule = (await import(url)) as Module;
+  const file = readExports(userModule);
+  return { ...file, remarks: unusedExportWarnings(userModule, file) };
 }
 
-function read(named: Module): Omit<OwnFile, "remarks"> {
-  const given = named.default ?? {};
-  if (typeof given.run === "function") {
-    return { setup: undefined, seeds: given as CheckSeedsOptions, runIn: "default export", isMeant: true };
+function readExports(userModule: Module): Omit<OwnFile, "remarks"> {
+  const defaultExport = userModule.default ?? {};
+  if (typeof defaultExport.run === "function") {
+    return { setup: undefined, seeds: defaultExport as CheckSeedsOptions, runIn: "default export", isMeant: true };
   }
-  const setup = given.protocol === undefined && given.model === undefined ? undefined : (given as ExploreOptions);
-  if (typeof named.run === "function") {
-    const seeds = setup === undefined ? { ...named, default: undefined, run: named.run } : { run: named.run };
+  const setup =
+    defaultExport.protocol === undefined && defaultExport.model === undefined
+      ? undefined
+      : (defaultExport as ExploreOptions);
+  if (typeof userModule.run === "function") {
+    const seeds =
+      setup === undefined ? { ...userModule, default: undefined, run: userModule.run } : { run: userModule.run };
     return { setup, seeds, runIn: "named export", isMeant: true };
   }
-  const isMeant =
+  const exportsSystem =
     setup !== undefined ||
-    named.protocol !== undefined ||
-    given.start !== undefined ||
-    [given.properties].flat().some(isProperty);
-  return { setup, seeds: given.protocol && seedsOf(given as ExploreOptions), runIn: undefined, isMeant };
+    userModule.protocol !== undefined ||
+    defaultExport.start !== undefined ||
+    [defaultExport.properties].flat().some(isProperty);
+  return {
+    setup,
+    seeds: defaultExport.protocol && deriveSeedOptions(defaultExport as ExploreOptions),
+    runIn: undefined,
+    isMeant: exportsSystem,
+  };
 }
 
 const optionNames = ["faults", "within", "firings", "network", "time", "clients", "knockedOut", "check"];
 
 /** Warns about options and properties that are exported outside the default export, where no command reads them. */
-function remarksOn(named: Module, { setup, runIn }: Omit<OwnFile, "remarks">): readonly string[] {
-  // The file's own `run` function may use them.
-  if (setup === undefined || runIn !== undefined) return [];
-  const used: { readonly [option: string]: unknown } = { ...setup };
+function unusedExportWarnings(
+  userModule: Module,
+  { setup, runIn: runExport }: Omit<OwnFile, "remarks">,
+): readonly string[] {
+  // A file's own `run` function may use any of the exports, so there is nothing to warn about.
+  if (setup === undefined || runExport !== undefined) return [];
+  const setupOptions: { readonly [option: string]: unknown } = { ...setup };
   const protocols = [setup.protocol, ...Object.values(setup.protocol ?? {})] as readonly (
     | Partial<AnyProtocol>
     | undefined
   )[];
-  const onCards = protocols.flatMap((each) => [each?.contract?.safety, each?.contract?.liveness].flat());
-  const checked: readonly unknown[] = Array.isArray(setup.properties) ? setup.properties : onCards;
-  const isUnchecked = (value: unknown): boolean => isProperty(value) && !checked.includes(value);
-  return Object.entries(named).flatMap(([name, value]) => {
+  const contractProperties = protocols.flatMap((protocol) =>
+    [protocol?.contract?.safety, protocol?.contract?.liveness].flat(),
+  );
+  const checkedProperties: readonly unknown[] = Array.isArray(setup.properties) ? setup.properties : contractProperties;
+  const isUnchecked = (value: unknown): boolean => isProperty(value) && !checkedProperties.includes(value);
+  return Object.entries(userModule).flatMap(([name, value]) => {
     if (name !== "default" && [value].flat().some(isUnchecked)) {
       return `The export \`${name}\` is not checked. List it in the default export: { protocol, properties: […] }.`;
     }
-    if (!optionNames.includes(name) || used[name] !== undefined) return [];
+    if (!optionNames.includes(name) || setupOptions[name] !== undefined) return [];
     return `The export \`${name}\` is not read. Move it into the default export: { protocol, ${name} }.`;
   });
 }
 
-function seedsOf(setup: ExploreOptions): CheckSeedsOptions {
+function deriveSeedOptions(setup: ExploreOptions): CheckSeedsOptions {
   const simulation = toSimulation(setup);
   return { run: () => simulation, ...(setup.time === "asynchronous" ? { time: setup.time } : {}) };
 }
 
-const example = "export default { protocol, properties, faults }";
+const exampleExport = "export default { protocol, properties, faults }";
 
-/** @throws Error where the file has nothing to explore */
+/** The file's options for `explore`. @throws Error if it exports none */
 export function toExplore({ setup }: OwnFile): ExploreOptions {
-  if (setup === undefined) throw new Error(`its default export has no protocol; write ${example}`);
+  if (setup === undefined) throw new Error(`its default export has no protocol; write ${exampleExport}`);
   return setup;
 }
 
-/** @throws Error where the file has nothing to simulate */
+/** The file's options for `checkSeeds`. @throws Error if it exports nothing that can be simulated */
 export function toSimulate({ setup, seeds }: OwnFile): CheckSeedsOptions {
   if (seeds !== undefined) return seeds;
   if (setup !== undefined) throw new Error("a plain model cannot be simulated; use distlab explore");
-  throw new Error(`its default export has no protocol and no function run; write ${example}`);
+  throw new Error(`its default export has no protocol and no function run; write ${exampleExport}`);
 }
 
 /** An error's message, with the line in the user's code if the stack has one. */
 export function withLine(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  const missing = /does not provide an export named '(.+)'|Named export '(.+?)' not found/.exec(error.message);
-  if (missing) return `distlab has no function or value ${missing[1] ?? missing[2]}`;
+  const missingExport = /does not provide an export named '(.+)'|Named export '(.+?)' not found/.exec(error.message);
+  if (missingExport) return `distlab has no function or value ${missingExport[1] ?? missingExport[2]}`;
   const { stack = "" } = error.cause instanceof Error ? error.cause : error;
   // Source maps are enabled in `load`, so only the user's files appear as .ts frames.
-  const own = /^ +at (?:.*? \()?(.+\.[cm]?ts):(\d+):\d+\)?$/m.exec(stack);
-  return own ? error.message.replace(/$/m, () => ` (line ${own[2]} of ${basename(own[1]!)})`) : error.message;
+  const userFrame = /^ +at (?:.*? \()?(.+\.[cm]?ts):(\d+):\d+\)?$/m.exec(stack);
+  return userFrame
+    ? error.message.replace(/$/m, () => ` (line ${userFrame[2]} of ${basename(userFrame[1]!)})`)
+    : error.message;
 }
 
 /** Formats warnings as output lines. */

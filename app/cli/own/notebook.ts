@@ -19,7 +19,7 @@ export interface Offered {
   readonly runIn: OwnFile["runIn"];
 }
 
-const simulated = `
+const simulateCells = `
 %% md one-run
 ## One run
 
@@ -30,7 +30,7 @@ const seed = slider(1, { min: 1, max: 100, step: 1, label: "Seed" });
 show(player(simulate({ ...run(seed), seed })));
 `;
 
-const explored = `
+const exploreCells = `
 %% md every-run
 ## Every run
 
@@ -42,7 +42,7 @@ console.log(exploration);
 if (exploration.counterexample) show(player(exploration.counterexample));
 `;
 
-const seeded = (options: string): string => `
+const seedsCells = (options: string): string => `
 %% md many-runs
 ## Many runs
 
@@ -54,16 +54,19 @@ console.log(report);
 if (report.smallest) show(player(report.smallest));
 `;
 
-function imports(from: string, { explores, simulates, runIn }: Offered): string {
-  const path = JSON.stringify(`./${from}`);
-  if (runIn === "default export") return `import options from ${path};\nconst { run } = options;`;
-  if (runIn === "named export") return `import ${explores ? "setup, " : ""}{ run } from ${path};`;
-  return `import setup from ${path};${simulates ? "\nconst run = (_seed: number) => toSimulation(setup);" : ""}`;
+function importStatements(
+  moduleName: string,
+  { explores: canExplore, simulates: canSimulate, runIn: runExport }: Offered,
+): string {
+  const path = JSON.stringify(`./${moduleName}`);
+  if (runExport === "default export") return `import options from ${path};\nconst { run } = options;`;
+  if (runExport === "named export") return `import ${canExplore ? "setup, " : ""}{ run } from ${path};`;
+  return `import setup from ${path};${canSimulate ? "\nconst run = (_seed: number) => toSimulation(setup);" : ""}`;
 }
 
-function notebookText(name: string, offered: Offered): string {
-  const { explores, simulates, runIn } = offered;
-  const beginning = `---
+function notebookText(name: string, capabilities: Offered): string {
+  const { explores: canExplore, simulates: canSimulate, runIn: runExport } = capabilities;
+  const openingCells = `---
 ---
 
 %% md title
@@ -73,39 +76,44 @@ This notebook runs \`${name}\`. After you change that file, run the first cell a
 
 %% ts load
 import { checkSeeds, explore, player, show, simulate, slider, toSimulation } from "distlab";
-${imports(basename(name, extname(name)), offered)}
+${importStatements(basename(name, extname(name)), capabilities)}
 `;
-  const many = seeded(runIn === "default export" ? "...options" : "run");
-  return [beginning, simulates ? simulated : "", explores ? explored : "", simulates ? many : ""].join("");
+  const manyRunsCells = seedsCells(runExport === "default export" ? "...options" : "run");
+  return [
+    openingCells,
+    canSimulate ? simulateCells : "",
+    canExplore ? exploreCells : "",
+    canSimulate ? manyRunsCells : "",
+  ].join("");
 }
 
 /** Writes a file unless it exists, so that the user's version is never overwritten. */
-async function writeOnce(path: string, text: string): Promise<void> {
+async function writeIfMissing(path: string, text: string): Promise<void> {
   await mkdir(dirname(path), { recursive: true });
   await writeFile(path, text, { flag: "wx" }).catch((error: unknown) => {
     if (errorCode(error) !== "EEXIST") throw error;
   });
 }
 
-/** Writes the file's notebook into `notebooks/` beside it, unless it is there. @returns the notebook's id */
-export async function writeNotebook(path: string, offered: Offered): Promise<string> {
+/** Generates a notebook in `notebooks/` beside the user's file, unless one exists. @returns the notebook's id */
+export async function writeNotebook(path: string, capabilities: Offered): Promise<string> {
   const stem = basename(path, extname(path));
-  // A notebook that begins with a number would be taken for a chapter.
+  // A notebook whose name begins with a number would be mistaken for a chapter.
   const id = isNumbered(stem) ? `my-${stem}` : stem;
-  const text = formatNotebook(fromText(notebookText(basename(path), offered)));
-  await writeOnce(join(dirname(path), "notebooks", `${id}.ipynb`), text);
-  await writeOnce(join(dirname(path), projectMark), "*\n!.gitignore\n");
+  const text = formatNotebook(fromText(notebookText(basename(path), capabilities)));
+  await writeIfMissing(join(dirname(path), "notebooks", `${id}.ipynb`), text);
+  await writeIfMissing(join(dirname(path), projectMark), "*\n!.gitignore\n");
   return id;
 }
 
-/** Serves the course with the file's folder as the learner's, and opens the file's notebook. */
+/** Starts the course's server, with the file's folder as the learner's folder, and opens the file's notebook. */
 export async function openInPage(file: string, context: Context): Promise<void> {
-  const offered = await blaming(file, async (): Promise<Offered> => {
-    const own = await withModule(file, context, load);
-    if (own.seeds === undefined) toExplore(own);
-    return { explores: own.setup !== undefined, simulates: own.seeds !== undefined, runIn: own.runIn };
+  const capabilities = await blaming(file, async (): Promise<Offered> => {
+    const userFile = await withModule(file, context, load);
+    if (userFile.seeds === undefined) toExplore(userFile);
+    return { explores: userFile.setup !== undefined, simulates: userFile.seeds !== undefined, runIn: userFile.runIn };
   });
   const path = resolve(context.cwd, file);
-  const notebook = await writeNotebook(path, offered);
+  const notebook = await writeNotebook(path, capabilities);
   await serve({ notebook, openBrowser: true }, { ...context, learner: dirname(path) });
 }

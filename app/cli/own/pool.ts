@@ -5,27 +5,29 @@ import { CommandError } from "../errors";
 import type { Answer, Asked, Task, Told, Tried } from "../seeds-thread";
 import { watchWorkers } from "./watchdog";
 
-/** One thread. It does one thing at a time. */
-class Thread {
+/** A worker thread that handles one request at a time. */
+class SeedsWorker {
   private readonly worker: Worker;
-  private settle: { readonly resolve: (answer: Answer | undefined) => void; readonly reject: (error: Error) => void } =
-    { resolve: () => undefined, reject: () => undefined };
+  private settle: {
+    readonly resolve: (response: Answer | undefined) => void;
+    readonly reject: (error: Error) => void;
+  } = { resolve: () => undefined, reject: () => undefined };
 
-  constructor(program: string, task: Task, file: string) {
-    this.worker = new Worker(program, { workerData: task });
-    this.worker.on("message", (answer: Answer) => {
-      if (answer.kind === "failed") this.settle.reject(new CommandError(`${file}: ${answer.message}`));
-      else this.settle.resolve(answer);
+  constructor(workerScript: string, task: Task, file: string) {
+    this.worker = new Worker(workerScript, { workerData: task });
+    this.worker.on("message", (response: Answer) => {
+      if (response.kind === "failed") this.settle.reject(new CommandError(`${file}: ${response.message}`));
+      else this.settle.resolve(response);
     });
     this.worker.on("error", (error: Error) => this.settle.reject(new CommandError(`${file}: ${error.message}`)));
     this.worker.on("exit", () => this.settle.resolve(undefined));
   }
 
   /** Sends a request. Resolves to undefined if the thread exits before it replies. */
-  ask(asked: Asked): Promise<Answer | undefined> {
+  ask(request: Asked): Promise<Answer | undefined> {
     return new Promise((resolve, reject) => {
       this.settle = { resolve, reject };
-      this.worker.postMessage(asked, []);
+      this.worker.postMessage(request, []);
     });
   }
 
@@ -35,33 +37,37 @@ class Thread {
 }
 
 export class Pool {
-  private readonly threads: readonly Thread[];
+  private readonly threads: readonly SeedsWorker[];
   private ended = false;
   private readonly endWatch = watchWorkers();
 
   constructor(root: string, task: Task, count: number, file: string) {
-    const program = join(root, "app/dist/cli/seeds-thread.js");
-    this.threads = Array.from({ length: count }, () => new Thread(program, task, file));
+    const workerScript = join(root, "app/dist/cli/seeds-thread.js");
+    this.threads = Array.from({ length: count }, () => new SeedsWorker(workerScript, task, file));
   }
 
-  /** Checks all chunks, and calls `onTried` with each result. Stops early after `end`. */
-  async tryAll(chunks: readonly (readonly number[])[], onTried: (tried: Tried) => void): Promise<void> {
-    let next = 0;
-    const work = async (thread: Thread): Promise<void> => {
-      while (next < chunks.length && !this.ended) {
-        const answer = await thread.ask({ kind: "try", seeds: chunks[next++]! });
-        if (answer?.kind !== "tried") continue;
-        onTried(answer);
-        // Simulated time has stopped. Each further seed would take a million events to show the same.
-        if (answer.failing.at(-1)?.property === "time passes") next = chunks.length;
+  /** Checks all chunks, and calls `onResults` with each result. Stops early after `end`. */
+  async tryAll(chunks: readonly (readonly number[])[], onResults: (results: Tried) => void): Promise<void> {
+    let nextChunk = 0;
+    const work = async (thread: SeedsWorker): Promise<void> => {
+      while (nextChunk < chunks.length && !this.ended) {
+        const response = await thread.ask({ kind: "try", seeds: chunks[nextChunk++]! });
+        if (response?.kind !== "tried") continue;
+        onResults(response);
+        // The protocol loops without advancing simulated time. Skip the remaining seeds, each of which would take a
+        // million events to fail in the same way.
+        if (response.failing.at(-1)?.property === "time passes") nextChunk = chunks.length;
       }
     };
     await Promise.all(this.threads.map(work));
   }
 
-  async tell(found: Tried, alike: readonly number[]): Promise<Told> {
-    const answer = this.ended ? undefined : await this.threads[0]!.ask({ kind: "tell", found, alike });
-    return answer?.kind === "told" ? answer : { text: "", replay: "" };
+  /** Asks a worker to shrink the runs of the given failing seeds, and to format the report. */
+  async tell(results: Tried, seedsToShrink: readonly number[]): Promise<Told> {
+    const response = this.ended
+      ? undefined
+      : await this.threads[0]!.ask({ kind: "tell", found: results, alike: seedsToShrink });
+    return response?.kind === "told" ? response : { text: "", replay: "" };
   }
 
   async end(): Promise<void> {

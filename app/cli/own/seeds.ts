@@ -1,4 +1,4 @@
-/** Runs `distlab seeds`. */
+/** Runs `distlab seeds`: divides the seeds among worker threads, merges their results, and prints the report. */
 import { remarksOfBoth } from "distlab";
 import type { Context } from "../context";
 import { exitCodes } from "../errors";
@@ -8,8 +8,9 @@ import { withModule } from "./bundle";
 import { Pool } from "./pool";
 
 export interface SeedsFlags {
-  /** The first seed and how many. */
+  /** The first seed. */
   readonly from: number;
+  /** The number of seeds. */
   readonly seeds: number;
   /** The number of worker threads. */
   readonly jobs: number;
@@ -18,17 +19,17 @@ export interface SeedsFlags {
   readonly open?: true;
 }
 
-/** The most seeds per chunk: few enough that the progress bar keeps moving. */
-const chunkMax = 50;
-/** As many failing runs are shrunk as `checkSeeds` would. */
-const shrunkMax = 5;
+/** Chunks of seeds are small, so that the progress bar keeps moving. */
+const maxChunkSize = 50;
+/** The number of failing runs to shrink, which is the same as in `checkSeeds`. */
+const maxRunsToShrink = 5;
 
 export function seeds(file: string, flags: SeedsFlags, context: Context): Promise<number> {
-  return withModule(file, context, (url) => check(url, file, flags, context));
+  return withModule(file, context, (url) => checkBundle(url, file, flags, context));
 }
 
-async function check(url: string, file: string, flags: SeedsFlags, context: Context): Promise<number> {
-  const chunks = chunksOf(flags);
+async function checkBundle(url: string, file: string, flags: SeedsFlags, context: Context): Promise<number> {
+  const chunks = splitIntoChunks(flags);
   const pool = new Pool(
     context.root,
     { url, isAttacked: flags.adversary === true },
@@ -36,87 +37,87 @@ async function check(url: string, file: string, flags: SeedsFlags, context: Cont
     file,
   );
   let interrupted = false;
-  const release = context.onInterrupt(() => {
+  const removeInterruptHandler = context.onInterrupt(() => {
     interrupted = true;
     void pool.end();
   });
   try {
-    const found = await tryAll(pool, chunks, flags, context);
-    if (interrupted) return stopped(found, context);
-    const told = await pool.tell(found, alikeOf(found));
-    if (interrupted) return stopped(found, context);
-    print(found, told, flags, context);
-    return found.failing.length === 0 ? exitCodes.done : exitCodes.failed;
+    const results = await checkWithProgress(pool, chunks, flags, context);
+    if (interrupted) return reportInterruption(results, context);
+    const report = await pool.tell(results, selectSeedsToShrink(results));
+    if (interrupted) return reportInterruption(results, context);
+    printReport(results, report, flags, context);
+    return results.failing.length === 0 ? exitCodes.done : exitCodes.failed;
   } finally {
-    release();
+    removeInterruptHandler();
     await pool.end();
   }
 }
 
-function chunksOf({ from, seeds: count, jobs }: SeedsFlags): readonly (readonly number[])[] {
-  const size = Math.max(1, Math.min(chunkMax, Math.ceil(count / (4 * jobs))));
+function splitIntoChunks({ from, seeds: count, jobs }: SeedsFlags): readonly (readonly number[])[] {
+  const size = Math.max(1, Math.min(maxChunkSize, Math.ceil(count / (4 * jobs))));
   return Array.from({ length: Math.ceil(count / size) }, (_, chunk) => {
     const first = from + chunk * size;
     return Array.from({ length: Math.min(size, from + count - first) }, (_seed, index) => first + index);
   });
 }
 
-async function tryAll(
+async function checkWithProgress(
   pool: Pool,
   chunks: readonly (readonly number[])[],
   { seeds: count }: SeedsFlags,
   context: Context,
 ): Promise<Tried> {
   const line = new StatusLine(context.error);
-  let found: Tried = { total: 0, failing: [], neverHeld: [], notJudged: [], remarks: [], events: 0 };
+  let results: Tried = { total: 0, failing: [], neverHeld: [], notJudged: [], remarks: [], events: 0 };
   try {
-    await pool.tryAll(chunks, (tried) => {
-      found = together(found, tried);
-      const { total, failing } = found;
+    await pool.tryAll(chunks, (chunkResults) => {
+      results = mergeResults(results, chunkResults);
+      const { total, failing } = results;
       line.show(`${bar(total / count)} ${total} of ${count} seeds, ${failing.length} failed`);
     });
   } finally {
     line.clear();
   }
-  return found;
+  return results;
 }
 
-/** Merges the results of two chunks. A property never held only if it never held in both. */
-function together(one: Tried, other: Tried): Tried {
+/** Merges the results of two chunks. `neverHeld` keeps only the properties that both results list. */
+function mergeResults(first: Tried, second: Tried): Tried {
   return {
-    total: one.total + other.total,
-    failing: [...one.failing, ...other.failing].toSorted((left, right) => left.seed - right.seed),
-    neverHeld: one.total === 0 ? other.neverHeld : one.neverHeld.filter((name) => other.neverHeld.includes(name)),
-    notJudged: [...new Set([...one.notJudged, ...other.notJudged])],
-    remarks: one.total === 0 ? other.remarks : remarksOfBoth(one.remarks, other.remarks),
-    events: one.events + other.events,
+    total: first.total + second.total,
+    failing: [...first.failing, ...second.failing].toSorted((left, right) => left.seed - right.seed),
+    neverHeld: first.total === 0 ? second.neverHeld : first.neverHeld.filter((name) => second.neverHeld.includes(name)),
+    notJudged: [...new Set([...first.notJudged, ...second.notJudged])],
+    remarks: first.total === 0 ? second.remarks : remarksOfBoth(first.remarks, second.remarks),
+    events: first.events + second.events,
   };
 }
 
 /** The first few seeds that violate the same property as the first failure. */
-function alikeOf({ failing }: Tried): readonly number[] {
-  const alike = failing.filter(({ property }) => property === failing[0]!.property);
-  return alike.slice(0, shrunkMax).map(({ seed }) => seed);
+function selectSeedsToShrink({ failing }: Tried): readonly number[] {
+  const sameFailures = failing.filter(({ property }) => property === failing[0]!.property);
+  return sameFailures.slice(0, maxRunsToShrink).map(({ seed }) => seed);
 }
 
-function print(found: Tried, told: Told, { json }: SeedsFlags, { out }: Context): void {
-  const { total, failing, events, remarks } = found;
+function printReport(results: Tried, report: Told, { json }: SeedsFlags, { out }: Context): void {
+  const { total, failing, events, remarks } = results;
   if (json) {
     const passed = total - failing.length;
     out.line(
       JSON.stringify(
-        { total, passed, failing, events, replay: told.replay, ...(remarks.length === 0 ? {} : { remarks }) },
+        { total, passed, failing, events, replay: report.replay, ...(remarks.length === 0 ? {} : { remarks }) },
         null,
         2,
       ),
     );
     return;
   }
-  out.line(told.text);
-  if (failing.length > 0) out.line(`\n${told.replay}`);
+  out.line(report.text);
+  if (failing.length > 0) out.line(`\n${report.replay}`);
 }
 
-function stopped({ total, failing }: Tried, { out }: Context): number {
+function reportInterruption({ total, failing }: Tried, { out }: Context): number {
   out.line(`stopped after ${total} seeds, of which ${failing.length} failed`);
   return exitCodes.interrupted;
 }

@@ -1,4 +1,4 @@
-/** `distlab run --kernel browser`: finds a browser for it. */
+/** Finds a browser for `distlab run --kernel browser`, and starts a kernel in it. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { HeadlessKernel } from "../../browser-kernel/headless";
@@ -13,10 +13,10 @@ export async function startBrowserKernel(course: string, environment: Environmen
   const variable = environment["FIREFOX"] === undefined ? "CHROMIUM" : "FIREFOX";
   const browser = environment[variable] ?? findChromium(thisMachine(environment));
   if (browser === undefined || !existsSync(browser)) {
-    const missing =
+    const problem =
       browser === undefined ? "no Chromium or Chrome was found" : `${variable} is ${browser}, which does not exist`;
     throw new CommandError(
-      `--kernel browser needs a browser, and ${missing}`,
+      `--kernel browser needs a browser, and ${problem}`,
       "Install Chromium, or set CHROMIUM or FIREFOX to the path of your browser.",
     );
   }

@@ -11,9 +11,9 @@ import { CommandError, UsageError } from "../errors";
 import { nearest } from "../suggest";
 
 export interface NotebookFile {
-  /** Absolute. */
+  /** The file's absolute path. */
   readonly path: string;
-  /** How reports name it: relative to the course if it lies in it, with forward slashes. */
+  /** The path shown in reports. For a file inside the course, it is relative and has forward slashes. */
   readonly name: string;
   readonly notebook: Notebook;
   /** The hash of the file as it was read. */
@@ -22,7 +22,7 @@ export interface NotebookFile {
   readonly fault?: string;
 }
 
-const nothing: Notebook = { nbformat: 4, nbformat_minor: 5, metadata: {}, cells: [] };
+const emptyNotebook: Notebook = { nbformat: 4, nbformat_minor: 5, metadata: {}, cells: [] };
 
 const extension = ".ipynb";
 
@@ -35,34 +35,34 @@ export function allNotebooks(root: string): string[] {
 }
 
 /** Resolves a path, a chapter's name or its number to a file. @throws UsageError */
-export function findNotebook(typed: string, { root, learner, cwd }: Context): string {
-  const path = resolve(cwd, typed);
+export function findNotebook(arg: string, { root, learner, cwd }: Context): string {
+  const path = resolve(cwd, arg);
   if (statSync(path, { throwIfNoEntry: false })?.isFile() === true) return path;
   const chapters = [...new Set([learner, root].flatMap(allNotebooks))];
   const idOf = (chapter: string) => basename(chapter, extension);
-  const word = basename(typed, extension);
-  const number = /^\d+$/.test(word) ? word.padStart(2, "0") : undefined;
-  const found = chapters.find((chapter) => idOf(chapter) === word || idOf(chapter).split("-")[0] === number);
-  if (found !== undefined && !typed.includes("/")) return found;
-  const near = nearest(word, chapters.map(idOf));
-  const remedy = near === undefined ? "distlab list names the chapters." : `Did you mean ${near}?`;
-  throw new UsageError(`there is no notebook "${typed}"`, remedy);
+  const stem = basename(arg, extension);
+  const number = /^\d+$/.test(stem) ? stem.padStart(2, "0") : undefined;
+  const match = chapters.find((chapter) => idOf(chapter) === stem || idOf(chapter).split("-")[0] === number);
+  if (match !== undefined && !arg.includes("/")) return match;
+  const suggestion = nearest(stem, chapters.map(idOf));
+  const remedy = suggestion === undefined ? "distlab list names the chapters." : `Did you mean ${suggestion}?`;
+  throw new UsageError(`there is no notebook "${arg}"`, remedy);
 }
 
 /**
- * Reads a notebook; one that cannot be read comes back with its fault, so that the others still run.
- * @param copy the learner's copy of this chapter, which is read instead
+ * Reads a notebook. A read error is returned rather than thrown, so that the other notebooks still run.
+ * @param copy the path of the learner's copy of this chapter, which is read instead
  */
 export async function readNotebook(path: string, root: string, copy: string | null = null): Promise<NotebookFile> {
-  const inside = relative(root, path);
-  const outside = inside.startsWith("..") || isAbsolute(inside);
-  const name = outside ? path : inside.split(sep).join("/");
+  const relativePath = relative(root, path);
+  const isOutsideCourse = relativePath.startsWith("..") || isAbsolute(relativePath);
+  const name = isOutsideCourse ? path : relativePath.split(sep).join("/");
   try {
     const text = await readFile(copy ?? path, "utf8");
     return { path: copy ?? path, name, notebook: parseNotebook(text), digest: digest(text) };
   } catch (error) {
-    const fault = error instanceof Error ? error.message : String(error);
-    return { path: copy ?? path, name, notebook: nothing, digest: "", fault };
+    const readError = error instanceof Error ? error.message : String(error);
+    return { path: copy ?? path, name, notebook: emptyNotebook, digest: "", fault: readError };
   }
 }
 

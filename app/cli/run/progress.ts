@@ -2,7 +2,7 @@
 import { bar, counted, StatusLine } from "../terminal";
 import type { Writer } from "../terminal";
 
-interface Running {
+interface RunningNotebook {
   readonly name: string;
   readonly done: number;
   readonly id: string;
@@ -11,22 +11,22 @@ interface Running {
 export class Progress {
   readonly #line: StatusLine;
   /** The number of code cells in each notebook. */
-  readonly #cells: readonly number[];
-  readonly #running = new Map<number, Running>();
+  readonly #cellCounts: readonly number[];
+  readonly #running = new Map<number, RunningNotebook>();
   readonly #finished = new Set<number>();
-  readonly #started = performance.now();
-  readonly #clock: NodeJS.Timeout | undefined;
+  readonly #startMs = performance.now();
+  readonly #redrawTimer: NodeJS.Timeout | undefined;
 
   constructor(writer: Writer, cells: readonly number[]) {
     this.#line = new StatusLine(writer);
-    this.#cells = cells;
-    // A cell may run for long: the seconds show that something goes on.
-    if (writer.isTerminal) this.#clock = setInterval(() => this.#draw(), 1000).unref();
+    this.#cellCounts = cells;
+    // Redraw every second, so that the elapsed time advances during a slow cell.
+    if (writer.isTerminal) this.#redrawTimer = setInterval(() => this.#draw(), 1000).unref();
   }
 
-  /** Records that notebook `index` has finished `done` cells and is running cell `id`. */
-  note(index: number, name: string, done: number, id: string): void {
-    this.#running.set(index, { name, done, id });
+  /** Records that notebook `index` has finished `doneCells` cells and is running cell `cellId`. */
+  note(index: number, name: string, doneCells: number, cellId: string): void {
+    this.#running.set(index, { name, done: doneCells, id: cellId });
     this.#draw();
   }
 
@@ -35,24 +35,24 @@ export class Progress {
     this.#finished.add(index);
   }
 
-  /** Makes room for a line of the report; the progress comes back below it. */
+  /** Erases the progress line, so that a result can be printed. The next redraw appears below that result. */
   pause(): void {
     this.#line.clear();
   }
 
   end(): void {
-    clearInterval(this.#clock);
+    clearInterval(this.#redrawTimer);
     this.#line.clear();
   }
 
   #draw(): void {
-    const total = this.#cells.reduce((sum, cells) => sum + cells, 0);
-    const finished = [...this.#finished].reduce((sum, index) => sum + this.#cells[index]!, 0);
-    const done = [...this.#running.values()].reduce((sum, one) => sum + one.done, finished);
-    const time = `${Math.floor((performance.now() - this.#started) / 1000)} s`;
-    const names = [...this.#running.values()].map(({ name, id }) => `${shortName(name)} ${id}`.trim());
-    const share = total === 0 ? 0 : done / total;
-    this.#line.show(`${bar(share)} ${done} of ${counted(total, "cell")} · ${time} · ${names.join(" · ")}`);
+    const total = this.#cellCounts.reduce((sum, cells) => sum + cells, 0);
+    const finishedCells = [...this.#finished].reduce((sum, index) => sum + this.#cellCounts[index]!, 0);
+    const doneCells = [...this.#running.values()].reduce((sum, notebook) => sum + notebook.done, finishedCells);
+    const time = `${Math.floor((performance.now() - this.#startMs) / 1000)} s`;
+    const names = [...this.#running.values()].map(({ name, id: cellId }) => `${shortName(name)} ${cellId}`.trim());
+    const fraction = total === 0 ? 0 : doneCells / total;
+    this.#line.show(`${bar(fraction)} ${doneCells} of ${counted(total, "cell")} · ${time} · ${names.join(" · ")}`);
   }
 }
 

@@ -11,91 +11,99 @@ import type { RunResult } from "./result";
 import { isObject } from "../../notebook/json";
 import type { Json } from "../../notebook/json";
 
-const sourceLinesMax = 30;
-const errorLinesMax = 20;
-const shownLinesMax = 10;
+const maxSourceLines = 30;
+const maxErrorLines = 20;
+const maxOutputLines = 10;
 
 /** Formats one notebook's result. */
 export function describeResult(result: RunResult, writer: Writer): string {
-  const { file, report, fault, written } = result;
+  const { file, report, fault: errorMessage, written } = result;
   const ok = isOk(result);
   const mark = ok ? writer.style("green", "✓") : writer.style("red", "✗");
   const name = writer.style("bold", file.name);
   const cells = counted(codeCells(file.notebook), "cell");
-  const wrote = written === undefined ? "" : written ? " · written" : " · unchanged";
-  const head = `${mark} ${name}  ${writer.style("dim", `${cells}, ${duration(result.milliseconds)}${wrote}`)}`;
-  if (ok) return head;
-  const lines = [head, ...(report === undefined ? [] : describeReport(report, writer))];
-  if (fault !== undefined) lines.push(`  ${writer.style("red", fault)}`);
+  const writeNote = written === undefined ? "" : written ? " · written" : " · unchanged";
+  const heading = `${mark} ${name}  ${writer.style("dim", `${cells}, ${duration(result.milliseconds)}${writeNote}`)}`;
+  if (ok) return heading;
+  const lines = [heading, ...(report === undefined ? [] : describeReport(report, writer))];
+  if (errorMessage !== undefined) lines.push(`  ${writer.style("red", errorMessage)}`);
   return lines.join("\n");
 }
 
 function describeReport(report: NotebookReport, writer: Writer): string[] {
-  const failed = report.cells.filter(({ outcome }) => outcome === "failed");
-  const differing = report.cells.filter(({ outcome }) => outcome === "differs");
-  const notRun = report.cells.filter(({ outcome }) => outcome === "not run").length;
+  const failedCells = report.cells.filter(({ outcome }) => outcome === "failed");
+  const differingCells = report.cells.filter(({ outcome }) => outcome === "differs");
+  const skippedCount = report.cells.filter(({ outcome }) => outcome === "not run").length;
   const lines: string[] = [];
-  const [first, ...others] = differing;
-  if (first !== undefined) lines.push(...describeDiffering(first, writer));
-  if (others.length > 0) lines.push(`  also different: ${others.map((cell) => place(cell)).join(", ")}`);
-  for (const cell of failed) lines.push(...describeFailure(cell, writer));
-  if (notRun > 0) lines.push(`  ${counted(notRun, "cell")} after it ${notRun === 1 ? "was" : "were"} not run`);
+  const [first, ...others] = differingCells;
+  if (first !== undefined) lines.push(...describeChangedOutput(first, writer));
+  if (others.length > 0) lines.push(`  also different: ${others.map((cell) => cellLabel(cell)).join(", ")}`);
+  for (const cell of failedCells) lines.push(...describeFailure(cell, writer));
+  if (skippedCount > 0)
+    lines.push(`  ${counted(skippedCount, "cell")} after it ${skippedCount === 1 ? "was" : "were"} not run`);
   return lines;
 }
 
-const place = ({ id, number }: CellReport): string => `${id} [${number}]`;
+const cellLabel = ({ id, number }: CellReport): string => `${id} [${number}]`;
 
-function describeDiffering(cell: CellReport, writer: Writer): string[] {
-  const told = describeDifference(cell.difference!, writer.width).split("\n");
-  const coloured = told.map((line) => {
+function describeChangedOutput(cell: CellReport, writer: Writer): string[] {
+  const diffLines = describeDifference(cell.difference!, writer.width).split("\n");
+  const colouredLines = diffLines.map((line) => {
     if (/^ {2}- /.test(line)) return writer.style("red", line);
     return /^ {2}\+ /.test(line) ? writer.style("green", line) : line;
   });
-  return ["", `  cell ${writer.style("bold", place(cell))} shows a different output:`, ...coloured.map(indent), ""];
+  return [
+    "",
+    `  cell ${writer.style("bold", cellLabel(cell))} shows a different output:`,
+    ...colouredLines.map(indent),
+    "",
+  ];
 }
 
 function describeFailure(cell: CellReport, writer: Writer): string[] {
   const error = cell.outputs.findLast((output) => isObject(output) && output["output_type"] === "error");
-  const before = shownText(cell.outputs.filter((output) => output !== error) as Json);
+  const outputText = shownText(cell.outputs.filter((output) => output !== error) as Json);
   return [
     "",
-    `  cell ${writer.style("bold", place(cell))} failed after ${duration(cell.milliseconds)}:`,
+    `  cell ${writer.style("bold", cellLabel(cell))} failed after ${duration(cell.milliseconds)}:`,
     "",
-    ...numbered(cell.source, writer),
+    ...formatSourceListing(cell.source, writer),
     "",
-    ...(before === "" ? [] : last(before.split("\n"), shownLinesMax).map(indent)),
+    ...(outputText === "" ? [] : lastLines(outputText.split("\n"), maxOutputLines).map(indent)),
     ...errorLines(error, writer).map(indent),
     "",
   ];
 }
 
-function numbered(source: string, writer: Writer): string[] {
+function formatSourceListing(source: string, writer: Writer): string[] {
   const lines = source.split("\n");
   const digits = String(lines.length).length;
-  const shown = lines.slice(0, sourceLinesMax).map((line, index) => {
+  const numberedLines = lines.slice(0, maxSourceLines).map((line, index) => {
     return `  ${writer.style("dim", `${String(index + 1).padStart(digits + 1)} │`)} ${line}`;
   });
-  return lines.length > sourceLinesMax ? [...shown, `  … ${lines.length - sourceLinesMax} more lines`] : shown;
+  return lines.length > maxSourceLines
+    ? [...numberedLines, `  … ${lines.length - maxSourceLines} more lines`]
+    : numberedLines;
 }
 
 function errorLines(error: Json | undefined, writer: Writer): string[] {
   if (!isObject(error)) return [writer.style("red", "the kernel did not run this cell")];
   const traceback = Array.isArray(error["traceback"]) ? error["traceback"].map((line) => text(line)) : [];
-  const told = traceback.length > 0 ? traceback : [`${text(error["ename"])}: ${text(error["evalue"])}`];
-  const lines = told.flatMap((line) => line.split("\n")).filter((line) => line.trim() !== "");
-  const plain = writer.colours ? lines : lines.map((line) => stripVTControlCharacters(line));
-  return plain.length > errorLinesMax ? [...plain.slice(0, errorLinesMax), "…"] : plain;
+  const errorTexts = traceback.length > 0 ? traceback : [`${text(error["ename"])}: ${text(error["evalue"])}`];
+  const lines = errorTexts.flatMap((line) => line.split("\n")).filter((line) => line.trim() !== "");
+  const printableLines = writer.colours ? lines : lines.map((line) => stripVTControlCharacters(line));
+  return printableLines.length > maxErrorLines ? [...printableLines.slice(0, maxErrorLines), "…"] : printableLines;
 }
 
-const last = (lines: readonly string[], count: number): string[] =>
+const lastLines = (lines: readonly string[], count: number): string[] =>
   lines.length > count ? ["…", ...lines.slice(-count)] : [...lines];
 
 const indent = (line: string): string => (line === "" ? "" : `    ${line}`);
 
 /** The summary line after several notebooks. */
 export function summary(results: readonly RunResult[], writer: Writer): string {
-  const good = results.filter(isOk).length;
-  const bad = results.length - good;
-  const told = `${counted(good, "notebook")} ok${bad > 0 ? `, ${bad} not` : ""}`;
-  return writer.style(bad > 0 ? "red" : "green", told);
+  const passedCount = results.filter(isOk).length;
+  const failedCount = results.length - passedCount;
+  const message = `${counted(passedCount, "notebook")} ok${failedCount > 0 ? `, ${failedCount} not` : ""}`;
+  return writer.style(failedCount > 0 ? "red" : "green", message);
 }

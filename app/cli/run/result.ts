@@ -5,13 +5,13 @@ import type { NotebookFile } from "./notebooks";
 
 export interface RunResult {
   readonly file: NotebookFile;
-  /** Undefined where not even a kernel could be started. */
+  /** The result of each cell. Undefined if the notebook could not be run, for example because no kernel started. */
   readonly report?: NotebookReport;
-  /** Why there is no report, or why it could not be written. */
+  /** The error message if the notebook could not be read, run or written. */
   readonly fault?: string;
   /** With --write: whether the file has changed. */
   readonly written?: boolean;
-  /** From the kernel's start to its end. */
+  /** The duration of the run, including the kernel's start-up. */
   readonly milliseconds: number;
 }
 
@@ -19,9 +19,9 @@ export interface RunResult {
 export interface JsonRow {
   readonly notebook: string;
   readonly ok: boolean;
-  /** Code cells. */
+  /** The number of code cells. */
   readonly cells: number;
-  /** Cells that failed or differ; all of them where the kernel did not start. */
+  /** The number of cells that failed or whose output differs. All cells count if the kernel did not start. */
   readonly failed: number;
   readonly milliseconds: number;
 }
@@ -34,12 +34,14 @@ export function codeCells(notebook: Notebook): number {
 
 export function jsonRow(result: RunResult): JsonRow {
   const cells = codeCells(result.file.notebook);
-  const bad = result.report?.cells.filter(({ outcome }) => outcome === "failed" || outcome === "differs").length;
+  const failedCount = result.report?.cells.filter(
+    ({ outcome }) => outcome === "failed" || outcome === "differs",
+  ).length;
   return {
     notebook: result.file.name,
     ok: isOk(result),
     cells,
-    failed: bad ?? cells,
+    failed: failedCount ?? cells,
     milliseconds: Math.round(result.milliseconds),
   };
 }

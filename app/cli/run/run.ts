@@ -1,4 +1,4 @@
-/** Runs notebooks, some at a time, each in a kernel of its own, and reports. */
+/** Runs the notebooks of `distlab run` in parallel, each in its own kernel, and prints the results. */
 import { availableParallelism } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { ChapterCopies } from "../../work/disk/chapter-copies";
@@ -25,41 +25,42 @@ export interface RunFlags {
   readonly write?: true;
   readonly json?: true;
   readonly keepGoing?: true;
-  /** Seconds a cell may take. */
+  /** The time limit for each cell, in seconds. */
   readonly timeout: number;
-  /** Notebooks at a time. */
+  /** The number of notebooks that run in parallel. */
   readonly jobs?: number;
   readonly seed?: number;
   readonly open?: true;
 }
 
-const jobsMax = 4;
+const maxDefaultJobs = 4;
 
 /** @returns the exit code */
 export async function run(names: readonly string[], flags: RunFlags, context: Context): Promise<number> {
   const paths = flags.all === true ? allNotebooks(context.root) : names.map((name) => findNotebook(name, context));
-  const files = await Promise.all([...new Set(paths)].map((path) => chosen(path, flags, context)));
-  const [only, ...others] = files;
-  if (only?.fault !== undefined && others.length === 0) throw new CommandError(`${only.name}: ${only.fault}`);
+  const files = await Promise.all([...new Set(paths)].map((path) => readNotebookToRun(path, flags, context)));
+  const [firstFile, ...others] = files;
+  if (firstFile?.fault !== undefined && others.length === 0)
+    throw new CommandError(`${firstFile.name}: ${firstFile.fault}`);
   warnAboutNode(flags, context);
-  const session = new Session(flags, context, files);
-  const results = await session.run();
+  const batch = new NotebookBatch(flags, context, files);
+  const results = await batch.run();
   if (flags.json === true) context.out.line(JSON.stringify(results.map(jsonRow), null, 2));
   else if (files.length === 0) context.out.line("There are no notebooks to run.");
   else if (files.length > 1) context.out.line(summary(results, context.out));
-  if (session.interrupted) return exitCodes.interrupted;
+  if (batch.interrupted) return exitCodes.interrupted;
   return results.every(isOk) ? exitCodes.done : exitCodes.failed;
 }
 
-/** The learner's copy of a chapter where there is one, except where the course's own is to be compared or written. */
-async function chosen(path: string, flags: RunFlags, context: Context): Promise<NotebookFile> {
+/** Reads the learner's copy of a chapter if there is one. `--check` and `--write` always use the course's original. */
+async function readNotebookToRun(path: string, flags: RunFlags, context: Context): Promise<NotebookFile> {
   const { root, error } = context;
   const isChapter = dirname(path) === join(root, "notebooks") && flags.check !== true && flags.write !== true;
   const copy = isChapter ? await new ChapterCopies(placesOf(context)).find(basename(path)) : null;
   const file = await readNotebook(path, root, copy);
   if (copy !== null) error.line(`${file.name}: your copy runs, as in the page; --check runs the course's own`);
-  const { news } = takeNews(readPage(file.notebook));
-  if (news !== null) error.line(`  ${news}`);
+  const { news: updateNotice } = takeNews(readPage(file.notebook));
+  if (updateNotice !== null) error.line(`  ${updateNotice}`);
   return file;
 }
 
@@ -70,7 +71,7 @@ function warnAboutNode(flags: RunFlags, context: Context): void {
   error.line(`${error.style("yellow", "warning:")} committed outputs are made on Node 20; this is Node ${major}`);
 }
 
-class Session {
+class NotebookBatch {
   interrupted = false;
   readonly #kernels = new Set<Kernel>();
   readonly #progress: Progress;
@@ -88,21 +89,21 @@ class Session {
 
   async run(): Promise<RunResult[]> {
     const results: RunResult[] = [];
-    const waiting = [...this.files.entries()];
+    const queue = [...this.files.entries()];
     const worker = async (): Promise<void> => {
-      for (let next = waiting.shift(); next !== undefined && !this.interrupted; next = waiting.shift()) {
+      for (let next = queue.shift(); next !== undefined && !this.interrupted; next = queue.shift()) {
         const [index, file] = next;
-        const result = await this.#one(index, file);
+        const result = await this.#runFile(index, file);
         results[index] = result;
-        if (!this.interrupted) this.#tell(result);
+        if (!this.interrupted) this.#printResult(result);
       }
     };
-    const forget = this.context.onInterrupt(() => this.#stop());
+    const removeInterruptHandler = this.context.onInterrupt(() => this.#stop());
     try {
-      const jobs = Math.min(this.flags.jobs ?? Math.min(availableParallelism(), jobsMax), this.files.length);
+      const jobs = Math.min(this.flags.jobs ?? Math.min(availableParallelism(), maxDefaultJobs), this.files.length);
       await Promise.all(Array.from({ length: jobs }, worker));
     } finally {
-      forget();
+      removeInterruptHandler();
       this.#progress.end();
     }
     if (this.interrupted) this.context.error.line("Interrupted: the kernels have been ended.");
@@ -114,18 +115,18 @@ class Session {
     for (const kernel of this.#kernels) void kernel.shutdown();
   }
 
-  #tell(result: RunResult): void {
+  #printResult(result: RunResult): void {
     this.#progress.pause();
     if (this.flags.json !== true) this.context.out.line(describeResult(result, this.context.out));
     else if (!isOk(result)) this.context.error.line(describeResult(result, this.context.error));
   }
 
-  async #one(index: number, file: NotebookFile): Promise<RunResult> {
-    const started = performance.now();
-    const since = () => performance.now() - started;
+  async #runFile(index: number, file: NotebookFile): Promise<RunResult> {
+    const startMs = performance.now();
+    const elapsedMs = () => performance.now() - startMs;
     if (file.fault !== undefined) {
       this.#progress.done(index);
-      return { file, fault: file.fault, milliseconds: since() };
+      return { file, fault: file.fault, milliseconds: elapsedMs() };
     }
     this.#progress.note(index, file.name, 0, "starting the kernel");
     let kernel: Kernel | undefined;
@@ -137,10 +138,10 @@ class Session {
       this.#kernels.add(kernel);
       if (this.interrupted) throw new CommandError("interrupted");
       const report = await this.#execute(index, file, kernel);
-      const written = this.flags.write === true ? await this.#write(file, report) : {};
-      return { file, report, ...written, milliseconds: since() };
+      const writeResult = this.flags.write === true ? await this.#write(file, report) : {};
+      return { file, report, ...writeResult, milliseconds: elapsedMs() };
     } catch (error) {
-      return { file, fault: error instanceof Error ? error.message : String(error), milliseconds: since() };
+      return { file, fault: error instanceof Error ? error.message : String(error), milliseconds: elapsedMs() };
     } finally {
       this.#progress.done(index);
       await kernel?.shutdown();
@@ -148,10 +149,10 @@ class Session {
     }
   }
 
-  /** The cells' working directory. Stock tslab finds the library only where it is installed. */
+  /** The cells' working directory. Unmodified tslab can import the library only in a folder where it is installed. */
   #folderOf({ path }: NotebookFile): string {
-    const places = placesOf(this.context);
-    return this.flags.kernel === "stock" ? workingFolder(places) : cellsFolder(places, dirname(path));
+    const folders = placesOf(this.context);
+    return this.flags.kernel === "stock" ? workingFolder(folders) : cellsFolder(folders, dirname(path));
   }
 
   #execute(index: number, file: NotebookFile, kernel: Kernel): Promise<NotebookReport> {
@@ -167,12 +168,12 @@ class Session {
     });
   }
 
-  /** Outputs of a run that failed are not written: they would be taken for results. */
+  /** Saves the outputs for `--write`, unless the run failed: a reader would mistake its outputs for correct ones. */
   async #write(file: NotebookFile, report: NotebookReport): Promise<{ written?: boolean; fault?: string }> {
     if (!report.ok || this.interrupted) return {};
-    const kept = keepUnchanged(file.notebook, report.executed, pathCleaner(this.context.root));
+    const updatedNotebook = keepUnchanged(file.notebook, report.executed, pathCleaner(this.context.root));
     try {
-      return { written: await writeNotebook(file, kept) };
+      return { written: await writeNotebook(file, updatedNotebook) };
     } catch (error) {
       return { fault: error instanceof Error ? error.message : String(error) };
     }

@@ -7,7 +7,7 @@ import { CommandError } from "../errors";
 import { makeOneFile } from "../../site/make-one-file";
 
 export interface OneFileOptions {
-  /** The chapter's notebook, absolute. */
+  /** The absolute path of the chapter's notebook. */
   readonly path: string;
   /** A file that ends in .html, or a folder. */
   readonly out: string;
@@ -21,10 +21,10 @@ export async function writeOneFile(
   const chapter = basename(path, ".ipynb");
   if (!existsSync(join(root, "notebooks", `${chapter}.ipynb`)))
     throw new CommandError(`${path} is not a chapter of the course`, "distlab list names the chapters.");
-  const wanted = resolve(cwd, out);
-  const file = wanted.endsWith(".html") ? wanted : join(wanted, `${chapter}.html`);
-  const present = await readFile(file, "utf8").catch(() => null);
-  if (present !== null && !present.includes("data-alone="))
+  const outPath = resolve(cwd, out);
+  const file = outPath.endsWith(".html") ? outPath : join(outPath, `${chapter}.html`);
+  const existingText = await readFile(file, "utf8").catch(() => null);
+  if (existingText !== null && !existingText.includes("data-alone="))
     throw new CommandError(`${file} exists and is not a saved chapter`, "Name a new file: --out two-generals.html");
   const text = await makeOneFile(root, { chapter }, solutions);
   await mkdir(dirname(file), { recursive: true });

@@ -15,23 +15,24 @@ import { serviceWorker } from "../../site/offline";
 import { withChapters, writePages } from "../../site/pages";
 import { addParts, siteFrame, type Parts } from "../../site/parts";
 
-/** The folder of all files without a fixed name. Their names have a content hash, so they can be cached for ever. */
-const partsFolder = "parts";
+/** The folder for the site's assets. Their names have a content hash, so they can be cached for ever. */
+const assetsFolder = "parts";
 /** The marker in index.html that identifies a distlab site. */
-const mark = 'name="distlab-site"';
+const siteMarker = 'name="distlab-site"';
 
 export interface SiteOptions {
   readonly out: string;
   readonly solutions: boolean;
   /** The solutions that are included even if `solutions` is false. */
   readonly releases?: Releases | undefined;
-  /** Keeps readers' work apart from that of other sites on the same host. */
+  /** A namespace for browser storage, which separates readers' work from that on other sites of the same host. */
   readonly name?: string | undefined;
-  /** The chapters' notebooks, absolute. Default: all. */
+  /** The absolute paths of the notebooks to include. Default: all. */
   readonly paths?: readonly string[];
 }
 
-class FolderParts implements Parts {
+/** Writes the site's assets under content-hashed names, and records the path of each. */
+class AssetWriter implements Parts {
   readonly files: { [name: string]: string } = {};
   constructor(readonly folder: string) {}
 
@@ -40,8 +41,8 @@ class FolderParts implements Parts {
     // Notebooks become .json files, whose MIME type every host knows.
     const extension = extname(name).replace("ipynb", "json");
     const file = `${basename(name, extname(name)).replaceAll(".", "-")}-${digest}${extension}`;
-    await writeFile(join(this.folder, partsFolder, file), content);
-    this.files[name] = `${partsFolder}/${file}`;
+    await writeFile(join(this.folder, assetsFolder, file), content);
+    this.files[name] = `${assetsFolder}/${file}`;
     return this.files[name];
   }
 }
@@ -50,7 +51,7 @@ class FolderParts implements Parts {
  * The script of the 404 page. It searches the URL's parent folders for the course, and redirects
  * `/course/05-two-generals/` to its chapter. It also repairs links in which a mail program has encoded "#" as "%23".
  */
-const findCourse = `
+const notFoundScript = `
 async function find() {
   const names = location.pathname.split("/").slice(1);
   for (let count = names.length - 1; count >= 0; count -= 1) {
@@ -78,7 +79,7 @@ const notFoundPage = (home: string): string => `<!doctype html>
   </head>
   <body>
     <p>This page does not exist. <a href="${home}">Go to the course</a></p>
-    <script>${findCourse}</script>
+    <script>${notFoundScript}</script>
   </body>
 </html>
 `;
@@ -87,38 +88,41 @@ const notFoundPage = (home: string): string => `<!doctype html>
 async function prepareFolder(folder: string): Promise<void> {
   const names = await readdir(folder).catch(() => []);
   const index = await readFile(join(folder, "index.html"), "utf8").catch(() => "");
-  if (names.length > 0 && !index.includes(mark)) {
+  if (names.length > 0 && !index.includes(siteMarker)) {
     throw new CommandError(
       `${folder} contains files that do not belong to a distlab site`,
       "Name a new folder, or one with an earlier site.",
     );
   }
-  await mkdir(join(folder, partsFolder), { recursive: true });
+  await mkdir(join(folder, assetsFolder), { recursive: true });
 }
 
 /**
- * Removes the files of earlier versions of a site that may contain solutions.
- * @param present the files that stay, relative to the site
+ * Removes assets that earlier builds of the site left behind, if they may contain solutions.
+ * @param currentFiles the files of the current build, relative to the site's folder
  */
-export async function removeSolutions(folder: string, present: readonly string[]): Promise<void> {
-  const parts = join(folder, partsFolder);
-  const old = (await readdir(parts)).filter((name) => !present.includes(`${partsFolder}/${name}`));
+export async function removeSolutions(folder: string, currentFiles: readonly string[]): Promise<void> {
+  const assetsPath = join(folder, assetsFolder);
+  const staleFiles = (await readdir(assetsPath)).filter((name) => !currentFiles.includes(`${assetsFolder}/${name}`));
   const stemOf = (name: string): string => /^(.+)-[0-9a-f]{10}\.json$/.exec(name)?.[1] ?? "";
-  const revealing = new Set(old.filter((name) => /^(?:course|solutions|summaries|.+-exercises)$/.test(stemOf(name))));
-  // A chapter whose summary answers an exercise goes too, with its compiled cells.
-  for (const name of old.filter((one) => isNumbered(stemOf(one)))) {
-    if (!(await readFile(join(parts, name), "utf8")).includes('"answers":')) continue;
-    revealing.add(name);
-    for (const cells of old.filter((one) => stemOf(one) === `${stemOf(name)}-cells`)) revealing.add(cells);
+  const filesWithSolutions = new Set(
+    staleFiles.filter((name) => /^(?:course|solutions|summaries|.+-exercises)$/.test(stemOf(name))),
+  );
+  // Also remove an old chapter whose summary gives away an exercise's answer, and that chapter's compiled cells.
+  for (const name of staleFiles.filter((file) => isNumbered(stemOf(file)))) {
+    if (!(await readFile(join(assetsPath, name), "utf8")).includes('"answers":')) continue;
+    filesWithSolutions.add(name);
+    for (const cells of staleFiles.filter((file) => stemOf(file) === `${stemOf(name)}-cells`))
+      filesWithSolutions.add(cells);
   }
-  for (const name of revealing) await rm(join(parts, name));
+  for (const name of filesWithSolutions) await rm(join(assetsPath, name));
 }
 
 /**
- * An inline script that retries loading the page's first script, and then reloads the page. That first script reports
- * lost connections (app/page/missing-part.ts), but cannot report its own.
+ * An inline script that retries the page's first script if it fails to load, and then reloads the page. That first
+ * script handles the load failures of later files, but cannot handle its own.
  */
-const awaitFirstScript = `{
+const retryLoadScript = `{
   const root = document.documentElement, note = document.createElement("p");
   note.textContent = "This page has not loaded completely. It continues when the connection is back.";
   note.setAttribute("role", "alert");
@@ -132,7 +136,7 @@ const awaitFirstScript = `{
 }`;
 
 /** Content-Security-Policy hashes of the two inline scripts. The second belongs to the frame that checks answers. */
-const inlineHashes = [awaitFirstScript, workerScript]
+const inlineHashes = [retryLoadScript, workerScript]
   .map((script) => `'sha256-${createHash("sha256").update(script).digest("base64")}'`)
   .join(" ");
 
@@ -140,64 +144,67 @@ const inlineHashes = [awaitFirstScript, workerScript]
  * Adapts index.html for a static site: points assets to `parts/`, allows the worker that runs cells, and drops the
  * server's client code.
  */
-export function siteIndex(index: string, list: string, name: string | undefined): string {
-  const own = name === undefined ? "" : ` data-name="${name}"`;
+export function siteIndex(index: string, manifestPath: string, name: string | undefined): string {
+  const nameAttribute = name === undefined ? "" : ` data-name="${name}"`;
   return index
     .replaceAll(/\s*<link [^>]*data-for="server"[^>]*>/g, "")
     .replaceAll(/<!--site | site-->/g, "")
     .replace("script-src 'self';", `script-src 'self' 'unsafe-eval' ${inlineHashes}; worker-src 'self' data:;`)
-    .replace('<script src="early-', (first) => `<script>${awaitFirstScript}</script>\n    ${first}`)
-    .replaceAll(/(href|src)="([\w-]+\.(?:js|css|svg|woff2))"/g, `$1="${partsFolder}/$2"`)
-    .replace('<meta name="referrer"', `<meta ${mark} content="${list}"${own} />\n    <meta name="referrer"`);
+    .replace('<script src="early-', (scriptTag) => `<script>${retryLoadScript}</script>\n    ${scriptTag}`)
+    .replaceAll(/(href|src)="([\w-]+\.(?:js|css|svg|woff2))"/g, `$1="${assetsFolder}/$2"`)
+    .replace(
+      '<meta name="referrer"',
+      `<meta ${siteMarker} content="${manifestPath}"${nameAttribute} />\n    <meta name="referrer"`,
+    );
 }
 
 export async function writeSite(
-  { out, solutions, releases, name: ownName, paths }: SiteOptions,
+  { out, solutions, releases, name: siteName, paths }: SiteOptions,
   { root, cwd, out: writer }: Pick<Context, "root" | "cwd" | "out">,
 ): Promise<void> {
   const folder = resolve(cwd, out);
   await prepareFolder(folder);
-  const page = join(root, "app/dist/page");
-  const pageFiles = (await readdir(page)).filter((name) => !/\.(?:gz|html)$/.test(name));
-  for (const name of pageFiles) await copyFile(join(page, name), join(folder, partsFolder, name));
-  const parts = new FolderParts(folder);
-  const whole = await addParts(parts, { root, solutions, releases, paths });
-  const { chapters } = whole.course.map;
+  const pageFolder = join(root, "app/dist/page");
+  const pageFiles = (await readdir(pageFolder)).filter((name) => !/\.(?:gz|html)$/.test(name));
+  for (const name of pageFiles) await copyFile(join(pageFolder, name), join(folder, assetsFolder, name));
+  const assets = new AssetWriter(folder);
+  const siteContent = await addParts(assets, { root, solutions, releases, paths });
+  const { chapters } = siteContent.course.map;
   const failures = chapters.some(({ id }) => id === galleryId) ? await readFailures(root) : [];
-  const list: SiteList = {
-    id: ownName === undefined ? courseId : `${courseId}-${ownName}`,
-    files: parts.files,
+  const manifest: SiteList = {
+    id: siteName === undefined ? courseId : `${courseId}-${siteName}`,
+    files: assets.files,
     page: [
-      ...pageFiles.map((name) => `${partsFolder}/${name}`),
+      ...pageFiles.map((name) => `${assetsFolder}/${name}`),
       ...failures.map(({ id }) => `${failureName(id)}.html`),
     ],
   };
-  const listFile = await parts.add("list.json", JSON.stringify(list));
+  const manifestPath = await assets.add("list.json", JSON.stringify(manifest));
   await writeFile(join(folder, "frame.html"), siteFrame());
   await writeFile(join(folder, "sw.js"), serviceWorker);
-  await writeFile(join(folder, "404.html"), notFoundPage(whole.course.map.homepage ?? "./"));
-  const paint = await openPainter(root);
-  await writeFile(join(folder, coursePicture.image), paint(courseSvg(failures[0]?.picture ?? "")));
-  // The pages are written last, so that an earlier site keeps working until now.
-  const index = siteIndex(await readFile(join(page, "index.html"), "utf8"), listFile, ownName);
-  await writePages(folder, root, index, whole, parts.files, (words) => writer.line(words));
-  if (failures.length > 0) await writeFailurePages(folder, root, index, whole.course.map.homepage ?? null);
-  await writeFile(join(folder, "index.html"), withChapters(index, whole));
-  if (!solutions) await removeSolutions(folder, Object.values(parts.files));
+  await writeFile(join(folder, "404.html"), notFoundPage(siteContent.course.map.homepage ?? "./"));
+  const renderImage = await openPainter(root);
+  await writeFile(join(folder, coursePicture.image), renderImage(courseSvg(failures[0]?.picture ?? "")));
+  // The pages are written last, so that an earlier build in this folder works until all new assets exist.
+  const index = siteIndex(await readFile(join(pageFolder, "index.html"), "utf8"), manifestPath, siteName);
+  await writePages(folder, root, index, siteContent, assets.files, (message) => writer.line(message));
+  if (failures.length > 0) await writeFailurePages(folder, root, index, siteContent.course.map.homepage ?? null);
+  await writeFile(join(folder, "index.html"), withChapters(index, siteContent));
+  if (!solutions) await removeSolutions(folder, Object.values(assets.files));
   const contents = contentsInWords(chapters.map(({ id }) => id));
   writer.line(`Wrote ${contents} to ${folder}. Any web server can host that folder.`);
-  if (!whole.course.map.homepage)
+  if (!siteContent.course.map.homepage)
     writer.line(
       'For chat programs to show a picture beside a link, set "homepage" in package.json to the site\'s address.',
     );
 }
 
-/** "20 chapters, 3 short answers and the gallery". @param ids of the notebooks */
+/** Describes the notebooks with these ids, as in "20 chapters, 3 short answers and the gallery". */
 export function contentsInWords(ids: readonly string[]): string {
-  const words = [
+  const phrases = [
     counted(ids.filter(isNumbered).length, "chapter"),
     counted(ids.filter(isShortAnswer).length, "short answer"),
     ...(ids.includes(galleryId) ? ["the gallery"] : []),
   ].filter((part) => !part.startsWith("0 "));
-  return words.join(", ").replace(/, (?=[^,]*$)/, " and ") || "0 chapters";
+  return phrases.join(", ").replace(/, (?=[^,]*$)/, " and ") || "0 chapters";
 }

@@ -1,4 +1,4 @@
-/** The protocols that can be run as real processes, by the names that a person types. */
+/** The built-in protocols that `distlab cluster` can run as real processes, by their command-line names. */
 import {
   bully,
   changRoberts,
@@ -17,12 +17,12 @@ import type { AnyProtocol, KeyValueOperation, NodeId, Property, RaftOptions } fr
 
 export interface ClusterProtocol {
   readonly name: string;
-  /** What it is, in a few words. */
+  /** Describes the protocol in a few words. */
   readonly summary: string;
   readonly nodesDefault: number;
   /** Each node's protocol. */
   servers(count: number): { readonly [node: NodeId]: AnyProtocol };
-  /** A client that asks for these operations; without it there is no load, and no history to judge. */
+  /** Creates a client that requests these operations. A protocol without clients has no load and no history. */
   client?(
     servers: readonly NodeId[],
     operations: readonly KeyValueOperation[],
@@ -38,7 +38,7 @@ export interface ClusterProtocol {
 const raftOptions = { electionTimeoutMs: [400, 800], heartbeatMs: 100, preVote: true, snapshotAfter: 1000 } as const;
 
 /** A deliberately broken Raft: after any reply, it commits entries that only the leader has saved. */
-const commitsEarly = raftWith({
+const earlyCommitRaft = raftWith({
   advanceCommit: (state, out, config) => {
     const { members } = state;
     state.members = [state.self];
@@ -47,33 +47,38 @@ const commitsEarly = raftWith({
   },
 });
 
-function keyValueStore(name: string, summary: string, make: (options: RaftOptions) => unknown): ClusterProtocol {
+function keyValueStore(
+  name: string,
+  summary: string,
+  createProtocol: (options: RaftOptions) => unknown,
+): ClusterProtocol {
   return {
     name,
     summary,
     nodesDefault: 5,
-    servers: (count) => forAll(nodeNames(count), make({ ...raftOptions, members: count })),
-    client: (servers, operations, pauseMs) => asAny(raftClient({ servers, operations, pauseMs, timeoutMs: 500 })),
+    servers: (count) => assignToNodes(nodeNames(count), createProtocol({ ...raftOptions, members: count })),
+    client: (servers, operations, pauseMs) =>
+      asAnyProtocol(raftClient({ servers, operations, pauseMs, timeoutMs: 500 })),
   };
 }
 
-const asAny = (protocol: unknown): AnyProtocol => protocol as AnyProtocol;
+const asAnyProtocol = (protocol: unknown): AnyProtocol => protocol as AnyProtocol;
 
-function forAll(nodes: readonly NodeId[], protocol: unknown): { readonly [node: NodeId]: AnyProtocol } {
-  return Object.fromEntries(nodes.map((node) => [node, asAny(protocol)]));
+function assignToNodes(nodes: readonly NodeId[], protocol: unknown): { readonly [node: NodeId]: AnyProtocol } {
+  return Object.fromEntries(nodes.map((node) => [node, asAnyProtocol(protocol)]));
 }
 
-function simple(
+function withoutClients(
   name: string,
   summary: string,
-  nodesDefault: number,
-  make: (count: number) => unknown,
+  defaultNodeCount: number,
+  createProtocol: (count: number) => unknown,
 ): ClusterProtocol {
-  return { name, summary, nodesDefault, servers: (count) => nodesOf(make(count), count) };
+  return { name, summary, nodesDefault: defaultNodeCount, servers: (count) => serversOf(createProtocol(count), count) };
 }
 
-function nodesOf(protocol: unknown, count: number): { readonly [node: NodeId]: AnyProtocol } {
-  return forAll(asAny(protocol).members ?? nodeNames(count), protocol);
+function serversOf(protocol: unknown, count: number): { readonly [node: NodeId]: AnyProtocol } {
+  return assignToNodes(asAnyProtocol(protocol).members ?? nodeNames(count), protocol);
 }
 
 export const catalogue: readonly ClusterProtocol[] = [
@@ -82,22 +87,26 @@ export const catalogue: readonly ClusterProtocol[] = [
     name: "raft-paper",
     summary: "the same with the timeouts of the Raft paper",
     nodesDefault: 5,
-    servers: (count) => forAll(nodeNames(count), measuredRaft(count)),
-    client: (servers, operations, pauseMs) => asAny(measuredClient(servers, operations, pauseMs)),
+    servers: (count) => assignToNodes(nodeNames(count), measuredRaft(count)),
+    client: (servers, operations, pauseMs) => asAnyProtocol(measuredClient(servers, operations, pauseMs)),
   },
-  keyValueStore("raft-commits-early", "the same, broken: it commits before a majority has saved", commitsEarly),
-  simple("raft-election", "Raft's elections alone", 5, (members) => raftElection({ members })),
-  simple("bully", "the highest node that is up leads", 5, (members) => bully({ members })),
-  simple("chang-roberts", "an election on a ring", 5, (members) => changRoberts({ members })),
-  simple("two-phase-commit", "a coordinator and participants", 3, (participants) => twoPhaseCommit({ participants })),
-  simple("three-phase-commit", "the same with a phase more", 3, (participants) => threePhaseCommit({ participants })),
+  keyValueStore("raft-commits-early", "the same, broken: it commits before a majority has saved", earlyCommitRaft),
+  withoutClients("raft-election", "Raft's elections alone", 5, (members) => raftElection({ members })),
+  withoutClients("bully", "the highest node that is up leads", 5, (members) => bully({ members })),
+  withoutClients("chang-roberts", "an election on a ring", 5, (members) => changRoberts({ members })),
+  withoutClients("two-phase-commit", "a coordinator and participants", 3, (participants) =>
+    twoPhaseCommit({ participants }),
+  ),
+  withoutClients("three-phase-commit", "the same with a phase more", 3, (participants) =>
+    threePhaseCommit({ participants }),
+  ),
 ];
 
-/** @throws RangeError where there is no such protocol */
+/** @throws RangeError if the catalogue has no such protocol */
 export function protocolNamed(name: string): ClusterProtocol {
-  const found = catalogue.find((entry) => entry.name === name);
-  if (found === undefined) {
+  const protocol = catalogue.find((entry) => entry.name === name);
+  if (protocol === undefined) {
     throw new RangeError(`protocol is ${name}; it must be one of ${catalogue.map((entry) => entry.name).join(", ")}`);
   }
-  return found;
+  return protocol;
 }

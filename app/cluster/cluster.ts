@@ -26,32 +26,33 @@ import type { Errand, Replies } from "./visitors";
 export interface ClusterOptions {
   /** A name in the catalogue, or any other protocol. */
   readonly protocol: string | ClusterProtocol;
-  /** How many servers. */
+  /** The number of servers. */
   readonly nodes: number;
   /** The folder for the processes' files. It is created if needed; the caller removes it. */
   readonly folder: string;
-  /** The program that each process runs. */
+  /** The path of the script that each process runs (the build of process.ts). */
   readonly entry: string;
   readonly trace?: TraceLevel;
+  /** Whether pending saves share one fsync. Default true. */
   readonly groupCommit?: boolean;
   /** Called with a message when a process fails. */
-  readonly onNews?: (news: string) => void;
+  readonly onNews?: (message: string) => void;
   /** Called with other messages: a line that a process printed, or that it was killed from outside. */
-  readonly onRemark?: (remark: string) => void;
+  readonly onRemark?: (message: string) => void;
 }
 
 /** The name of the process in which a load's clients run. */
-const loadProcess = "clients";
+const loadProcessName = "clients";
 
-const noClients = (name: string): string =>
+const noClientsMessage = (name: string): string =>
   `${name} has no clients; raft has, and so has a store. To send it a message, type send <node> <JSON>`;
 
 export class Cluster {
   readonly entry: ClusterProtocol;
   readonly servers: readonly NodeId[];
-  /** The load that runs, or ran last. */
+  /** The current or most recent client workload. */
   load: LoadOptions | undefined;
-  /** The keys of the operations that were typed. */
+  /** The keys that the user's `put`, `append` and `get` commands have touched. */
   readonly typedKeys = new Set<string>();
   private readonly protocols: { [node: NodeId]: AnyProtocol };
   private readonly members = new Map<string, Member>();
@@ -121,14 +122,14 @@ export class Cluster {
   /** Resolves a node's name or a role to a server, using the last known statuses. */
   resolve(name: string): NodeId {
     if (this.servers.includes(name)) return name;
-    const found = this.servers.find((node) => {
+    const server = this.servers.find((node) => {
       const member = this.members.get(node)!;
       return member.up && !member.paused && member.status?.nodes[node]?.view.role === name;
     });
-    if (found === undefined) {
+    if (server === undefined) {
       throw new RangeError(`there is no node ${name}, and none of that role; the nodes are ${this.servers.join(", ")}`);
     }
-    return found;
+    return server;
   }
 
   async crash(node: NodeId): Promise<void> {
@@ -186,58 +187,57 @@ export class Cluster {
     this.events.push({ kind: "condition", at: this.nowMs, node: from, what: `sends to ${to} ${delayMs} ms later` });
   }
 
-  /** @throws RangeError where this protocol has no clients, or a load runs */
+  /** @throws RangeError if this protocol has no clients, or a load has already been started */
   async startLoad(load: LoadOptions): Promise<void> {
     const { client, name } = this.entry;
-    if (client === undefined) throw new RangeError(noClients(name));
-    if (this.members.get(loadProcess)?.up) throw new RangeError("a load runs already; stop it first");
+    if (client === undefined) throw new RangeError(noClientsMessage(name));
+    if (this.members.get(loadProcessName)?.up) throw new RangeError("a load runs already; stop it first");
     if (this.load !== undefined) throw new RangeError("a load has run; its clients' numbers are used up");
     this.load = load;
     const names = clientNames(load.clients);
-    for (const one of names) this.protocols[one] = client(this.servers, operationsOf(one, load), load.pauseMs);
-    await this.open(loadProcess, { kind: "load", load }, names);
+    for (const clientName of names)
+      this.protocols[clientName] = client(this.servers, operationsOf(clientName, load), load.pauseMs);
+    await this.open(loadProcessName, { kind: "load", load }, names);
     this.routeAll();
-    this.members.get(loadProcess)!.tell({ kind: "start" });
+    this.members.get(loadProcessName)!.tell({ kind: "start" });
   }
 
   async stopLoad(): Promise<void> {
-    await this.members.get(loadProcess)?.stop();
+    await this.members.get(loadProcessName)?.stop();
   }
 
   /** How many operations the load's clients have completed. */
   get completed(): number {
-    return this.members.get(loadProcess)?.status?.counts.completed ?? 0;
+    return this.members.get(loadProcessName)?.status?.counts.completed ?? 0;
   }
 
-  /**
-   * Reads these keys, one after the other, and waits until all have been read. False where that did not happen in time.
-   */
-  async readAll(keys: readonly string[], withinMs: number): Promise<boolean> {
+  /** Reads these keys one after the other. Returns false if the reads time out. */
+  async readAll(keys: readonly string[], timeoutMs: number): Promise<boolean> {
     const operations = keys.map((key) => ({ kind: "get" as const, key }));
     const isDone = ({ counts }: HostStatus): boolean => counts.completed === keys.length;
-    const status = await this.visit(readerName(++this.readers), { kind: "operations", operations }, withinMs, isDone);
+    const status = await this.visit(readerName(++this.readers), { kind: "operations", operations }, timeoutMs, isDone);
     return status !== undefined && isDone(status);
   }
 
   /**
-   * Has a new client ask for one operation. Undefined where no answer came in time: the client then gives up.
-   * @throws RangeError where this protocol has no clients
+   * Executes one operation through a new client. Returns its result, or undefined after a timeout.
+   * @throws RangeError if this protocol has no clients
    */
-  async request(operation: KeyValueOperation, withinMs: number): Promise<Data | undefined> {
-    if (this.entry.client === undefined) throw new RangeError(noClients(this.entry.name));
+  async request(operation: KeyValueOperation, timeoutMs: number): Promise<Data | undefined> {
+    if (this.entry.client === undefined) throw new RangeError(noClientsMessage(this.entry.name));
     const node = typistName(++this.typists);
     this.typedKeys.add(operation.key);
-    const errand = { kind: "operations", operations: [operation] } as const;
-    return (await this.visit(node, errand, withinMs, ({ counts }) => counts.completed > 0))?.results?.[node];
+    const task = { kind: "operations", operations: [operation] } as const;
+    return (await this.visit(node, task, timeoutMs, ({ counts }) => counts.completed > 0))?.results?.[node];
   }
 
   /** Sends a message from a new node, and waits for the first replies. */
-  async send(to: NodeId, message: Data, withinMs: number): Promise<Replies> {
+  async send(to: NodeId, message: Data, timeoutMs: number): Promise<Replies> {
     const node = typistName(++this.typists);
     const status = await this.visit(
       node,
       { kind: "message", to, message },
-      withinMs,
+      timeoutMs,
       ({ counts }) => counts.delivered > 0,
     );
     return (status?.nodes[node]?.view.fields?.["replies"] ?? []) as Replies;
@@ -246,12 +246,12 @@ export class Cluster {
   /** Runs a short-lived client until it is done or times out. @returns its last status */
   private async visit(
     node: NodeId,
-    errand: Errand,
-    withinMs: number,
+    task: Errand,
+    timeoutMs: number,
     isDone: (status: HostStatus) => boolean,
   ): Promise<HostStatus | undefined> {
-    this.protocols[node] = visitorFor(this.entry, this.servers, errand);
-    await this.open(node, { kind: "visitor", node, errand }, [node]);
+    this.protocols[node] = visitorFor(this.entry, this.servers, task);
+    await this.open(node, { kind: "visitor", node, errand: task }, [node]);
     const member = this.members.get(node);
     // The cluster has ended meanwhile.
     if (member === undefined) return undefined;
@@ -259,7 +259,7 @@ export class Cluster {
     // A server needs the new client's address before it can reply.
     await this.look();
     member.tell({ kind: "start" });
-    const deadline = this.nowMs + withinMs;
+    const deadline = this.nowMs + timeoutMs;
     do {
       await new Promise((resolve) => setTimeout(resolve, 20));
       await member.look();
@@ -268,10 +268,10 @@ export class Cluster {
     return member.status;
   }
 
-  /** Ends every process: gracefully if `orderly`, otherwise with SIGKILL. */
-  async end(orderly: boolean): Promise<void> {
+  /** Ends every process. A graceful stop completes the traces; otherwise the processes get SIGKILL. */
+  async end(graceful: boolean): Promise<void> {
     this.ending.abort();
-    await Promise.all(this.all.map((member) => (orderly ? member.stop() : member.kill())));
+    await Promise.all(this.all.map((member) => (graceful ? member.stop() : member.kill())));
   }
 
   /** Merges the traces of all processes. Call it after `end`. */
@@ -286,42 +286,42 @@ export class Cluster {
 
   /** Each start of a process writes a new trace file; they are read in the order in which they were written. */
   private async traceFiles(): Promise<readonly string[]> {
-    const there = new Set(await readdir(this.options.folder));
-    const names = [...this.lives].flatMap(([process, lives]) =>
-      Array.from({ length: lives }, (_, index) => traceFileName(process, index + 1)),
+    const existingFiles = new Set(await readdir(this.options.folder));
+    const names = [...this.lives].flatMap(([process, startCount]) =>
+      Array.from({ length: startCount }, (_, index) => traceFileName(process, index + 1)),
     );
-    return names.filter((name) => there.has(name));
+    return names.filter((name) => existingFiles.has(name));
   }
 
   async removeFiles(): Promise<void> {
     await rm(this.options.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  private async open(process: string, part: Part, nodes: readonly NodeId[]): Promise<void> {
-    const { folder, entry, trace = "all", groupCommit = true, onNews, onRemark } = this.options;
-    const life = (this.lives.get(process) ?? 0) + 1;
-    this.lives.set(process, life);
+  private async open(process: string, job: Part, nodes: readonly NodeId[]): Promise<void> {
+    const { folder, entry, trace = "all", groupCommit = true, onNews: onFailure, onRemark: onLog } = this.options;
+    const incarnation = (this.lives.get(process) ?? 0) + 1;
+    this.lives.set(process, incarnation);
     for (const node of nodes) this.processOf[node] = process;
     const { epochMs, id: cluster } = this;
     const spec = {
       protocol: this.entry.name,
       module: this.entry.module,
       servers: this.options.nodes,
-      part,
+      part: job,
       process,
       cluster,
       folder,
-      life,
+      life: incarnation,
       epochMs,
       trace,
       groupCommit,
     };
     const member = await Member.start(spec, entry, {
-      onEnd: ({ failure }, how) => {
+      onEnd: ({ failure }, reason) => {
         this.events.push({ kind: "crash", at: this.nowMs, node: nodes[0]! });
-        (failure === undefined ? onRemark : onNews)?.(`${process} ended: ${how}`);
+        (failure === undefined ? onLog : onFailure)?.(`${process} ended: ${reason}`);
       },
-      onPrint: (line) => onRemark?.(`${process}: ${line}`),
+      onPrint: (line) => onLog?.(`${process}: ${line}`),
     });
     // The cluster may have been shut down while this process was starting.
     if (this.ending.signal.aborted) return member.kill();
@@ -329,6 +329,7 @@ export class Cluster {
     if (this.cuts.length > 0) member.tell({ kind: "cut", links: this.cuts });
   }
 
+  /** Sends every process the current addresses of all processes. */
   private routeAll(): void {
     const addresses = Object.fromEntries([...this.members].map(([name, { address }]) => [name, address!]));
     for (const member of this.all) member.tell({ kind: "route", directory: { addresses, processOf: this.processOf } });

@@ -9,8 +9,9 @@ export type ClusterCommand =
   | { readonly kind: "send"; readonly node: string; readonly message: Data }
   | { readonly kind: "load"; readonly clients: number }
   | { readonly kind: "wait"; readonly milliseconds: number }
-  /** Until some server has that role, or the load has completed so many operations. */
+  /** Waits until some server has the role. */
   | { readonly kind: "wait for role"; readonly role: string }
+  /** Waits until the load's clients have completed this many operations. */
   | { readonly kind: "wait for operations"; readonly operations: number }
   | { readonly kind: "heal" | "stop load" | "status" | "check" | "help" | "quit" };
 
@@ -38,38 +39,38 @@ check                   end, and judge what the clients were told
 quit                    end
 A node is a name, or a role such as leader, which means the node that has it now.`;
 
-const clientsDefault = 8;
+const defaultClientCount = 8;
 
-/** Parses one line; undefined where it is empty or a comment. @throws CommandTypo that says what is allowed */
+/** Parses one line; undefined if it is empty or a comment. @throws CommandTypo with the correct usage */
 export function parseCommand(line: string): ClusterCommand | undefined {
   const text = line.replace(/^((?:"(?:\\.|[^"\\])*"|[^#"])*)#.*$/, "$1").trim();
   if (text === "") return undefined;
-  const [word = "", ...rest] = text.split(/\s+/);
+  const [word = "", ...args] = text.split(/\s+/);
   switch (word) {
     case "crash":
     case "pause":
     case "resume":
     case "restart":
-      return { kind: word, node: only(word, rest, "a node") };
+      return { kind: word, node: singleArgument(word, args, "a node") };
     case "get":
-      return { kind: "request", operation: { kind: "get", key: only(word, rest, "a key") } };
+      return { kind: "request", operation: { kind: "get", key: singleArgument(word, args, "a key") } };
     case "put":
     case "append":
-      if (rest.length < 2) throw new CommandTypo(`${word} takes a key and a value: ${word} x 1`);
-      return { kind: "request", operation: { kind: word, key: rest[0]!, value: afterTwoWords(text) } };
+      if (args.length < 2) throw new CommandTypo(`${word} takes a key and a value: ${word} x 1`);
+      return { kind: "request", operation: { kind: word, key: args[0]!, value: afterTwoWords(text) } };
     case "send":
-      return { kind: "send", node: rest[0] ?? "", message: json(afterTwoWords(text)) };
+      return { kind: "send", node: args[0] ?? "", message: parseMessage(afterTwoWords(text)) };
     case "partition":
-      return partition(text.slice(word.length));
+      return parsePartition(text.slice(word.length));
     case "slow":
-      return slow(rest);
+      return parseSlow(args);
     case "load":
-      return { kind: "load", clients: rest.length === 0 ? clientsDefault : whole("load", rest[0]!, 1000) };
+      return { kind: "load", clients: args.length === 0 ? defaultClientCount : parseInteger("load", args[0]!, 1000) };
     case "stop":
-      if (rest.join(" ") === "load") return { kind: "stop load" };
+      if (args.join(" ") === "load") return { kind: "stop load" };
       throw new CommandTypo("stop what? stop load");
     case "wait":
-      return wait(rest);
+      return parseWait(args);
     case "heal":
     case "status":
     case "check":
@@ -83,7 +84,7 @@ export function parseCommand(line: string): ClusterCommand | undefined {
 
 const afterTwoWords = (text: string): string => text.replace(/^\S+\s*\S*\s*/, "");
 
-function json(text: string): Data {
+function parseMessage(text: string): Data {
   try {
     return JSON.parse(text) as Data;
   } catch {
@@ -91,18 +92,18 @@ function json(text: string): Data {
   }
 }
 
-function only(command: string, rest: readonly string[], what: string): string {
-  if (rest.length === 1) return rest[0]!;
-  throw new CommandTypo(`${command} takes ${what}, and ${rest.length} words follow it`);
+function singleArgument(command: string, args: readonly string[], expected: string): string {
+  if (args.length === 1) return args[0]!;
+  throw new CommandTypo(`${command} takes ${expected}, and ${args.length} words follow it`);
 }
 
-function whole(command: string, word: string, most: number): number {
+function parseInteger(command: string, word: string, max: number): number {
   const value = Number(word);
-  if (/^\d+$/.test(word) && value >= 1 && value <= most) return value;
-  throw new CommandTypo(`${command} takes a whole number from 1 to ${most}, not ${word}`);
+  if (/^\d+$/.test(word) && value >= 1 && value <= max) return value;
+  throw new CommandTypo(`${command} takes a whole number from 1 to ${max}, not ${word}`);
 }
 
-function partition(text: string): ClusterCommand {
+function parsePartition(text: string): ClusterCommand {
   const groups = text.split("|").map((group) => group.trim().split(/\s+/).filter(Boolean));
   if (groups.length < 2 || groups.some((group) => group.length === 0)) {
     throw new CommandTypo("partition takes groups with | between them: partition A B | C D E");
@@ -110,22 +111,22 @@ function partition(text: string): ClusterCommand {
   return { kind: "partition", groups };
 }
 
-function slow([from, to, delay, ...more]: readonly string[]): ClusterCommand {
+function parseSlow([from, to, delay, ...extra]: readonly string[]): ClusterCommand {
   const delayMs = Number(delay);
-  if (from === undefined || to === undefined || more.length > 0 || !(delayMs >= 0 && delayMs <= 60_000)) {
+  if (from === undefined || to === undefined || extra.length > 0 || !(delayMs >= 0 && delayMs <= 60_000)) {
     throw new CommandTypo("slow takes two nodes and milliseconds from 0 to 60000: slow A B 50");
   }
   return { kind: "slow", from, to, delayMs };
 }
 
-function wait(rest: readonly string[]): ClusterCommand {
-  const [first = "", second = "", third] = rest;
+function parseWait(args: readonly string[]): ClusterCommand {
+  const [first = "", second = "", third] = args;
   if (first === "for" && third === "operations") {
-    return { kind: "wait for operations", operations: whole("wait for", second, 1_000_000_000) };
+    return { kind: "wait for operations", operations: parseInteger("wait for", second, 1_000_000_000) };
   }
   if (first === "for" && second !== "" && third === undefined) return { kind: "wait for role", role: second };
   const [, number, unit] = /^(\d+(?:\.\d+)?)(ms|s)$/.exec(first) ?? [];
-  if (number === undefined || rest.length !== 1) {
+  if (number === undefined || args.length !== 1) {
     throw new CommandTypo("wait takes a time (500ms, 2s), for <role>, or for <n> operations");
   }
   return { kind: "wait", milliseconds: Number(number) * (unit === "s" ? 1000 : 1) };

@@ -4,7 +4,7 @@ import type { ClusterProtocol } from "./catalogue";
 import type { LoadOptions } from "./operations";
 import type { Errand } from "./visitors";
 
-/** A process's job: one server, the clients of a load, or one short-lived client ("visitor"). */
+/** A process's job: one server, the clients of a load, or a one-shot client (`visitor`) with its task (`errand`). */
 export type Part =
   | { readonly kind: "server"; readonly node: NodeId }
   | { readonly kind: "load"; readonly load: LoadOptions }
@@ -13,15 +13,22 @@ export type Part =
 /** Which events are traced: see `RealHostOptions`. */
 export type TraceLevel = "all" | "history" | "none";
 
+/** The configuration that a process receives when it starts. */
 export interface ProcessSpec {
   readonly protocol: string;
   readonly module: ClusterProtocol["module"];
+  /** The number of servers in the cluster. */
   readonly servers: number;
+  /** The nodes that this process runs. */
   readonly part: Part;
+  /** The process's name. */
   readonly process: string;
+  /** The cluster's unique id. */
   readonly cluster: string;
   readonly folder: string;
+  /** The incarnation number: 1 at the first start, and one more after each restart. */
   readonly life: number;
+  /** The clock reading at which the cluster started. Times in traces are relative to it. */
   readonly epochMs: number;
   readonly trace: TraceLevel;
   readonly groupCommit: boolean;

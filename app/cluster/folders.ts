@@ -1,4 +1,4 @@
-/** Temporary folders of cluster runs. They are in .distlab/, so that they are on a real disk. */
+/** Temporary folders of cluster runs. They are in .distlab/, because /tmp may be in memory, where fsync is free. */
 import { rm, rmdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 

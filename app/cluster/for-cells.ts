@@ -7,7 +7,7 @@ import { etcdMissing } from "../etcd/servers";
 import { measure } from "./measure";
 import type { MeasureOptions } from "./measure";
 
-async function answerTo({ program, options }: ProgramRequest): Promise<ProgramAnswer> {
+async function handleRequest({ program, options }: ProgramRequest): Promise<ProgramAnswer> {
   switch (program) {
     case "cluster": {
       const entry = fileURLToPath(new URL("process.js", import.meta.url));
@@ -21,7 +21,7 @@ async function answerTo({ program, options }: ProgramRequest): Promise<ProgramAn
 }
 
 process.on("message", (request: ProgramRequest) => {
-  answerTo(request)
+  handleRequest(request)
     .catch((error: unknown): ProgramAnswer => ({
       kind: "failed",
       why: error instanceof Error ? error.message : String(error),

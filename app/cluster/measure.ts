@@ -19,22 +19,22 @@ export interface MeasureOptions {
   readonly seed: number;
 }
 
-/** Load without a fault, before the first kill. */
-const calmMs = 1500;
+/** How long the load runs before the first leader is killed. */
+const warmUpMs = 1500;
 /** The pause after an election and after a restart: long enough for all servers to catch up. */
 const settleMs = 200;
-const electionMsMax = 10_000;
+const maxElectionMs = 10_000;
 
 /** @throws Error if a process fails, or no leader is elected */
 export async function measure(options: MeasureOptions, entry: string): Promise<MeasuredCluster> {
   const { nodes, clients, seed, seconds } = options;
   const folder = mkdtempSync(join(tmpdir(), "distlab-cluster-"));
   const failures: string[] = [];
-  const onNews = (news: string): void => void failures.push(news);
+  const onFailure = (message: string): void => void failures.push(message);
   let cluster: Cluster | undefined;
   try {
-    cluster = await Cluster.start({ protocol: "raft-paper", nodes, folder, entry, trace: "all", onNews });
-    await leader(cluster, undefined);
+    cluster = await Cluster.start({ protocol: "raft-paper", nodes, folder, entry, trace: "all", onNews: onFailure });
+    await waitForLeader(cluster, undefined);
     const load: LoadOptions = {
       clients,
       seed,
@@ -43,15 +43,15 @@ export async function measure(options: MeasureOptions, entry: string): Promise<M
       kind: "journals",
     };
     await cluster.startLoad(load);
-    await sleep(calmMs);
+    await sleep(warmUpMs);
     await killLeaders(cluster, options);
     await cluster.stopLoad();
-    const isRead = await cluster.readAll(keysOf(load), electionMsMax);
+    const allKeysRead = await cluster.readAll(keysOf(load), maxElectionMs);
     await cluster.end(true);
-    if (!isRead) failures.push(`what was written could not be read within ${electionMsMax / 1000} s`);
+    if (!allKeysRead) failures.push(`what was written could not be read within ${maxElectionMs / 1000} s`);
     if (failures.length > 0) throw new Error(failures.join("; "));
     const { trace } = await cluster.merged();
-    return { ...clusterFigures(trace), ...judged(trace) };
+    return { ...clusterFigures(trace), ...checkHistory(trace) };
   } finally {
     await cluster?.end(false);
     await rm(folder, { recursive: true, force: true, maxRetries: 5 });
@@ -59,7 +59,7 @@ export async function measure(options: MeasureOptions, entry: string): Promise<M
 }
 
 /** Checks the clients' history for linearizability and lost writes. */
-function judged(trace: Trace): Omit<MeasuredCluster, keyof ClusterFigures> {
+function checkHistory(trace: Trace): Omit<MeasuredCluster, keyof ClusterFigures> {
   const { verdict, acknowledged, open, journal, lost } = judge(trace);
   return {
     verdict: verdict.verdict,
@@ -73,29 +73,29 @@ function judged(trace: Trace): Omit<MeasuredCluster, keyof ClusterFigures> {
 
 async function killLeaders(cluster: Cluster, { failOvers, seconds, seed }: MeasureOptions): Promise<void> {
   const random = createRandom(seed, "kills");
-  const untilMs = cluster.nowMs + seconds * 1000;
-  for (let count = 0; count < failOvers && cluster.nowMs < untilMs; count++) {
-    const old = await leader(cluster, undefined);
+  const deadlineMs = cluster.nowMs + seconds * 1000;
+  for (let count = 0; count < failOvers && cluster.nowMs < deadlineMs; count++) {
+    const oldLeader = await waitForLeader(cluster, undefined);
     await sleep(random.between(0, paperTimeouts.heartbeatMs));
-    await cluster.crash(old);
-    await leader(cluster, old);
+    await cluster.crash(oldLeader);
+    await waitForLeader(cluster, oldLeader);
     await sleep(settleMs);
-    await cluster.restart(old);
+    await cluster.restart(oldLeader);
     await sleep(settleMs);
   }
 }
 
-/** Waits for a leader other than `old`. */
-async function leader(cluster: Cluster, old: NodeId | undefined): Promise<NodeId> {
-  const deadline = cluster.nowMs + electionMsMax;
+/** Waits for a leader other than `oldLeader`. */
+async function waitForLeader(cluster: Cluster, oldLeader: NodeId | undefined): Promise<NodeId> {
+  const deadline = cluster.nowMs + maxElectionMs;
   while (cluster.nowMs < deadline) {
     await cluster.look();
-    const found = cluster.servers.find((node) => {
+    const leader = cluster.servers.find((node) => {
       const member = cluster.member(node);
-      return node !== old && member?.up === true && member.status?.nodes[node]?.view.role === "leader";
+      return node !== oldLeader && member?.up === true && member.status?.nodes[node]?.view.role === "leader";
     });
-    if (found !== undefined) return found;
+    if (leader !== undefined) return leader;
     await sleep(10);
   }
-  throw new Error(`nobody leads after ${electionMsMax / 1000} s`);
+  throw new Error(`nobody leads after ${maxElectionMs / 1000} s`);
 }

@@ -8,18 +8,18 @@ import type { FromProcess, ProcessSpec, ToProcess } from "./control";
 import { Pause } from "./pause";
 
 /** The timeout for a process to start or stop. */
-const patienceMs = 60_000;
+const defaultTimeoutMs = 60_000;
 
 /** The running child processes, which are killed when this program exits. */
-const running = new Set<ChildProcess>();
+const runningChildren = new Set<ChildProcess>();
 process.on("exit", () => {
-  for (const child of running) child.kill("SIGKILL");
+  for (const child of runningChildren) child.kill("SIGKILL");
 });
 
 /** Callbacks for a process's unexpected exit and its output. */
 export interface Listeners {
   /** Called when the process fails (see `failure`) or is killed from outside. */
-  readonly onEnd: (member: Member, how: string) => void;
+  readonly onEnd: (member: Member, reason: string) => void;
   readonly onPrint: (line: string) => void;
 }
 
@@ -29,6 +29,7 @@ export class Member {
   paused = false;
   /** The error message, if the process has failed. */
   failure: string | undefined;
+  /** The number of connections and messages that the process has rejected as invalid. */
   refusals = 0;
   private readonly child: ChildProcess;
   private readonly standstill: Pause;
@@ -49,12 +50,12 @@ export class Member {
     this.child = fork(entry, [], { stdio: ["ignore", "pipe", "inherit", "ipc"], execArgv: ["--enable-source-maps"] });
     createInterface({ input: this.child.stdout! }).on("line", onPrint);
     this.standstill = new Pause(this.child, join(spec.folder, `${spec.process}.paused`));
-    running.add(this.child);
+    runningChildren.add(this.child);
     this.child.on("message", (message: FromProcess) => this.hear(message));
     this.child.on("error", () => undefined);
     this.exited = new Promise((resolve) => {
       this.child.once("exit", (code, signal) => {
-        running.delete(this.child);
+        runningChildren.delete(this.child);
         this.isUp = false;
         for (const settle of this.waiting.keys()) settle({ kind: "failed", message: "it ended" });
         if (!this.isAskedToEnd && signal === null) this.failure ??= `its exit code is ${code}`;
@@ -67,16 +68,16 @@ export class Member {
 
   /**
    * Starts a process and waits until it listens.
-   * @throws Error that says why it could not
+   * @throws Error with the reason, if the process cannot start
    */
   static async start(spec: ProcessSpec, entry: string, listeners: Listeners): Promise<Member> {
     const member = new Member(spec, entry, listeners);
-    const answer = await member.ask({ kind: "open", spec }, "listens");
-    if (answer.kind !== "listens") {
+    const reply = await member.ask({ kind: "open", spec }, "listens");
+    if (reply.kind !== "listens") {
       await member.kill();
       throw new Error(`${spec.process} could not start: ${member.failure ?? "it ended"}`);
     }
-    member.address = answer.address;
+    member.address = reply.address;
     return member;
   }
 
@@ -120,9 +121,9 @@ export class Member {
     this.isAskedToEnd = true;
     if (this.paused) this.resume();
     await this.ask({ kind: "stop" }, "stopped");
-    const late = setTimeout(() => this.child.kill("SIGKILL"), 5000);
+    const timer = setTimeout(() => this.child.kill("SIGKILL"), 5000);
     await this.exited;
-    clearTimeout(late);
+    clearTimeout(timer);
   }
 
   private hear(message: FromProcess): void {
@@ -132,16 +133,16 @@ export class Member {
     for (const [settle, kind] of this.waiting) if (message.kind === kind || message.kind === "failed") settle(message);
   }
 
-  /** Resolves with the answer, or with `failed` where it does not come. */
-  private ask(message: ToProcess, answer: FromProcess["kind"], withinMs = patienceMs): Promise<FromProcess> {
+  /** Sends a message, and resolves with the reply, or with `failed` if the process ends or times out. */
+  private ask(message: ToProcess, replyKind: FromProcess["kind"], timeoutMs = defaultTimeoutMs): Promise<FromProcess> {
     return new Promise((resolve) => {
-      const late = setTimeout(() => settle({ kind: "failed", message: "it did not answer" }), withinMs);
-      const settle = (heard: FromProcess): void => {
-        clearTimeout(late);
+      const timer = setTimeout(() => settle({ kind: "failed", message: "it did not answer" }), timeoutMs);
+      const settle = (reply: FromProcess): void => {
+        clearTimeout(timer);
         this.waiting.delete(settle);
-        resolve(heard);
+        resolve(reply);
       };
-      this.waiting.set(settle, answer);
+      this.waiting.set(settle, replyKind);
       this.tell(message);
       if (!this.isUp) settle({ kind: "failed", message: "it ended" });
     });

@@ -48,52 +48,52 @@ const options = {
   help: { type: "boolean", short: "h", default: false },
 } as const;
 
-function typed(args: readonly string[]) {
+function parseOptions(args: readonly string[]) {
   const { values } = parseArgs({ args: [...args], options });
-  const whole = (name: "seed" | "seconds" | "runs" | "clients" | "nodes", most: number): number => {
+  const integerOption = (name: "seed" | "seconds" | "runs" | "clients" | "nodes", max: number): number => {
     const value = Number(values[name]);
-    if (Number.isInteger(value) && value >= 1 && value <= most) return value;
-    throw new RangeError(`--${name} is ${values[name]}; it must be a whole number from 1 to ${most}`);
+    if (Number.isInteger(value) && value >= 1 && value <= max) return value;
+    throw new RangeError(`--${name} is ${values[name]}; it must be a whole number from 1 to ${max}`);
   };
   return {
     ...values,
-    seed: whole("seed", 1_000_000_000),
-    seconds: whole("seconds", 3600),
-    runs: whole("runs", 1000),
-    clients: whole("clients", 100),
-    nodes: whole("nodes", 9),
+    seed: integerOption("seed", 1_000_000_000),
+    seconds: integerOption("seconds", 3600),
+    runs: integerOption("runs", 1000),
+    clients: integerOption("clients", 100),
+    nodes: integerOption("nodes", 9),
   };
 }
 
-type Wanted = ReturnType<typeof typed>;
+type ParsedOptions = ReturnType<typeof parseOptions>;
 
 /** @returns the exit code; never rejects */
 export async function main(args: readonly string[], root: string): Promise<number> {
-  let wanted: Wanted;
+  let settings: ParsedOptions;
   try {
-    wanted = typed(args);
+    settings = parseOptions(args);
   } catch (error) {
     console.error(`error: ${(error as Error).message}\n\n${help}`);
     return 2;
   }
-  if (wanted.help) {
+  if (settings.help) {
     console.log(help);
     return 0;
   }
-  return new Runs(wanted, root).all();
+  return new NemesisRunner(settings, root).all();
 }
 
 /** A run's outcome. `failed` means a process error or an unfinished check, not a violation by the protocol. */
 type Outcome = "holds" | "violated" | "failed";
-type Count = { readonly passed: number; readonly failed: number };
+type TestCounts = { readonly passed: number; readonly failed: number };
 
-class Runs {
+class NemesisRunner {
   private cluster: Cluster | undefined;
   private interrupted = false;
   private readonly results: (NemesisResult & { readonly seed: number })[] = [];
 
   constructor(
-    private readonly wanted: Wanted,
+    private readonly wanted: ParsedOptions,
     private readonly root: string,
   ) {}
 
@@ -105,15 +105,15 @@ class Runs {
     else if (runs > 1) console.log(`${passed} passed, ${failed} failed (seeds ${seed} to ${seed + runs - 1})`);
     // Write no report after an interrupt: a partial one would look complete.
     if (this.interrupted) return 130;
-    const report = process.env["DISTLAB_TEST_REPORT"];
-    if (report !== undefined) {
-      writeFileSync(report, JSON.stringify({ numPassedTests: passed, numFailedTests: failed, testResults: [] }));
+    const reportPath = process.env["DISTLAB_TEST_REPORT"];
+    if (reportPath !== undefined) {
+      writeFileSync(reportPath, JSON.stringify({ numPassedTests: passed, numFailedTests: failed, testResults: [] }));
     }
     return failed === 0 ? 0 : 1;
   }
 
   /** Runs every seed, and counts each as one test. */
-  private async every(): Promise<Count> {
+  private async every(): Promise<TestCounts> {
     const { seed, runs } = this.wanted;
     const count = { passed: 0, failed: 0 };
     for (let run = 0; run < runs && !this.interrupted; run++) {
@@ -122,8 +122,8 @@ class Runs {
     return count;
   }
 
-  /** Counts as one test, which passes as soon as a run finds a violation. A failed run does not count as one. */
-  private async untilCaught(): Promise<Count> {
+  /** Runs seeds until one finds a violation, and counts them as one test. A process error is not a violation. */
+  private async untilCaught(): Promise<TestCounts> {
     const { seed, runs, protocol } = this.wanted;
     for (let run = 0; run < runs && !this.interrupted; run++) {
       if ((await this.one(seed + run)) === "violated") return { passed: 1, failed: 0 };
@@ -139,10 +139,10 @@ class Runs {
   }
 
   private async one(seed: number): Promise<Outcome> {
-    const { root, wanted } = this;
-    const { protocol, nodes, seconds, clients, quiet, json, keep } = wanted;
+    const { root, wanted: settings } = this;
+    const { protocol, nodes, seconds, clients, quiet, json, keep } = settings;
     const folder = runFolder(root, `nemesis-${seed}`);
-    const say = (text: string): void => (json ? console.error(text) : console.log(text));
+    const print = (text: string): void => (json ? console.error(text) : console.log(text));
     try {
       const result = await nemesis({
         protocol,
@@ -152,18 +152,18 @@ class Runs {
         clients,
         folder,
         entry: join(root, "app/dist/cluster/process.js"),
-        trace: wanted["full-trace"] ? "all" : "history",
-        onNews: (news) => (quiet ? undefined : say(`  ${news}`)),
+        trace: settings["full-trace"] ? "all" : "history",
+        onNews: (message) => (quiet ? undefined : print(`  ${message}`)),
         onCluster: (cluster) => (this.cluster = cluster),
       });
       this.results.push({ ...result, seed });
-      say(`seed ${seed}: ${outcomeText(result)}`);
+      print(`seed ${seed}: ${outcomeText(result)}`);
       return outcomeOf(result);
     } catch (error) {
-      if (!this.interrupted) say(`seed ${seed}: FAILED: ${(error as Error).message}`);
+      if (!this.interrupted) print(`seed ${seed}: FAILED: ${(error as Error).message}`);
       return "failed";
     } finally {
-      if (keep) say(`  files: ${folder}`);
+      if (keep) print(`  files: ${folder}`);
       else await removeRun(folder);
     }
   }
@@ -177,13 +177,13 @@ function outcomeOf({ judgement, failures }: NemesisResult): Outcome {
   return verdict.verdict === "violation" || lost.length > 0 ? "violated" : "failed";
 }
 
-function outcomeText({ judgement, blows, failures }: NemesisResult): string {
-  const done = Object.entries(blows).map(([kind, count]) => `${kind} ${count}`);
-  const failed = failures.map((failure) => `\nFAILED: ${failure}`).join("");
-  return `${done.join(", ")}\n${judgementText(judgement)}${failed}`.replaceAll("\n", "\n  ");
+function outcomeText({ judgement, blows: faults, failures }: NemesisResult): string {
+  const faultCounts = Object.entries(faults).map(([kind, count]) => `${kind} ${count}`);
+  const failureLines = failures.map((failure) => `\nFAILED: ${failure}`).join("");
+  return `${faultCounts.join(", ")}\n${judgementText(judgement)}${failureLines}`.replaceAll("\n", "\n  ");
 }
 
-function asJson({ seed, judgement, blows, failures }: NemesisResult & { readonly seed: number }): object {
+function asJson({ seed, judgement, blows: faults, failures }: NemesisResult & { readonly seed: number }): object {
   const { holds, acknowledged, open, journal, lost, verdict } = judgement;
-  return { seed, holds, verdict: verdict.verdict, acknowledged, open, journal, lost, blows, failures };
+  return { seed, holds, verdict: verdict.verdict, acknowledged, open, journal, lost, blows: faults, failures };
 }

@@ -16,47 +16,49 @@ export interface NemesisOptions {
   readonly seconds: number;
   readonly clients: number;
   readonly folder: string;
+  /** The path of the script that each process runs. */
   readonly entry: string;
   readonly trace: TraceLevel;
   /** Called with a message for each fault and each process failure. */
-  readonly onNews: (news: string) => void;
+  readonly onNews: (message: string) => void;
   /** Called once the cluster has started, so that an interrupt can stop it. */
   readonly onCluster?: (cluster: Cluster) => void;
 }
 
 export interface NemesisResult {
   readonly judgement: Judgement;
-  readonly blows: { readonly [kind in Blow["kind"]]: number };
+  /** The number of injected faults of each kind. */
+  readonly blows: { readonly [kind in Fault["kind"]]: number };
   /** Messages of processes that failed. Each indicates a bug. */
   readonly failures: readonly string[];
 }
 
 /** A generous timeout for the final reads, after all faults are healed. */
-const recoveryMsMax = 60_000;
+const recoveryTimeoutMs = 60_000;
 
 /**
  * Performs one run, then heals all faults, reads every key and checks the history.
  * @throws Error if the healed cluster does not answer
  */
 export async function nemesis(options: NemesisOptions): Promise<NemesisResult> {
-  const { protocol, nodes, folder, entry, trace, onNews } = options;
+  const { protocol, nodes, folder, entry, trace, onNews: onLog } = options;
   const failures: string[] = [];
-  const told = (news: string): void => {
-    failures.push(news);
-    onNews(news);
+  const onFailure = (message: string): void => {
+    failures.push(message);
+    onLog(message);
   };
-  const cluster = await Cluster.start({ protocol, nodes, folder, entry, trace, onNews: told });
+  const cluster = await Cluster.start({ protocol, nodes, folder, entry, trace, onNews: onFailure });
   options.onCluster?.(cluster);
   try {
     const load = loadOf(options);
     await cluster.startLoad(load);
-    const blows = await new Nemesis(cluster, onNews).carryOut(options);
+    const faultCounts = await new Nemesis(cluster, onLog).carryOut(options);
     await cluster.stopLoad();
-    if (!(await cluster.readAll(keysOf(load), recoveryMsMax))) {
-      throw new Error(`the mended cluster did not answer within ${recoveryMsMax / 1000} s (seed ${options.seed})`);
+    if (!(await cluster.readAll(keysOf(load), recoveryTimeoutMs))) {
+      throw new Error(`the mended cluster did not answer within ${recoveryTimeoutMs / 1000} s (seed ${options.seed})`);
     }
     await cluster.end(true);
-    return { judgement: judge((await cluster.merged()).trace), blows, failures };
+    return { judgement: judge((await cluster.merged()).trace), blows: faultCounts, failures };
   } finally {
     await cluster.end(false);
   }
@@ -71,47 +73,48 @@ class Nemesis {
   private readonly blows = { crash: 0, pause: 0, partition: 0, isolate: 0 };
   /** The servers that are currently crashed or paused. */
   private readonly struck = new Set<NodeId>();
-  private cutBy: Blow | undefined;
+  /** The fault that caused the latest partition. Only that fault heals it. */
+  private cutBy: Fault | undefined;
   /** Errors from injecting faults. After an interrupt, all pending injections fail. */
   private readonly errors: unknown[] = [];
 
   constructor(
     private readonly cluster: Cluster,
-    private readonly onNews: (news: string) => void,
+    private readonly onNews: (message: string) => void,
   ) {}
 
   async carryOut({ seed, seconds }: NemesisOptions): Promise<NemesisResult["blows"]> {
     const { cluster } = this;
     const beginMs = cluster.nowMs;
-    const under: Promise<void>[] = [];
-    for (const { atMs, blow } of nemesisPlan(seed, seconds, cluster.servers)) {
+    const injections: Promise<void>[] = [];
+    for (const { atMs, blow: fault } of nemesisPlan(seed, seconds, cluster.servers)) {
       await this.wait(beginMs + atMs - cluster.nowMs);
-      under.push(this.strike(blow).catch((error: unknown) => void this.errors.push(error)));
+      injections.push(this.strike(fault).catch((error: unknown) => void this.errors.push(error)));
     }
     await this.wait(beginMs + seconds * 1000 - cluster.nowMs);
-    await Promise.all(under);
+    await Promise.all(injections);
     if (this.errors.length > 0) throw this.errors[0];
     cluster.heal();
     return this.blows;
   }
 
-  /** @throws Error at once where the cluster is ended meanwhile */
+  /** @throws Error as soon as the cluster is shut down */
   private wait(milliseconds: number): Promise<void> {
     return sleep(Math.max(0, milliseconds), undefined, { signal: this.cluster.ended });
   }
 
-  private async strike(blow: Blow): Promise<void> {
-    switch (blow.kind) {
+  private async strike(fault: Fault): Promise<void> {
+    switch (fault.kind) {
       case "crash":
       case "pause":
-        return this.stop(blow.kind, blow.node, blow.forMs);
+        return this.stop(fault.kind, fault.node, fault.forMs);
       case "isolate": {
-        const node = await this.named(blow.node);
+        const node = await this.named(fault.node);
         const others = this.cluster.servers.filter((other) => other !== node);
-        return this.cut(blow, [[node, ...others.slice(0, blow.companions)], others.slice(blow.companions)]);
+        return this.cut(fault, [[node, ...others.slice(0, fault.companions)], others.slice(fault.companions)]);
       }
       case "partition":
-        return this.cut(blow, blow.groups);
+        return this.cut(fault, fault.groups);
     }
   }
 
@@ -130,14 +133,14 @@ class Nemesis {
     this.struck.delete(node);
   }
 
-  /** A new partition takes the place of the one before. */
-  private async cut(blow: Extract<Blow, { forMs: number }>, groups: readonly (readonly NodeId[])[]): Promise<void> {
-    this.blows[blow.kind] += 1;
-    this.cutBy = blow;
-    this.onNews(`partition ${groups.map((group) => group.join(" ")).join(" | ")} for ${blow.forMs} ms`);
+  /** Partitions the cluster for the fault's duration, replacing any current partition. */
+  private async cut(fault: Extract<Fault, { forMs: number }>, groups: readonly (readonly NodeId[])[]): Promise<void> {
+    this.blows[fault.kind] += 1;
+    this.cutBy = fault;
+    this.onNews(`partition ${groups.map((group) => group.join(" ")).join(" | ")} for ${fault.forMs} ms`);
     this.cluster.partition(groups);
-    await this.wait(blow.forMs);
-    if (this.cutBy === blow) this.cluster.heal();
+    await this.wait(fault.forMs);
+    if (this.cutBy === fault) this.cluster.heal();
   }
 
   /** Resolves a name or role to a server; the first server if none has the role. */
@@ -154,35 +157,35 @@ class Nemesis {
 // The fault schedule. It depends only on the seed and the options, so that it can be repeated.
 
 /** A fault and its duration. `node` may be a role, which is resolved when the fault is injected. */
-type Blow =
+type Fault =
   | { readonly kind: "crash" | "pause"; readonly node: string; readonly forMs: number }
   | { readonly kind: "partition"; readonly groups: readonly (readonly NodeId[])[]; readonly forMs: number }
   /** Partitions `node` and `companions` other servers into a minority. Clients still reach them. */
   | { readonly kind: "isolate"; readonly node: string; readonly companions: number; readonly forMs: number };
 
-interface PlannedBlow {
+interface PlannedFault {
   /** The time since the load started. */
   readonly atMs: number;
-  readonly blow: Blow;
+  readonly blow: Fault;
 }
 
-/** A plan for so many seconds. Every fault ends before the run does, so that there is something to judge. */
-export function nemesisPlan(seed: number, seconds: number, nodes: readonly NodeId[]): readonly PlannedBlow[] {
+/** Schedules random faults for a run of `seconds`. Every fault ends before the run does. */
+export function nemesisPlan(seed: number, seconds: number, nodes: readonly NodeId[]): readonly PlannedFault[] {
   const random = createRandom(seed, "nemesis");
-  const plan: PlannedBlow[] = [];
+  const plan: PlannedFault[] = [];
   for (let atMs = 500 + random.between(0, 500); ; atMs += random.between(300, 1500)) {
     const forMs = Math.round(random.between(300, 2500));
     if (atMs + forMs > seconds * 1000) return plan;
-    plan.push({ atMs: Math.round(atMs), blow: drawn(random, nodes, forMs) });
+    plan.push({ atMs: Math.round(atMs), blow: randomFault(random, nodes, forMs) });
   }
 }
 
-function drawn(random: ReturnType<typeof createRandom>, nodes: readonly NodeId[], forMs: number): Blow {
+function randomFault(random: ReturnType<typeof createRandom>, nodes: readonly NodeId[], forMs: number): Fault {
   const node = random.index(2) === 0 ? "leader" : nodes[random.index(nodes.length)]!;
-  const draw = random.index(10);
-  if (draw < 4) return { kind: "crash", node, forMs };
-  if (draw < 6) return { kind: "pause", node, forMs };
-  if (draw < 8) {
+  const roll = random.index(10);
+  if (roll < 4) return { kind: "crash", node, forMs };
+  if (roll < 6) return { kind: "pause", node, forMs };
+  if (roll < 8) {
     const companions = random.index(Math.max(1, Math.floor((nodes.length - 1) / 2)));
     return { kind: "isolate", node: "leader", companions, forMs };
   }

@@ -3,7 +3,7 @@ import { createRandom } from "distlab";
 import type { KeyValueOperation } from "distlab";
 
 export interface LoadOptions {
-  /** How many clients. */
+  /** The number of clients. */
   readonly clients: number;
   readonly seed: number;
   /** The maximum number of operations per client. */
@@ -11,15 +11,15 @@ export interface LoadOptions {
   /** The pause between two of a client's operations, in milliseconds. */
   readonly pauseMs: readonly [min: number, max: number];
   /**
-   * `mixed`: reads, writes, compare-and-set, and a journal of each client's own. `writes`: only writes. `journals`:
-   * only writes, every fifth of them into the client's journal.
+   * `mixed`: reads, writes, compare-and-set, and appends to the client's journal (a key that only it writes). `writes`:
+   * only puts. `journals`: puts, but every fifth operation appends to the journal.
    */
   readonly kind: "mixed" | "writes" | "journals";
 }
 
-const keys = 8;
+const sharedKeyCount = 8;
 
-/** The key under which a client keeps its own journal: every entry that was acknowledged must be there at the end. */
+/** The key of a client's append-only journal. Every acknowledged entry must be there at the end. */
 export function journalOf(client: string): string {
   return `journal of ${client}`;
 }
@@ -29,7 +29,7 @@ export function clientNames(clients: number): readonly string[] {
   return Array.from({ length: clients }, (_, index) => `c${index + 1}`);
 }
 
-/** The name of a client that reads everything once. */
+/** The name of a client that reads every key once, at the end of a run. */
 export function readerName(number: number): string {
   return `r${number}`;
 }
@@ -45,36 +45,36 @@ export function isReader(client: string): boolean {
 
 /** All keys that a load touches. */
 export function keysOf({ clients, kind }: LoadOptions): readonly string[] {
-  const shared = Array.from({ length: keys }, (_, key) => `k${key}`);
-  return kind === "writes" ? shared : [...shared, ...clientNames(clients).map(journalOf)];
+  const sharedKeys = Array.from({ length: sharedKeyCount }, (_, key) => `k${key}`);
+  return kind === "writes" ? sharedKeys : [...sharedKeys, ...clientNames(clients).map(journalOf)];
 }
 
 /** One client's sequence of operations. */
 export function operationsOf(client: string, { seed, operations, kind }: LoadOptions): readonly KeyValueOperation[] {
   const random = createRandom(seed, `load of ${client}`);
-  const written: string[] = [];
+  const recentValues: string[] = [];
   return Array.from({ length: operations }, (_, index): KeyValueOperation => {
-    const key = `k${random.index(keys)}`;
+    const key = `k${random.index(sharedKeyCount)}`;
     const value = `${client}.${index}`;
-    const intoJournal: KeyValueOperation = { kind: "append", key: journalOf(client), value: `${index} ` };
-    if (kind === "journals" && index % 5 === 0) return intoJournal;
+    const journalAppend: KeyValueOperation = { kind: "append", key: journalOf(client), value: `${index} ` };
+    if (kind === "journals" && index % 5 === 0) return journalAppend;
     if (kind !== "mixed") return { kind: "put", key, value };
-    const draw = random.index(10);
-    if (draw < 4) return { kind: "get", key };
-    if (draw < 7) return { kind: "put", key, value: remember(written, value) };
-    if (draw < 8) {
-      const expected = written[random.index(Math.max(1, written.length))] ?? null;
-      return { kind: "compareAndSet", key, expected, value: remember(written, value) };
+    const roll = random.index(10);
+    if (roll < 4) return { kind: "get", key };
+    if (roll < 7) return { kind: "put", key, value: recordValue(recentValues, value) };
+    if (roll < 8) {
+      const expected = recentValues[random.index(Math.max(1, recentValues.length))] ?? null;
+      return { kind: "compareAndSet", key, expected, value: recordValue(recentValues, value) };
     }
     // About one operation in 25, so that journals stay short.
-    if (index % 5 === 0) return intoJournal;
+    if (index % 5 === 0) return journalAppend;
     return { kind: "get", key };
   });
 }
 
 /** Records a written value. Only the last four are retained, as likely matches for compare-and-set. */
-function remember(written: string[], value: string): string {
-  written.push(value);
-  if (written.length > 4) written.shift();
+function recordValue(recentValues: string[], value: string): string {
+  recentValues.push(value);
+  if (recentValues.length > 4) recentValues.shift();
   return value;
 }

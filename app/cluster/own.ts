@@ -3,33 +3,33 @@ import { nodeNames, scriptedClient, storeClient, toSimulation } from "distlab";
 import type { AnyProtocol, ExploreOptions, KeyValueOperation, NodeId, Store, StoreOperation } from "distlab";
 import type { ClusterProtocol } from "./catalogue";
 
-/** Few enough that a load brings snapshots within seconds. */
+/** The snapshot interval, in log entries. It is small, so that a store under load takes snapshots within seconds. */
 const snapshotEvery = 100;
-const processesMax = 26;
+const maxProcesses = 26;
 
-/** @throws Error that says what the file must export */
+/** Imports the bundle of the user's file. @throws Error if it exports neither a store nor a protocol */
 export async function loadOwn(name: string, module: NonNullable<ClusterProtocol["module"]>): Promise<ClusterProtocol> {
   process.setSourceMapsEnabled(true);
-  const exported = (await import(module.url)) as Partial<Store> & {
+  const moduleExports = (await import(module.url)) as Partial<Store> & {
     readonly default?: Partial<Store & ExploreOptions>;
   };
-  const store = [exported, exported.default].find((each) => typeof each?.server === "function");
-  if (store !== undefined) return { name, module, ...storeOf(store as Store) };
-  if (exported.default?.protocol !== undefined) {
-    return { name, module, ...systemOf(exported.default as ExploreOptions, module.nodes) };
+  const store = [moduleExports, moduleExports.default].find((candidate) => typeof candidate?.server === "function");
+  if (store !== undefined) return { name, module, ...fromStore(store as Store) };
+  if (moduleExports.default?.protocol !== undefined) {
+    return { name, module, ...fromExploreOptions(moduleExports.default as ExploreOptions, module.nodes) };
   }
   throw new Error(
     "it exports neither a store nor a protocol; write export function server(config) { … }, or export default { protocol, properties }",
   );
 }
 
-type Described = Omit<ClusterProtocol, "name">;
+type UnnamedProtocol = Omit<ClusterProtocol, "name">;
 
-function storeOf(store: Store): Described {
+function fromStore(store: Store): UnnamedProtocol {
   const view: AnyProtocol["view"] = (state) => {
-    const { leads, compacted, committed } = store.view(state as never);
-    const fields = { ...(leads === null ? {} : { epoch: leads }), committed: compacted + committed.length };
-    return leads === null ? { fields } : { role: "leader", fields };
+    const { leads: leaderEpoch, compacted, committed } = store.view(state as never);
+    const fields = { ...(leaderEpoch === null ? {} : { epoch: leaderEpoch }), committed: compacted + committed.length };
+    return leaderEpoch === null ? { fields } : { role: "leader", fields };
   };
   return {
     summary: "a store",
@@ -38,50 +38,53 @@ function storeOf(store: Store): Described {
       const servers = nodeNames(count);
       const server = store.server({ servers, snapshotEvery });
       if (typeof server?.start !== "function") throw new Error("server(config) must return { name, start, onMessage }");
-      // A file that has just been begun may have no view yet.
-      const shown =
+      // An unfinished store may not export `view` yet.
+      const serverWithView =
         typeof store.view === "function"
           ? Object.assign(Object.create(Object.getPrototypeOf(server)) as object, server, { view })
           : server;
-      return Object.fromEntries(servers.map((node) => [node, shown]));
+      return Object.fromEntries(servers.map((node) => [node, serverWithView]));
     },
     client: (servers, operations, thinkMs) =>
-      storeClient({ servers, operations: operations.map(forStore), thinkMs }) as unknown as AnyProtocol,
+      storeClient({ servers, operations: operations.map(toStoreOperation), thinkMs }) as unknown as AnyProtocol,
   };
 }
 
 /** A store has no compare-and-set: a load writes the value instead. */
-const forStore = (operation: KeyValueOperation): StoreOperation =>
+const toStoreOperation = (operation: KeyValueOperation): StoreOperation =>
   operation.kind === "compareAndSet"
     ? { kind: "put", key: operation.key, value: String(operation.value) }
     : (operation as StoreOperation);
 
-function systemOf(setup: ExploreOptions, asked: number | undefined): Described {
-  const isOpen = setup.nodes === undefined && typeof setup.protocol.start === "function" && !setup.protocol.members;
-  const simulation = toSimulation(isOpen && asked !== undefined ? { ...setup, nodes: asked } : setup);
+function fromExploreOptions(setup: ExploreOptions, requestedNodes: number | undefined): UnnamedProtocol {
+  const allowsAnyNodeCount =
+    setup.nodes === undefined && typeof setup.protocol.start === "function" && !setup.protocol.members;
+  const simulation = toSimulation(
+    allowsAnyNodeCount && requestedNodes !== undefined ? { ...setup, nodes: requestedNodes } : setup,
+  );
   const protocols = simulation.protocol as { readonly [node: NodeId]: AnyProtocol };
   const members = Object.keys(protocols);
-  if (asked !== undefined && asked !== members.length) {
-    throw new Error(`--nodes is ${asked}, but the file names its nodes: ${members.join(", ")}`);
+  if (requestedNodes !== undefined && requestedNodes !== members.length) {
+    throw new Error(`--nodes is ${requestedNodes}, but the file names its nodes: ${members.join(", ")}`);
   }
   const scripts = Object.entries(simulation.clients ?? {}).map(([node, script]) => [
     node,
     scriptedClient(node, script),
   ]);
-  const all: typeof protocols = { ...protocols, ...Object.fromEntries(scripts) };
-  const names = Object.keys(all);
-  if (names.length > processesMax)
-    throw new Error(`it has ${names.length} nodes; at most ${processesMax} can be processes`);
-  const odd = names.find((node) => !/^\w[\w.-]*$/.test(node) || /^you\d+$/.test(node));
-  if (odd !== undefined) {
+  const allProtocols: typeof protocols = { ...protocols, ...Object.fromEntries(scripts) };
+  const names = Object.keys(allProtocols);
+  if (names.length > maxProcesses)
+    throw new Error(`it has ${names.length} nodes; at most ${maxProcesses} can be processes`);
+  const invalidName = names.find((node) => !/^\w[\w.-]*$/.test(node) || /^you\d+$/.test(node));
+  if (invalidName !== undefined) {
     throw new Error(
-      `a node is called "${odd}"; a process needs a name of letters, digits, - and _, and not you1, you2, …`,
+      `a node is called "${invalidName}"; a process needs a name of letters, digits, - and _, and not you1, you2, …`,
     );
   }
   return {
     summary: "a protocol",
     nodesDefault: members.length,
-    servers: () => all,
+    servers: () => allProtocols,
     judged: { properties: simulation.properties ?? [], nodes: members },
   };
 }

@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { ToProcess } from "./control";
 
-const lookMs = 20;
+const pollIntervalMs = 20;
 
 export class Pause {
   constructor(
@@ -16,7 +16,7 @@ export class Pause {
     private readonly file: string,
   ) {}
 
-  /** @returns whether the process was still there */
+  /** Pauses the process. @returns false if it has already ended */
   begin(): boolean {
     if (process.platform !== "win32") return this.child.kill("SIGSTOP");
     if (!this.child.connected) return false;
@@ -43,6 +43,6 @@ function isAlive(pid: number): boolean {
 /** Blocks the calling process while the marker file exists and its parent is alive. */
 export function standStill(file: string): void {
   const parent = process.ppid;
-  const never = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-  while (existsSync(file) && isAlive(parent)) Atomics.wait(never, 0, 0, lookMs);
+  const sleepBuffer = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  while (existsSync(file) && isAlive(parent)) Atomics.wait(sleepBuffer, 0, 0, pollIntervalMs);
 }

@@ -10,7 +10,7 @@ import { visitorFor } from "./visitors";
 
 let host: RealHost | undefined;
 
-function tell(message: FromProcess): void {
+function sendToParent(message: FromProcess): void {
   if (process.connected) process.send!(message);
 }
 
@@ -18,52 +18,59 @@ async function nodesOf({
   protocol,
   module,
   servers,
-  part,
+  part: job,
 }: ProcessSpec): Promise<{ readonly [node: NodeId]: AnyProtocol }> {
-  const entry = module === undefined ? protocolNamed(protocol) : await loadOwn(protocol, module);
-  const all = entry.servers(servers);
-  if (part.kind === "server") return { [part.node]: all[part.node]! };
-  if (part.kind === "visitor") return { [part.node]: visitorFor(entry, Object.keys(all), part.errand) };
-  const client = entry.client!;
-  const { load } = part;
+  const clusterProtocol = module === undefined ? protocolNamed(protocol) : await loadOwn(protocol, module);
+  const serverProtocols = clusterProtocol.servers(servers);
+  if (job.kind === "server") return { [job.node]: serverProtocols[job.node]! };
+  if (job.kind === "visitor")
+    return { [job.node]: visitorFor(clusterProtocol, Object.keys(serverProtocols), job.errand) };
+  const client = clusterProtocol.client!;
+  const { load } = job;
   return Object.fromEntries(
-    clientNames(load.clients).map((name) => [name, client(Object.keys(all), operationsOf(name, load), load.pauseMs)]),
+    clientNames(load.clients).map((name) => [
+      name,
+      client(Object.keys(serverProtocols), operationsOf(name, load), load.pauseMs),
+    ]),
   );
 }
 
-async function open(spec: ProcessSpec): Promise<void> {
+async function openHost(spec: ProcessSpec): Promise<void> {
   host = await RealHost.open({
     ...spec,
     nodes: await nodesOf(spec),
     onFailure: fail,
-    onRefusal: (why) => tell({ kind: "refused", why }),
+    onRefusal: (why) => sendToParent({ kind: "refused", why }),
   });
-  tell({ kind: "listens", address: await host.listen() });
+  sendToParent({ kind: "listens", address: await host.listen() });
 }
 
 /** The line at which a handler threw. Only frames of the user's file and of this program are source-mapped. */
-function lineOf(cause: unknown): string {
+function errorLocationOf(cause: unknown): string {
   const frame = cause instanceof Error ? /^ +at .*?([^\\/]+\.[cm]?ts):(\d+):\d+\)?$/m.exec(cause.stack ?? "") : null;
   return frame === null || frame[1] === "process.ts" ? "" : ` (line ${frame[2]} of ${frame[1]})`;
 }
 
 function fail(error: unknown): void {
   process.exitCode = 1;
-  tell({ kind: "failed", message: error instanceof Error ? error.message + lineOf(error.cause) : String(error) });
+  sendToParent({
+    kind: "failed",
+    message: error instanceof Error ? error.message + errorLocationOf(error.cause) : String(error),
+  });
   // `disconnect` sends pending messages first.
   if (process.connected) process.disconnect();
 }
 
 async function stop(): Promise<void> {
   await host?.stop();
-  tell({ kind: "stopped" });
+  sendToParent({ kind: "stopped" });
   process.disconnect();
 }
 
-async function obey(message: ToProcess): Promise<void> {
+async function handleMessage(message: ToProcess): Promise<void> {
   switch (message.kind) {
     case "open":
-      return open(message.spec);
+      return openHost(message.spec);
     case "route":
       return host!.route(message.directory);
     case "start":
@@ -73,7 +80,7 @@ async function obey(message: ToProcess): Promise<void> {
     case "slow":
       return host!.slow(message.node, message.delayMs);
     case "status":
-      return tell({ kind: "status", status: host!.status() });
+      return sendToParent({ kind: "status", status: host!.status() });
     case "stand still":
       return standStill(message.while);
     case "stop":
@@ -82,9 +89,9 @@ async function obey(message: ToProcess): Promise<void> {
 }
 
 process.on("message", (message: ToProcess) => {
-  obey(message).catch(fail);
+  handleMessage(message).catch(fail);
 });
 process.on("uncaughtException", fail);
-// Ctrl-C goes to every process of the terminal; the one that started this one decides what ends.
+// Ctrl-C reaches all processes of a terminal. The parent decides whether this one exits.
 process.on("SIGINT", () => undefined);
 process.on("disconnect", () => process.exit());

@@ -6,14 +6,15 @@ import { Cluster } from "./cluster";
 import { removeRun, runFolder } from "./folders";
 
 export interface ThroughputOptions {
-  /** The clone's folder: the files are below it. */
+  /** The repository's root, below which the run's temporary files are written. */
   readonly root: string;
+  /** The path of the script that each process runs. */
   readonly entry: string;
   readonly nodes: number;
-  /** Clients that write one after the other, without a pause. */
+  /** The number of clients. Each sends its next write as soon as the previous one is acknowledged. */
   readonly clients: number;
   readonly seconds: number;
-  /** Whether saves that wait share one fsync. */
+  /** Whether pending saves share one fsync. */
   readonly groupCommit: boolean;
 }
 
@@ -26,7 +27,7 @@ export interface Throughput {
 
 /** Warm-up writes before the measurement, so that the JIT has compiled the code. */
 const warmUpWrites = 2000;
-const warmUpMsMax = 30_000;
+const maxWarmUpMs = 30_000;
 
 export async function measureWrites(options: ThroughputOptions): Promise<Throughput> {
   const { root, entry, nodes, clients, seconds, groupCommit } = options;
@@ -35,15 +36,15 @@ export async function measureWrites(options: ThroughputOptions): Promise<Through
   try {
     const load = { clients, seed: 1, operations: 6000, pauseMs: [0, 0], kind: "writes" } as const;
     await cluster.startLoad(load);
-    const deadline = cluster.nowMs + warmUpMsMax;
+    const deadline = cluster.nowMs + maxWarmUpMs;
     while (cluster.completed < warmUpWrites && cluster.nowMs < deadline) {
       await sleep(100);
       await cluster.look();
     }
-    const before = counted(cluster);
+    const before = readCounters(cluster);
     await sleep(seconds * 1000);
     await cluster.look();
-    const after = counted(cluster);
+    const after = readCounters(cluster);
     const writes = after.completed - before.completed;
     return {
       writesPerSecond: (writes * 1000) / (after.atMs - before.atMs),
@@ -56,7 +57,7 @@ export async function measureWrites(options: ThroughputOptions): Promise<Through
   }
 }
 
-function counted(cluster: Cluster): { atMs: number; completed: number; sent: number; syncs: number } {
+function readCounters(cluster: Cluster): { atMs: number; completed: number; sent: number; syncs: number } {
   const counts = { atMs: cluster.nowMs, completed: cluster.completed, sent: 0, syncs: 0 };
   for (const { status, spec } of cluster.all) {
     counts.sent += status?.counts.sent ?? 0;
@@ -65,20 +66,20 @@ function counted(cluster: Cluster): { atMs: number; completed: number; sent: num
   return counts;
 }
 
-/** How many fsyncs a second this disk does for one program that writes 100 bytes before each. */
+/** Measures the disk's fsyncs per second, for a single writer that writes 100 bytes before each. */
 export async function measureDisk(root: string, seconds: number): Promise<number> {
   const folder = runFolder(root, "disk");
   mkdirSync(folder, { recursive: true });
   const file = openSync(join(folder, "file"), "w");
   const bytes = Buffer.alloc(100, 1);
-  const started = performance.now();
+  const startMs = performance.now();
   let count = 0;
-  while (performance.now() - started < seconds * 1000) {
+  while (performance.now() - startMs < seconds * 1000) {
     writeSync(file, bytes);
     fdatasyncSync(file);
     count += 1;
   }
-  const elapsed = performance.now() - started;
+  const elapsed = performance.now() - startMs;
   closeSync(file);
   await removeRun(folder);
   return (count * 1000) / elapsed;

@@ -5,30 +5,32 @@ import { isReader, journalOf } from "./operations";
 
 export interface Judgement {
   readonly verdict: LinearizabilityVerdict;
-  /** Operations that were acknowledged, and those whose outcome nobody knows. */
+  /** The number of acknowledged operations. */
   readonly acknowledged: number;
+  /** The number of operations without a reply, whose outcome is unknown. */
   readonly open: number;
-  /** Journal entries that were acknowledged, and those of them that the last reads did not show. */
+  /** The number of acknowledged journal entries. A journal is a key to which only one client appends. */
   readonly journal: number;
+  /** The acknowledged journal entries that the final reads did not return. */
   readonly lost: readonly string[];
+  /** Whether the history is linearizable and no entry is lost. */
   readonly holds: boolean;
 }
 
-/** How long a check may take, in milliseconds. */
-const checkMsMax = 60_000;
+const checkTimeoutMs = 60_000;
 
 /**
- * Whether the history is linearizable, and whether every journal entry that was acknowledged is in the final reads. The
- * second follows from the first; it is counted all the same, because it needs no search to be believed.
+ * Checks that the history is linearizable, and that the final reads return every acknowledged journal entry.
+ * Linearizability implies the latter, but the direct count does not depend on the checker's search.
  */
 export function judge(trace: Trace): Judgement {
   const history = historyOf(trace);
-  const verdict = checkLinearizable(history, models.keyValue(), { timeLimitMs: checkMsMax });
+  const verdict = checkLinearizable(history, models.keyValue(), { timeLimitMs: checkTimeoutMs });
   const acknowledged = history.filter(({ returned }) => returned !== undefined);
   const entries = acknowledged.flatMap((operation) => journalEntry(operation));
-  const read = lastReads(acknowledged);
+  const finalJournals = lastReads(acknowledged);
   const lost = entries.filter(({ client, entry }) => {
-    const journal = read.get(journalOf(client));
+    const journal = finalJournals.get(journalOf(client));
     return journal !== undefined && !journal.includes(entry);
   });
   return {
@@ -41,7 +43,7 @@ export function judge(trace: Trace): Judgement {
   };
 }
 
-interface KeyValue {
+interface OperationFields {
   readonly kind: string;
   readonly key: string;
   readonly value?: string;
@@ -51,21 +53,21 @@ function journalEntry({
   client,
   operation,
 }: Operation): readonly { readonly client: NodeId; readonly entry: string }[] {
-  const { kind, key, value } = operation as unknown as KeyValue;
+  const { kind, key, value } = operation as unknown as OperationFields;
   return kind === "append" && key === journalOf(client) ? [{ client, entry: value!.trim() }] : [];
 }
 
 /** The result of the final read of each key, split into journal entries. */
 function lastReads(acknowledged: readonly Operation[]): ReadonlyMap<string, readonly string[]> {
-  const found = new Map<string, readonly string[]>();
+  const entriesByKey = new Map<string, readonly string[]>();
   for (const { client, operation, result } of acknowledged) {
-    const { kind, key } = operation as unknown as KeyValue;
-    if (kind === "get" && isReader(client)) found.set(key, String(result ?? "").split(" "));
+    const { kind, key } = operation as unknown as OperationFields;
+    if (kind === "get" && isReader(client)) entriesByKey.set(key, String(result ?? "").split(" "));
   }
-  return found;
+  return entriesByKey;
 }
 
-/** The judgement in a few lines. */
+/** Formats the judgement as a few lines for the terminal. */
 export function judgementText({ verdict, acknowledged, open, journal, lost }: Judgement): string {
   const lines = [`${acknowledged} operations acknowledged, ${open} without an answer`, String(verdict)];
   if (journal > 0) {
@@ -79,14 +81,14 @@ export function judgementText({ verdict, acknowledged, open, journal, lost }: Ju
 }
 
 /** Formats the verdicts on a user's properties, one per line. */
-export function propertiesText(properties: readonly Property[], found: TraceJudgement): string {
-  const { looks, violation, neverHeld } = found;
+export function propertiesText(properties: readonly Property[], judgement: TraceJudgement): string {
+  const { looks: checkedStates, violation, neverHeld } = judgement;
   if (properties.length === 0) return "! No property was checked. Write export default { protocol, properties }.";
-  if (looks === 0) return "! No property was checked, because not all nodes have started.";
+  if (checkedStates === 0) return "! No property was checked, because not all nodes have started.";
   const lines = properties.map(({ kind, name }) => {
     if (kind === "canAlwaysReach") return `? ${name}: one run cannot show this; distlab explore can`;
     if (kind === "sometimes") return neverHeld.includes(name) ? `? ${name}: not in this run` : `✓ ${name}: happened`;
-    if (violation === undefined) return `✓ ${name}: held at all ${looks} moments of this run`;
+    if (violation === undefined) return `✓ ${name}: held at all ${checkedStates} moments of this run`;
     const when = `${Math.round(violation.atMs)} ms`;
     return violation.property === name
       ? `✗ ${name}: violated at ${when}: ${violation.what}`

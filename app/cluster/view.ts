@@ -19,16 +19,16 @@ export interface ClusterLook {
 const headings = ["process", "pid", "", "role", "state", "messages/s", "saves/s", "fsyncs/s"] as const;
 
 /** The rows of a table, the headings first. Rates are since the previous snapshot. */
-export function lookRows(now: ClusterLook, before: ClusterLook | undefined): readonly (readonly string[])[] {
-  const seconds = before === undefined ? 0 : (now.atMs - before.atMs) / 1000;
-  const rows = now.processes.map((look) => {
-    const earlier = before?.processes.find(({ pid }) => pid === look.pid)?.status;
-    const { process, pid, condition, status } = look;
+export function lookRows(current: ClusterLook, previous: ClusterLook | undefined): readonly (readonly string[])[] {
+  const seconds = previous === undefined ? 0 : (current.atMs - previous.atMs) / 1000;
+  const rows = current.processes.map((snapshot) => {
+    const previousStatus = previous?.processes.find(({ pid }) => pid === snapshot.pid)?.status;
+    const { process, pid, condition, status } = snapshot;
     const rate = (read: (counts: HostStatus["counts"]) => number): string => {
-      if (condition !== "up" || status === undefined || earlier === undefined || !(seconds > 0)) return "";
-      return String(Math.round((read(status.counts) - read(earlier.counts)) / seconds));
+      if (condition !== "up" || status === undefined || previousStatus === undefined || !(seconds > 0)) return "";
+      return String(Math.round((read(status.counts) - read(previousStatus.counts)) / seconds));
     };
-    const [role, state] = condition === "down" ? ["", ""] : described(status);
+    const [role, state] = condition === "down" ? ["", ""] : roleAndState(status);
     return [
       process,
       condition === "down" ? "" : String(pid),
@@ -44,7 +44,7 @@ export function lookRows(now: ClusterLook, before: ClusterLook | undefined): rea
 }
 
 /** The role and view fields of a process's node; for several clients, their number and operation counts. */
-function described(status: HostStatus | undefined): readonly [role: string, state: string] {
+function roleAndState(status: HostStatus | undefined): readonly [role: string, state: string] {
   const nodes = Object.entries(status?.nodes ?? {});
   if (status === undefined || nodes.length === 0) return ["", ""];
   if (nodes.length > 1) {
@@ -52,12 +52,12 @@ function described(status: HostStatus | undefined): readonly [role: string, stat
     return [`${nodes.length} clients`, `asked ${invoked}, answered ${completed}`];
   }
   const [, { view }] = nodes[0] as [NodeId, HostStatus["nodes"][NodeId]];
-  const fields = Object.entries(view.fields ?? {}).map(([name, value]) => `${name} ${short(dataText(value))}`);
+  const fields = Object.entries(view.fields ?? {}).map(([name, value]) => `${name} ${truncateStart(dataText(value))}`);
   return [view.role ?? "", fields.join("  ")];
 }
 
-const fieldLengthMax = 24;
-const short = (text: string): string => {
-  const bare = text.replace(/^"(.*)"$/, "$1");
-  return bare.length <= fieldLengthMax ? bare : `…${bare.slice(bare.length - fieldLengthMax + 1)}`;
+const maxFieldLength = 24;
+const truncateStart = (text: string): string => {
+  const unquoted = text.replace(/^"(.*)"$/, "$1");
+  return unquoted.length <= maxFieldLength ? unquoted : `…${unquoted.slice(unquoted.length - maxFieldLength + 1)}`;
 };

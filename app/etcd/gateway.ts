@@ -9,11 +9,10 @@ export type Reads = "linearizable" | "serializable";
 
 export interface Status {
   readonly version: string;
-  /** Whether this server leads. */
   readonly leads: boolean;
 }
 
-type Answer = { readonly [field: string]: unknown };
+type ResponseBody = { readonly [field: string]: unknown };
 
 const encode = (text: string): string => Buffer.from(text, "utf8").toString("base64");
 const decode = (text: string): string => Buffer.from(text, "base64").toString("utf8");
@@ -23,17 +22,17 @@ export class NobodyListens extends Error {
   override readonly name = "NobodyListens";
 }
 
-async function post(address: string, path: string, body: object, withinMs: number): Promise<Answer> {
+async function post(address: string, path: string, body: object, timeoutMs: number): Promise<ResponseBody> {
   try {
     const response = await fetch(`${address}${path}`, {
       method: "POST",
       body: JSON.stringify(body),
       headers: { "content-type": "application/json" },
-      signal: AbortSignal.timeout(withinMs),
+      signal: AbortSignal.timeout(timeoutMs),
     });
-    const answer = (await response.json()) as Answer;
-    if (!response.ok) throw new Error(`${path} answered ${response.status}: ${JSON.stringify(answer)}`);
-    return answer;
+    const responseBody = (await response.json()) as ResponseBody;
+    if (!response.ok) throw new Error(`${path} answered ${response.status}: ${JSON.stringify(responseBody)}`);
+    return responseBody;
   } catch (error) {
     const cause = (error as { cause?: { code?: unknown } }).cause;
     if (cause?.code === "ECONNREFUSED") throw new NobodyListens(`nobody listens at ${address}`);
@@ -50,20 +49,20 @@ export async function carryOut(
   address: string,
   operation: KeyValueOperation,
   reads: Reads,
-  withinMs: number,
+  timeoutMs: number,
 ): Promise<Data> {
   switch (operation.kind) {
     case "get": {
       const body = { key: encode(operation.key), serializable: reads === "serializable" };
-      const { kvs } = await post(address, "/kv/range", body, withinMs);
-      const [found] = (kvs ?? []) as readonly { readonly value?: string }[];
-      return found === undefined ? null : decode(found.value ?? "");
+      const { kvs } = await post(address, "/kv/range", body, timeoutMs);
+      const [entry] = (kvs ?? []) as readonly { readonly value?: string }[];
+      return entry === undefined ? null : decode(entry.value ?? "");
     }
     case "put":
-      await post(address, "/kv/put", { key: encode(operation.key), value: encode(String(operation.value)) }, withinMs);
+      await post(address, "/kv/put", { key: encode(operation.key), value: encode(String(operation.value)) }, timeoutMs);
       return null;
     case "compareAndSet": {
-      const { succeeded } = await post(address, "/kv/txn", transaction(operation), withinMs);
+      const { succeeded } = await post(address, "/kv/txn", transaction(operation), timeoutMs);
       return succeeded === true;
     }
     default:
@@ -73,12 +72,12 @@ export async function carryOut(
 
 /** Compare-and-set as an etcd transaction. A missing key has version 0. */
 function transaction({ key, expected, value }: Extract<KeyValueOperation, { kind: "compareAndSet" }>): object {
-  const at = encode(key);
+  const encodedKey = encode(key);
   const condition =
     expected === null
-      ? { key: at, target: "VERSION", result: "EQUAL", version: "0" }
-      : { key: at, target: "VALUE", result: "EQUAL", value: encode(String(expected)) };
-  return { compare: [condition], success: [{ requestPut: { key: at, value: encode(String(value)) } }] };
+      ? { key: encodedKey, target: "VERSION", result: "EQUAL", version: "0" }
+      : { key: encodedKey, target: "VALUE", result: "EQUAL", value: encode(String(expected)) };
+  return { compare: [condition], success: [{ requestPut: { key: encodedKey, value: encode(String(value)) } }] };
 }
 
 /** A server's status; undefined if it does not answer. */

@@ -8,21 +8,21 @@ import { runEtcd } from "./run";
 import type { EtcdRunOptions } from "./run";
 import { etcdMissing, etcdVersion } from "./servers";
 
-/** Undefined where etcd is not installed. */
+/** Runs the experiment in a temporary folder, and returns its measurements; undefined if etcd is not installed. */
 export async function etcdFigures(
   options: Omit<EtcdRunOptions, "folder" | "version">,
 ): Promise<EtcdFigures | undefined> {
   const version = etcdVersion();
   if (version === undefined) return undefined;
   const folder = mkdtempSync(join(tmpdir(), "distlab-etcd-"));
-  const remove = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  const removeFolder = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   // An interrupt exits at once, without running `finally`.
-  process.once("exit", remove);
+  process.once("exit", removeFolder);
   try {
     return await runEtcd({ ...options, folder, version });
   } finally {
-    remove();
-    process.off("exit", remove);
+    removeFolder();
+    process.off("exit", removeFolder);
   }
 }
 
@@ -43,64 +43,68 @@ const options = {
   help: { type: "boolean", short: "h", default: false },
 } as const;
 
-function typed(args: readonly string[]) {
+function parseOptions(args: readonly string[]) {
   const { values } = parseArgs({ args: [...args], options });
-  const whole = (name: "seed" | "seconds" | "clients", least: number, most: number): number => {
+  const integerOption = (name: "seed" | "seconds" | "clients", min: number, max: number): number => {
     const value = Number(values[name]);
-    if (Number.isInteger(value) && value >= least && value <= most) return value;
-    throw new RangeError(`--${name} is ${values[name]}; it must be a whole number from ${least} to ${most}`);
+    if (Number.isInteger(value) && value >= min && value <= max) return value;
+    throw new RangeError(`--${name} is ${values[name]}; it must be a whole number from ${min} to ${max}`);
   };
   const reads: EtcdRunOptions["reads"] = values.serializable ? "serializable" : "linearizable";
-  const numbers = { seed: whole("seed", 0, 1e9), seconds: whole("seconds", 3, 600), clients: whole("clients", 1, 32) };
+  const numbers = {
+    seed: integerOption("seed", 0, 1e9),
+    seconds: integerOption("seconds", 3, 600),
+    clients: integerOption("clients", 1, 32),
+  };
   return { help: values.help, run: { ...numbers, reads } };
 }
 
 /** @returns the exit code; never rejects */
 export async function main(args: readonly string[]): Promise<number> {
-  let wanted: ReturnType<typeof typed>;
+  let settings: ReturnType<typeof parseOptions>;
   try {
-    wanted = typed(args);
+    settings = parseOptions(args);
   } catch (error) {
     console.error(`error: ${(error as Error).message}\n\n${help}`);
     return 2;
   }
-  if (wanted.help) {
+  if (settings.help) {
     console.log(help);
     return 0;
   }
   // Exit handlers kill the remaining servers.
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.once(signal, () => process.exit(130));
   try {
-    const figures = await etcdFigures(wanted.run);
+    const figures = await etcdFigures(settings.run);
     if (figures === undefined) {
       console.log(etcdMissing);
-      report(0, 0, [etcdMissing]);
+      writeTestReport(0, 0, [etcdMissing]);
       return 0;
     }
-    console.log(textOf(figures));
-    const holds = figures.verdict === "linearizable" && figures.kills.length > 0;
-    report(holds ? 1 : 0, holds ? 0 : 1);
-    return holds ? 0 : 1;
+    console.log(formatResults(figures));
+    const passed = figures.verdict === "linearizable" && figures.kills.length > 0;
+    writeTestReport(passed ? 1 : 0, passed ? 0 : 1);
+    return passed ? 0 : 1;
   } catch (error) {
     console.error(`FAILED: ${(error as Error).message}`);
-    report(0, 1);
+    writeTestReport(0, 1);
     return 1;
   }
 }
 
 /** Writes a report in the test runner's format, if DISTLAB_TEST_REPORT names a file. */
-function report(numPassedTests: number, numFailedTests: number, skipped: readonly string[] = []): void {
+function writeTestReport(numPassedTests: number, numFailedTests: number, skipped: readonly string[] = []): void {
   const path = process.env["DISTLAB_TEST_REPORT"];
   if (path !== undefined)
     writeFileSync(path, JSON.stringify({ numPassedTests, numFailedTests, skipped, testResults: [] }));
 }
 
-function textOf({ version, acknowledged, unknown, kills, why }: EtcdFigures): string {
-  const told = kills.map(({ leader, atMs, silentMs }) => {
-    const silent =
+function formatResults({ version, acknowledged, unknown, kills, why }: EtcdFigures): string {
+  const killLines = kills.map(({ leader, atMs, silentMs }) => {
+    const recoveryText =
       silentMs === null ? "no write was acknowledged any more" : `a write was acknowledged ${silentMs} ms later`;
-    return `kill -9 ${leader}, which led, at ${Math.round(atMs)} ms: ${silent}`;
+    return `kill -9 ${leader}, which led, at ${Math.round(atMs)} ms: ${recoveryText}`;
   });
   const counts = `${acknowledged} operations acknowledged, ${unknown} without an answer`;
-  return [`etcd ${version}, 3 servers`, ...told, counts, why].join("\n  ");
+  return [`etcd ${version}, 3 servers`, ...killLines, counts, why].join("\n  ");
 }

@@ -16,24 +16,24 @@ export interface EtcdRunOptions {
 }
 
 const keys = ["k0", "k1", "k2"];
-const patienceMs = 1000;
-/** A killed leader stays down for so long. */
-const downMs = 800;
-/** From one restart to the next kill. */
-const betweenMs = 1200;
+const requestTimeoutMs = 1000;
+/** How long a killed leader stays down. */
+const downtimeMs = 800;
+/** The pause between a restart and the next kill. */
+const recoveryMs = 1200;
 
-type OpenOperation = { -readonly [Field in keyof Operation]: Operation[Field] };
+type MutableOperation = { -readonly [Field in keyof Operation]: Operation[Field] };
 
 /** @throws Error where etcd does not start, or does not come back after a kill */
 export async function runEtcd(options: EtcdRunOptions): Promise<EtcdFigures> {
   const { folder, version, seconds, clients } = options;
   const servers = await EtcdServers.start(folder, version);
   try {
-    const load = new Load(servers.addresses, options);
-    const under = Array.from({ length: clients }, (_, index) => load.client(index));
-    const killed = await killLeaders(servers, load, seconds);
+    const load = new Workload(servers.addresses, options);
+    const clientRuns = Array.from({ length: clients }, (_, index) => load.client(index));
+    const kills = await killLeaders(servers, load, seconds);
     load.stopped = true;
-    await Promise.all(under);
+    await Promise.all(clientRuns);
     await servers.leader(10_000);
     await load.readAll();
     const verdict = checkLinearizable(load.history, models.keyValue(), { timeLimitMs: 30_000 });
@@ -44,7 +44,7 @@ export async function runEtcd(options: EtcdRunOptions): Promise<EtcdFigures> {
       why: String(verdict),
       acknowledged,
       unknown: load.history.length - acknowledged,
-      kills: killed.map((kill) => ({ ...kill, silentMs: load.silenceAfter(kill.atMs) })),
+      kills: kills.map((kill) => ({ ...kill, silentMs: load.silenceAfter(kill.atMs) })),
       history: load.history,
     };
   } finally {
@@ -54,25 +54,25 @@ export async function runEtcd(options: EtcdRunOptions): Promise<EtcdFigures> {
 
 async function killLeaders(
   servers: EtcdServers,
-  load: Load,
+  load: Workload,
   seconds: number,
 ): Promise<{ leader: string; atMs: number }[]> {
-  const killed: { leader: string; atMs: number }[] = [];
-  await sleep(betweenMs);
-  while (load.nowMs + downMs + betweenMs <= seconds * 1000) {
+  const kills: { leader: string; atMs: number }[] = [];
+  await sleep(recoveryMs);
+  while (load.nowMs + downtimeMs + recoveryMs <= seconds * 1000) {
     const leader = await servers.leader(10_000);
     const atMs = load.nowMs;
     await servers.kill(leader);
-    killed.push({ leader, atMs });
-    await sleep(downMs);
+    kills.push({ leader, atMs });
+    await sleep(downtimeMs);
     servers.restart(leader);
-    await sleep(betweenMs);
+    await sleep(recoveryMs);
   }
-  return killed;
+  return kills;
 }
 
-class Load {
-  readonly history: OpenOperation[] = [];
+class Workload {
+  readonly history: MutableOperation[] = [];
   stopped = false;
   private readonly beganMs = performance.now();
 
@@ -88,11 +88,12 @@ class Load {
   /** Runs one client. An unanswered operation stays pending for ever, so the client continues under a new name. */
   async client(index: number): Promise<void> {
     const random = createRandom(this.options.seed, `etcd client ${index}`);
-    let lives = 1;
+    let incarnation = 1;
     for (let count = 0; !this.stopped; count++) {
       const address = this.addresses[random.index(this.addresses.length)]!;
-      const operation = drawn(random, `${index}.${count}`);
-      if (!(await this.ask(`c${index + 1}${lives > 1 ? `/${lives}` : ""}`, address, operation))) lives += 1;
+      const operation = randomOperation(random, `${index}.${count}`);
+      if (!(await this.ask(`c${index + 1}${incarnation > 1 ? `/${incarnation}` : ""}`, address, operation)))
+        incarnation += 1;
       await sleep(random.between(1, 8));
     }
   }
@@ -106,19 +107,19 @@ class Load {
 
   /** The failover time: from `atMs` to the first acknowledgement of a write invoked after it. */
   silenceAfter(atMs: number): number | null {
-    const answers = this.history.flatMap(({ invoked, returned, operation }) => {
+    const ackTimes = this.history.flatMap(({ invoked, returned, operation }) => {
       const isWrite = (operation as { kind: string }).kind === "put";
       return isWrite && invoked >= atMs && returned !== undefined ? [returned] : [];
     });
-    return answers.length === 0 ? null : Math.round(Math.min(...answers) - atMs);
+    return ackTimes.length === 0 ? null : Math.round(Math.min(...ackTimes) - atMs);
   }
 
   /** Executes and records an operation. Returns false if its outcome is unknown. */
   private async ask(client: string, address: string, operation: KeyValueOperation): Promise<boolean> {
-    const entry: OpenOperation = { client, operation, invoked: this.nowMs };
+    const entry: MutableOperation = { client, operation, invoked: this.nowMs };
     this.history.push(entry);
     try {
-      entry.result = await carryOut(address, operation, this.options.reads, patienceMs);
+      entry.result = await carryOut(address, operation, this.options.reads, requestTimeoutMs);
       entry.returned = this.nowMs;
       return true;
     } catch (error) {
@@ -130,10 +131,10 @@ class Load {
   }
 }
 
-function drawn(random: ReturnType<typeof createRandom>, value: string): KeyValueOperation {
+function randomOperation(random: ReturnType<typeof createRandom>, value: string): KeyValueOperation {
   const key = keys[random.index(keys.length)]!;
-  const draw = random.index(10);
-  if (draw < 5) return { kind: "get", key };
-  if (draw < 9) return { kind: "put", key, value };
+  const roll = random.index(10);
+  if (roll < 5) return { kind: "get", key };
+  if (roll < 9) return { kind: "put", key, value };
   return { kind: "compareAndSet", key, expected: null, value };
 }

@@ -20,19 +20,21 @@ export function etcdEnvironment(
   environment: NodeJS.ProcessEnv = process.env,
   arch: string = process.arch,
 ): NodeJS.ProcessEnv {
-  const others = Object.fromEntries(Object.entries(environment).filter(([key]) => !key.startsWith("ETCD_")));
-  return arch === "x64" ? others : { ...others, ETCD_UNSUPPORTED_ARCH: arch };
+  const inheritedVariables = Object.fromEntries(
+    Object.entries(environment).filter(([key]) => !key.startsWith("ETCD_")),
+  );
+  return arch === "x64" ? inheritedVariables : { ...inheritedVariables, ETCD_UNSUPPORTED_ARCH: arch };
 }
 
 /** The version of the etcd that is on the path; undefined where there is none. */
 export function etcdVersion(): string | undefined {
-  const asked = spawnSync("etcd", ["--version"], { encoding: "utf8", timeout: 10_000, env: etcdEnvironment() });
-  return asked.status === 0 ? /etcd Version: (\S+)/.exec(asked.stdout)?.[1] : undefined;
+  const result = spawnSync("etcd", ["--version"], { encoding: "utf8", timeout: 10_000, env: etcdEnvironment() });
+  return result.status === 0 ? /etcd Version: (\S+)/.exec(result.stdout)?.[1] : undefined;
 }
 
 /**
  * The path prefix of a version's HTTP gateway. Source: etcd, "Why gRPC gateway", Notes.
- * @throws Error where it is too old to have what is needed
+ * @throws Error if the version is older than 3.3
  */
 export function apiOf(version: string): string {
   if (!isKnownEtcd(version)) throw new Error(`etcd ${version} is installed here; 3.3 or newer is needed`);
@@ -44,14 +46,14 @@ export function isKnownEtcd(version: string): boolean {
   return major > 3 || (major === 3 && minor >= 3);
 }
 
-/** etcd's own defaults are 100 and 1000. */
+/** Half of etcd's defaults, which are 100 ms for heartbeats and 1000 ms for elections. */
 const heartbeatMs = 50;
 const electionTimeoutMs = 500;
-const startMsMax = 30_000;
+const startTimeoutMs = 30_000;
 
-const running = new Set<ChildProcess>();
+const runningChildren = new Set<ChildProcess>();
 process.on("exit", () => {
-  for (const child of running) child.kill("SIGKILL");
+  for (const child of runningChildren) child.kill("SIGKILL");
 });
 
 interface Server {
@@ -76,24 +78,24 @@ export class EtcdServers {
    * @throws Error with the end of the first server's log, if none is elected
    */
   static async start(folder: string, version: string, count = 3): Promise<EtcdServers> {
-    const api = apiOf(version);
+    const apiPrefix = apiOf(version);
     mkdirSync(folder, { recursive: true });
     const ports = await freePorts(2 * count);
-    const all = Array.from({ length: count }, (_, index) => ({
+    const members = Array.from({ length: count }, (_, index) => ({
       name: `etcd${index + 1}`,
-      gateway: `http://127.0.0.1:${ports[2 * index]}${api}`,
+      gateway: `http://127.0.0.1:${ports[2 * index]}${apiPrefix}`,
       address: `http://127.0.0.1:${ports[2 * index]}`,
       peer: `http://127.0.0.1:${ports[2 * index + 1]}`,
       child: undefined,
     }));
-    const servers = new EtcdServers(folder, all);
-    for (const server of all) servers.spawn(server);
+    const servers = new EtcdServers(folder, members);
+    for (const server of members) servers.spawn(server);
     try {
-      await servers.leader(startMsMax);
+      await servers.leader(startTimeoutMs);
     } catch (error) {
-      const last = readFileSync(servers.logPath(all[0]!), "utf8").split("\n").slice(-4).join("\n");
+      const logTail = readFileSync(servers.logPath(members[0]!), "utf8").split("\n").slice(-4).join("\n");
       await servers.end();
-      throw new Error(`${(error as Error).message}; ${all[0]!.name} said last:\n${last}`, { cause: error });
+      throw new Error(`${(error as Error).message}; ${members[0]!.name} said last:\n${logTail}`, { cause: error });
     }
     return servers;
   }
@@ -103,24 +105,24 @@ export class EtcdServers {
     return this.all.map(({ gateway }) => gateway);
   }
 
-  /** Waits for a server that leads. */
-  async leader(withinMs: number): Promise<string> {
-    const attempts = Math.ceil(withinMs / 20);
+  /** Waits until a server is the leader, and returns its name. */
+  async leader(timeoutMs: number): Promise<string> {
+    const attempts = Math.ceil(timeoutMs / 20);
     for (let attempt = 0; attempt < attempts && !this.ended; attempt++) {
       for (const { name, gateway, child } of this.all) {
         if (child !== undefined && (await statusOf(gateway))?.leads === true) return name;
       }
       await sleep(20);
     }
-    throw new Error(`no etcd server leads after ${withinMs / 1000} s`);
+    throw new Error(`no etcd server leads after ${timeoutMs / 1000} s`);
   }
 
-  /** `kill -9`. */
+  /** Kills a server with SIGKILL, and waits for it to exit. */
   async kill(name: string): Promise<void> {
     const server = this.named(name);
     const { child } = server;
     server.child = undefined;
-    await ended(child);
+    await killAndWait(child);
   }
 
   /** Restarts a server with its existing data. */
@@ -130,7 +132,7 @@ export class EtcdServers {
 
   async end(): Promise<void> {
     this.ended = true;
-    await Promise.all(this.all.map(({ child }) => ended(child)));
+    await Promise.all(this.all.map(({ child }) => killAndWait(child)));
   }
 
   private named(name: string): Server {
@@ -142,16 +144,16 @@ export class EtcdServers {
   }
 
   private spawn(server: Server): void {
-    const { name, address, peer } = server;
+    const { name, address, peer: peerUrl } = server;
     const log = openSync(this.logPath(server), "a");
     const options = {
       name,
       "data-dir": join(this.folder, name),
       "listen-client-urls": address,
       "advertise-client-urls": address,
-      "listen-peer-urls": peer,
-      "initial-advertise-peer-urls": peer,
-      "initial-cluster": this.all.map((one) => `${one.name}=${one.peer}`).join(","),
+      "listen-peer-urls": peerUrl,
+      "initial-advertise-peer-urls": peerUrl,
+      "initial-cluster": this.all.map((member) => `${member.name}=${member.peer}`).join(","),
       "initial-cluster-token": this.folder,
       "initial-cluster-state": "new",
       "heartbeat-interval": heartbeatMs,
@@ -161,32 +163,32 @@ export class EtcdServers {
     const child = spawn("etcd", args, { stdio: ["ignore", log, log], env: etcdEnvironment() });
     closeSync(log);
     child.on("error", () => undefined);
-    running.add(child);
-    child.once("exit", () => running.delete(child));
+    runningChildren.add(child);
+    child.once("exit", () => runningChildren.delete(child));
     server.child = child;
   }
 }
 
-async function ended(child: ChildProcess | undefined): Promise<void> {
+async function killAndWait(child: ChildProcess | undefined): Promise<void> {
   if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
-  const gone = new Promise((resolve) => child.once("exit", resolve));
+  const exit = new Promise((resolve) => child.once("exit", resolve));
   child.kill("SIGKILL");
-  await gone;
+  await exit;
 }
 
-/** Ports that are free now, all held at once so that no two are the same. */
+/** Finds free ports. All are bound at the same time before they are released, so that they are distinct. */
 async function freePorts(count: number): Promise<readonly number[]> {
-  const holders = await Promise.all(
+  const listeners = await Promise.all(
     Array.from({ length: count }, async () => {
-      const holder = createServer();
+      const listener = createServer();
       await new Promise<void>((resolve, reject) => {
-        holder.once("error", reject);
-        holder.listen(0, "127.0.0.1", resolve);
+        listener.once("error", reject);
+        listener.listen(0, "127.0.0.1", resolve);
       });
-      return holder;
+      return listener;
     }),
   );
-  const ports = holders.map((holder) => (holder.address() as AddressInfo).port);
-  await Promise.all(holders.map((holder) => new Promise((resolve) => holder.close(resolve))));
+  const ports = listeners.map((listener) => (listener.address() as AddressInfo).port);
+  await Promise.all(listeners.map((listener) => new Promise((resolve) => listener.close(resolve))));
   return ports;
 }

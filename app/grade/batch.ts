@@ -1,4 +1,4 @@
-/** Grades many submissions in parallel. A malformed submission does not stop the batch. */
+/** Grades many submissions in parallel, for `distlab grade`. A malformed submission does not stop the batch. */
 import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
 import { existsSync } from "node:fs";
 import { createHash } from "node:crypto";
@@ -29,11 +29,11 @@ import { Turns } from "./turns";
 export interface BatchOptions extends Pick<Course, "isLearner" | "exerciseOf"> {
   /** The course's folder. */
   readonly root: string;
-  /** Files, folders, archives, notebooks; or folders of these. */
+  /** The submissions: files, folders, archives or notebooks, or folders that contain them. */
   readonly paths: readonly string[];
   /** The output folder. */
   readonly out: string;
-  /** Which exercises count. Default: those that anybody handed in. */
+  /** The ids of the exercises to grade. Default: every exercise that some submission answers. */
   readonly exercises?: readonly string[];
   /** The number of submissions judged in parallel. At least 1. */
   readonly jobs: number;
@@ -44,28 +44,30 @@ export interface BatchOptions extends Pick<Course, "isLearner" | "exerciseOf"> {
   readonly allowWeakSandbox?: boolean;
   /** Tries only this sandbox level. */
   readonly level?: SandboxLevel;
-  /** Gives every learner seeds of their own, made of this text and their name. Default: the same for all. */
+  /** A salt that is hashed with each learner's name to give them their own seeds. Default: the same seeds for all. */
   readonly seedFrom?: string;
   readonly limits?: Limits;
-  /** Milliseconds after which a check is given up, and the answer judged once more by itself. Default 40,000. */
+  /** The timeout of one check, after which the answer is retried with nothing else running. Default 40,000. */
   readonly checkMs?: number;
   /** For exercises with stages, the last stage that counts. Default: all. */
   readonly stage?: number | undefined;
-  /** Where the checks of an exercise are. Default: the course's own. */
+  /** Returns the path of an exercise's checks. Default: the course's own. */
   readonly checksOf?: (id: string) => string;
-  /** Where the known wrong answers are: a path without its ending `.md`, or a folder. Default: the course's own. */
+  /**
+   * Returns the path of an exercise's known wrong answers: a file without `.md`, or a folder. Default: the course's.
+   */
   readonly mutantsOf?: (id: string) => string;
   readonly onProgress?: (done: number, total: number, result: SubmissionResult) => void;
-  /** Gets the final scores early, if known mistakes have yet to be judged for the summary. That can take minutes. */
+  /** Called with the final scores before the known mistakes are judged for the summary, which can take minutes. */
   readonly onScores?: (batch: Batch) => Promise<void>;
   readonly signal?: AbortSignal;
 }
 
 export interface Batch {
   readonly sandbox: Sandbox;
-  /** In the order of the learners' names. */
+  /** The results, sorted by learner. */
   readonly results: readonly SubmissionResult[];
-  /** For each exercise, the known mistakes that a failing answer resembles: the same checks fail. */
+  /** The known mistakes of each exercise. The summary matches them to answers that fail the same checks. */
   readonly resemblance: Resemblance;
   /** Remarks about the whole class, such as unassigned or skipped files. */
   readonly remarks: readonly string[];
@@ -73,7 +75,7 @@ export interface Batch {
   readonly missing: number;
   /** The learners whose submissions were not graded. */
   readonly ungraded: readonly string[];
-  /** Files that may answer an exercise, if the teacher says which. Default: none. */
+  /** Files that could not be matched to one exercise, so that the teacher must decide. Default: none. */
   readonly unclear?: readonly UnclearFile[];
   /** The judged answers, by learner. */
   readonly answers: ReadonlyMap<string, readonly AnswerFile[]>;
@@ -85,7 +87,7 @@ export interface Batch {
 export interface UnclearFile {
   readonly learner: string;
   readonly name: string;
-  /** Exercises that it may answer. */
+  /** The ids of the exercises that the file may answer. */
   readonly perhaps: readonly string[];
 }
 
@@ -93,8 +95,9 @@ export interface UnclearFile {
 export type Resemblance = ReadonlyMap<string, readonly KnownMistake[]>;
 
 export interface KnownMistake {
-  /** In one sentence. */
+  /** Describes the mistake in one sentence. */
   readonly mistake: string;
+  /** The names of the failing checks, one per line. */
   readonly failing: string;
   /** The failing checks with their messages. */
   readonly found: string;
@@ -105,7 +108,7 @@ export class WeakSandbox extends Error {
   override readonly name = "WeakSandbox";
 }
 
-interface Work {
+interface BatchContext {
   readonly options: BatchOptions;
   readonly sandbox: Sandbox;
   readonly scratch: string;
@@ -121,50 +124,50 @@ interface Work {
  * @throws WeakSandbox if bubblewrap does not work here and a weaker sandbox is not allowed
  */
 export async function gradeBatch(options: BatchOptions): Promise<Batch> {
-  const begin = performance.now();
+  const startMs = performance.now();
   const scratch = await mkdtemp(join(tmpdir(), "distlab-grade-"));
   try {
-    const sandbox = strongEnough(findSandbox(scratch, options.level), options.allowWeakSandbox === true);
+    const sandbox = requireStrongSandbox(findSandbox(scratch, options.level), options.allowWeakSandbox === true);
     const { submissions, exercises, remarks } = await readSubmissions(options.paths, courseOf(options));
     const judges = await judgesFor(exercises, options, scratch);
     const fileOf = fileNames(submissions.map(({ learner }) => learner));
-    const work: Work = { options, sandbox, scratch, judges, judged: new Map(), fileOf, turns: new Turns() };
+    const context: BatchContext = { options, sandbox, scratch, judges, judged: new Map(), fileOf, turns: new Turns() };
     await mkdir(join(options.out, "results"), { recursive: true });
-    const results = await gradeAll(submissions, work);
-    const finished = new Set(results.map(({ learner }) => learner));
-    const left = submissions.flatMap(({ learner }) => (finished.has(learner) ? [] : [learner]));
-    const scored: Batch = {
+    const results = await gradeAll(submissions, context);
+    const gradedLearners = new Set(results.map(({ learner }) => learner));
+    const ungraded = submissions.flatMap(({ learner }) => (gradedLearners.has(learner) ? [] : [learner]));
+    const batch: Batch = {
       sandbox,
       results,
       resemblance: new Map(),
-      remarks: left.length === 0 ? remarks : [interruption(left), ...remarks],
-      missing: left.length,
-      ungraded: left,
+      remarks: ungraded.length === 0 ? remarks : [interruptionRemark(ungraded), ...remarks],
+      missing: ungraded.length,
+      ungraded,
       unclear: submissions.flatMap(({ learner, unclear }) => unclear.map((file) => ({ learner, ...file }))),
       answers: new Map(submissions.map(({ learner, answers }) => [learner, answers])),
       stubOf: (id) => textOf(exerciseFiles(options.root, id).stub) ?? "",
-      milliseconds: Math.round(performance.now() - begin),
+      milliseconds: Math.round(performance.now() - startMs),
     };
-    const failed = partlyFailed(results, work);
-    if (failed.length > 0) await options.onScores?.(scored);
-    const known = await pLimit(Math.max(1, options.jobs)).map(
-      failed,
-      async ([id, judge]) => [id, await mistakes(id, judge, work)] as const,
+    const failedExercises = partlyFailedExercises(results, context);
+    if (failedExercises.length > 0) await options.onScores?.(batch);
+    const knownMistakes = await pLimit(Math.max(1, options.jobs)).map(
+      failedExercises,
+      async ([id, judge]) => [id, await judgeKnownMistakes(id, judge, context)] as const,
     );
-    return { ...scored, resemblance: new Map(known), milliseconds: Math.round(performance.now() - begin) };
+    return { ...batch, resemblance: new Map(knownMistakes), milliseconds: Math.round(performance.now() - startMs) };
   } finally {
     await rm(scratch, { recursive: true, force: true, maxRetries: 5 });
   }
 }
 
 /** The remark about an interrupted batch, whose reports would otherwise look complete. */
-function interruption(left: readonly string[]): string {
-  const some = left.slice(0, 5).join(", ");
-  const names = left.length > 5 ? `${some} and ${left.length - 5} more` : some;
+function interruptionRemark(ungraded: readonly string[]): string {
+  const firstNames = ungraded.slice(0, 5).join(", ");
+  const names = ungraded.length > 5 ? `${firstNames} and ${ungraded.length - 5} more` : firstNames;
   return `Grading was interrupted, so these submissions are missing: ${names}. Run the same command with --resume to grade them`;
 }
 
-function strongEnough(sandbox: Sandbox, weakAllowed: boolean): Sandbox {
+function requireStrongSandbox(sandbox: Sandbox, weakAllowed: boolean): Sandbox {
   if (sandbox.level === "bubblewrap" || weakAllowed) return sandbox;
   throw new WeakSandbox(
     `only the sandbox level "${sandbox.level}" works here: ${sandbox.description}.\n${strongerSandbox()}\n` +
@@ -178,12 +181,12 @@ const checksPath = ({ root, checksOf }: BatchOptions, id: string): string =>
 function courseOf(options: BatchOptions): Course {
   const { root, exercises, oneLearner = false, isLearner, exerciseOf } = options;
   const ids = exerciseIds(root);
-  const clues = { ...(isLearner && { isLearner }), ...(exerciseOf && { exerciseOf }) };
-  if (exercises === undefined) return { root, ids, oneLearner, ...clues };
+  const matchers = { ...(isLearner && { isLearner }), ...(exerciseOf && { exerciseOf }) };
+  if (exercises === undefined) return { root, ids, oneLearner, ...matchers };
   for (const id of exercises) {
     if (!existsSync(checksPath(options, id))) throw new Error(`there is no exercise "${id}" with checks`);
   }
-  return { root, ids: [...new Set([...ids, ...exercises])], exercises, oneLearner, ...clues };
+  return { root, ids: [...new Set([...ids, ...exercises])], exercises, oneLearner, ...matchers };
 }
 
 async function judgesFor(
@@ -199,16 +202,16 @@ async function judgesFor(
 }
 
 /** A fixed number of workers take the next submission each; the order of the results is that of the submissions. */
-async function gradeAll(submissions: readonly Submission[], work: Work): Promise<SubmissionResult[]> {
-  const { jobs, onProgress } = work.options;
-  const isStopped = (): boolean => work.options.signal?.aborted === true;
+async function gradeAll(submissions: readonly Submission[], context: BatchContext): Promise<SubmissionResult[]> {
+  const { jobs, onProgress } = context.options;
+  const isStopped = (): boolean => context.options.signal?.aborted === true;
   const results: SubmissionResult[] = [];
   let [next, done] = [0, 0];
   const worker = async (): Promise<void> => {
     while (next < submissions.length && !isStopped()) {
       const index = next;
       next += 1;
-      const result = await gradedOnce(submissions[index]!, work);
+      const result = await gradeOrResume(submissions[index]!, context);
       results[index] = result;
       done += 1;
       onProgress?.(done, submissions.length, result);
@@ -218,84 +221,89 @@ async function gradeAll(submissions: readonly Submission[], work: Work): Promise
   return results.filter((result) => result !== undefined);
 }
 
-async function gradedOnce(submission: Submission, work: Work): Promise<SubmissionResult> {
-  const path = join(work.options.out, "results", `${work.fileOf(submission.learner)}.json`);
-  const version = versionOf(submission, work);
-  const before = work.options.resume === true ? await earlier<Kept>(path, version) : null;
-  if (before !== null && !before.result.exercises.some(({ unjudged }) => unjudged)) {
-    const remarks = [...submission.remarks, ...(before.judging ?? [])];
-    return described({ ...before.result, remarks }, submission);
+/** Grades a submission and stores the result. With `resume`, reuses a stored result that is still valid. */
+async function gradeOrResume(submission: Submission, context: BatchContext): Promise<SubmissionResult> {
+  const path = join(context.options.out, "results", `${context.fileOf(submission.learner)}.json`);
+  const version = inputHashOf(submission, context);
+  const stored = context.options.resume === true ? await readStored<StoredResult>(path, version) : null;
+  if (stored !== null && !stored.result.exercises.some(({ unjudged }) => unjudged)) {
+    const remarks = [...submission.remarks, ...(stored.judging ?? [])];
+    return described({ ...stored.result, remarks }, submission);
   }
-  const result = described(await graded(submission, work), submission);
-  const judging = result.remarks?.slice(submission.remarks.length) ?? [];
-  await writeAtomically(path, `${JSON.stringify({ version, result, judging }, null, 2)}\n`);
+  const result = described(await gradeSubmission(submission, context), submission);
+  const judgingRemarks = result.remarks?.slice(submission.remarks.length) ?? [];
+  await writeAtomically(path, `${JSON.stringify({ version, result, judging: judgingRemarks }, null, 2)}\n`);
   return result;
 }
 
 /** Marks missing and unchanged answers, and adds the submission time. Results stored by earlier versions lack these. */
-export function described(given: SubmissionResult, submission: Submission): SubmissionResult {
+export function described(original: SubmissionResult, submission: Submission): SubmissionResult {
   const { answers, unchanged, handedIn, isLate } = submission;
-  const { handedIn: _earlier, late: _before, ...result } = given;
-  const exercises = result.exercises.map((one) => {
-    if (!answers.some(({ id }) => id === one.id)) return { ...one, missing: true as const };
-    return unchanged.includes(one.id) ? { ...one, problems: [unchangedFile] } : one;
+  const { handedIn: _handedIn, late: _late, ...result } = original;
+  const exercises = result.exercises.map((exercise) => {
+    if (!answers.some(({ id }) => id === exercise.id)) return { ...exercise, missing: true as const };
+    return unchanged.includes(exercise.id) ? { ...exercise, problems: [unchangedFile] } : exercise;
   });
   const late = isLate === true ? { late: "yes" } : {};
   return { ...result, exercises, ...late, ...(handedIn === undefined ? {} : { handedIn }) };
 }
 
 /** A learner's stored result, for `--resume`. */
-interface Kept {
+interface StoredResult {
+  /** A hash of everything that the result depends on. */
   readonly version: string;
   readonly result: SubmissionResult;
   /** The remarks about judging. Remarks about files are regenerated in each run. */
   readonly judging?: readonly string[];
 }
 
-async function earlier<Stored extends { readonly version: string }>(
+async function readStored<Stored extends { readonly version: string }>(
   path: string,
   version: string,
 ): Promise<Stored | null> {
   try {
-    const kept = JSON.parse(await readFile(path, "utf8")) as Stored;
-    return kept.version === version ? kept : null;
+    const stored = JSON.parse(await readFile(path, "utf8")) as Stored;
+    return stored.version === version ? stored : null;
   } catch {
     // The file is missing or truncated.
     return null;
   }
 }
 
-function versionOf({ learner, answers, problems }: Submission, { judges, sandbox, options }: Work): string {
+function inputHashOf({ learner, answers, problems }: Submission, { judges, sandbox, options }: BatchContext): string {
   const parts = [learner, sandbox.level, options.seedFrom ?? "", JSON.stringify(options.limits ?? {}), ...problems];
   for (const [id, { version, exercise }] of judges) {
     if (exercise.stages !== undefined) parts.push(`${exercise.stages.length} stages`);
-    const answer = answers.find((given) => given.id === id);
+    const answer = answers.find((candidate) => candidate.id === id);
     parts.push(id, version, answer === undefined ? "" : digest(answer.source));
   }
   return digest(parts.join("\n"));
 }
 
-async function graded({ learner, answers, problems, ...more }: Submission, work: Work): Promise<SubmissionResult> {
-  const begin = performance.now();
-  const remarks = [...more.remarks];
-  const given = [...work.judges].flatMap(([id, judge]) => {
-    const answer = answers.find((one) => one.id === id);
+async function gradeSubmission(
+  { learner, answers, problems, ...submission }: Submission,
+  context: BatchContext,
+): Promise<SubmissionResult> {
+  const startMs = performance.now();
+  const remarks = [...submission.remarks];
+  const jobs = [...context.judges].flatMap(([id, judge]) => {
+    const answer = answers.find((candidate) => candidate.id === id);
     return answer === undefined ? [] : [{ answer, judge }];
   });
-  const verdicts = await verdictsOn(given, work, settings(work, learner));
-  const exercises = [...work.judges].map(([id, { exercise }]): ExerciseResult => {
+  const verdicts = await judgeWithCache(jobs, context, judgeSettingsFor(context, learner));
+  const exercises = [...context.judges].map(([id, { exercise }]): ExerciseResult => {
     const verdict = verdicts.get(id);
     if (verdict === undefined) {
-      const why = answers.length === 0 ? problems[0] : undefined;
-      return exerciseResult(exercise, [], { problems: [why ?? "nothing was handed in"] });
+      const reason = answers.length === 0 ? problems[0] : undefined;
+      return exerciseResult(exercise, [], { problems: [reason ?? "nothing was handed in"] });
     }
     remarks.push(...verdict.remarks);
     return verdict.result;
   });
   const sum = (field: "score" | "maxScore"): number =>
-    exercises.reduce((sofar, exercise) => sofar + exercise[field], 0);
-  const milliseconds = Math.round(performance.now() - begin);
-  const { level } = work.sandbox;
+    exercises.reduce((total, exercise) => total + exercise[field], 0);
+  const milliseconds = Math.round(performance.now() - startMs);
+  const { level } = context.sandbox;
   const [score, maxScore] = [sum("score"), sum("maxScore")];
   return { learner, sandbox: level, score, maxScore, exercises, problems, remarks, milliseconds };
 }
@@ -304,36 +312,39 @@ async function graded({ learner, answers, problems, ...more }: Submission, work:
  * The verdicts on one learner's answers, by exercise. Identical answers share a verdict, unless it reports a problem
  * such as a syntax error, whose message names the learner's own file.
  */
-async function verdictsOn(
-  given: readonly Given[],
-  { judged }: Work,
-  how: JudgeSettings,
+async function judgeWithCache(
+  jobs: readonly Given[],
+  { judged: verdictCache }: BatchContext,
+  settings: JudgeSettings,
 ): Promise<ReadonlyMap<string, Verdict>> {
-  const keyOf = ({ answer }: Given): string => [answer.id, how.seedOffset, digest(answer.source)].join(" ");
-  const fresh = given.filter((one) => !judged.has(keyOf(one)));
-  if (fresh.length > 0) {
-    const all = judgeAnswers(fresh, how);
-    for (const [index, one] of fresh.entries())
-      judged.set(
-        keyOf(one),
-        verdictOr(
-          one,
-          all.then((some) => some[index]!),
+  const keyOf = ({ answer }: Given): string => [answer.id, settings.seedOffset, digest(answer.source)].join(" ");
+  const uncachedJobs = jobs.filter((job) => !verdictCache.has(keyOf(job)));
+  if (uncachedJobs.length > 0) {
+    const pendingVerdicts = judgeAnswers(uncachedJobs, settings);
+    for (const [index, job] of uncachedJobs.entries())
+      verdictCache.set(
+        keyOf(job),
+        verdictOrUnjudged(
+          job,
+          pendingVerdicts.then((newVerdicts) => newVerdicts[index]!),
         ),
       );
   }
   const verdicts = new Map<string, Verdict>();
-  for (const one of given) {
-    const before = await judged.get(keyOf(one))!;
-    const isTheirs = fresh.includes(one) || before.result.problems.length === 0 || before.remarks.length > 0;
-    const verdict = isTheirs ? before : await verdictOr(one, judgeAnswer(one.answer, one.judge, how));
-    verdicts.set(one.answer.id, verdict);
+  for (const job of jobs) {
+    const cachedVerdict = await verdictCache.get(keyOf(job))!;
+    const isReusable =
+      uncachedJobs.includes(job) || cachedVerdict.result.problems.length === 0 || cachedVerdict.remarks.length > 0;
+    const verdict = isReusable
+      ? cachedVerdict
+      : await verdictOrUnjudged(job, judgeAnswer(job.answer, job.judge, settings));
+    verdicts.set(job.answer.id, verdict);
   }
   return verdicts;
 }
 
 /** Turns an error of the grader or the machine into an unjudged result, so that the batch continues. */
-async function verdictOr({ judge }: Given, verdict: Promise<Verdict>): Promise<Verdict> {
+async function verdictOrUnjudged({ judge }: Given, verdict: Promise<Verdict>): Promise<Verdict> {
   try {
     return await verdict;
   } catch (error) {
@@ -342,37 +353,37 @@ async function verdictOr({ judge }: Given, verdict: Promise<Verdict>): Promise<V
   }
 }
 
-function settings({ options, sandbox, scratch, turns }: Work, learner: string): JudgeSettings {
+function judgeSettingsFor({ options, sandbox, scratch, turns: lock }: BatchContext, learner: string): JudgeSettings {
   const { root, limits = defaultLimits, checkMs = 40_000, seedFrom, stage } = options;
   const seedOffset = seedFrom === undefined ? 0 : seedOffsetOf(seedFrom, learner);
-  // The same time as in the learner's own check.
+  // An exercise with stages gets the same time limit as when learners check it themselves.
   const wallMs = timeLimitMs({ stages: [] });
   const withStages = { limits: options.limits ?? { ...limits, wallMs }, checkMs: options.checkMs ?? wallMs / 3 };
-  return { root, scratch, sandbox, limits, seedOffset, checkMs, withStages, stage, drawings: "smallest", turns };
+  return { root, scratch, sandbox, limits, seedOffset, checkMs, withStages, stage, drawings: "smallest", turns: lock };
 }
 
-/** A whole number below 2^30 for each pair of text and learner. */
+/** Hashes a salt and a learner's name to a seed offset below 2^30. */
 export function seedOffsetOf(seedFrom: string, learner: string): number {
   return createHash("sha256").update(`${seedFrom}\n${learner}`).digest().readUInt32BE(0) >>> 2;
 }
 
 /** A safe file name for a learner's name. */
 export function fileName(learner: string): string {
-  const plain = learner
+  const safeName = learner
     .replaceAll(/[^\p{L}\p{N} ._()-]/gu, "_")
     .replace(/^\.+/, "_")
     .slice(0, 80);
-  return plain === learner ? plain : `${plain}-${digest(learner).slice(0, 8)}`;
+  return safeName === learner ? safeName : `${safeName}-${digest(learner).slice(0, 8)}`;
 }
 
 /** File names for a whole class, distinct even on file systems that ignore case or Unicode normalisation. */
 export function fileNames(learners: readonly string[]): (learner: string) => string {
   const names = new Map<string, string>();
-  const taken = new Set<string>();
+  const usedNames = new Set<string>();
   for (const learner of learners) {
-    const plain = fileName(learner);
-    const name = taken.has(foldedName(plain)) ? `${plain}-${digest(learner).slice(0, 8)}` : plain;
-    taken.add(foldedName(name));
+    const safeName = fileName(learner);
+    const name = usedNames.has(foldedName(safeName)) ? `${safeName}-${digest(learner).slice(0, 8)}` : safeName;
+    usedNames.add(foldedName(name));
     names.set(learner, name);
   }
   return (learner) => names.get(learner) ?? fileName(learner);
@@ -393,7 +404,10 @@ export const failingWords = ({ checks }: ExerciseResult): string =>
     .join("\n");
 
 /** The exercises for which some answer has partial points. Known mistakes are judged only for these. */
-function partlyFailed(results: readonly SubmissionResult[], { judges }: Work): readonly (readonly [string, Judge])[] {
+function partlyFailedExercises(
+  results: readonly SubmissionResult[],
+  { judges }: BatchContext,
+): readonly (readonly [string, Judge])[] {
   const answers = results.flatMap(({ exercises }) => exercises);
   const ids = new Set(
     answers.filter(({ score, passed, unjudged }) => score > 0 && !passed && !unjudged).map(({ id }) => id),
@@ -402,29 +416,29 @@ function partlyFailed(results: readonly SubmissionResult[], { judges }: Work): r
   return [...judges].filter(([id, { exercise }]) => ids.has(id) && exercise.stages === undefined);
 }
 
-/** Cached results of the known mistakes, for `--resume`: judging them takes longer than a late answer. */
-interface KeptMistakes {
+/** Cached results of the known mistakes, so that `--resume` for one late submission need not judge them again. */
+interface StoredMistakes {
   readonly version: string;
   readonly known: readonly KnownMistake[];
 }
 
-async function mistakes(id: string, judge: Judge, work: Work): Promise<readonly KnownMistake[]> {
-  const { root, mutantsOf } = work.options;
-  const known: KnownMistake[] = [];
-  const same = { ...settings(work, ""), seedOffset: 0, drawings: "none" } as const;
+async function judgeKnownMistakes(id: string, judge: Judge, context: BatchContext): Promise<readonly KnownMistake[]> {
+  const { root, mutantsOf } = context.options;
+  const knownMistakes: KnownMistake[] = [];
+  const settings = { ...judgeSettingsFor(context, ""), seedOffset: 0, drawings: "none" } as const;
   // Unreadable mutants are skipped here; `npm run mutants` reports them.
   const { mutants } = readMutants(root, id, mutantsOf?.(id));
-  const path = join(work.options.out, ".known-mistakes", `${fileName(id)}.json`);
+  const path = join(context.options.out, ".known-mistakes", `${fileName(id)}.json`);
   const version = digest(JSON.stringify([judge.version, mutants.map(({ mistake, source }) => [mistake, source])]));
-  const before = work.options.resume === true ? await earlier<KeptMistakes>(path, version) : null;
-  if (before !== null) return before.known;
+  const stored = context.options.resume === true ? await readStored<StoredMistakes>(path, version) : null;
+  if (stored !== null) return stored.known;
   for (const { name, mistake, source } of mutants) {
-    if (work.options.signal?.aborted === true) return known;
-    const { result } = await judgeAnswer({ id, name: `${name}.ts`, source: Buffer.from(source) }, judge, same);
+    if (context.options.signal?.aborted === true) return knownMistakes;
+    const { result } = await judgeAnswer({ id, name: `${name}.ts`, source: Buffer.from(source) }, judge, settings);
     if (!result.passed && !result.unjudged)
-      known.push({ mistake, failing: failingChecks(result), found: failingWords(result) });
+      knownMistakes.push({ mistake, failing: failingChecks(result), found: failingWords(result) });
   }
   await mkdir(dirname(path), { recursive: true });
-  await writeAtomically(path, JSON.stringify({ version, known } satisfies KeptMistakes));
-  return known;
+  await writeAtomically(path, JSON.stringify({ version, known: knownMistakes } satisfies StoredMistakes));
+  return knownMistakes;
 }

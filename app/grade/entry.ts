@@ -12,10 +12,10 @@ import type { Exercise } from "../../lib/grade/exercise";
 import { exerciseModule } from "../../lib/grade/modules";
 import { digest } from "../work/disk/files";
 
-/** An exercise that can be judged. */
+/** An exercise together with the bundled program that runs its checks. */
 export interface Judge {
   readonly exercise: Exercise;
-  /** The program, an absolute path. It judges the answers to all exercises that it was made for. */
+  /** The program's absolute path. Exercises that were bundled together share one program. */
   readonly entry: string;
   /** A hash of the checks, the library and the judge. A change invalidates stored results. */
   readonly version: string;
@@ -28,10 +28,10 @@ export async function makeJudge(root: string, checks: string, scratch: string): 
 }
 
 /**
- * One program for several exercises, so that a learner's answers are judged in one process.
+ * Bundles one program for several exercises, so that a learner's answers are judged in one process.
  * @param root the course's folder
  * @param checks the files with the exercises' checks
- * @param scratch where the program is put
+ * @param scratch the temporary folder to write the program to
  * @throws Error when checks do not compile or export no exercise
  */
 export async function makeJudges(root: string, checks: readonly string[], scratch: string): Promise<readonly Judge[]> {
@@ -49,7 +49,7 @@ export async function makeJudges(root: string, checks: readonly string[], scratc
     format: "cjs",
     target: "node20.19",
     minifySyntax: true,
-    plugins: [exerciseModules(root, checks), withoutCharts(root), onlyWhatIsUsed(root)],
+    plugins: [exerciseModules(root, checks), omitUnusedPackages(root), onlyWhatIsUsed(root)],
     logLevel: "silent",
   });
   const text = outputFiles[0]!.text;
@@ -77,17 +77,17 @@ const exerciseModules = (root: string, checks: readonly string[]): Plugin => ({
 });
 
 /** Packages of several megabytes that no check uses. */
-const neverUsed = /^(vega|vega-lite|esbuild|typescript)(\/|$)/;
+const unusedPackagePattern = /^(vega|vega-lite|esbuild|typescript)(\/|$)/;
 
 /** Leaves out unused packages, since every judge process parses the whole bundle. */
-const withoutCharts = (root: string): Plugin => ({
+const omitUnusedPackages = (root: string): Plugin => ({
   name: "without-charts",
   setup({ onResolve, onLoad }) {
-    const leftOut = { namespace: "left-out", sideEffects: false };
-    onResolve({ filter: neverUsed }, ({ path }) => ({ path, ...leftOut }));
-    // seedrandom's source of entropy. Checks must be deterministic.
+    const emptyModule = { namespace: "left-out", sideEffects: false };
+    onResolve({ filter: unusedPackagePattern }, ({ path }) => ({ path, ...emptyModule }));
+    // Omit `crypto`, which seedrandom imports only for entropy: checks must be deterministic.
     onResolve({ filter: /^crypto$/ }, ({ path, importer }) =>
-      importer.includes("seedrandom") ? { path, ...leftOut } : undefined,
+      importer.includes("seedrandom") ? { path, ...emptyModule } : undefined,
     );
     onLoad({ filter: /.*/, namespace: "left-out" }, () => ({ contents: "module.exports = {};", loader: "js" }));
     onResolve({ filter: /^distlab$/ }, () => ({ path: join(root, "lib/index.ts"), sideEffects: false }));

@@ -17,7 +17,7 @@ export interface Task extends Omit<Judgement, "script"> {
   readonly answers: readonly Answered[];
 }
 
-/** An answer, as `bundleAnswer` made it. */
+/** An answer, compiled into one script by `bundleAnswer`. */
 export interface Answered {
   /** The exercise's id. */
   readonly id: string;
@@ -29,11 +29,11 @@ export type ReportLine = Told & {
   readonly nonce: string;
   /** The exercise's id. */
   readonly id: string;
-  /** Milliseconds since its judging began. */
+  /** Milliseconds since the judge began to check this answer. */
   readonly after: number;
 };
 
-const channel = 3;
+const reportFd = 3;
 
 /**
  * V8 flags. Most judges end within a second, and by default spend a third of it on JIT optimisation, so its threshold
@@ -48,15 +48,15 @@ export function serve(exercises: readonly Exercise[]): void {
   process.on("unhandledRejection", () => undefined);
   // `process.memoryUsage` fails without /proc, and explorations call it to watch their memory limit.
   Object.defineProperty(process, "memoryUsage", { value: memoryUsage });
-  const { nonce, answers, ...judgement } = JSON.parse(readFileSync(0, "utf8")) as Task;
+  const { nonce, answers, ...settings } = JSON.parse(readFileSync(0, "utf8")) as Task;
   for (const { id, script } of answers) {
-    const begin = performance.now();
+    const startMs = performance.now();
     judgeScript(
       exercises.find((exercise) => exercise.id === id)!,
-      { ...judgement, script },
-      (told) => {
-        const line: ReportLine = { nonce, id, after: Math.round(performance.now() - begin), ...told };
-        write(`${JSON.stringify(line)}\n`);
+      { ...settings, script },
+      (message) => {
+        const line: ReportLine = { nonce, id, after: Math.round(performance.now() - startMs), ...message };
+        writeReport(`${JSON.stringify(line)}\n`);
       },
     );
   }
@@ -68,11 +68,11 @@ function memoryUsage(): NodeJS.MemoryUsage {
   return { rss: heapTotal + external, heapTotal, heapUsed, external, arrayBuffers: external };
 }
 
-function write(text: string): void {
+function writeReport(text: string): void {
   const bytes = Buffer.from(text);
-  for (let at = 0; at < bytes.length;) {
+  for (let offset = 0; offset < bytes.length;) {
     try {
-      at += writeSync(channel, bytes, at);
+      offset += writeSync(reportFd, bytes, offset);
     } catch (error) {
       // EAGAIN: the pipe is full, so retry.
       if ((error as NodeJS.ErrnoException).code !== "EAGAIN") throw error;

@@ -17,7 +17,7 @@ import { Turns } from "./turns";
 
 /** An answer that was handed in. */
 export interface AnswerFile {
-  /** `NN-slug/name`. */
+  /** The exercise's id, `NN-slug/name`. */
   readonly id: string;
   /** The file's name in messages. */
   readonly name: string;
@@ -26,7 +26,7 @@ export interface AnswerFile {
   readonly modified?: number;
   /** The submission's download time, if the platform gives no submission time. */
   readonly downloaded?: number;
-  /** The members, if the platform marks it as a group submission. */
+  /** The group's members, if the learning platform marks this as a group submission. */
   readonly group?: readonly string[];
 }
 
@@ -42,6 +42,7 @@ export interface JudgeSettings {
   readonly withStages?: Pick<JudgeSettings, "limits" | "checkMs">;
   /** For exercises with stages, the last stage that counts. Default: all. */
   readonly stage?: number | undefined;
+  /** Whether the smallest failing run is drawn for the feedback. */
   readonly drawings: "none" | "smallest";
   /** The lock shared with concurrent judges. Default: a new one. */
   readonly turns?: Turns;
@@ -67,28 +68,28 @@ export async function judgeAnswer(answer: AnswerFile, judge: Judge, settings: Ju
 
 /**
  * Judges one learner's answers in a single process, which halves the time; their judges must share one program. Never
- * rejects because of an answer. If the process ends early, each answer is judged in its own. One that hits the time or
- * memory limit is retried with nothing else running. After a second timeout, it is marked as unjudged.
+ * rejects because of an answer. If the process ends early, each answer gets a separate process. An answer that hits the
+ * time or memory limit is retried with nothing else running, and marked as unjudged after a second timeout.
  */
-export async function judgeAnswers(given: readonly Given[], settings: JudgeSettings): Promise<readonly Verdict[]> {
-  const begin = performance.now();
-  const { root, turns = new Turns() } = settings;
+export async function judgeAnswers(jobs: readonly Given[], settings: JudgeSettings): Promise<readonly Verdict[]> {
+  const startMs = performance.now();
+  const { root, turns: lock = new Turns() } = settings;
   const bundles = await Promise.all(
-    given.map(({ answer: { source, name }, judge: { exercise } }) =>
+    jobs.map(({ answer: { source, name }, judge: { exercise } }) =>
       bundleAnswer({ source, name, root, imports: exercise.imports ?? [], exports: exercise.exports }),
     ),
   );
-  const bundlingMs = (performance.now() - begin) / given.length;
+  const bundlingMs = (performance.now() - startMs) / jobs.length;
   // An answer with stages has a process and limits of its own.
   const answers = bundles.flatMap((bundle, index) =>
-    bundle.kind === "refused" || given[index]!.judge.exercise.stages !== undefined
+    bundle.kind === "refused" || jobs[index]!.judge.exercise.stages !== undefined
       ? []
-      : [{ id: given[index]!.judge.exercise.id, script: bundle.script }],
+      : [{ id: jobs[index]!.judge.exercise.id, script: bundle.script }],
   );
-  const entry = given[0]!.judge.entry;
-  const together = answers.length > 1 ? await turns.beside(() => judgedTogether(entry, answers, settings)) : null;
+  const entry = jobs[0]!.judge.entry;
+  const sharedReports = answers.length > 1 ? await lock.beside(() => judgeTogether(entry, answers, settings)) : null;
   const verdicts: Verdict[] = [];
-  for (const [index, { answer, judge }] of given.entries()) {
+  for (const [index, { answer, judge }] of jobs.entries()) {
     const { exercise } = judge;
     const bundle = bundles[index]!;
     if (bundle.kind === "refused") {
@@ -96,11 +97,12 @@ export async function judgeAnswers(given: readonly Given[], settings: JudgeSetti
       verdicts.push({ result, remarks: [] });
       continue;
     }
-    const own = exercise.stages === undefined ? settings : { ...settings, ...settings.withStages };
-    const alone = (): Promise<Report> => judgedAlone(entry, { id: exercise.id, script: bundle.script }, own);
-    const first = together?.get(exercise.id) ?? (await turns.beside(alone));
-    const last = first.unfinished.length === 0 ? first : await turns.alone(alone);
-    verdicts.push(verdictOf(exercise, answer, last, bundlingMs));
+    const answerSettings = exercise.stages === undefined ? settings : { ...settings, ...settings.withStages };
+    const runSeparately = (): Promise<Report> =>
+      judgeSeparately(entry, { id: exercise.id, script: bundle.script }, answerSettings);
+    const firstReport = sharedReports?.get(exercise.id) ?? (await lock.beside(runSeparately));
+    const finalReport = firstReport.unfinished.length === 0 ? firstReport : await lock.alone(runSeparately);
+    verdicts.push(verdictOf(exercise, answer, finalReport, bundlingMs));
   }
   return verdicts;
 }
@@ -108,42 +110,48 @@ export async function judgeAnswers(given: readonly Given[], settings: JudgeSetti
 function verdictOf(exercise: Exercise, { source }: AnswerFile, report: Report, bundlingMs: number): Verdict {
   const { results, printed, problems, unfinished, milliseconds } = report;
   const remarks: string[] = [];
-  const open = unjudgedBy(unfinished);
+  const unjudgedFlag = unjudgedBy(unfinished);
   if (unfinished.length > 0) {
-    const why = `${unfinished.join("; ")}, twice, the second time with nothing else running`;
+    const reason = `${unfinished.join("; ")}, twice, the second time with nothing else running`;
     problems.push(
-      `ended by this machine's limits: ${why}. This is no verdict on the answer. ${open.unjudged ? "It has to be graded again" : "The checks that finished count"}`,
+      `ended by this machine's limits: ${reason}. This is no verdict on the answer. ${unjudgedFlag.unjudged ? "It has to be graded again" : "The checks that finished count"}`,
     );
     remarks.push(
-      `Some checks of ${exercise.id} did not finish (${why}); ${open.unjudged ? "grade again with --resume, or " : ""}look at this answer yourself`,
+      `Some checks of ${exercise.id} did not finish (${reason}); ${unjudgedFlag.unjudged ? "grade again with --resume, or " : ""}look at this answer yourself`,
     );
   }
-  const took = { milliseconds: Math.round(bundlingMs + milliseconds) };
-  const result = exerciseResult(exercise, results, { problems, printed, ...open, ...took, ...startedFrom(source) });
+  const timing = { milliseconds: Math.round(bundlingMs + milliseconds) };
+  const result = exerciseResult(exercise, results, {
+    problems,
+    printed,
+    ...unjudgedFlag,
+    ...timing,
+    ...startedFrom(source),
+  });
   if (result.startedFrom !== undefined)
     remarks.push(`The answer to ${exercise.id} goes on from the course's solution of stage ${result.startedFrom}`);
   return { result, remarks };
 }
 
 /** Judges several answers in one process. Returns the reports by exercise, or null if it ended early. */
-async function judgedTogether(
+async function judgeTogether(
   entry: string,
   answers: readonly Answered[],
   settings: JudgeSettings,
 ): Promise<ReadonlyMap<string, Report> | null> {
-  const { judged, nonce } = await judgedBy(entry, answers, settings);
-  const reports = answers.map(({ id }) => [id, readReport(judged.report, nonce, id)] as const);
-  return judged.ending.kind === "done" && reports.every(([, { isDone }]) => isDone) ? new Map(reports) : null;
+  const { judged: output, nonce } = await runTask(entry, answers, settings);
+  const reports = answers.map(({ id }) => [id, parseReport(output.report, nonce, id)] as const);
+  return output.ending.kind === "done" && reports.every(([, { isDone }]) => isDone) ? new Map(reports) : null;
 }
 
-async function judgedAlone(entry: string, answer: Answered, settings: JudgeSettings): Promise<Report> {
-  const { judged, nonce } = await judgedBy(entry, [answer], settings);
-  const report = readReport(judged.report, nonce, answer.id);
-  if (!report.isDone || judged.ending.kind !== "done") noteEnding(judged, settings.limits, report);
+async function judgeSeparately(entry: string, answer: Answered, settings: JudgeSettings): Promise<Report> {
+  const { judged: output, nonce } = await runTask(entry, [answer], settings);
+  const report = parseReport(output.report, nonce, answer.id);
+  if (!report.isDone || output.ending.kind !== "done") recordEarlyExit(output, settings.limits, report);
   return report;
 }
 
-async function judgedBy(
+async function runTask(
   entry: string,
   answers: readonly Answered[],
   { seedOffset, checkMs: checkMsMax, drawings, sandbox, limits, scratch, stage }: JudgeSettings,
@@ -168,19 +176,19 @@ interface Report {
  * Parses a judge's report, ignoring lines without this run's nonce. A check's first result counts; an otherwise
  * identical second one may only add a drawing.
  */
-function readReport(text: string, nonce: string, id: string): Report {
+function parseReport(text: string, nonce: string, id: string): Report {
   const results = new Map<string, CheckResult>();
   const problems: string[] = [];
   const printed: string[] = [];
   const unfinished: string[] = [];
   let [isDone, milliseconds] = [false, 0];
-  for (const part of text.split("\n")) {
-    const line = lineOf(part, nonce);
+  for (const lineText of text.split("\n")) {
+    const line = parseReportLine(lineText, nonce);
     if (line?.id !== id) continue;
     milliseconds = line.after;
     if (line.kind === "result") {
       const first = results.get(line.result.name);
-      if (first === undefined || isDrawingOf(first, line.result)) results.set(line.result.name, line.result);
+      if (first === undefined || equalExceptDrawing(first, line.result)) results.set(line.result.name, line.result);
     }
     if (line.kind === "problem") problems.push(line.problem);
     if (line.kind === "unfinished") unfinished.push(line.what);
@@ -190,17 +198,17 @@ function readReport(text: string, nonce: string, id: string): Report {
   return { results: [...results.values()], problems, printed, unfinished, isDone, milliseconds };
 }
 
-function isDrawingOf(first: CheckResult, second: CheckResult): boolean {
+function equalExceptDrawing(first: CheckResult, second: CheckResult): boolean {
   return isDeepStrictEqual(withoutDrawing(first), withoutDrawing(second));
 }
 
 function withoutDrawing({ run, ...check }: CheckResult): object {
   if (run === undefined) return check;
-  const { bundle: _bundle, diagram: _diagram, ...words } = run;
-  return { ...check, run: words };
+  const { bundle: _bundle, diagram: _diagram, ...otherFields } = run;
+  return { ...check, run: otherFields };
 }
 
-function lineOf(text: string, nonce: string): ReportLine | null {
+function parseReportLine(text: string, nonce: string): ReportLine | null {
   if (!text.startsWith(`{"nonce":"${nonce}"`)) return null;
   try {
     return JSON.parse(text) as ReportLine;
@@ -211,15 +219,19 @@ function lineOf(text: string, nonce: string): ReportLine | null {
 }
 
 /** Records why the judge ended early. */
-function noteEnding({ ending, complaint }: Judged, limits: Limits, { problems, unfinished }: Report): void {
-  if (outOfMemory(ending, complaint)) unfinished.push(`the answer ${tookMemory(limits.memoryMb)}`);
+function recordEarlyExit(
+  { ending, complaint: stderr }: Judged,
+  limits: Limits,
+  { problems, unfinished }: Report,
+): void {
+  if (ranOutOfMemory(ending, stderr)) unfinished.push(`the answer ${tookMemory(limits.memoryMb)}`);
   else if (ending.kind === "stopped" && ending.why === "time")
     unfinished.push(`the answer ${tookLonger(limits.wallMs)}`);
   else if (ending.kind === "stopped") problems.push(`the answer made a report of more than ${limits.reportMb} MB`);
   else problems.push("the process in which the answer was judged ended early");
 }
 
-function outOfMemory(ending: Ending, complaint: string): boolean {
+function ranOutOfMemory(ending: Ending, stderr: string): boolean {
   if (ending.kind === "stopped") return ending.why === "memory";
-  return saysOutOfMemory(complaint);
+  return saysOutOfMemory(stderr);
 }

@@ -1,4 +1,4 @@
-/** The command `npm run mutants`. */
+/** `npm run mutants`: tests the exercises' checks against known wrong answers (mutants) and known right ones. */
 import { existsSync, writeFileSync } from "node:fs";
 import { relative } from "node:path";
 import { parseArgs } from "node:util";
@@ -29,7 +29,7 @@ Exit codes: 0 no problems · 1 problems found · 2 wrong usage`;
 const options = {
   show: { type: "boolean", default: false },
   only: { type: "string" },
-  // Accepted for existing scripts. The changed exercises are examined with all the others.
+  // `--changed` has no effect. It is accepted so that existing scripts still work.
   changed: { type: "boolean", default: false },
   json: { type: "boolean", default: false },
   help: { type: "boolean", short: "h", default: false },
@@ -37,24 +37,24 @@ const options = {
 
 /** @returns the exit code */
 export async function main(args: readonly string[], root: string): Promise<number> {
-  let typed;
+  let parsedArgs;
   try {
-    typed = parseArgs({ args: [...args], options, allowPositionals: true });
+    parsedArgs = parseArgs({ args: [...args], options, allowPositionals: true });
   } catch (error) {
     console.error(`${(error as Error).message}\n\n${help}`);
     return 2;
   }
-  const { values, positionals } = typed;
+  const { values, positionals } = parsedArgs;
   if (values.help) {
     console.log(help);
     return 0;
   }
-  const all = grading.exerciseIds(root);
-  const unknown = positionals.find((word) => !all.some((id) => id.startsWith(word)));
-  if (unknown !== undefined) {
-    const { stub, checks } = grading.exerciseFiles(root, unknown);
+  const allIds = grading.exerciseIds(root);
+  const unknownPrefix = positionals.find((prefix) => !allIds.some((id) => id.startsWith(prefix)));
+  if (unknownPrefix !== undefined) {
+    const { stub, checks } = grading.exerciseFiles(root, unknownPrefix);
     if (existsSync(stub)) console.error(`This exercise has no checks yet. Write them into ${relative(root, checks)}`);
-    else console.error(`No exercise's id begins with "${unknown}". The exercises are: ${all.join(", ")}`);
+    else console.error(`No exercise's id begins with "${unknownPrefix}". The exercises are: ${allIds.join(", ")}`);
     return 2;
   }
   if (values.only !== undefined && !["labs", "exercises"].includes(values.only)) {
@@ -62,18 +62,18 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     return 2;
   }
   const groupOf = (id: string): string => (grading.loadExercise(root, id).stages ? "labs" : "exercises");
-  const ids = all
-    .filter((id) => positionals.length === 0 || positionals.some((word) => id.startsWith(word)))
+  const ids = allIds
+    .filter((id) => positionals.length === 0 || positionals.some((prefix) => id.startsWith(prefix)))
     .filter((id) => values.only === undefined || values.only === groupOf(id));
   if (ids.length === 0 && values.only !== undefined) {
     console.error(`--only ${values.only} leaves nothing of "${positionals.join(" ")}" to test; leave --only out`);
     return 2;
   }
-  const examined = await examineAll(root, ids, values);
-  const total = totals(examined);
+  const examinations = await examineAll(root, ids, values);
+  const total = totalsOf(examinations);
   if (values.json) console.log(JSON.stringify(total));
   else console.log(`${total.killed} of ${total.total} wrong answers caught, ${total.falseAlarms} false alarms`);
-  return report(examined) > 0 ? 1 : 0;
+  return writeTestReport(examinations) > 0 ? 1 : 0;
 }
 
 async function examineAll(
@@ -82,67 +82,70 @@ async function examineAll(
   { json, show }: { readonly json: boolean; readonly show: boolean },
 ): Promise<Examined[]> {
   for (const id of ids) {
-    for (const news of await follow(root, id)) if (!json) console.log(news);
+    for (const message of await follow(root, id)) if (!json) console.log(message);
   }
-  const uncompiled = await typeFaults(root, ids);
-  return twoLanes.map(ids, async (id) => {
-    const judged = await examine(root, id, show);
-    const one = { ...judged, missing: [...judged.missing, ...(uncompiled.get(id) ?? [])] };
-    if (!json) console.log(show ? shown(one) : told(one));
-    return one;
+  const typeErrors = await typeFaults(root, ids);
+  return concurrencyLimit.map(ids, async (id) => {
+    const checkResults = await examine(root, id, show);
+    const examination = { ...checkResults, missing: [...checkResults.missing, ...(typeErrors.get(id) ?? [])] };
+    if (!json) console.log(show ? formatFeedback(examination) : formatSummary(examination));
+    return examination;
   });
 }
 
-/** Two exercises at a time. */
-const twoLanes = pLimit(2);
+const concurrencyLimit = pLimit(2);
 
-const answers = ({ stub, wrong, right }: Examined): readonly Judged[] => [stub, ...wrong, ...right];
+const answersOf = ({ stub, wrong, right }: Examined): readonly Judged[] => [stub, ...wrong, ...right];
 
-function faultsOf(examined: Examined): readonly string[] {
-  const judged = answers(examined).flatMap(({ where, fault }) => (fault === undefined ? [] : [`${where} ${fault}`]));
-  return [...examined.unread, ...examined.missing, ...judged];
+function problemsOf(examination: Examined): readonly string[] {
+  const answerProblems = answersOf(examination).flatMap(({ where, fault: problem }) =>
+    problem === undefined ? [] : [`${where} ${problem}`],
+  );
+  return [...examination.unread, ...examination.missing, ...answerProblems];
 }
 
-function told(examined: Examined): string {
-  const { id, wrong, right } = examined;
-  const lines = faultsOf(examined).map((fault) => `✗ ${fault}`);
+function formatSummary(examination: Examined): string {
+  const { id, wrong, right } = examination;
+  const lines = problemsOf(examination).map((problem) => `✗ ${problem}`);
   return [...lines, `${id}: ${wrong.length} wrong answers, ${right.length} right ones`].join("\n");
 }
 
 /** Formats the feedback that a learner would get for each mistake. */
-function shown(examined: Examined): string {
-  const parts = examined.wrong.map(({ mutant, result }) => {
-    const first = result.checks.find(({ passed }) => !passed);
-    const said = first === undefined ? "  passes all checks" : indented(grading.explainCheck(first));
-    return `${mutant!.name}: ${mutant!.mistake}\n${said}`;
+function formatFeedback(examination: Examined): string {
+  const parts = examination.wrong.map(({ mutant, result }) => {
+    const firstFailure = result.checks.find(({ passed }) => !passed);
+    const feedback = firstFailure === undefined ? "  passes all checks" : indent(grading.explainCheck(firstFailure));
+    return `${mutant!.name}: ${mutant!.mistake}\n${feedback}`;
   });
-  return [`── ${examined.id}`, ...parts, told(examined), ""].join("\n\n");
+  return [`── ${examination.id}`, ...parts, formatSummary(examination), ""].join("\n\n");
 }
 
-const indented = (text: string): string =>
+const indent = (text: string): string =>
   text
     .split("\n")
     .filter((line) => line.trim() !== "")
     .map((line) => `  ${line}`)
     .join("\n");
 
-function totals(examined: readonly Examined[]) {
-  const wrong = examined.flatMap((one) => one.wrong);
-  const unread = examined.flatMap((one) => one.unread);
-  const right = examined.flatMap((one) => one.right).map(({ fault }) => fault);
-  const falseAlarms = right.filter((fault) => fault !== undefined).length;
+function totalsOf(examinations: readonly Examined[]) {
+  const wrong = examinations.flatMap((examination) => examination.wrong);
+  const readErrors = examinations.flatMap((examination) => examination.unread);
+  const rightAnswerProblems = examinations
+    .flatMap((examination) => examination.right)
+    .map(({ fault: problem }) => problem);
+  const falseAlarms = rightAnswerProblems.filter((problem) => problem !== undefined).length;
   return {
     killed: wrong.filter(isKilled).length,
-    total: wrong.length + unread.length,
+    total: wrong.length + readErrors.length,
     falseAlarms,
   };
 }
 
-/** Writes a test report in which each correctly judged answer is a pass. @returns the number of faults */
-function report(examined: readonly Examined[]): number {
-  const numFailedTests = examined.flatMap(faultsOf).length;
-  const judged = examined.flatMap(answers).map(({ fault }) => fault);
-  const numPassedTests = judged.filter((fault) => fault === undefined).length;
+/** Writes a test report in which each correctly judged answer is a pass. @returns the number of problems */
+function writeTestReport(examinations: readonly Examined[]): number {
+  const numFailedTests = examinations.flatMap(problemsOf).length;
+  const answerProblems = examinations.flatMap(answersOf).map(({ fault: problem }) => problem);
+  const numPassedTests = answerProblems.filter((problem) => problem === undefined).length;
   const path = process.env["DISTLAB_TEST_REPORT"];
   if (path) writeFileSync(path, JSON.stringify({ numPassedTests, numFailedTests, testResults: [] }));
   return numFailedTests;

@@ -6,36 +6,37 @@
  */
 
 export interface Obstacle {
-  /** As the end of a sentence that begins with bubblewrap. */
+  /** The cause, worded to follow "bubblewrap" in a sentence: "is installed, but …". */
   readonly why: string;
   /** A command to type, or what else to do. */
   readonly remedy: string;
 }
 
 /** The command that installs an AppArmor profile. One line, so that it can be copied from a terminal. */
-const allowByProfile = (bwrap: string): string =>
+const appArmorCommand = (bwrap: string): string =>
   `printf 'abi <abi/4.0>,\\nprofile bwrap ${bwrap} flags=(unconfined) {\\n  userns,\\n}\\n' | ` +
   "sudo tee /etc/apparmor.d/bwrap && sudo apparmor_parser -r /etc/apparmor.d/bwrap";
 
-const allowBySetting = (setting: string): string =>
+const sysctlCommand = (setting: string): string =>
   `echo ${setting} | sudo tee /etc/sysctl.d/60-namespaces.conf && sudo sysctl --system`;
 
 /**
- * @param read a file's text; undefined where there is none
- * @param bwrap where the program is
+ * Finds the kernel setting that stops bubblewrap from creating namespaces.
+ * @param readFile returns a file's text, or undefined if the file does not exist
+ * @param bwrap the path of the bubblewrap executable
  */
-export function obstacleTo(read: (path: string) => string | undefined, bwrap = "/usr/bin/bwrap"): Obstacle {
-  const setting = (path: string): string | undefined => read(`/proc/sys/${path}`)?.trim();
+export function obstacleTo(readFile: (path: string) => string | undefined, bwrap = "/usr/bin/bwrap"): Obstacle {
+  const setting = (path: string): string | undefined => readFile(`/proc/sys/${path}`)?.trim();
   if (setting("kernel/apparmor_restrict_unprivileged_userns") === "1")
     return {
       why: "is installed, but Ubuntu's AppArmor does not let it make namespaces",
-      remedy: allowByProfile(bwrap),
+      remedy: appArmorCommand(bwrap),
     };
   const why = "is installed, but this system does not let it make namespaces";
   if (setting("kernel/unprivileged_userns_clone") === "0")
-    return { why, remedy: allowBySetting("kernel.unprivileged_userns_clone=1") };
+    return { why, remedy: sysctlCommand("kernel.unprivileged_userns_clone=1") };
   if (setting("user/max_user_namespaces") === "0")
-    return { why, remedy: allowBySetting("user.max_user_namespaces=15000") };
+    return { why, remedy: sysctlCommand("user.max_user_namespaces=15000") };
   return { why, remedy: "allow unprivileged user namespaces; if this is a container, grade outside of it" };
 }
 
@@ -43,11 +44,11 @@ export function obstacleTo(read: (path: string) => string | undefined, bwrap = "
 export function howToGetBubblewrap(
   platform: string,
   bwrap: string | undefined,
-  read: (path: string) => string | undefined,
+  readFile: (path: string) => string | undefined,
 ): string {
   if (platform === "win32") return "The strongest sandbox needs Linux: run wsl --install, and clone the course there.";
   if (platform !== "linux") return "The strongest sandbox needs Linux.";
   if (bwrap === undefined) return "Install the strongest one, bubblewrap: sudo apt-get install bubblewrap";
-  const { why, remedy } = obstacleTo(read, bwrap);
+  const { why, remedy } = obstacleTo(readFile, bwrap);
   return `The strongest one, bubblewrap, ${why}. This allows it:\n\n  ${remedy}\n`;
 }

@@ -21,11 +21,11 @@ export interface Assignable {
 /** The assignment's .ipynb text. @param exercises at least one, of one chapter */
 export function assignmentNotebook(chapter: string, exercises: readonly Assignable[]): string {
   const cells = exercises.flatMap(({ exercise, answer }) => exerciseCells(exercise, answer));
-  const intro = cell(
+  const intro = createCell(
     "markdown",
     "introduction",
     `# ${chapter}\n\nWrite your answers into the cells below, and run all cells.`,
-    locked("introduction"),
+    lockedMetadata("introduction"),
   );
   const notebook: Notebook = {
     cells: [intro, ...cells],
@@ -42,16 +42,18 @@ export function assignmentNotebook(chapter: string, exercises: readonly Assignab
 function exerciseCells(exercise: Assignable["exercise"], answer: string): readonly Cell[] {
   const { id, title } = exercise;
   const name = id.replaceAll("/", "--");
-  const { task, code } = parted(answer, title);
-  const graded =
+  const { task, code } = splitStub(answer, title);
+  const gradingCode =
     `import { grading } from "distlab";\n` +
     `// Run your answer's cell first. This cell checks it, and its value is your points.\n` +
     `await grading.notebookPoints("${id}")`;
   return [
-    cell("markdown", `${name}--task`, `## ${title}\n\n${task}`, locked(`${name}--task`)),
-    cell("code", `${name}--answer`, code, { ...nothing, grade_id: `${name}--answer`, solution: true }, [id]),
-    cell("code", `${name}--points`, graded, {
-      ...nothing,
+    createCell("markdown", `${name}--task`, `## ${title}\n\n${task}`, lockedMetadata(`${name}--task`)),
+    createCell("code", `${name}--answer`, code, { ...defaultMetadata, grade_id: `${name}--answer`, solution: true }, [
+      id,
+    ]),
+    createCell("code", `${name}--points`, gradingCode, {
+      ...defaultMetadata,
       grade: true,
       grade_id: `${name}--points`,
       locked: true,
@@ -60,10 +62,10 @@ function exerciseCells(exercise: Assignable["exercise"], answer: string): readon
   ];
 }
 
-const nothing = { grade: false, locked: false, schema_version: 3, solution: false, task: false } as const;
-const locked = (id: string): JsonObject => ({ ...nothing, grade_id: id, locked: true });
+const defaultMetadata = { grade: false, locked: false, schema_version: 3, solution: false, task: false } as const;
+const lockedMetadata = (id: string): JsonObject => ({ ...defaultMetadata, grade_id: id, locked: true });
 
-function cell(
+function createCell(
   kind: "code" | "markdown",
   id: string,
   source: string,
@@ -76,17 +78,17 @@ function cell(
 }
 
 /** Splits a stub into its task (the opening comment) and its code without `export`. */
-function parted(answer: string, title: string): { readonly task: string; readonly code: string } {
+function splitStub(answer: string, title: string): { readonly task: string; readonly code: string } {
   const comment = /^\s*\/\*\*([\s\S]*?)\*\/\s*/.exec(answer);
-  const task = (comment?.[1] ?? "").split("\n").map((line) => line.replace(/^\s*\* ?/, "").trimEnd());
-  const told = task
+  const commentLines = (comment?.[1] ?? "").split("\n").map((line) => line.replace(/^\s*\* ?/, "").trimEnd());
+  const taskText = commentLines
     .filter((line) => !line.startsWith("Try it:") && line.replace(/\.$/, "") !== title)
     .join("\n")
     .trim();
   const code = answer
     .slice(comment?.[0].length ?? 0)
     .replaceAll(/^export (?=(async |function|const|let|class|type|interface))/gm, "");
-  return { task: told, code: code.trimEnd() };
+  return { task: taskText, code: code.trimEnd() };
 }
 
 /** nbgrader_config.py. It keeps the stubs, which nbgrader would replace, and gives unfinished checks no score. */

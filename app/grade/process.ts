@@ -1,6 +1,6 @@
 /**
- * Runs a judge in a sandbox: sends its task, reads its report, and kills its process group if it exceeds the limit on
- * time, memory or report size.
+ * Runs a judge (the program that checks answers) in a sandbox: sends its task, reads its report, and kills its process
+ * group if it exceeds the limit on time, memory or report size.
  */
 import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
@@ -25,7 +25,7 @@ export interface Judged {
 export interface JudgeOptions {
   readonly sandbox: Sandbox;
   readonly limits: Limits;
-  /** The program that judges. */
+  /** The path of the judge's script. */
   readonly entry: string;
   /** The judge's stdin. */
   readonly task: string;
@@ -33,7 +33,7 @@ export interface JudgeOptions {
   readonly folder: string;
 }
 
-/** Never rejects. */
+/** Runs the judge until it exits or is killed. Never rejects. */
 export async function runJudge(options: JudgeOptions): Promise<Judged> {
   const { sandbox, limits, entry, task, folder } = options;
   const { file, args, inherited } = sandbox.command(entry, limits);
@@ -50,35 +50,35 @@ export async function runJudge(options: JudgeOptions): Promise<Judged> {
   const input = child.stdio[0] as Writable;
   input.on("error", () => undefined);
   input.end(task);
-  return watched(child, limits);
+  return superviseProcess(child, limits);
 }
 
-function watched(child: ChildProcess, limits: Limits): Promise<Judged> {
-  let stopped: "time" | "memory" | "report" | undefined;
+function superviseProcess(child: ChildProcess, limits: Limits): Promise<Judged> {
+  let stopReason: "time" | "memory" | "report" | undefined;
   const stop = (why: "time" | "memory" | "report"): void => {
-    stopped ??= why;
-    endGroup(child);
+    stopReason ??= why;
+    killGroup(child);
   };
-  const report = collected(child.stdio[3] as Readable, limits.reportMb * 1024 * 1024, () => stop("report"));
-  const complaint = collected(child.stdio[2] as Readable, 4096, () => undefined);
-  // Read and thrown away: a pipe that nobody reads would hold the judge up.
+  const report = collectOutput(child.stdio[3] as Readable, limits.reportMb * 1024 * 1024, () => stop("report"));
+  const stderr = collectOutput(child.stdio[2] as Readable, 4096, () => undefined);
+  // Drain stdout: a full pipe would block the judge.
   (child.stdio[1] as Readable).resume();
   const timer = setTimeout(() => stop("time"), limits.wallMs);
-  const memory = setInterval(() => {
+  const memoryPoll = setInterval(() => {
     if (residentMb(child.pid) > limits.memoryMb) stop("memory");
   }, 100);
   return new Promise((resolve) => {
     const finish = (code: number | null, signal: string | null): void => {
       clearTimeout(timer);
-      clearInterval(memory);
-      endGroup(child);
+      clearInterval(memoryPoll);
+      killGroup(child);
       const ending: Ending =
-        stopped !== undefined
-          ? { kind: "stopped", why: stopped }
+        stopReason !== undefined
+          ? { kind: "stopped", why: stopReason }
           : code === 0
             ? { kind: "done" }
             : { kind: "died", code, signal };
-      resolve({ ending, report: report(), complaint: complaint() });
+      resolve({ ending, report: report(), complaint: stderr() });
     };
     child.once("error", () => finish(null, null));
     child.once("close", finish);
@@ -86,7 +86,7 @@ function watched(child: ChildProcess, limits: Limits): Promise<Judged> {
 }
 
 /** Kills the child's process group, if it still exists. */
-function endGroup(child: ChildProcess): void {
+function killGroup(child: ChildProcess): void {
   if (child.pid === undefined) return;
   try {
     if (process.platform === "win32") child.kill("SIGKILL");
@@ -96,16 +96,16 @@ function endGroup(child: ChildProcess): void {
   }
 }
 
-function collected(stream: Readable, most: number, tooMuch: () => void): () => string {
-  const parts: Buffer[] = [];
+function collectOutput(stream: Readable, maxBytes: number, onOverflow: () => void): () => string {
+  const chunks: Buffer[] = [];
   let bytes = 0;
   stream.on("error", () => undefined);
-  stream.on("data", (part: Buffer) => {
-    if (bytes < most) parts.push(part);
-    bytes += part.length;
-    if (bytes > most) tooMuch();
+  stream.on("data", (chunk: Buffer) => {
+    if (bytes < maxBytes) chunks.push(chunk);
+    bytes += chunk.length;
+    if (bytes > maxBytes) onOverflow();
   });
-  return () => Buffer.concat(parts).subarray(0, most).toString("utf8");
+  return () => Buffer.concat(chunks).subarray(0, maxBytes).toString("utf8");
 }
 
 /** The resident memory (RSS) of a process and its descendants; 0 if unknown. */
@@ -114,8 +114,8 @@ function residentMb(pid: number | undefined, depth = 0): number {
   try {
     const pages = Number(readFileSync(`/proc/${pid}/statm`, "utf8").split(" ")[1] ?? 0);
     const children = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim();
-    const below = children === "" ? [] : children.split(" ").map(Number);
-    return below.reduce((sum, child) => sum + residentMb(child, depth + 1), (pages * 4096) / 1024 / 1024);
+    const childPids = children === "" ? [] : children.split(" ").map(Number);
+    return childPids.reduce((sum, child) => sum + residentMb(child, depth + 1), (pages * 4096) / 1024 / 1024);
   } catch {
     return 0;
   }

@@ -1,6 +1,6 @@
 /**
  * Sandboxes that isolate a submission from the grading machine. The strongest level that works is found by trial, since
- * Linux containers often forbid the namespaces that the first two need.
+ * Linux containers often forbid the namespaces that bubblewrap and unshare need.
  */
 import { spawnSync } from "node:child_process";
 import {
@@ -19,13 +19,13 @@ import type { SandboxLevel } from "../../lib/grade/result";
 import { howToGetBubblewrap } from "./namespaces";
 import { seccompFilter } from "./seccomp";
 
-/** The resource limits of a judge's process. */
+/** The resource limits of a judge, the process that checks a submission's answers. */
 export interface Limits {
   /** Wall-clock time, in milliseconds. */
   readonly wallMs: number;
   /** Heap, buffers and stacks together, in megabytes. */
   readonly memoryMb: number;
-  /** A file in its scratch folder, and that folder as a whole, in megabytes. */
+  /** The maximum size of each file that the process writes, and of its whole temporary folder, in megabytes. */
   readonly fileMb: number;
   /** The size of the report, in megabytes. */
   readonly reportMb: number;
@@ -41,7 +41,7 @@ export interface Command {
   readonly inherited: readonly string[];
 }
 
-/** A level that works here. */
+/** A way to run a Node script at one level of isolation. */
 export interface Sandbox {
   readonly level: SandboxLevel;
   /** One sentence on what this level does and does not isolate. */
@@ -50,8 +50,8 @@ export interface Sandbox {
   command(entry: string, limits: Limits): Command;
 }
 
-/** From Node 25 on, the permissions include the network. */
-const closesNetwork = process.allowedNodeEnvironmentFlags.has("--allow-net");
+/** From Node 25 on, Node's permission model also blocks the network. */
+const blocksNetwork = process.allowedNodeEnvironmentFlags.has("--allow-net");
 
 const descriptions: { readonly [level in SandboxLevel]: string } = {
   bubblewrap:
@@ -59,22 +59,28 @@ const descriptions: { readonly [level in SandboxLevel]: string } = {
     "no further processes, limited time and memory",
   unshare: "own process and network namespaces; files are kept away by Node's permissions only",
   "node permissions": `files and processes are kept away by Node's permissions only; ${
-    closesNetwork ? "they close the network, too" : "the network is open"
+    blocksNetwork ? "they close the network, too" : "the network is open"
   }`,
   none: "nothing keeps a submission from this machine but the realm that it runs in",
 };
 
-/** Finds the strongest level that works here. @param scratch a folder for what the sandbox itself needs */
-export function findSandbox(scratch: string, wanted?: SandboxLevel): Sandbox {
-  const candidates = [bubblewrap(scratch), unshared(), asNobody(scratch), permitted(), plain()];
+/** Finds the strongest level that works on this machine. @param scratch a folder for the sandbox's temporary files */
+export function findSandbox(scratch: string, requiredLevel?: SandboxLevel): Sandbox {
+  const candidates = [
+    bubblewrap(scratch),
+    unshareSandbox(),
+    unprivilegedSandbox(scratch),
+    nodePermissionsSandbox(),
+    noSandbox(),
+  ];
   for (const candidate of candidates) {
-    if (candidate === null || (wanted !== undefined && candidate.level !== wanted)) continue;
+    if (candidate === null || (requiredLevel !== undefined && candidate.level !== requiredLevel)) continue;
     if (works(candidate, scratch)) return candidate;
   }
-  throw new Error(`the sandbox level ${wanted ?? "none"} does not work here`);
+  throw new Error(`the sandbox level ${requiredLevel ?? "none"} does not work here`);
 }
 
-/** What to do where the strongest level does not work. */
+/** Advice on how to make bubblewrap, the strongest level, work on this machine. */
 export const strongerSandbox = (): string =>
   howToGetBubblewrap(process.platform, findProgram("bwrap"), (path) =>
     existsSync(path) ? readFileSync(path, "utf8") : undefined,
@@ -88,8 +94,8 @@ export function works(sandbox: Sandbox, scratch: string): boolean {
   const handles = inherited.map((path) => openSync(path, "r"));
   try {
     const stdio = ["ignore", "ignore", "ignore", "pipe", ...handles] as const;
-    const ran = spawnSync(file, args, { stdio: [...stdio], env: {}, timeout: 10_000, cwd: scratch });
-    return ran.status === 0 && String(ran.output?.[3] ?? "") === "here";
+    const result = spawnSync(file, args, { stdio: [...stdio], env: {}, timeout: 10_000, cwd: scratch });
+    return result.status === 0 && String(result.output?.[3] ?? "") === "here";
   } finally {
     handles.forEach((handle) => closeSync(handle));
   }
@@ -112,13 +118,13 @@ const findProgram = (name: string): string | undefined =>
   ["/usr/bin", "/bin", "/usr/local/bin"].map((folder) => join(folder, name)).find((path) => existsSync(path));
 
 /**
- * Node's baseline under the data limit, since its threads' stacks and V8's reservations count as data too. Measured:
- * Node 20 and 22 start with less than 200 MB, Node 24 with 576 and not with 500.
+ * The memory that Node itself needs under `prlimit --data`, which also counts thread stacks and V8's reservations.
+ * Measured: Node 20 and 22 start with less than 200 MB, Node 24 with 576 and not with 500.
  */
 const nodeOverheadMb = Number.parseInt(process.versions.node, 10) >= 24 ? 704 : 320;
 
 /** Wraps a command in prlimit. The data limit also covers buffers; V8 reserves too much to limit address space. */
-function limited(command: readonly string[], { memoryMb, fileMb }: Limits): string[] {
+function withResourceLimits(command: readonly string[], { memoryMb, fileMb }: Limits): string[] {
   const prlimit = findProgram("prlimit");
   if (prlimit === undefined) return [...command];
   const megabyte = 1024 * 1024;
@@ -132,7 +138,7 @@ function limited(command: readonly string[], { memoryMb, fileMb }: Limits): stri
 }
 
 /** Whether bubblewrap has `--size` (since 0.7). Without it, /tmp is an empty, read-only folder. */
-function knowsSize(bwrap: string): boolean {
+function supportsSizeFlag(bwrap: string): boolean {
   return spawnSync(bwrap, ["--help"], { encoding: "utf8", timeout: 10_000 }).stdout.includes("--size");
 }
 
@@ -146,7 +152,7 @@ function systemMounts(node: string): string[] {
     if (lstatSync(folder).isSymbolicLink()) mounts.push("--symlink", readlinkSync(folder), folder);
     else mounts.push("--ro-bind", folder, folder);
   }
-  // Installations under /usr/local or /usr are there already.
+  // A Node binary below /usr is already covered by the first mount.
   if (!node.startsWith("/usr/")) mounts.push("--ro-bind", node, node);
   return mounts;
 }
@@ -157,15 +163,15 @@ export const isolation: readonly string[] = (
   "--die-with-parent --new-session --cap-drop ALL"
 ).split(" ");
 
-/** @param bwrap the program; a parameter, so that an older one can be tried */
+/** The bubblewrap sandbox, or null if it is not installed. @param bwrap its path, so that tests can use an older one */
 export function bubblewrap(scratch: string, bwrap = findProgram("bwrap")): Sandbox | null {
   if (process.platform !== "linux" || bwrap === undefined) return null;
   const node = realpathSync(process.execPath);
   const filter = seccompFilter();
   const filterPath = join(scratch, "filter.bpf");
   if (filter !== null) writeFileSync(filterPath, filter);
-  const inside = "/judge/entry.cjs";
-  const hasScratch = knowsSize(bwrap);
+  const entryInSandbox = "/judge/entry.cjs";
+  const hasScratch = supportsSizeFlag(bwrap);
   return {
     level: "bubblewrap",
     description: descriptions.bubblewrap,
@@ -173,18 +179,28 @@ export function bubblewrap(scratch: string, bwrap = findProgram("bwrap")): Sandb
       // /tmp is mounted first, or it would hide a Node binary below /tmp.
       const size = String(limits.fileMb * 1024 * 1024);
       const tmp = hasScratch ? ["--size", size, "--tmpfs", "/tmp"] : ["--dir", "/tmp"];
-      const mounts = [...systemMounts(node), "--dir", "/judge", "--ro-bind", entry, inside, "--dev", "/dev"];
+      const mounts = [...systemMounts(node), "--dir", "/judge", "--ro-bind", entry, entryInSandbox, "--dev", "/dev"];
       // The caller must pass an empty environment: `--clearenv` needs bubblewrap 0.5.
       const environment = ["--setenv", "HOME", "/tmp", "--setenv", "LANG", "C.UTF-8", "--chdir", "/tmp"];
       const seccomp = filter === null ? [] : ["--seccomp", "4"];
-      const run = limited([node, ...nodeArguments(inside, limits, true)], limits);
-      const args = [...isolation, ...tmp, ...mounts, "--remount-ro", "/", ...environment, ...seccomp, "--", ...run];
+      const nodeCommand = withResourceLimits([node, ...nodeArguments(entryInSandbox, limits, true)], limits);
+      const args = [
+        ...isolation,
+        ...tmp,
+        ...mounts,
+        "--remount-ro",
+        "/",
+        ...environment,
+        ...seccomp,
+        "--",
+        ...nodeCommand,
+      ];
       return { file: bwrap, args, inherited: filter === null ? [] : [filterPath] };
     },
   };
 }
 
-function unshared(): Sandbox | null {
+function unshareSandbox(): Sandbox | null {
   const unshare = findProgram("unshare");
   if (process.platform !== "linux" || unshare === undefined) return null;
   return {
@@ -192,18 +208,22 @@ function unshared(): Sandbox | null {
     description: descriptions.unshare,
     command(entry, limits) {
       const namespaces = ["--user", "--map-root-user", "--net", "--pid", "--ipc", "--uts", "--mount", "--fork"];
-      const run = limited([process.execPath, ...nodeArguments(entry, limits, true)], limits);
-      return { file: unshare, args: [...namespaces, "--kill-child", "--mount-proc", "--", ...run], inherited: [] };
+      const nodeCommand = withResourceLimits([process.execPath, ...nodeArguments(entry, limits, true)], limits);
+      return {
+        file: unshare,
+        args: [...namespaces, "--kill-child", "--mount-proc", "--", ...nodeCommand],
+        inherited: [],
+      };
     },
   };
 }
 
-function permitted(): Sandbox {
+function nodePermissionsSandbox(): Sandbox {
   return {
     level: "node permissions",
     description: descriptions["node permissions"],
     command(entry, limits) {
-      const [file = process.execPath, ...args] = limited(
+      const [file = process.execPath, ...args] = withResourceLimits(
         [process.execPath, ...nodeArguments(entry, limits, true)],
         limits,
       );
@@ -213,15 +233,15 @@ function permitted(): Sandbox {
 }
 
 /** When grading as root, runs the submission as the unprivileged user `nobody`. */
-function asNobody(scratch: string): Sandbox | null {
+function unprivilegedSandbox(scratch: string): Sandbox | null {
   const setpriv = findProgram("setpriv");
   if (process.platform !== "linux" || process.getuid?.() !== 0 || setpriv === undefined) return null;
-  const inner = permitted();
+  const inner = nodePermissionsSandbox();
   return {
     level: inner.level,
     description: `${inner.description}; it runs as an unprivileged user`,
     command(entry, limits) {
-      // That user must be able to open the program, but not to list the folder.
+      // The user `nobody` must be able to open the script, but not to list the folder.
       chmodSync(scratch, 0o711);
       const { file, args, inherited } = inner.command(entry, limits);
       const user = ["--reuid=65534", "--regid=65534", "--clear-groups", "--no-new-privs"];
@@ -230,7 +250,7 @@ function asNobody(scratch: string): Sandbox | null {
   };
 }
 
-function plain(): Sandbox {
+function noSandbox(): Sandbox {
   return {
     level: "none",
     description: descriptions.none,

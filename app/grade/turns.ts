@@ -34,8 +34,8 @@ export class Turns {
   }
 
   private tell(): void {
-    const told = this.waiting;
+    const waiters = this.waiting;
     this.waiting = [];
-    for (const go of told) go();
+    for (const wake of waiters) wake();
   }
 }

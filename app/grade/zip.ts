@@ -11,14 +11,14 @@ export interface Packed {
 
 /** The earliest timestamp that zip can store. It is written as a local time. */
 const mtime = new Date(1980, 0, 1);
-/** A file's mode counts only in an archive that was made on Unix. */
-const unix = 3;
+/** The zip format's code for Unix. File modes are honoured only in archives with this code. */
+const unixOsCode = 3;
 
 /** Builds a reproducible archive: all timestamps are fixed. */
 export function zipOf(files: readonly Packed[]): Buffer {
-  const entries = files.map(({ name, bytes, isProgram = false }) => {
-    const attrs = (isProgram ? 0o100755 : 0o100644) << 16;
+  const entries = files.map(({ name, bytes, isProgram: isExecutable = false }) => {
+    const attrs = (isExecutable ? 0o100755 : 0o100644) << 16;
     return [name, [Buffer.from(bytes as Uint8Array), { attrs }]];
   });
-  return Buffer.from(zipSync(Object.fromEntries(entries) as Zippable, { mtime, os: unix }));
+  return Buffer.from(zipSync(Object.fromEntries(entries) as Zippable, { mtime, os: unixOsCode }));
 }

@@ -1,10 +1,13 @@
-/** Applies a unified diff, matching hunks by text alone: line numbers would be wrong after every edit. */
+/**
+ * Applies a unified diff, to turn an exercise's solution into a mutant (a known wrong answer). Hunks are matched by
+ * text alone, because line numbers would be wrong after every edit of the solution.
+ */
 
 /** A hunk of a diff, without its common indentation. */
-interface Place {
-  /** The lines before the change. */
+interface Hunk {
+  /** The original lines: context and removed lines. */
   readonly old: readonly string[];
-  /** The lines after the change. */
+  /** The replacement: context and added lines. */
   readonly new: readonly string[];
 }
 
@@ -15,75 +18,75 @@ interface Place {
  */
 export function changed(text: string, diff: string): string {
   const lines = text.split("\n");
-  const edits = placesOf(diff).map((place) => ({ place, at: find(lines, place) }));
-  for (const { place, at } of edits.toSorted((one, other) => other.at - one.at)) {
-    const indent = indentOf(lines, at, place);
-    const added = place.new.map((line) => (line === "" ? "" : indent + line));
-    lines.splice(at, place.old.length, ...added);
+  const edits = parseHunks(diff).map((hunk) => ({ place: hunk, at: findHunk(lines, hunk) }));
+  for (const { place: hunk, at: start } of edits.toSorted((a, b) => b.at - a.at)) {
+    const indent = indentOf(lines, start, hunk);
+    const replacement = hunk.new.map((line) => (line === "" ? "" : indent + line));
+    lines.splice(start, hunk.old.length, ...replacement);
   }
   return lines.join("\n");
 }
 
 /** git's file headers and its "No newline" marker, which are skipped. */
-const heading = /^(?:diff --git |index |--- |\+\+\+ )/;
-const remark = "\\ No newline";
+const fileHeaderPattern = /^(?:diff --git |index |--- |\+\+\+ )/;
+const noNewlineMarker = "\\ No newline";
 
-function placesOf(diff: string): readonly Place[] {
+function parseHunks(diff: string): readonly Hunk[] {
   const blocks: string[][] = [[]];
   for (const line of diff.split("\n")) {
     if (line.startsWith("@@")) blocks.push([]);
-    else if (line.startsWith(remark) || (blocks.length === 1 && heading.test(line))) continue;
+    else if (line.startsWith(noNewlineMarker) || (blocks.length === 1 && fileHeaderPattern.test(line))) continue;
     else blocks.at(-1)!.push(line);
   }
-  return blocks.filter((lines) => lines.some((line) => line.trim() !== "")).map(placeOf);
+  return blocks.filter((lines) => lines.some((line) => line.trim() !== "")).map(parseHunk);
 }
 
-function placeOf(lines: readonly string[]): Place {
-  const strange = lines.find((line) => line !== "" && !/^[-+ ]/.test(line));
-  if (strange !== undefined)
-    throw new Error(`each line of a change begins with "-", "+" or a space; this one does not:\n${strange}`);
+function parseHunk(lines: readonly string[]): Hunk {
+  const invalidLine = lines.find((line) => line !== "" && !/^[-+ ]/.test(line));
+  if (invalidLine !== undefined)
+    throw new Error(`each line of a change begins with "-", "+" or a space; this one does not:\n${invalidLine}`);
   const texts = lines.map((line) => line.slice(1).trimEnd());
-  const least = Math.min(...texts.filter((line) => line !== "").map((line) => line.search(/\S/)));
-  const without = (sign: string): string[] =>
-    texts.filter((_, index) => !lines[index]!.startsWith(sign)).map((line) => line.slice(least));
-  const place = { old: without("+"), new: without("-") };
-  if (place.old.every((line) => line === ""))
+  const minIndent = Math.min(...texts.filter((line) => line !== "").map((line) => line.search(/\S/)));
+  const linesWithout = (sign: string): string[] =>
+    texts.filter((_, index) => !lines[index]!.startsWith(sign)).map((line) => line.slice(minIndent));
+  const hunk = { old: linesWithout("+"), new: linesWithout("-") };
+  if (hunk.old.every((line) => line === ""))
     throw new Error(
-      `this change only adds lines, so nothing says where; put the line before them above, after a space:\n${quoted(place.new)}`,
+      `this change only adds lines, so nothing says where; put the line before them above, after a space:\n${indentLines(hunk.new)}`,
     );
-  return place;
+  return hunk;
 }
 
-const quoted = (lines: readonly string[]): string => lines.map((line) => `  ${line}`).join("\n");
+const indentLines = (lines: readonly string[]): string => lines.map((line) => `  ${line}`).join("\n");
 
-function find(lines: readonly string[], place: Place): number {
-  const found = lines.flatMap((_, at) => (standsAt(lines, at, place) ? [at] : []));
-  if (found.length === 1) return found[0]!;
-  const count = found.length === 0 ? "not in the solution" : `found ${found.length} times in the solution`;
+function findHunk(lines: readonly string[], hunk: Hunk): number {
+  const matches = lines.flatMap((_, start) => (matchesAt(lines, start, hunk) ? [start] : []));
+  if (matches.length === 1) return matches[0]!;
+  const count = matches.length === 0 ? "not in the solution" : `found ${matches.length} times in the solution`;
   const advice =
-    found.length === 0
-      ? elsewhere(lines, place)
+    matches.length === 0
+      ? notFoundAdvice(lines, hunk)
       : "; to show which one you mean, add a line next to it, with a space in front";
-  throw new Error(`this is ${count}${advice}:\n${quoted(place.old)}`);
+  throw new Error(`this is ${count}${advice}:\n${indentLines(hunk.old)}`);
 }
 
 /** Advice for a hunk that was not found. A formatter may have rewrapped the solution's lines. */
-function elsewhere(lines: readonly string[], { old }: Place): string {
-  const squeezed = (some: readonly string[]): string => some.join("").replaceAll(/[\s,]/g, "");
-  return squeezed(lines).includes(squeezed(old))
+function notFoundAdvice(lines: readonly string[], { old }: Hunk): string {
+  const stripLayout = (block: readonly string[]): string => block.join("").replaceAll(/[\s,]/g, "");
+  return stripLayout(lines).includes(stripLayout(old))
     ? ", which breaks these lines differently; copy them from there"
     : "; copy the lines from there";
 }
 
-function standsAt(lines: readonly string[], at: number, place: Place): boolean {
-  const indent = indentOf(lines, at, place);
+function matchesAt(lines: readonly string[], start: number, hunk: Hunk): boolean {
+  const indent = indentOf(lines, start, hunk);
   if (indent.trim() !== "") return false;
-  return place.old.every((line, index) => (lines[at + index] ?? null) === (line === "" ? "" : indent + line));
+  return hunk.old.every((line, index) => (lines[start + index] ?? null) === (line === "" ? "" : indent + line));
 }
 
-/** The indentation of a hunk at line `at`, taken from its first non-empty line. */
-function indentOf(lines: readonly string[], at: number, { old }: Place): string {
+/** The indentation of a hunk that is placed at line `start`, taken from the hunk's first non-empty line. */
+function indentOf(lines: readonly string[], start: number, { old }: Hunk): string {
   const first = old.findIndex((line) => line !== "");
-  const there = lines[at + first] ?? "";
-  return there.slice(0, Math.max(0, there.length - old[first]!.length));
+  const sourceLine = lines[start + first] ?? "";
+  return sourceLine.slice(0, Math.max(0, sourceLine.length - old[first]!.length));
 }

@@ -1,6 +1,6 @@
 /**
- * Tests an exercise's checks: each wrong answer must be caught by the check that it names, right answers written
- * differently must pass, the stub must score nothing and the solution everything.
+ * Tests an exercise's checks, for `npm run mutants`. Each mutant (a known wrong answer) must be caught by the check
+ * that it names. The solution and its variants (other right answers) must pass, and the stub must score nothing.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -11,7 +11,7 @@ import type { Mutant } from "./read";
 
 export const mutantsLeast = 6;
 export const variantsLeast = 2;
-const timeMsMax = 1_800_000;
+const timeoutMs = 1_800_000;
 
 /** The result of judging one test answer. */
 export interface Judged {
@@ -19,7 +19,7 @@ export interface Judged {
   readonly where: string;
   readonly mutant?: Mutant;
   readonly result: grading.ExerciseResult;
-  /** What is wrong with the checks, or with the answer; nothing if it was judged as it should be. */
+  /** Describes an unexpected result. Omitted if the answer was judged as expected. */
   readonly fault?: string;
 }
 
@@ -28,70 +28,95 @@ export interface Examined {
   readonly wrong: readonly Judged[];
   readonly right: readonly Judged[];
   readonly stub: Judged;
-  /** Wrong answers that cannot be read, and why. */
+  /** Error messages for the mutants that could not be read. */
   readonly unread: readonly string[];
   /** Other problems, such as too few mutants or variants. */
   readonly missing: readonly string[];
 }
 
-/** @param isExplained whether wrong answers go through all checks and are explained, which takes much longer */
-export async function examine(root: string, id: string, isExplained = false): Promise<Examined> {
+/** @param fullFeedback runs all checks on each mutant and builds their feedback, which takes much longer */
+export async function examine(root: string, id: string, fullFeedback = false): Promise<Examined> {
   const files = grading.exerciseFiles(root, id);
   const { kind, stages } = grading.loadExercise(root, id);
   const judge = (
     source: string,
-    how: Pick<grading.CheckFileOptions, "seedOffset" | "verdictOf" | "stage" | "isQuick"> = {},
+    options: Pick<grading.CheckFileOptions, "seedOffset" | "verdictOf" | "stage" | "isQuick"> = {},
   ): Promise<grading.ExerciseResult> =>
-    grading.checkFile({ root, id, source, isQuick: true, ...how, types: false, drawings: "none", timeMsMax });
-  const scored = async (path: string, isRight: boolean, stage?: number): Promise<Judged> => {
-    // Only a stub's score matters. No check has an empty name, so all are run.
+    grading.checkFile({
+      root,
+      id,
+      source,
+      isQuick: true,
+      ...options,
+      types: false,
+      drawings: "none",
+      timeMsMax: timeoutMs,
+    });
+  const judgeFile = async (path: string, isRight: boolean, stage?: number): Promise<Judged> => {
+    // A stub needs only a score. `verdictOf: ""` skips the feedback and, since it names no check, runs all checks.
     const result = await judge(readFileSync(path, "utf8"), isRight || stages ? { stage } : { verdictOf: "" });
-    return { where: relative(root, path), result, ...faultOf(isRight ? rightFault(result) : stubFault(result)) };
+    return {
+      where: relative(root, path),
+      result,
+      ...optionalProblem(isRight ? rightAnswerProblem(result) : stubProblem(result)),
+    };
   };
 
-  const { mutants, faults: unread } = readMutants(root, id);
-  const stub = await scored(files.stub, false);
+  const { mutants, faults: readErrors } = readMutants(root, id);
+  const stub = await judgeFile(files.stub, false);
   const wrong: Judged[] = [];
   for (const mutant of mutants) {
-    const how = isExplained ? {} : { verdictOf: newNames.get(mutant.caughtBy) ?? mutant.caughtBy };
-    const first = await judge(mutant.source, how);
-    const needsMore = stages !== undefined && !isCaughtBy(mutant.caughtBy, failedIn(first));
-    const result = needsMore ? await judge(mutant.source, { ...how, isQuick: false }) : first;
+    const options = fullFeedback ? {} : { verdictOf: newNames.get(mutant.caughtBy) ?? mutant.caughtBy };
+    const quickResult = await judge(mutant.source, options);
+    const needsFullRun = stages !== undefined && !isCaughtBy(mutant.caughtBy, failedCheckNames(quickResult));
+    const result = needsFullRun ? await judge(mutant.source, { ...options, isQuick: false }) : quickResult;
     wrong.push({
       where: `${id} ${mutant.name}`,
       mutant,
       result,
-      ...faultOf(mutantFault(mutant, result, kind === "break" || stages !== undefined)),
+      ...optionalProblem(mutantProblem(mutant, result, kind === "break" || stages !== undefined)),
     });
   }
   const right: Judged[] = [];
   const variants = variantsOf(root, id);
-  for (const path of [files.solution, ...variants]) right.push(await scored(path, true));
+  for (const path of [files.solution, ...variants]) right.push(await judgeFile(path, true));
   for (let stage = 1; stage < (stages?.length ?? 0); stage++) {
     const path = grading.stageSolution(root, id, stage);
-    if (existsSync(path)) right.push(await scored(path, true, stage));
+    if (existsSync(path)) right.push(await judgeFile(path, true, stage));
   }
-  const otherSeeds = rightFault(await judge(readFileSync(files.solution, "utf8"), { seedOffset: 123_456 }));
-  if (otherSeeds !== undefined) right[0] = { ...right[0]!, fault: `with other seeds ${otherSeeds}` };
-  const plausible = wrong.filter(({ result }) => result.checks.some(({ passed }) => passed)).length;
-  const unsaid = variants
+  const otherSeedsProblem = rightAnswerProblem(
+    await judge(readFileSync(files.solution, "utf8"), { seedOffset: 123_456 }),
+  );
+  if (otherSeedsProblem !== undefined) right[0] = { ...right[0]!, fault: `with other seeds ${otherSeedsProblem}` };
+  const plausibleCount = wrong.filter(({ result }) => result.checks.some(({ passed }) => passed)).length;
+  const uncommentedVariants = variants
     .filter((path) => !saysWhatDiffers(readFileSync(path, "utf8")))
     .map((path) => relative(root, path));
-  const missingWords = unsaid.map((path) => `${path} must begin with a comment that says what is different`);
-  return { id, wrong, right, stub, unread, missing: [...missing(id, plausible, variants.length), ...missingWords] };
+  const commentProblems = uncommentedVariants.map(
+    (path) => `${path} must begin with a comment that says what is different`,
+  );
+  return {
+    id,
+    wrong,
+    right,
+    stub,
+    unread: readErrors,
+    missing: [...tooFewAnswersProblems(id, plausibleCount, variants.length), ...commentProblems],
+  };
 }
 
-const faultOf = (fault: string | undefined): { readonly fault?: string } => (fault === undefined ? {} : { fault });
+const optionalProblem = (problem: string | undefined): { readonly fault?: string } =>
+  problem === undefined ? {} : { fault: problem };
 
-function missing(id: string, plausible: number, variants: number): readonly string[] {
-  const faults: string[] = [];
-  if (plausible < mutantsLeast)
-    faults.push(`${id} has too few wrong answers that pass a check: ${plausible} of ${mutantsLeast}`);
-  if (variants < variantsLeast) faults.push(`${id} has too few variants: ${variants} of ${variantsLeast}`);
-  return faults;
+function tooFewAnswersProblems(id: string, plausibleCount: number, variants: number): readonly string[] {
+  const problems: string[] = [];
+  if (plausibleCount < mutantsLeast)
+    problems.push(`${id} has too few wrong answers that pass a check: ${plausibleCount} of ${mutantsLeast}`);
+  if (variants < variantsLeast) problems.push(`${id} has too few variants: ${variants} of ${variantsLeast}`);
+  return problems;
 }
 
-/** Whether a right answer that is written differently begins with a comment, of any form. */
+/** Whether a variant's source begins with a comment, which should say how it differs from the solution. */
 export const saysWhatDiffers = (text: string): boolean => /^\s*(?:\/\/|\/\*[*\s]*)[ \t]*[^\s/*]/.test(text);
 
 export function variantsOf(root: string, id: string): readonly string[] {
@@ -101,16 +126,17 @@ export function variantsOf(root: string, id: string): readonly string[] {
   return names.toSorted().map((name) => join(folder, name));
 }
 
-function mutantFault(
+function mutantProblem(
   { mistake, caughtBy }: Mutant,
   result: grading.ExerciseResult,
   mayFailAll: boolean,
 ): string | undefined {
-  const failed = failedIn(result);
+  const failed = failedCheckNames(result);
   if (result.passed) return `is caught by no check: ${mistake}`;
   if (result.problems.length > 0) return `could not be judged: ${result.problems[0]}`;
   if (!isCaughtBy(caughtBy, failed)) return `is not caught by "${caughtBy}" but by: ${failed.join(" · ")}`;
-  // One impossible move fails all checks of a schedule, and a mistake in the first stage fails all stages.
+  // A plausible mutant passes some check. `mayFailAll` exempts exercises where one mistake fails every check: an
+  // impossible move in a schedule, or an error in a lab's first stage.
   if (failed.length < result.checks.length || mayFailAll) return undefined;
   // An answer with global state carries it from check to check, so it may look right when tried once.
   if (result.checks.some(({ message, note = "" }) => `${message} ${note}`.includes("remembers something")))
@@ -118,26 +144,26 @@ function mutantFault(
   return "passes no check, so nobody would think that it is right";
 }
 
-/** Whether the check that a wrong answer names has caught it, whatever else is wrong with it. */
+/** Whether a mutant fails the check that it names, regardless of other problems. */
 export const isKilled = ({ mutant, result }: Judged): boolean =>
-  !result.passed && mutant !== undefined && isCaughtBy(mutant.caughtBy, failedIn(result));
+  !result.passed && mutant !== undefined && isCaughtBy(mutant.caughtBy, failedCheckNames(result));
 
-const failedIn = ({ checks }: grading.ExerciseResult): readonly string[] =>
+const failedCheckNames = ({ checks }: grading.ExerciseResult): readonly string[] =>
   checks.filter(({ passed }) => !passed).map(({ name }) => name);
 
 export const isCaughtBy = (check: string, failed: readonly string[]): boolean =>
   failed.includes(check) || failed.includes(newNames.get(check) ?? check);
 
-function rightFault(result: grading.ExerciseResult): string | undefined {
-  return result.passed ? undefined : scores(result, false);
+function rightAnswerProblem(result: grading.ExerciseResult): string | undefined {
+  return result.passed ? undefined : describeScore(result, false);
 }
 
-function stubFault(result: grading.ExerciseResult): string | undefined {
-  return result.score === 0 ? undefined : scores(result, true);
+function stubProblem(result: grading.ExerciseResult): string | undefined {
+  return result.score === 0 ? undefined : describeScore(result, true);
 }
 
 /** Formats the score and the first check with an unexpected outcome. */
-function scores({ score, maxScore, checks, problems }: grading.ExerciseResult, isPassed: boolean): string {
-  const first = checks.find(({ passed }) => passed === isPassed);
-  return `scores ${score} of ${maxScore}: ${first?.name}: ${problems[0] ?? first?.message}`;
+function describeScore({ score, maxScore, checks, problems }: grading.ExerciseResult, isPassed: boolean): string {
+  const unexpectedCheck = checks.find(({ passed }) => passed === isPassed);
+  return `scores ${score} of ${maxScore}: ${unexpectedCheck?.name}: ${problems[0] ?? unexpectedCheck?.message}`;
 }

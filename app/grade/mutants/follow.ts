@@ -13,45 +13,47 @@ import { readNotebook } from "../../notebook/notebook";
 import type { Json, JsonObject } from "../../notebook/json";
 import { isObject } from "../../notebook/json";
 
-/** @returns what was changed, or is left to do, in sentences */
+/** @returns messages that say what was updated, and what the author still has to do */
 export async function follow(root: string, id: string): Promise<readonly string[]> {
-  return [...(await followStub(root, id)), ...(await followChecks(root, id))];
+  return [...(await updateLearnerFile(root, id)), ...(await updateChapterMetadata(root, id))];
 }
 
-async function followStub(root: string, id: string): Promise<readonly string[]> {
+async function updateLearnerFile(root: string, id: string): Promise<readonly string[]> {
   const path = `exercises/${id}.ts`;
   const stub = await readIfPresent(join(root, "test", path));
-  const there = await readIfPresent(join(root, path));
-  if (stub === null || there?.equals(stub) === true) return [];
-  // What a learner has written stays: only the stub as it was committed is replaced.
-  const before = await new Checkout(root).fileAt("HEAD", `test/${path}`);
-  if (there !== null && before === null) {
+  const learnerFile = await readIfPresent(join(root, path));
+  if (stub === null || learnerFile?.equals(stub) === true) return [];
+  // Preserve a learner's edits: the file is replaced only if it still equals the last committed stub.
+  const committedStub = await new Checkout(root).fileAt("HEAD", `test/${path}`);
+  if (learnerFile !== null && committedStub === null) {
     return [`${path} is not like the stub: if it holds no answer, run npx distlab reset ${id}`];
   }
-  if (there !== null && before?.equals(there) !== true) return [];
+  if (learnerFile !== null && committedStub?.equals(learnerFile) !== true) return [];
   // The first exercise of a chapter has no folder yet.
   await makeFolder(dirname(join(root, path)));
   await writeAtomically(join(root, path), stub.toString("utf8"));
   return [`${path} is the new stub`];
 }
 
-async function followChecks(root: string, id: string): Promise<readonly string[]> {
+async function updateChapterMetadata(root: string, id: string): Promise<readonly string[]> {
   const path = `notebooks/${id.split("/")[0]}.ipynb`;
   if (!existsSync(join(root, path))) return [`${path} is missing: no chapter has this exercise`];
   const text = (await readIfPresent(join(root, path)))!.toString("utf8");
   const notebook = parseNotebook(text);
-  const about = notebook.metadata["distlab"];
-  if (!isObject(about)) return [];
-  const listed = Array.isArray(about["exercises"]) ? about["exercises"] : [];
+  const courseMetadata = notebook.metadata["distlab"];
+  if (!isObject(courseMetadata)) return [];
+  const entries = Array.isArray(courseMetadata["exercises"]) ? courseMetadata["exercises"] : [];
   const { title, checks } = grading.loadExercise(root, id);
   const entry: JsonObject = { id, points: grading.pointsOf({ checks }), title };
-  const isThis = (one: Json): boolean => isObject(one) && one["id"] === id;
-  const exercises = listed.some(isThis) ? listed.map((one) => (isThis(one) ? entry : one)) : [...listed, entry];
-  const isChecked = readNotebook(notebook).cells.some((cell) => exerciseOf(cell) === id);
-  const missing = isChecked ? [] : [`${path} needs a cell with: await check("${id}");`];
-  const metadata = { ...notebook.metadata, distlab: { ...about, exercises } };
-  const changed = formatNotebook({ ...notebook, metadata });
-  if (changed === text) return missing;
-  await writeAtomically(join(root, path), changed);
-  return [`${path} says now: "${title}", ${String(entry["points"])} points`, ...missing];
+  const isThisExercise = (item: Json): boolean => isObject(item) && item["id"] === id;
+  const exercises = entries.some(isThisExercise)
+    ? entries.map((item) => (isThisExercise(item) ? entry : item))
+    : [...entries, entry];
+  const hasCheckCell = readNotebook(notebook).cells.some((cell) => exerciseOf(cell) === id);
+  const warnings = hasCheckCell ? [] : [`${path} needs a cell with: await check("${id}");`];
+  const metadata = { ...notebook.metadata, distlab: { ...courseMetadata, exercises } };
+  const updatedText = formatNotebook({ ...notebook, metadata });
+  if (updatedText === text) return warnings;
+  await writeAtomically(join(root, path), updatedText);
+  return [`${path} says now: "${title}", ${String(entry["points"])} points`, ...warnings];
 }

@@ -1,4 +1,6 @@
-/** Maps former names of checks, which a teacher's own mutants may still use, to their current names. */
+/**
+ * Maps legacy names of checks to their current names. A teacher's mutants (known wrong answers) may use the old ones.
+ */
 export const newNames: ReadonlyMap<string, string> = new Map([
   ["it is said how sure you are", "a confidence is given"],
   ["there is a reason", "a reason is given"],

@@ -7,12 +7,12 @@ import { join } from "node:path";
 import { exerciseFiles } from "../../../lib/grade/loader";
 import { changed } from "./change";
 
-/** A wrong answer that somebody might give. */
+/** A plausible wrong answer. */
 export interface Mutant {
   readonly name: string;
-  /** In one sentence. */
+  /** Describes the mistake in one sentence. */
   readonly mistake: string;
-  /** The name of a check that fails. */
+  /** The name of the check that must fail for this answer. */
   readonly caughtBy: string;
   /** The whole answer. */
   readonly source: string;
@@ -33,9 +33,9 @@ export const mutantsPath = (root: string, id: string): string => join(root, "tes
 
 /** Reads all mutants of an exercise. @param path without an extension; default: the course's own */
 export function readMutants(root: string, id: string, path: string = mutantsPath(root, id)): Mutants {
-  const mutants = existsSync(path) ? fromFolder(path) : [];
-  const faults: string[] = [];
-  if (!existsSync(`${path}.md`)) return { mutants, faults };
+  const mutants = existsSync(path) ? readLegacyMutants(path) : [];
+  const errors: string[] = [];
+  if (!existsSync(`${path}.md`)) return { mutants, faults: errors };
   const { solution: solutionPath } = exerciseFiles(root, id);
   const solution = existsSync(solutionPath) ? readFileSync(solutionPath, "utf8") : null;
   for (const section of sectionsOf(readFileSync(`${path}.md`, "utf8"))) {
@@ -43,18 +43,18 @@ export function readMutants(root: string, id: string, path: string = mutantsPath
       if (mutants.some(({ name }) => name === section.name)) throw new Error("there are two of this name");
       mutants.push(mutantOf(section, solution));
     } catch (error) {
-      faults.push(`${id}, wrong answer "${section.name}": ${(error as Error).message}`);
+      errors.push(`${id}, wrong answer "${section.name}": ${(error as Error).message}`);
     }
   }
-  return { mutants, faults };
+  return { mutants, faults: errors };
 }
 
 /** Reads one mutant. @throws Error if none has this name, or its diff does not apply */
 export function readMutant(root: string, id: string, name: string): Mutant {
-  const { mutants, faults } = readMutants(root, id);
-  const found = mutants.find((mutant) => mutant.name === name);
-  if (found === undefined) throw new Error(faults.join("\n") || `${id} has no wrong answer "${name}"`);
-  return found;
+  const { mutants, faults: errors } = readMutants(root, id);
+  const match = mutants.find((mutant) => mutant.name === name);
+  if (match === undefined) throw new Error(errors.join("\n") || `${id} has no wrong answer "${name}"`);
+  return match;
 }
 
 interface Section {
@@ -80,23 +80,28 @@ function sectionsOf(text: string): readonly Section[] {
   return sections;
 }
 
-const catcher = "Caught by: ";
+const caughtByPrefix = "Caught by: ";
 
 function mutantOf({ name, text, code }: Section, solution: string | null): Mutant {
-  const at = text.findIndex((line) => line.startsWith(catcher));
-  if (at < 1) throw new Error(`it needs a sentence that says the mistake, then a line "${catcher}" and a check's name`);
-  const about = { name, mistake: text.slice(0, at).join(" "), caughtBy: text[at]!.slice(catcher.length) };
-  const [first, ...more] = code.map(({ language, lines }) => ({ language, text: lines.join("\n") }));
-  if (first?.language === "ts" && more.length === 0) return { ...about, source: `${first.text}\n` };
-  if (first === undefined || [first, ...more].some(({ language }) => language !== "diff"))
+  const caughtByIndex = text.findIndex((line) => line.startsWith(caughtByPrefix));
+  if (caughtByIndex < 1)
+    throw new Error(`it needs a sentence that says the mistake, then a line "${caughtByPrefix}" and a check's name`);
+  const metadata = {
+    name,
+    mistake: text.slice(0, caughtByIndex).join(" "),
+    caughtBy: text[caughtByIndex]!.slice(caughtByPrefix.length),
+  };
+  const [first, ...otherBlocks] = code.map(({ language, lines }) => ({ language, text: lines.join("\n") }));
+  if (first?.language === "ts" && otherBlocks.length === 0) return { ...metadata, source: `${first.text}\n` };
+  if (first === undefined || [first, ...otherBlocks].some(({ language }) => language !== "diff"))
     throw new Error("it needs its changes to the solution in a block ```diff, or one whole answer in a block ```ts");
   if (solution === null) throw new Error("the solution that it changes is not there");
-  const diff = [first, ...more].map((block) => block.text).join("\n@@\n");
-  return { ...about, source: changed(solution, diff) };
+  const diff = [first, ...otherBlocks].map((block) => block.text).join("\n@@\n");
+  return { ...metadata, source: changed(solution, diff) };
 }
 
 /** Reads the older format, which teachers may still use: a file per mutant, with mistake and check in two comments. */
-function fromFolder(folder: string): Mutant[] {
+function readLegacyMutants(folder: string): Mutant[] {
   const names = readdirSync(folder).filter((name) => name.endsWith(".ts"));
   return names.toSorted().map((file) => {
     const source = readFileSync(join(folder, file), "utf8");

@@ -1,4 +1,4 @@
-/** Type-checks the mutants. One with a type error is unrealistic, since a learner's editor would flag it. */
+/** Type-checks the mutants (known wrong answers). A type error is an unrealistic mistake: an editor would flag it. */
 import { spawn } from "node:child_process";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -20,8 +20,8 @@ const compilerOptions = {
 };
 
 /**
- * The first error of each wrong answer that has one, by exercise. Those in the older form never had to compile.
- * @throws Error where the compiler itself fails
+ * The first type error of each mutant, by exercise. Mutants in the legacy format (a .ts file each) are skipped.
+ * @throws Error if the compiler itself fails
  */
 export async function typeFaults(
   root: string,
@@ -43,10 +43,11 @@ export async function typeFaults(
     const paths = { distlab: [join(root, "lib/dist/index.d.ts")] };
     await writeFile(join(folder, "console.d.ts"), "declare const console: { log(...given: unknown[]): void };\n");
     await writeFile(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions: { ...compilerOptions, paths } }));
-    const { said, exitCode } = await compile(root, folder);
-    const faults = faultsIn(said, folder);
-    if (exitCode !== 0 && faults.size === 0) throw new Error(`the wrong answers could not be compiled: ${said.trim()}`);
-    return faults;
+    const { said: output, exitCode } = await compile(root, folder);
+    const errors = parseErrors(output, folder);
+    if (exitCode !== 0 && errors.size === 0)
+      throw new Error(`the wrong answers could not be compiled: ${output.trim()}`);
+    return errors;
   } finally {
     await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   }
@@ -55,24 +56,26 @@ export async function typeFaults(
 function compile(root: string, folder: string): Promise<{ readonly said: string; readonly exitCode: number | null }> {
   const compiler = join(root, "node_modules/typescript-native/bin/tsc");
   const child = spawn(process.execPath, [compiler, "-p", folder, "--pretty", "false"], { cwd: folder });
-  let said = "";
-  for (const stream of [child.stdout, child.stderr]) stream.on("data", (part: Buffer) => (said += part.toString()));
+  let output = "";
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
   return new Promise((resolve, reject) => {
     child.on("error", reject);
-    child.on("close", (exitCode) => resolve({ said, exitCode }));
+    child.on("close", (exitCode) => resolve({ said: output, exitCode }));
   });
 }
 
-function faultsIn(said: string, folder: string): ReadonlyMap<string, readonly string[]> {
-  const first = new Map<string, string>();
-  for (const [, path = "", line = "", message = ""] of said.matchAll(/^(\S+)\.ts\((\d+),\d+\): error TS\d+: (.*)$/gm)) {
+function parseErrors(output: string, folder: string): ReadonlyMap<string, readonly string[]> {
+  const firstErrors = new Map<string, string>();
+  for (const [, path = "", line = "", message = ""] of output.matchAll(
+    /^(\S+)\.ts\((\d+),\d+\): error TS\d+: (.*)$/gm,
+  )) {
     const name = relative(folder, join(folder, path));
-    if (!first.has(name)) first.set(name, `does not compile: line ${line}: ${message}`);
+    if (!firstErrors.has(name)) firstErrors.set(name, `does not compile: line ${line}: ${message}`);
   }
   const byExercise = new Map<string, string[]>();
-  for (const [name, fault] of first) {
+  for (const [name, error] of firstErrors) {
     const id = dirname(name);
-    byExercise.set(id, [...(byExercise.get(id) ?? []), `${id} ${name.slice(id.length + 1)} ${fault}`]);
+    byExercise.set(id, [...(byExercise.get(id) ?? []), `${id} ${name.slice(id.length + 1)} ${error}`]);
   }
   return byExercise;
 }

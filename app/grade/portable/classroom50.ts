@@ -1,6 +1,6 @@
 /**
- * The grader as Classroom 50 runs it, in GitHub Actions: a Python program in the folder of the assignment, which it
- * starts in the learner's repository and which writes `result.json` there. Files beside it come with it, 10 MB at most.
+ * Packs the grader for Classroom 50, a grading service on GitHub Actions. The service runs the assignment's
+ * `autograder.py` in the learner's repository, and reads `result.json` there. Accompanying files may total 10 MB.
  * Source: Classroom 50, "Advanced Autograding" and runner.py.
  */
 import { transformSync } from "esbuild";
@@ -8,13 +8,13 @@ import type { Packed } from "../zip";
 import { zipOf } from "../zip";
 import { graderFiles } from "./course";
 
-const bytesMost = 10_000_000;
+const maxBytes = 10_000_000;
 
 /**
  * Minifies built code. The sources of the library and the checks stay as they are: the judge is bundled from them.
  * Our own code keeps its names, for stack traces.
  */
-function minified(file: Packed): Packed {
+function minifyFile(file: Packed): Packed {
   const isCompiler = file.name.endsWith("/lib/typescript.js");
   if (!isCompiler && !/^course\/(?:app|lib)\/dist\/.*\.js$/.test(file.name)) return file;
   // Node finds the named exports of a CommonJS file by its syntax, so only white space and comments may go there.
@@ -25,11 +25,11 @@ function minified(file: Packed): Packed {
   };
 }
 
-/** @param ids the exercises that count @param stage the last one that counts, where they have stages */
+/** @param ids the exercises to grade @param stage the last stage to grade, for exercises with stages */
 export function classroom50Files(root: string, ids: readonly string[], stage?: number): readonly Packed[] {
-  const grader = zipOf(graderFiles(root).map(minified));
-  if (grader.length > bytesMost) {
-    throw new Error(`the grader has ${grader.length} bytes; Classroom 50 allows ${bytesMost}`);
+  const grader = zipOf(graderFiles(root).map(minifyFile));
+  if (grader.length > maxBytes) {
+    throw new Error(`the grader has ${grader.length} bytes; Classroom 50 allows ${maxBytes}`);
   }
   return [
     { name: "autograder.py", bytes: autograder(ids, stage) },

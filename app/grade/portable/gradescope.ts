@@ -1,6 +1,6 @@
 /**
- * The grader as Gradescope runs it. Its `setup.sh` runs once, when the machine's image is made; `run_autograder` runs
- * for each submission, as root, in /autograder, where `submission/` is what was handed in and `results/` is empty.
+ * Packs the grader for Gradescope. `setup.sh` runs once, when the container image is built. `run_autograder` runs for
+ * each submission, as root, in /autograder, where `submission/` has the learner's files and `results/` is empty.
  * Source: Gradescope, "Autograder Specifications".
  */
 import type { Packed } from "../zip";
@@ -13,7 +13,7 @@ export interface GradescopeOptions {
   readonly showResults?: "after-due-date" | "after-published";
 }
 
-/** @param ids the exercises that count @param stage the last one that counts, where they have stages */
+/** @param ids the exercises to grade @param stage the last stage to grade, for exercises with stages */
 export function gradescopeFiles(
   root: string,
   ids: readonly string[],
@@ -22,14 +22,14 @@ export function gradescopeFiles(
   options: GradescopeOptions = {},
 ): readonly Packed[] {
   return [
-    { name: "setup.sh", bytes: setup, isProgram: true },
-    { name: "run_autograder", bytes: runAutograder(ids, stage, options), isProgram: true },
+    { name: "setup.sh", bytes: setupScript, isProgram: true },
+    { name: "run_autograder", bytes: autograderScript(ids, stage, options), isProgram: true },
     node,
     ...graderFiles(root),
   ];
 }
 
-const setup = `#!/usr/bin/env bash
+const setupScript = `#!/usr/bin/env bash
 # The grader brings its own Node, which starts where the image has the libraries that it needs.
 set -eu
 cd "$(dirname "$0")"
@@ -39,7 +39,7 @@ node/bin/node --version || { echo "Choose a newer base image: Ubuntu 22.04 or la
 `;
 
 /** A placeholder result: Gradescope may kill the grader at any time without explaining that to the learner. */
-const unfinished = JSON.stringify({
+const placeholderResult = JSON.stringify({
   score: 0,
   output:
     "The grader was stopped before it had finished. Submit again. If it happens again, ask your teacher for more memory " +
@@ -49,10 +49,13 @@ const unfinished = JSON.stringify({
   stdout_visibility: "hidden",
 });
 
-const shellQuoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
+const shellQuote = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
-/** Gradescope hides the total while tests are hidden. The text above them stays: it says if a file could not be read. */
-const copyResults = `
+/**
+ * A Node script that copies the results into place and sets each test's visibility. Hiding the tests also hides the
+ * total. The general output stays visible, so that learners see at once if a file could not be read.
+ */
+const copyResultsScript = `
 const [, path, visibility] = process.argv;
 const results = require(path);
 for (const test of results.tests) test.visibility = visibility;
@@ -60,10 +63,10 @@ require("node:fs").writeFileSync("results/results.json", JSON.stringify(results)
 `;
 
 /**
- * Containers forbid the namespaces of a strong sandbox. An answer then runs as an unprivileged user under Node's
- * permission model; the score is calculated outside, by root, whose results nobody else may open.
+ * The `run_autograder` script. Containers forbid the namespaces of a strong sandbox, so an answer runs as an
+ * unprivileged user under Node's permission model. Root computes the score, in folders that only root can open.
  */
-const runAutograder = (
+const autograderScript = (
   ids: readonly string[],
   stage: number | undefined,
   { seedFrom, showResults }: GradescopeOptions,
@@ -72,11 +75,11 @@ set -eu
 cd "$(dirname "$0")"
 chmod 700 results submission
 cat > results/results.json <<'END'
-${unfinished}
+${placeholderResult}
 END
 reports=$(mktemp -d)
 source/node/bin/node source/course/app/bin/distlab.mjs grade submission --one-learner --out "$reports" \\
-  --exercise ${ids.join(" ")} --jobs 1 --allow-weak-sandbox${stage === undefined ? "" : ` --stage ${stage}`}${seedFrom === undefined ? "" : ` --seed-from=${shellQuoted(seedFrom)}`}
-source/node/bin/node -e ${shellQuoted(copyResults)} "$reports"/learners/*/gradescope.json ${showResults?.replaceAll("-", "_") ?? "visible"}
+  --exercise ${ids.join(" ")} --jobs 1 --allow-weak-sandbox${stage === undefined ? "" : ` --stage ${stage}`}${seedFrom === undefined ? "" : ` --seed-from=${shellQuote(seedFrom)}`}
+source/node/bin/node -e ${shellQuote(copyResultsScript)} "$reports"/learners/*/gradescope.json ${showResults?.replaceAll("-", "_") ?? "visible"}
 rm -rf "$reports"
 `;

@@ -1,6 +1,6 @@
 /**
- * A copy of the course to hand out. It has no solutions, but answers can still be found in the library and in those
- * checks that compare an answer with a reference implementation.
+ * Writes a copy of the course for learners, for `distlab handout`. It has no solutions, but answers can still be found
+ * in the library and in those checks that compare an answer with a reference implementation.
  */
 import { spawnSync } from "node:child_process";
 import { readdir, readFile, stat } from "node:fs/promises";
@@ -14,11 +14,12 @@ import { parseNotebook } from "../../notebook/nbformat";
 import { readManifest, replaceFiles } from "../../work/disk/handout-files";
 import type { HandoutChanges, HandoutFile } from "../../work/disk/handout-files";
 
-/** Solutions, known mistakes, and the course's own tests and workflows, which use both. The checks stay. */
-const leftOut = /^(solutions\/|test\/(?!exercises\/)|\.ci\/|bench\/|\.github\/workflows\/(nightly|site|systems)\.yml$)/;
+/** Omitted paths: solutions, known mistakes, and the tests and workflows that use them. Exercises' checks stay. */
+const excludedPathPattern =
+  /^(solutions\/|test\/(?!exercises\/)|\.ci\/|bench\/|\.github\/workflows\/(nightly|site|systems)\.yml$)/;
 
 /** Placeholders for files that are referred to elsewhere, but would reveal answers. */
-const replaced: ReadonlyMap<string, string> = new Map([
+const placeholders: ReadonlyMap<string, string> = new Map([
   // The browser kernel's solutions, which a package ships prebuilt.
   ["app/dist/browser-kernel/solutions.json", "{}"],
   // The teacher's guide has the answers to predictions, and the usual mistakes.
@@ -29,17 +30,18 @@ const replaced: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Folders of generated files and user data, which are not copied. */
-const made = /^(node_modules|dist|coverage|\.git|\.distlab|\.ipynb_checkpoints)$/;
+const generatedFolderPattern = /^(node_modules|dist|coverage|\.git|\.distlab|\.ipynb_checkpoints)$/;
 
 export interface HandoutOptions {
+  /** The solutions that the teacher has released, which the handout includes. */
   readonly releases?: Releases;
   /** The git repository in which the teacher publishes the handout. Default: as in the earlier handout. */
   readonly updatesFrom?: string | undefined;
 }
 
 /**
- * Writes the copy, or renews an earlier one. Exercises are reset to their stubs.
- * @throws Error if the folder has something else in it
+ * Writes the handout, or updates an existing one. Exercises are reset to their stubs.
+ * @throws Error if the folder is neither empty nor a handout
  */
 export async function writeHandout(
   root: string,
@@ -52,19 +54,19 @@ export async function writeHandout(
   const stubs = new Map(exerciseIds(root).map((id) => [`exercises/${id}.ts`, exerciseFiles(root, id).stub]));
   const files: HandoutFile[] = [];
   for (const path of await filesOf(root, stubs, releases)) {
-    if (leftOut.test(path) && !isReleasedFile(releases, path)) continue;
+    if (excludedPathPattern.test(path) && !isReleasedFile(releases, path)) continue;
     const source = stubs.get(path) ?? join(root, path);
-    const instead = path.endsWith(".ipynb") ? await readPublished(source, false) : replaced.get(path);
-    const bytes = instead === undefined ? await readFile(source) : Buffer.from(instead);
+    const replacement = path.endsWith(".ipynb") ? await readPublished(source, false) : placeholders.get(path);
+    const bytes = replacement === undefined ? await readFile(source) : Buffer.from(replacement);
     files.push({ path, bytes, mode: (await stat(source)).mode });
   }
   return replaceFiles(out, files, updatesFrom);
 }
 
 /** Untracked files that are handed out too: chapters' pictures, and the files of checks. */
-const added = /^(test\/exercises\/|notebooks\/\d\d-[^/]+\/.+\.(svg|png|jpe?g|gif|webp)$)/i;
+const includedUntrackedPattern = /^(test\/exercises\/|notebooks\/\d\d-[^/]+\/.+\.(svg|png|jpe?g|gif|webp)$)/i;
 
-/** Whether a notebook's metadata id matches its file name. That of a renamed copy with answers does not. */
+/** Whether a notebook is a chapter: its metadata id matches its file name, unlike in a renamed copy with answers. */
 async function isChapter(root: string, path: string): Promise<boolean> {
   const [, id] = /^notebooks\/(\d\d-[^/]+)\.ipynb$/.exec(path) ?? [];
   if (id === undefined) return false;
@@ -85,31 +87,38 @@ async function filesOf(
   stubs: ReadonlyMap<string, string>,
   releases?: Releases,
 ): Promise<readonly string[]> {
-  const known = listedByGit(root, []);
-  if (known.length === 0) return await walked(root, "");
-  const fresh: string[] = [];
-  for (const path of listedByGit(root, ["--others", "--exclude-standard"]))
-    if (added.test(path) || stubs.has(path) || isReleasedFile(releases, path) || (await isChapter(root, path)))
-      fresh.push(path);
-  return [...known, ...fresh].filter((path) => existsSync(join(root, path)));
+  const trackedFiles = gitListFiles(root, []);
+  if (trackedFiles.length === 0) return await walkFolder(root, "");
+  const untrackedFiles: string[] = [];
+  for (const path of gitListFiles(root, ["--others", "--exclude-standard"]))
+    if (
+      includedUntrackedPattern.test(path) ||
+      stubs.has(path) ||
+      isReleasedFile(releases, path) ||
+      (await isChapter(root, path))
+    )
+      untrackedFiles.push(path);
+  return [...trackedFiles, ...untrackedFiles].filter((path) => existsSync(join(root, path)));
 }
 
-function listedByGit(root: string, options: readonly string[]): readonly string[] {
-  const how = { encoding: "utf8", maxBuffer: 64 * 1024 * 1024 } as const;
-  const git = spawnSync("git", ["-C", root, "ls-files", "-z", ...options], how);
+function gitListFiles(root: string, options: readonly string[]): readonly string[] {
+  const spawnOptions = { encoding: "utf8", maxBuffer: 64 * 1024 * 1024 } as const;
+  const git = spawnSync("git", ["-C", root, "ls-files", "-z", ...options], spawnOptions);
   return git.status === 0 ? git.stdout.split("\0").filter((path) => path !== "") : [];
 }
 
-async function walked(root: string, folder: string): Promise<readonly string[]> {
+async function walkFolder(root: string, folder: string): Promise<readonly string[]> {
   const entries = await readdir(join(root, folder), { withFileTypes: true });
-  const found = await Promise.all(
+  const paths = await Promise.all(
     entries.map(async (entry): Promise<readonly string[]> => {
       const path = folder === "" ? entry.name : `${folder}/${entry.name}`;
-      // A package ships built.
-      const isMade = made.test(entry.name) && !(entry.name === "dist" && !existsSync(join(root, "app/bin/build.mjs")));
-      if (isMade) return [];
-      return entry.isDirectory() ? await walked(root, path) : [path];
+      // An installed package has no build script, so its `dist` folders must be copied.
+      const isGenerated =
+        generatedFolderPattern.test(entry.name) &&
+        !(entry.name === "dist" && !existsSync(join(root, "app/bin/build.mjs")));
+      if (isGenerated) return [];
+      return entry.isDirectory() ? await walkFolder(root, path) : [path];
     }),
   );
-  return found.flat();
+  return paths.flat();
 }

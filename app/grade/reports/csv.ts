@@ -1,4 +1,4 @@
-/** Tables as CSV files. Source: RFC 4180, "Definition of the CSV Format". */
+/** Formats the grading reports' tables as CSV. Source: RFC 4180, "Definition of the CSV Format". */
 
 export type Cell = string | number;
 
@@ -15,7 +15,8 @@ export interface Marks {
 export const csvFile = (
   rows: readonly (readonly Cell[])[],
   { separator, lineEnd }: Marks = { separator: ",", lineEnd: "\r\n" },
-): string => rows.map((row) => row.map((cell) => quoted(String(cell), separator)).join(separator) + lineEnd).join("");
+): string =>
+  rows.map((row) => row.map((cell) => quoteField(String(cell), separator)).join(separator) + lineEnd).join("");
 
 /** CSV for programs, guarded against formula injection in case it is opened in a spreadsheet. */
 export const guardedFile = (rows: readonly (readonly Cell[])[]): string =>
@@ -30,12 +31,16 @@ export const guardedFile = (rows: readonly (readonly Cell[])[]): string =>
  * @param separator with a semicolon, numbers get a decimal comma, as in most of Europe
  */
 export function spreadsheetFile(rows: readonly (readonly Cell[])[], separator = ","): string {
-  const local = (cell: Cell): Cell =>
-    typeof cell === "number" && separator === ";" ? decimalComma(cell) : typeof cell === "string" ? asText(cell) : cell;
+  const formatCell = (cell: Cell): Cell =>
+    typeof cell === "number" && separator === ";"
+      ? decimalComma(cell)
+      : typeof cell === "string"
+        ? escapeAsText(cell)
+        : cell;
   return (
     byteOrderMark +
     csvFile(
-      rows.map((row) => row.map(local)),
+      rows.map((row) => row.map(formatCell)),
       { separator, lineEnd: "\r\n" },
     )
   );
@@ -44,20 +49,20 @@ export function spreadsheetFile(rows: readonly (readonly Cell[])[], separator = 
 const decimalComma = (number: number): string => String(number).replace(".", ",");
 
 /** Rows to append to a `spreadsheetFile`. */
-export const spreadsheetRows = (rows: readonly (readonly Cell[])[], marks?: Marks): string =>
+export const spreadsheetRows = (rows: readonly (readonly Cell[])[], delimiters?: Marks): string =>
   csvFile(
-    rows.map((row) => row.map((cell) => (typeof cell === "string" ? asText(cell) : cell))),
-    marks,
+    rows.map((row) => row.map((cell) => (typeof cell === "string" ? escapeAsText(cell) : cell))),
+    delimiters,
   );
 
-const quoted = (text: string, separator: string): string =>
+const quoteField = (text: string, separator: string): string =>
   /[",;\r\n]/.test(text) || text.includes(separator) ? `"${text.replaceAll('"', '""')}"` : text;
 
 const months =
   "jan|ene|feb|fev|fév|mar|mär|mrz|apr|avr|abr|may|mai|jun|jui|jul|aug|ago|aoû|sep|oct|okt|nov|dec|dez|dic|déc";
 
 /** Texts that spreadsheets convert automatically: formulas, numbers, dates and truth values. */
-const changed = [
+const autoConvertedPatterns = [
   /^[=+\-@\t\r]/,
   /^[\d\s.,:;/+\-%$€£()'’]*\d[\d\s.,:;/+\-%$€£()'’]*(e[+-]?\d+|[ap]m?)?$/i,
   new RegExp(
@@ -68,15 +73,15 @@ const changed = [
 ];
 
 /** The longest string literal that a formula allows. */
-const longest = 255;
+const maxLiteralLength = 255;
 
 /**
  * Wraps a text that would be converted as `="…"`, so that 00123 keeps its zeros and still works in lookups. A text too
  * long for that gets a leading apostrophe.
  */
-function asText(text: string): string {
-  if (!changed.some((form) => form.test(text))) return text;
-  return text.length > longest ? `'${text}` : `="${text.replaceAll('"', '""').replaceAll(/\s/g, " ")}"`;
+function escapeAsText(text: string): string {
+  if (!autoConvertedPatterns.some((pattern) => pattern.test(text))) return text;
+  return text.length > maxLiteralLength ? `'${text}` : `="${text.replaceAll('"', '""').replaceAll(/\s/g, " ")}"`;
 }
 
 /** Unwraps a cell of the form `="…"`. */

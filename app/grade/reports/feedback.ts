@@ -7,17 +7,17 @@ import { totalOf } from "../roster/class";
 import { fenced, page, plain } from "./frame";
 
 /** The learner's name from the roster, or else the submission's name. */
-const calledIn = ({ name = "", learner }: SubmissionResult): string => name || learner;
+const displayNameOf = ({ name = "", learner }: SubmissionResult): string => name || learner;
 
 /** A learner's page as Markdown. An answer's output goes into code blocks, so that it cannot inject markup. */
 export function feedbackMarkdown(result: SubmissionResult): string {
   const { sandbox, problems, remarks = [], exercises } = result;
   const lines = [
-    `# ${plain(calledIn(result))}: ${pointsText(result)} points`,
+    `# ${plain(displayNameOf(result))}: ${pointsText(result)} points`,
     "",
     `Judged in the sandbox “${sandbox}”.`,
   ];
-  for (const line of teachersWords(result)) lines.push("", plain(line));
+  for (const line of teacherNotes(result)) lines.push("", plain(line));
   for (const problem of problems) lines.push("", `**${plain(problem)}**`);
   for (const remark of remarks) lines.push("", plain(remark));
   for (const exercise of exercises) lines.push("", ...exerciseMarkdown(exercise));
@@ -29,28 +29,32 @@ function exerciseMarkdown(exercise: ExerciseResult): string[] {
   const lines = [`## ${plain(title)} (${id}): ${pointsText(exercise)}`];
   for (const problem of problems) lines.push("", `**${plain(problem)}**`);
   if (missing) return lines;
-  for (const check of eachCaseOnce(checks)) {
+  for (const check of deduplicateCases(checks)) {
     lines.push("", `### ${checkHeading(check, plain)}`);
-    if (isToldAbove(check, problems)) continue;
+    if (repeatsProblem(check, problems)) continue;
     const text = check.run?.diagram ? `${checkText(check)}\n\n${check.run.diagram}` : checkText(check);
     if (!check.passed) lines.push("", ...fenced(text));
-    if (!check.passed && check.replay !== undefined) lines.push("", seeAgain, "", ...fenced(check.replay, "ts"));
+    if (!check.passed && check.replay !== undefined) lines.push("", replayIntro, "", ...fenced(check.replay, "ts"));
   }
   if (printed.length > 0) lines.push("", "The answer printed:", "", ...fenced(printed.join("\n")));
-  if (difference !== undefined) lines.push("", `${leadOf(exercise)} ${difference}`);
+  if (difference !== undefined) lines.push("", `${solutionNoteIntro(exercise)} ${difference}`);
   return lines;
 }
 
-/** Introduces the note on the solution. The wording claims no difference: the learner's answer may be the same. */
-const leadOf = (exercise: ExerciseResult): string => predictionVerdict(exercise) ?? "How the course's solution works:";
+/**
+ * Introduces the exercise's `difference` note, which explains the course's solution. The wording is neutral, since the
+ * learner's answer may work in the same way.
+ */
+const solutionNoteIntro = (exercise: ExerciseResult): string =>
+  predictionVerdict(exercise) ?? "How the course's solution works:";
 
 /** Whether a check only repeats a problem that is already shown for the exercise. */
-function isToldAbove({ passed, message, run }: CheckResult, problems: readonly string[]): boolean {
+function repeatsProblem({ passed, message, run }: CheckResult, problems: readonly string[]): boolean {
   return !passed && run === undefined && problems.includes(message);
 }
 
 /** Replaces a repeated failing case with a reference: several checks may fail at the same step. */
-function eachCaseOnce(checks: readonly CheckResult[]): readonly CheckResult[] {
+function deduplicateCases(checks: readonly CheckResult[]): readonly CheckResult[] {
   return checks.map((check) => {
     const { calls, ...rest } = check;
     const first = checks.find((other) => calls !== undefined && other.calls?.join("\n") === calls.join("\n"));
@@ -69,10 +73,10 @@ function checkHeading(
     : `${passed ? "✓" : "✗"} ${escape(name)}: ${points} of ${maxPoints}`;
 }
 
-const seeAgain = "To replay it in a notebook cell:";
+const replayIntro = "To replay it in a notebook cell:";
 
 /** Lines about lateness, manual points and the teacher's comment. */
-function teachersWords({ late, byHand, score, maxScore }: SubmissionResult): readonly string[] {
+function teacherNotes({ late, byHand, score, maxScore }: SubmissionResult): readonly string[] {
   const { points, comment } = byHand ?? { points: 0, comment: "" };
   const total = `Total with ${points} ${Math.abs(points) === 1 ? "point" : "points"} from your teacher: ${totalOf({ score, ...(byHand && { byHand }) })} of ${maxScore}.`;
   return [
@@ -85,44 +89,45 @@ function teachersWords({ late, byHand, score, maxScore }: SubmissionResult): rea
 /** A learner's page as HTML: no scripts, no external resources. */
 export function feedbackHtml(result: SubmissionResult): string {
   const { sandbox, problems, remarks = [], exercises } = result;
-  const title = `${calledIn(result)}: ${pointsText(result)} points`;
-  const told = [
-    ...teachersWords(result).map((line) => `<p>${xml(line)}</p>\n`),
+  const title = `${displayNameOf(result)}: ${pointsText(result)} points`;
+  const notesHtml = [
+    ...teacherNotes(result).map((line) => `<p>${xml(line)}</p>\n`),
     ...problems.map((problem) => `<p><strong>${xml(problem)}</strong></p>\n`),
     ...remarks.map((remark) => `<p>${xml(remark)}</p>\n`),
   ].join("");
   const body = exercises.map(exerciseHtml).join("");
-  return page(title, `<h1>${xml(title)}</h1>\n<p>Judged in the sandbox “${xml(sandbox)}”.</p>\n${told}${body}`);
+  return page(title, `<h1>${xml(title)}</h1>\n<p>Judged in the sandbox “${xml(sandbox)}”.</p>\n${notesHtml}${body}`);
 }
 
 function exerciseHtml(exercise: ExerciseResult): string {
   const { id, title, problems, checks, printed, difference, missing } = exercise;
-  const told = problems.map((problem) => `<p><strong>${xml(problem)}</strong></p>\n`).join("");
+  const problemsHtml = problems.map((problem) => `<p><strong>${xml(problem)}</strong></p>\n`).join("");
   const output = printed.length === 0 ? "" : `<p>The answer printed:</p><pre>${xml(printed.join("\n"))}</pre>\n`;
-  const reference = difference === undefined ? "" : `<p>${xml(leadOf(exercise))} ${xml(difference)}</p>\n`;
-  const head = `<h2>${xml(title)} (${xml(id)}): ${pointsText(exercise)}</h2>\n`;
-  if (missing) return head + told;
+  const solutionNote =
+    difference === undefined ? "" : `<p>${xml(solutionNoteIntro(exercise))} ${xml(difference)}</p>\n`;
+  const heading = `<h2>${xml(title)} (${xml(id)}): ${pointsText(exercise)}</h2>\n`;
+  if (missing) return heading + problemsHtml;
   return (
-    head +
-    told +
-    eachCaseOnce(checks)
+    heading +
+    problemsHtml +
+    deduplicateCases(checks)
       .map((check) => checkHtml(check, problems))
       .join("") +
     output +
-    reference
+    solutionNote
   );
 }
 
 function checkHtml(check: CheckResult, problems: readonly string[]): string {
-  const head = `<h3>${checkHeading(check, xml)}</h3>\n`;
-  if (check.passed || isToldAbove(check, problems)) return head;
+  const heading = `<h3>${checkHeading(check, xml)}</h3>\n`;
+  if (check.passed || repeatsProblem(check, problems)) return heading;
   // SVG from the sandbox is untrusted. In an <img>, it cannot run scripts.
   const drawing = check.run?.bundle?.["image/svg+xml"];
   const image =
     typeof drawing === "string"
       ? `<img alt="${xml(check.run?.sentence ?? "")}" src="data:image/svg+xml;base64,${Buffer.from(drawing).toString("base64")}" style="max-width:100%">\n`
       : "";
-  const replay = check.replay === undefined ? "" : `<p>${seeAgain}</p><pre>${xml(check.replay)}</pre>\n`;
+  const replay = check.replay === undefined ? "" : `<p>${replayIntro}</p><pre>${xml(check.replay)}</pre>\n`;
   const diagram = image === "" && check.run?.diagram ? `<pre class="diagram">${xml(check.run.diagram)}</pre>\n` : "";
-  return `${head}<pre>${xml(checkText(check))}</pre>\n${image}${diagram}${replay}`;
+  return `${heading}<pre>${xml(checkText(check))}</pre>\n${image}${diagram}${replay}`;
 }

@@ -1,4 +1,4 @@
-/** The result of a submission in the formats that other programs read. Each is a pure function from our own model. */
+/** Converts grading results for other programs (Gradescope, Classroom 50, JUnit), with text helpers for all reports. */
 import {
   caseLines,
   cutInTheMiddle,
@@ -44,36 +44,39 @@ export function problemsOf({
   problems,
   exercises,
 }: Pick<SubmissionResult, "problems" | "exercises">): readonly string[] {
-  const own = exercises.flatMap((exercise) =>
-    [...exercise.problems, ...sharedFault(exercise)]
+  const exerciseProblems = exercises.flatMap((exercise) =>
+    [...exercise.problems, ...commonFailure(exercise)]
       .filter((problem) => !problems.includes(problem))
       .map((problem) => `${exercise.id}: ${problem}`),
   );
-  return [...problems, ...own];
+  return [...problems, ...exerciseProblems];
 }
 
 /** A message that all checks share, such as a missing function, is reported as a problem of the answer. */
-function sharedFault({ problems, checks }: ExerciseResult): readonly string[] {
+function commonFailure({ problems, checks }: ExerciseResult): readonly string[] {
   const [first, ...others] = checks;
   if (problems.length > 0 || first === undefined || others.length === 0) return [];
-  const words = ({ message }: CheckResult): string => message.replaceAll(/\d+/g, "");
-  const isShared = checks.every((check) => !check.passed && check.run === undefined && words(check) === words(first));
+  const messageWithoutNumbers = ({ message }: CheckResult): string => message.replaceAll(/\d+/g, "");
+  const isShared = checks.every(
+    (check) =>
+      !check.passed && check.run === undefined && messageWithoutNumbers(check) === messageWithoutNumbers(first),
+  );
   return isShared ? [first.message] : [];
 }
 
 /** A result without its drawings and players, which are a hundred times as large as the text. */
 export function withoutPictures(result: SubmissionResult): SubmissionResult {
-  const exercises = result.exercises.map((exercise) => ({ ...exercise, checks: exercise.checks.map(wordsOnly) }));
+  const exercises = result.exercises.map((exercise) => ({ ...exercise, checks: exercise.checks.map(withoutDrawing) }));
   return { ...result, exercises };
 }
 
-function wordsOnly({ run, ...check }: CheckResult): CheckResult {
+function withoutDrawing({ run, ...check }: CheckResult): CheckResult {
   if (run === undefined) return check;
-  const { bundle: _bundle, ...words } = run;
-  return { ...check, run: words };
+  const { bundle: _bundle, ...textFields } = run;
+  return { ...check, run: textFields };
 }
 
-/** Each check of each exercise, with a name that is unique among them all. */
+/** Every check of every exercise, each with a unique name: the exercise's id and the check's name. */
 function allChecks({ exercises }: SubmissionResult): readonly {
   readonly exercise: ExerciseResult;
   readonly check: CheckResult;
@@ -126,7 +129,7 @@ export interface ClassroomRun {
   readonly commit: string;
   readonly release: string;
   readonly review: string;
-  /** When, in UTC to the second: `2026-01-31T12:00:00Z`. */
+  /** The time of grading, in UTC to the second: `2026-01-31T12:00:00Z`. */
   readonly datetime: string;
 }
 
@@ -170,26 +173,26 @@ export const notGraded = "not graded yet: grading was interrupted, and --resume 
 
 /** JUnit's XML: a suite for each learner and exercise. Characters that XML forbids are left out. */
 export function junit(results: readonly SubmissionResult[], ungraded: readonly string[] = []): string {
-  const suites = results.flatMap((result) => result.exercises.map((exercise) => suite(result, exercise)));
-  const left = ungraded.map(
+  const suites = results.flatMap((result) => result.exercises.map((exercise) => testSuiteXml(result, exercise)));
+  const ungradedSuites = ungraded.map(
     (learner) =>
       `  <testsuite name="${xml(learner)}" tests="1" failures="0" errors="1">\n    <testcase name="is graded">\n` +
       `      <error message="${notGraded}"/>\n    </testcase>\n  </testsuite>\n`,
   );
   const exercises = results.flatMap((result) => result.exercises);
   const tests = exercises.reduce((sum, { checks }) => sum + checks.length, 0);
-  const failures = exercises.reduce((sum, exercise) => sum + failuresIn(exercise), 0);
-  const errors = exercises.reduce((sum, exercise) => sum + errorsIn(exercise), left.length);
-  const open = `<testsuites name="distlab" tests="${tests + left.length}" failures="${failures}" errors="${errors}">`;
-  return `<?xml version="1.0" encoding="UTF-8"?>\n${open}\n${[...suites, ...left].join("")}</testsuites>\n`;
+  const failures = exercises.reduce((sum, exercise) => sum + countFailures(exercise), 0);
+  const errors = exercises.reduce((sum, exercise) => sum + countErrors(exercise), ungradedSuites.length);
+  const openingTag = `<testsuites name="distlab" tests="${tests + ungradedSuites.length}" failures="${failures}" errors="${errors}">`;
+  return `<?xml version="1.0" encoding="UTF-8"?>\n${openingTag}\n${[...suites, ...ungradedSuites].join("")}</testsuites>\n`;
 }
 
-const failuresIn = ({ checks, missing }: ExerciseResult): number =>
+const countFailures = ({ checks, missing }: ExerciseResult): number =>
   missing ? 0 : checks.filter(({ passed, unjudged }) => !passed && !unjudged).length;
 
-const errorsIn = ({ checks }: ExerciseResult): number => checks.filter(({ unjudged }) => unjudged).length;
+const countErrors = ({ checks }: ExerciseResult): number => checks.filter(({ unjudged }) => unjudged).length;
 
-function suite({ learner, sandbox }: SubmissionResult, exercise: ExerciseResult): string {
+function testSuiteXml({ learner, sandbox }: SubmissionResult, exercise: ExerciseResult): string {
   const { id, checks, milliseconds, score, maxScore, missing } = exercise;
   const properties = [
     ["learner", learner],
@@ -197,19 +200,19 @@ function suite({ learner, sandbox }: SubmissionResult, exercise: ExerciseResult)
     ["score", String(score)],
     ["maxScore", String(maxScore)],
   ].map(([name = "", value = ""]) => `      <property name="${xml(name)}" value="${xml(value)}"/>\n`);
-  const cases = checks.map((check) => testCase(`${learner}.${id}`, check, missing === true));
+  const cases = checks.map((check) => testCaseXml(`${learner}.${id}`, check, missing === true));
   const time = (milliseconds / 1000).toFixed(3);
   return (
-    `  <testsuite name="${xml(`${learner}: ${id}`)}" tests="${checks.length}" failures="${failuresIn(exercise)}" errors="${errorsIn(exercise)}" ` +
+    `  <testsuite name="${xml(`${learner}: ${id}`)}" tests="${checks.length}" failures="${countFailures(exercise)}" errors="${countErrors(exercise)}" ` +
     `skipped="${missing ? checks.length : 0}" time="${time}">\n    <properties>\n${properties.join("")}    </properties>\n${cases.join("")}  </testsuite>\n`
   );
 }
 
-function testCase(className: string, check: CheckResult, isMissing: boolean): string {
-  const open = `    <testcase name="${xml(check.name)}" classname="${xml(className)}" time="0"`;
-  if (check.passed) return `${open}/>\n`;
-  if (isMissing) return `${open}>\n      <skipped message="${xml(check.message)}"/>\n    </testcase>\n`;
-  if (check.unjudged) return `${open}>\n      <error message="${xml(check.message)}"/>\n    </testcase>\n`;
+function testCaseXml(className: string, check: CheckResult, isMissing: boolean): string {
+  const openingTag = `    <testcase name="${xml(check.name)}" classname="${xml(className)}" time="0"`;
+  if (check.passed) return `${openingTag}/>\n`;
+  if (isMissing) return `${openingTag}>\n      <skipped message="${xml(check.message)}"/>\n    </testcase>\n`;
+  if (check.unjudged) return `${openingTag}>\n      <error message="${xml(check.message)}"/>\n    </testcase>\n`;
   const failure = `<failure message="${xml(check.message)}" type="check">${xml(checkText(check))}</failure>`;
-  return `${open}>\n      ${failure}\n    </testcase>\n`;
+  return `${openingTag}>\n      ${failure}\n    </testcase>\n`;
 }

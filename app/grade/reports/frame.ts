@@ -6,8 +6,8 @@ export const plain = (text: string): string => text.replaceAll(/[\\`*_{}[\]<>#|~
 
 /** A Markdown code block, with a fence longer than any in the text. */
 export function fenced(text: string, language = ""): string[] {
-  const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));
-  const fence = "`".repeat(longest + 1);
+  const maxBackticks = Math.max(2, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));
+  const fence = "`".repeat(maxBackticks + 1);
   return [`${fence}${language}`, text, fence];
 }
 

@@ -1,18 +1,20 @@
-/** The mistakes that most learners made, each with the shortest run that shows it. */
+/** Finds an exercise's most frequent mistakes for the class summary, each with the shortest run that shows it. */
 import type { CheckResult, ExerciseResult, ShownRun } from "../../../lib/grade/result";
 import { unchangedFile } from "../submissions/answers";
 
 export interface FrequentMistake {
-  /** A known mistake in one sentence, or the claim that fails. */
+  /** A known mistake in one sentence, or else a sentence that names the first failing check. */
   readonly mistake: string;
   readonly learners: readonly string[];
-  /** The check that shows it, and what it found in one of the answers. */
+  /** The name of the check that shows the mistake. */
   readonly check: string;
+  /** That check's failure message for one of the answers. */
   readonly message: string;
-  /** The case that fails, call by call, where there is no run. */
+  /** The function calls of the failing test case, if the check has no simulated run. */
   readonly calls?: readonly string[];
   /** The shortest failing run among these answers, as text. */
   readonly run?: Omit<ShownRun, "bundle">;
+  /** Code that replays the run in a notebook cell. */
   readonly replay?: string;
 }
 
@@ -21,46 +23,46 @@ interface Answer {
   readonly exercise: ExerciseResult;
 }
 
-/** The most mistakes listed per exercise: enough for one lesson. */
-const mistakesMost = 3;
+/** The maximum number of mistakes listed per exercise: enough for one lesson. */
+const maxMistakes = 3;
 
-/** @param resembled the known mistakes that an answer resembles, best first */
+/** @param matchMistakes returns the known mistakes that an answer resembles, best first */
 export function frequentMistakes(
   answers: readonly Answer[],
-  resembled: (exercise: ExerciseResult) => readonly string[],
+  matchMistakes: (exercise: ExerciseResult) => readonly string[],
 ): readonly FrequentMistake[] {
   const groups = new Map<string, Answer[]>();
-  // Where no known mistake fits, the check that names the group.
-  const checkOf = new Map<string, string>();
+  // Answers that match no known mistake are grouped by their first failing check. This maps each group to that check.
+  const checkByGroup = new Map<string, string>();
   for (const answer of answers) {
-    const first = answer.exercise.checks.find(({ passed }) => !passed);
+    const firstFailure = answer.exercise.checks.find(({ passed }) => !passed);
     // An unchanged stub is not a mistake.
-    if (first === undefined || answer.exercise.problems.includes(unchangedFile)) continue;
+    if (firstFailure === undefined || answer.exercise.problems.includes(unchangedFile)) continue;
     // An answer with no points cannot be matched to a particular mistake.
-    const known = answer.exercise.score === 0 ? undefined : resembled(answer.exercise)[0];
-    const mistake = known ?? `“${first.name}” fails`;
-    if (known === undefined) checkOf.set(mistake, first.name);
+    const knownMistake = answer.exercise.score === 0 ? undefined : matchMistakes(answer.exercise)[0];
+    const mistake = knownMistake ?? `“${firstFailure.name}” fails`;
+    if (knownMistake === undefined) checkByGroup.set(mistake, firstFailure.name);
     groups.set(mistake, [...(groups.get(mistake) ?? []), answer]);
   }
   const sorted = [...groups].toSorted(([, a], [, b]) => b.length - a.length);
-  return sorted.slice(0, mistakesMost).map(([mistake, members]) => ({
+  return sorted.slice(0, maxMistakes).map(([mistake, members]) => ({
     mistake,
     learners: members.map(({ learner }) => learner),
-    ...exampleOf(members, checkOf.get(mistake)),
+    ...exampleOf(members, checkByGroup.get(mistake)),
   }));
 }
 
-/** @param named the only check to look at. Default: all */
-function exampleOf(members: readonly Answer[], named?: string): Omit<FrequentMistake, "mistake" | "learners"> {
-  const failed = members.flatMap(({ exercise }) =>
-    exercise.checks.filter(({ name, passed }) => !passed && (named === undefined || name === named)),
+/** Picks the failure that best illustrates a group's mistake. @param checkName considers only this check */
+function exampleOf(members: readonly Answer[], checkName?: string): Omit<FrequentMistake, "mistake" | "learners"> {
+  const failedChecks = members.flatMap(({ exercise }) =>
+    exercise.checks.filter(({ name, passed }) => !passed && (checkName === undefined || name === checkName)),
   );
   // Prefer a run with a diagram, then the shortest.
   const size = ({ run }: CheckResult): number =>
     run === undefined ? Infinity : run.size + (run.diagram === "" ? 1e6 : 0);
-  const best = failed.reduce((least, check) => (size(check) < size(least) ? check : least));
+  const best = failedChecks.reduce((smallest, check) => (size(check) < size(smallest) ? check : smallest));
   const { name: check, message, calls, run, replay } = best;
   if (run === undefined) return { check, message, ...(calls === undefined ? {} : { calls }) };
-  const { bundle: _bundle, ...words } = run;
-  return { check, message, run: words, ...(replay === undefined ? {} : { replay }) };
+  const { bundle: _bundle, ...textFields } = run;
+  return { check, message, run: textFields, ...(replay === undefined ? {} : { replay }) };
 }

@@ -9,28 +9,28 @@ export interface Remark {
 }
 
 /** All remarks: those about the class first, then each learner's. */
-export function allRemarks(ofClass: readonly string[], results: readonly SubmissionResult[]): readonly Remark[] {
-  const ofLearners = results.flatMap(({ learner, problems, remarks = [] }) =>
+export function allRemarks(classRemarks: readonly string[], results: readonly SubmissionResult[]): readonly Remark[] {
+  const learnerRemarks = results.flatMap(({ learner, problems, remarks = [] }) =>
     [...problems, ...remarks].map((remark) => ({ learner, remark })),
   );
-  return [...ofClass.map((remark) => ({ remark })), ...ofLearners];
+  return [...classRemarks.map((remark) => ({ remark })), ...learnerRemarks];
 }
 
 /** A remark that applies to at least this many learners is printed once. */
-const manyLearners = 3;
+const minLearnersToMerge = 3;
 
 /** Formats remarks as lines, merging those that many learners share. */
 export function remarkLines(remarks: readonly Remark[]): readonly string[] {
-  const learnersBy = new Map<string, string[]>();
+  const learnersByRemark = new Map<string, string[]>();
   for (const { learner, remark } of remarks)
-    if (learner !== undefined) learnersBy.set(remark, [...(learnersBy.get(remark) ?? []), learner]);
-  const told = new Set<string>();
+    if (learner !== undefined) learnersByRemark.set(remark, [...(learnersByRemark.get(remark) ?? []), learner]);
+  const printedRemarks = new Set<string>();
   return remarks.flatMap(({ learner, remark }) => {
-    const learners = learnersBy.get(remark) ?? [];
+    const learners = learnersByRemark.get(remark) ?? [];
     if (learner === undefined) return [remark];
-    if (learners.length < manyLearners) return [`${learner}: ${remark}`];
-    if (told.has(remark)) return [];
-    told.add(remark);
+    if (learners.length < minLearnersToMerge) return [`${learner}: ${remark}`];
+    if (printedRemarks.has(remark)) return [];
+    printedRemarks.add(remark);
     return [`${someOf(learners)}: ${remark}`];
   });
 }

@@ -1,6 +1,6 @@
 /**
- * A row for each learner: `scores.csv` for programs, which rely on its plain texts and its first columns, so new ones
- * come last, and `scores-spreadsheet.csv` for people.
+ * The score tables, with a row per learner: `scores.csv` for programs, and `scores-spreadsheet.csv` for people.
+ * Teachers' scripts rely on the plain values and the column order of `scores.csv`, so add new columns at the end.
  */
 import type { SubmissionResult } from "../../../lib/grade/result";
 import { guardedFile, spreadsheetFile } from "./csv";
@@ -29,8 +29,8 @@ export function scoresFiles(
 
 function scoresTable(results: readonly SubmissionResult[], ungraded: readonly string[]): readonly (readonly Cell[])[] {
   const ids = [...new Set(results.flatMap(({ exercises }) => exercises.map(({ id }) => id)))].toSorted();
-  const known = ["name", "id", "handed_in_at", "late", "points_by_hand", "comment", "total"];
-  const head = ["learner", "score", "max_score", "sandbox", ...ids, "problems", "not_handed_in", ...known];
+  const extraColumns = ["name", "id", "handed_in_at", "late", "points_by_hand", "comment", "total"];
+  const header = ["learner", "score", "max_score", "sandbox", ...ids, "problems", "not_handed_in", ...extraColumns];
   const rows = results.map((result): Cell[] => {
     const { learner, maxScore, sandbox, exercises } = result;
     const score = isUnjudged(result) ? "" : result.score;
@@ -39,7 +39,7 @@ function scoresTable(results: readonly SubmissionResult[], ungraded: readonly st
     const scores = ids.map((id) => byId.get(id) ?? 0);
     const { name = "", id = "", handedIn, late = "", byHand } = result;
     const time = handedIn === undefined ? "" : localMinute(handedIn);
-    const more = [
+    const extraCells = [
       name,
       id,
       time,
@@ -48,9 +48,18 @@ function scoresTable(results: readonly SubmissionResult[], ungraded: readonly st
       byHand?.comment ?? "",
       awaitsGrade(result) ? "" : totalOf(result),
     ];
-    return [learner, score, maxScore, sandbox, ...scores, problemsOf(result).join("; "), missing.join("; "), ...more];
+    return [
+      learner,
+      score,
+      maxScore,
+      sandbox,
+      ...scores,
+      problemsOf(result).join("; "),
+      missing.join("; "),
+      ...extraCells,
+    ];
   });
-  const left = ungraded.map((learner) => [
+  const ungradedRows = ungraded.map((learner) => [
     learner,
     "",
     "",
@@ -58,7 +67,7 @@ function scoresTable(results: readonly SubmissionResult[], ungraded: readonly st
     ...ids.map(() => ""),
     notGraded,
     "",
-    ...known.map(() => ""),
+    ...extraColumns.map(() => ""),
   ]);
-  return [head, ...rows, ...left];
+  return [header, ...rows, ...ungradedRows];
 }

@@ -1,33 +1,34 @@
 /**
- * Finds unusually similar answers, and shows them side by side. It compares k-grams of tokens ("runs"), ignoring names,
- * comments and formatting. Source: Schleimer, Wilkerson, Aiken, "Winnowing", 2003.
+ * Finds unusually similar answers, and shows them side by side. It compares k-grams (sequences of k tokens), ignoring
+ * names, comments and formatting. Source: Schleimer, Wilkerson, Aiken, "Winnowing", 2003.
  */
 import { digest } from "../../work/disk/files";
 import type { AnswerFile } from "../judge";
 import { xml } from "../../course/xml";
 import { page } from "./frame";
 
-interface Side {
+interface ComparedAnswer {
   readonly learner: string;
   readonly text: string;
-  /** The lines that the other answer has as well; the first is 0. */
+  /** The 0-based indexes of the lines on which a k-gram begins that the other answer has too. */
   readonly shared: ReadonlySet<number>;
 }
 
 export interface Pair {
+  /** The exercise's id. */
   readonly id: string;
   /** The fraction of the shorter answer's distinctive k-grams that the other has too: 0.6 to 1. */
   readonly share: number;
-  readonly sides: readonly [Side, Side];
+  readonly sides: readonly [ComparedAnswer, ComparedAnswer];
 }
 
 /** Tokens per k-gram. At this length, only idioms match by chance. */
-const runWords = 12;
+const kgramLength = 12;
 /** An answer with fewer distinctive k-grams is too short to compare. */
-const ownRunsLeast = 25;
-const shareLeast = 0.6;
+const minDistinctiveKgrams = 25;
+const minSimilarity = 0.6;
 
-interface Read {
+interface TokenisedAnswer {
   readonly learner: string;
   readonly text: string;
   /** The normalised tokens, joined by spaces. */
@@ -58,74 +59,82 @@ export function similarAnswers(
 ): readonly Pair[] {
   const ids = [...new Set([...answers.values()].flatMap((files) => files.map(({ id }) => id)))].toSorted();
   const pairs = ids.flatMap((id) => {
-    const given = [...answers].flatMap(([learner, files]) =>
-      files.filter((file) => file.id === id).map(({ source }) => read(learner, Buffer.from(source).toString("utf8"))),
+    const tokenisedAnswers = [...answers].flatMap(([learner, files]) =>
+      files
+        .filter((file) => file.id === id)
+        .map(({ source }) => tokenise(learner, Buffer.from(source).toString("utf8"))),
     );
-    return pairsOf(id, given, read("", stubOf(id)));
+    return pairsOf(id, tokenisedAnswers, tokenise("", stubOf(id)));
   });
   return pairs.toSorted((a, b) => b.share - a.share);
 }
 
-function pairsOf(id: string, given: readonly Read[], stub: Read): readonly Pair[] {
-  const often = new Map<string, number>();
+function pairsOf(id: string, tokenisedAnswers: readonly TokenisedAnswer[], stub: TokenisedAnswer): readonly Pair[] {
+  const frequencies = new Map<string, number>();
   // Identical answers count once, so that a much-copied text is not mistaken for an idiom.
-  const different = [...new Map(given.map((one) => [one.words, one])).values()];
-  for (const { runs } of different) for (const run of runs.keys()) often.set(run, (often.get(run) ?? 0) + 1);
+  const uniqueAnswers = [...new Map(tokenisedAnswers.map((answer) => [answer.words, answer])).values()];
+  for (const { runs: kgrams } of uniqueAnswers)
+    for (const kgram of kgrams.keys()) frequencies.set(kgram, (frequencies.get(kgram) ?? 0) + 1);
   // A k-gram that many answers have is an idiom, and is ignored.
-  const most = Math.max(3, different.length / 5);
-  const own = given.map(({ runs }) => [...runs.keys()].filter((run) => !stub.runs.has(run) && often.get(run)! <= most));
-  return given.flatMap((a, first) =>
-    given.slice(first + 1).flatMap((b, index): readonly Pair[] => {
+  const maxFrequency = Math.max(3, uniqueAnswers.length / 5);
+  const distinctiveKgrams = tokenisedAnswers.map(({ runs: kgrams }) =>
+    [...kgrams.keys()].filter((kgram) => !stub.runs.has(kgram) && frequencies.get(kgram)! <= maxFrequency),
+  );
+  return tokenisedAnswers.flatMap((a, first) =>
+    tokenisedAnswers.slice(first + 1).flatMap((b, index): readonly Pair[] => {
       const second = first + 1 + index;
-      const least = Math.min(own[first]!.length, own[second]!.length);
-      if (least < ownRunsLeast) return [];
-      const common = own[first]!.filter((run) => b.runs.has(run));
-      const share = Math.min(1, common.length / least);
-      if (share < shareLeast) return [];
-      return [{ id, share, sides: [side(a, common), side(b, common)] }];
+      const smallerCount = Math.min(distinctiveKgrams[first]!.length, distinctiveKgrams[second]!.length);
+      if (smallerCount < minDistinctiveKgrams) return [];
+      const commonKgrams = distinctiveKgrams[first]!.filter((kgram) => b.runs.has(kgram));
+      const similarity = Math.min(1, commonKgrams.length / smallerCount);
+      if (similarity < minSimilarity) return [];
+      return [{ id, share: similarity, sides: [markSharedLines(a, commonKgrams), markSharedLines(b, commonKgrams)] }];
     }),
   );
 }
 
-function side({ learner, text, runs }: Read, common: readonly string[]): Side {
-  return { learner, text, shared: new Set(common.map((run) => runs.get(run) ?? -1)) };
+function markSharedLines(
+  { learner, text, runs: kgrams }: TokenisedAnswer,
+  commonKgrams: readonly string[],
+): ComparedAnswer {
+  return { learner, text, shared: new Set(commonKgrams.map((kgram) => kgrams.get(kgram) ?? -1)) };
 }
 
-const word =
+const tokenPattern =
   /\/\/.*|\/\*[\s\S]*?\*\/|`(?:[^`\\]|\\[\s\S])*`|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\.?[A-Za-z_$][\w$]*|[\d.]+|[^\s\w]/g;
-const kept = new Set(
+const keywords = new Set(
   (
     "await break case catch class const continue default delete do else export extends finally for from function if " +
     "import in instanceof let new of return static super switch this throw try typeof var while yield"
   ).split(" "),
 );
 
-function read(learner: string, text: string): Read {
-  const words: string[] = [];
+function tokenise(learner: string, text: string): TokenisedAnswer {
+  const tokens: string[] = [];
   const lines: number[] = [];
-  let [line, at] = [0, 0];
-  for (const { 0: found, index } of text.matchAll(word)) {
-    line += text.slice(at, index).split("\n").length - 1;
-    at = index;
-    if (found.startsWith("//") || found.startsWith("/*")) continue;
-    words.push(plainWord(found));
+  let [line, offset] = [0, 0];
+  for (const { 0: token, index } of text.matchAll(tokenPattern)) {
+    line += text.slice(offset, index).split("\n").length - 1;
+    offset = index;
+    if (token.startsWith("//") || token.startsWith("/*")) continue;
+    tokens.push(normaliseToken(token));
     lines.push(line);
   }
-  const runs = new Map<string, number>();
-  for (let from = 0; from + runWords <= words.length; from += 1) {
-    const run = words.slice(from, from + runWords).join(" ");
-    if (!runs.has(run)) runs.set(run, lines[from]!);
+  const kgrams = new Map<string, number>();
+  for (let from = 0; from + kgramLength <= tokens.length; from += 1) {
+    const kgram = tokens.slice(from, from + kgramLength).join(" ");
+    if (!kgrams.has(kgram)) kgrams.set(kgram, lines[from]!);
   }
-  return { learner, text, words: words.join(" "), runs };
+  return { learner, text, words: tokens.join(" "), runs: kgrams };
 }
 
 /** Normalises strings and identifiers, which are easy to change. Property names belong to the exercise, and stay. */
-function plainWord(found: string): string {
-  if (/^["'`]/.test(found)) return '""';
-  return /^[A-Za-z_$]/.test(found) && !kept.has(found) ? "x" : found;
+function normaliseToken(token: string): string {
+  if (/^["'`]/.test(token)) return '""';
+  return /^[A-Za-z_$]/.test(token) && !keywords.has(token) ? "x" : token;
 }
 
-/** Answers to one exercise, each like at least one other. */
+/** A group of answers to one exercise, connected by similar pairs. */
 interface Cluster {
   readonly id: string;
   readonly pairs: readonly Pair[];
@@ -135,9 +144,11 @@ function clustersOf(pairs: readonly Pair[]): readonly Cluster[] {
   const clusters: { readonly id: string; readonly pairs: Pair[]; readonly learners: Set<string> }[] = [];
   for (const pair of pairs) {
     const learners = pair.sides.map(({ learner }) => learner);
-    const near = clusters.filter((one) => one.id === pair.id && learners.some((learner) => one.learners.has(learner)));
-    const [first = { id: pair.id, pairs: [], learners: new Set<string>() }, ...others] = near;
-    if (near.length === 0) clusters.push(first);
+    const overlapping = clusters.filter(
+      (cluster) => cluster.id === pair.id && learners.some((learner) => cluster.learners.has(learner)),
+    );
+    const [first = { id: pair.id, pairs: [], learners: new Set<string>() }, ...others] = overlapping;
+    if (overlapping.length === 0) clusters.push(first);
     first.pairs.push(pair, ...others.flatMap((other) => other.pairs));
     for (const learner of [...learners, ...others.flatMap((other) => [...other.learners])]) first.learners.add(learner);
     for (const other of others) clusters.splice(clusters.indexOf(other), 1);
@@ -145,8 +156,8 @@ function clustersOf(pairs: readonly Pair[]): readonly Cluster[] {
   return clusters;
 }
 
-/** The most answers that are readable side by side. */
-const columnsMost = 4;
+/** The maximum number of answers shown side by side. More would be unreadable. */
+const maxColumns = 4;
 
 function clusterHtml({ id, pairs }: Cluster): string {
   const texts = new Map<string, { readonly learners: Set<string>; readonly shared: Set<number> }>();
@@ -157,29 +168,31 @@ function clusterHtml({ id, pairs }: Cluster): string {
     texts.set(text, version);
   }
   const names = [...texts.values()].map(({ learners }) => [...learners].join(", "));
-  const columns = [...texts].slice(0, columnsMost).map(([text, { shared }], index) => {
-    const lines = text.split("\n").map((line, at) => (shared.has(at) ? `<mark>${xml(line)}</mark>` : xml(line)));
+  const columns = [...texts].slice(0, maxColumns).map(([text, { shared }], index) => {
+    const lines = text
+      .split("\n")
+      .map((line, lineIndex) => (shared.has(lineIndex) ? `<mark>${xml(line)}</mark>` : xml(line)));
     return `<div><h3>${xml(names[index]!)}</h3><pre>${lines.join("\n")}</pre></div>\n`;
   });
-  const shares = pairs.map(({ share }) => Math.round(share * 100));
-  const [least, most] = [Math.min(...shares), Math.max(...shares)];
-  const alike = least === most ? `${most}%` : `${least} to ${most}%`;
+  const percentages = pairs.map(({ share: similarity }) => Math.round(similarity * 100));
+  const [minPercent, maxPercent] = [Math.min(...percentages), Math.max(...percentages)];
+  const percentRange = minPercent === maxPercent ? `${maxPercent}%` : `${minPercent} to ${maxPercent}%`;
   const answers = [...texts.values()].reduce((sum, { learners }) => sum + learners.size, 0);
-  const rest = names.slice(columnsMost);
+  const hiddenNames = names.slice(maxColumns);
   return (
-    `<h2>${xml(id)}: ${answers} answers, ${alike} alike</h2>\n<div class="columns">${columns.join("")}</div>\n` +
-    (rest.length === 0 ? "" : `<p>Also alike, but not shown: ${xml(rest.join(", "))}</p>\n`)
+    `<h2>${xml(id)}: ${answers} answers, ${percentRange} alike</h2>\n<div class="columns">${columns.join("")}</div>\n` +
+    (hiddenNames.length === 0 ? "" : `<p>Also alike, but not shown: ${xml(hiddenNames.join(", "))}</p>\n`)
   );
 }
 
 export function similarHtml(pairs: readonly Pair[]): string {
   const parts = clustersOf(pairs).map(clusterHtml);
-  const none = "<p>No two answers are unusually similar.</p>\n";
+  const emptyMessage = "<p>No two answers are unusually similar.</p>\n";
   const intro =
     "<h1>Similar answers</h1>\n<p>Answers that are like one another stand together; equal ones are shown once. Names, " +
     "comments and formatting are ignored. Each marked line begins a passage that another answer has, too. " +
     "A passage is ignored if it is in more than three answers and in more than a fifth of all answers; equal answers " +
     "count as one here. Learners may have worked together, or from the same source: ask them to explain their " +
     "answers.</p>\n";
-  return page("Similar answers", intro + (parts.length === 0 ? none : parts.join("")));
+  return page("Similar answers", intro + (parts.length === 0 ? emptyMessage : parts.join("")));
 }

@@ -1,4 +1,4 @@
-/** The summary of a class as Markdown and as a page. */
+/** Renders the teacher's summary of a graded class as Markdown and as HTML. */
 import { cutInTheMiddle } from "../../../lib/grade/feedback/explain";
 import { xml } from "../../course/xml";
 import { fenced, page, plain } from "./frame";
@@ -7,47 +7,54 @@ import { remarkLines } from "./remarks";
 import type { ClassSummary } from "./summary";
 
 /** A warning for the top of an incomplete report, which would otherwise look complete. */
-const incompleteness = ({ ungraded = [] }: ClassSummary): readonly string[] =>
+const incompleteWarning = ({ ungraded = [] }: ClassSummary): readonly string[] =>
   ungraded.length === 0
     ? []
     : [
         `Incomplete: grading was interrupted. Not graded yet: ${ungraded.length} submission${ungraded.length === 1 ? "" : "s"}.`,
       ];
 
-const standing = ({ handedIn, passed, mean, maxScore }: ClassSummary["exercises"][number], learners: number): string =>
+const describeResults = (
+  { handedIn, passed, mean, maxScore }: ClassSummary["exercises"][number],
+  learners: number,
+): string =>
   handedIn === 0
     ? `0 of ${learners} learners handed it in.`
     : `${handedIn} of ${learners} learners handed it in, with a mean score of ${mean} of ${maxScore} points. ${passed} of them passed.`;
 
 /** A histogram bar as text. */
-const bar = (learners: number, of: number): string => "█".repeat(Math.max(1, Math.round((30 * learners) / of)));
+const textBar = (learners: number, total: number): string =>
+  "█".repeat(Math.max(1, Math.round((30 * learners) / total)));
 
-const solidBar = (learners: number, of: number): string =>
-  `<span class="bar" style="width:${Math.round((20 * learners) / of)}rem"></span>`;
+const htmlBar = (learners: number, total: number): string =>
+  `<span class="bar" style="width:${Math.round((20 * learners) / total)}rem"></span>`;
 
-const answersCount = ({ length }: readonly string[]): string => `${length} answer${length === 1 ? "" : "s"}`;
+const formatAnswerCount = ({ length }: readonly string[]): string => `${length} answer${length === 1 ? "" : "s"}`;
 
-const share = (part: number, of: number): string => (of === 0 ? "–" : `${Math.round((100 * part) / of)}%`);
+const formatPercent = (part: number, total: number): string =>
+  total === 0 ? "–" : `${Math.round((100 * part) / total)}%`;
 
 export function summaryMarkdown(summary: ClassSummary): string {
   const { learners, sandbox, exercises, remarks } = summary;
   const lines = ["# Class summary", "", `${learners} learners, judged in the sandbox “${sandbox}”.`];
-  for (const line of incompleteness(summary)) lines.push("", `**${line}**`);
+  for (const line of incompleteWarning(summary)) lines.push("", `**${line}**`);
   for (const exercise of exercises) {
     const { id, checks, scores, handedIn, frequent } = exercise;
-    lines.push("", `## ${id}`, "", standing(exercise, learners), "");
+    lines.push("", `## ${id}`, "", describeResults(exercise, learners), "");
     if (handedIn > 0) lines.push("| points | learners | |", "|---:|---:|---|");
-    for (const row of scores) lines.push(`| ${row.score} | ${row.learners} | ${bar(row.learners, handedIn)} |`);
+    for (const row of scores) lines.push(`| ${row.score} | ${row.learners} | ${textBar(row.learners, handedIn)} |`);
     if (handedIn > 0) lines.push("");
     lines.push("| check | failed | |", "|---|---:|---:|");
-    for (const { name, failed } of checks) lines.push(`| ${plain(name)} | ${failed} | ${share(failed, handedIn)} |`);
+    for (const { name, failed } of checks)
+      lines.push(`| ${plain(name)} | ${failed} | ${formatPercent(failed, handedIn)} |`);
     for (const mistake of frequent) lines.push("", ...mistakeMarkdown(mistake));
   }
   const withMistakes = exercises.filter(({ mistakes }) => mistakes.length > 0);
-  if (withMistakes.length > 0) lines.push("", "## Who made which mistake", "", sameChecks);
+  if (withMistakes.length > 0) lines.push("", "## Who made which mistake", "", matchingNote);
   for (const { id, mistakes } of withMistakes) {
     lines.push("", `### ${id}`, "");
-    for (const { mistake, learners: who } of mistakes) lines.push(`- ${plain(mistake)} (${who.map(plain).join(", ")})`);
+    for (const { mistake, learners: names } of mistakes)
+      lines.push(`- ${plain(mistake)} (${names.map(plain).join(", ")})`);
   }
   if (remarks.length > 0) lines.push("", "## Remarks", "", ...remarkLines(remarks).map((line) => `- ${plain(line)}`));
   return `${lines.join("\n")}\n`;
@@ -69,7 +76,11 @@ function mistakeMarkdown({
   run,
   replay,
 }: FrequentMistake): readonly string[] {
-  const lines = [`### ${answersCount(learners)}: ${plain(mistake)}`, "", `In “${plain(check)}”: ${plain(message)}`];
+  const lines = [
+    `### ${formatAnswerCount(learners)}: ${plain(mistake)}`,
+    "",
+    `In “${plain(check)}”: ${plain(message)}`,
+  ];
   if (calls !== undefined) lines.push("", ...fenced(calls.join("\n")));
   if (run !== undefined) lines.push("", ...fenced(runText(run)));
   if (replay !== undefined)
@@ -83,14 +94,14 @@ function mistakeMarkdown({
 }
 
 function mistakeHtml({ mistake, learners, check, message, calls, run, replay }: FrequentMistake): string {
-  const head = `<h3>${answersCount(learners)}: ${xml(mistake)}</h3>\n<p>In “${xml(check)}”: ${xml(message)}</p>\n`;
+  const head = `<h3>${formatAnswerCount(learners)}: ${xml(mistake)}</h3>\n<p>In “${xml(check)}”: ${xml(message)}</p>\n`;
   const text = run === undefined ? calls?.join("\n") : runText(run);
-  const shown = text === undefined ? "" : `<pre>${xml(text)}</pre>\n`;
-  const cell =
+  const exampleHtml = text === undefined ? "" : `<pre>${xml(text)}</pre>\n`;
+  const replayHtml =
     replay === undefined
       ? ""
       : `<p>To replay this run, copy the answer into the exercise's file and run this in a notebook cell:</p><pre>${xml(replay)}</pre>\n`;
-  return head + shown + cell;
+  return head + exampleHtml + replayHtml;
 }
 
 export function summaryHtml(summary: ClassSummary): string {
@@ -99,39 +110,39 @@ export function summaryHtml(summary: ClassSummary): string {
     const { id, checks, scores, handedIn, frequent } = exercise;
     const rows = checks.map(
       ({ name, failed }) =>
-        `<tr><td>${xml(name)}</td><td class="n">${failed}</td><td class="n">${share(failed, handedIn)}</td></tr>\n`,
+        `<tr><td>${xml(name)}</td><td class="n">${failed}</td><td class="n">${formatPercent(failed, handedIn)}</td></tr>\n`,
     );
     const distribution = scores.map(
       (row) =>
-        `<tr><td class="n">${row.score}</td><td class="n">${row.learners}</td><td>${solidBar(row.learners, handedIn)}</td></tr>\n`,
+        `<tr><td class="n">${row.score}</td><td class="n">${row.learners}</td><td>${htmlBar(row.learners, handedIn)}</td></tr>\n`,
     );
     const points = `<table><tr><th>points</th><th>learners</th><th></th></tr>\n${distribution.join("")}</table>\n`;
-    const head = `<h2>${xml(id)}</h2>\n<p>${standing(exercise, learners)}</p>\n`;
+    const head = `<h2>${xml(id)}</h2>\n<p>${describeResults(exercise, learners)}</p>\n`;
     const table = `<table><tr><th>check</th><th>failed</th><th></th></tr>\n${rows.join("")}</table>\n`;
     return head + (handedIn === 0 ? "" : points) + table + frequent.map(mistakeHtml).join("");
   });
   const intro = `<h1>Class summary</h1>\n<p>${learners} learners, judged in the sandbox “${xml(sandbox)}”.</p>\n`;
-  const warning = incompleteness(summary).map((line) => `<p><strong>${line}</strong></p>\n`);
+  const warning = incompleteWarning(summary).map((line) => `<p><strong>${line}</strong></p>\n`);
   return page("Class summary", intro + warning.join("") + parts.join("") + namesHtml(exercises, remarks));
 }
 
-const sameChecks = "An answer is named if it fails the same checks as a known mistake.";
+const matchingNote = "An answer is named if it fails the same checks as a known mistake.";
 
 /** The section with learners' names. It starts collapsed, so that the page can be shown to the class. */
 function namesHtml(exercises: ClassSummary["exercises"], remarks: ClassSummary["remarks"]): string {
-  const list = (title: string, lines: readonly string[]): string =>
+  const listHtml = (title: string, lines: readonly string[]): string =>
     lines.length === 0
       ? ""
       : `<h3>${xml(title)}</h3>\n<ul>\n${lines.map((line) => `<li>${xml(line)}</li>\n`).join("")}</ul>\n`;
   const mistakes = exercises.map((exercise) =>
-    list(
+    listHtml(
       exercise.id,
       exercise.mistakes.map(({ mistake, learners }) => `${mistake} (${learners.join(", ")})`),
     ),
   );
-  const who =
-    mistakes.join("") === "" ? "" : `<h2>Who made which mistake</h2>\n<p>${sameChecks}</p>\n${mistakes.join("")}`;
-  const told = list("Remarks", remarkLines(remarks));
-  if (who + told === "") return "";
-  return `<details><summary>Names and remarks, for you alone</summary>\n${who}${told}</details>\n`;
+  const mistakesSection =
+    mistakes.join("") === "" ? "" : `<h2>Who made which mistake</h2>\n<p>${matchingNote}</p>\n${mistakes.join("")}`;
+  const remarksSection = listHtml("Remarks", remarkLines(remarks));
+  if (mistakesSection + remarksSection === "") return "";
+  return `<details><summary>Names and remarks, for you alone</summary>\n${mistakesSection}${remarksSection}</details>\n`;
 }

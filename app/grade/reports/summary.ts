@@ -20,7 +20,7 @@ export interface ClassSummary {
     readonly passed: number;
     readonly mean: number;
     readonly maxScore: number;
-    /** Most failed first. */
+    /** The number of learners who failed each check, highest first. */
     readonly checks: readonly { readonly name: string; readonly failed: number }[];
     readonly mistakes: readonly { readonly mistake: string; readonly learners: readonly string[] }[];
     /** How many learners have each score, from the lowest. */
@@ -32,20 +32,20 @@ export interface ClassSummary {
   readonly remarks: readonly Remark[];
 }
 
-/** @param remarks those on the class as a whole. Default: none */
+/** @param remarks the remarks about the whole class. Default: none */
 export function classSummary(
   results: readonly SubmissionResult[],
-  resemblance: Resemblance,
+  mistakesByExercise: Resemblance,
   remarks: readonly string[] = [],
   ungraded: readonly string[] = [],
 ): ClassSummary {
   const ids = [...new Set(results.flatMap(({ exercises }) => exercises.map(({ id }) => id)))].toSorted();
   const exercises = ids.map((id) => {
-    const all = results.flatMap(({ learner, exercises: given }) =>
-      given.filter((exercise) => exercise.id === id).map((exercise) => ({ learner, exercise })),
+    const entries = results.flatMap(({ learner, exercises: learnerExercises }) =>
+      learnerExercises.filter((exercise) => exercise.id === id).map((exercise) => ({ learner, exercise })),
     );
-    const [first] = all;
-    const answers = all.filter(({ exercise }) => !exercise.missing);
+    const [first] = entries;
+    const answers = entries.filter(({ exercise }) => !exercise.missing);
     const checks = (first?.exercise.checks ?? []).map(({ name }) => ({
       name,
       failed: answers.filter(({ exercise }) =>
@@ -60,9 +60,9 @@ export function classSummary(
       mean: answers.length === 0 ? 0 : Math.round((100 * sum) / answers.length) / 100,
       maxScore: first?.exercise.maxScore ?? 0,
       checks: checks.toSorted((a, b) => b.failed - a.failed),
-      mistakes: mistakesOf(answers, resemblance.get(id)),
+      mistakes: mistakesOf(answers, mistakesByExercise.get(id)),
       scores: distribution(answers.map(({ exercise }) => exercise.score)),
-      frequent: frequentMistakes(answers, (exercise) => resembling(exercise, resemblance.get(id) ?? [])),
+      frequent: frequentMistakes(answers, (exercise) => matchingMistakes(exercise, mistakesByExercise.get(id) ?? [])),
     };
   });
   const sandbox = results[0]?.sandbox ?? "none";
@@ -71,29 +71,29 @@ export function classSummary(
 }
 
 function distribution(scores: readonly number[]): ClassSummary["exercises"][number]["scores"] {
-  const different = [...new Set(scores)].toSorted((a, b) => a - b);
-  return different.map((score) => ({ score, learners: scores.filter((other) => other === score).length }));
+  const distinctScores = [...new Set(scores)].toSorted((a, b) => a - b);
+  return distinctScores.map((score) => ({ score, learners: scores.filter((other) => other === score).length }));
 }
 
 function mistakesOf(
   answers: readonly { readonly learner: string; readonly exercise: ExerciseResult }[],
-  known: readonly KnownMistake[] = [],
+  knownMistakes: readonly KnownMistake[] = [],
 ): ClassSummary["exercises"][number]["mistakes"] {
-  const found = new Map<string, string[]>();
+  const learnersByMistake = new Map<string, string[]>();
   for (const { learner, exercise } of answers) {
     // An answer with no points cannot be matched to a particular mistake.
     if (exercise.passed || exercise.score === 0) continue;
-    for (const mistake of resembling(exercise, known)) {
-      found.set(mistake, [...(found.get(mistake) ?? []), learner]);
+    for (const mistake of matchingMistakes(exercise, knownMistakes)) {
+      learnersByMistake.set(mistake, [...(learnersByMistake.get(mistake) ?? []), learner]);
     }
   }
-  const mistakes = [...found].map(([mistake, learners]) => ({ mistake, learners }));
+  const mistakes = [...learnersByMistake].map(([mistake, learners]) => ({ mistake, learners }));
   return mistakes.toSorted((a, b) => b.learners.length - a.learners.length);
 }
 
 /** The known mistakes that fail the same checks, narrowed to those with the same messages if there are any. */
-function resembling(exercise: ExerciseResult, known: readonly KnownMistake[]): readonly string[] {
-  const alike = known.filter(({ failing }) => failing === failingChecks(exercise));
-  const same = alike.filter(({ found }) => found === failingWords(exercise));
-  return (same.length > 0 ? same : alike).map(({ mistake }) => mistake);
+function matchingMistakes(exercise: ExerciseResult, knownMistakes: readonly KnownMistake[]): readonly string[] {
+  const withSameChecks = knownMistakes.filter(({ failing }) => failing === failingChecks(exercise));
+  const withSameMessages = withSameChecks.filter(({ found: messages }) => messages === failingWords(exercise));
+  return (withSameMessages.length > 0 ? withSameMessages : withSameChecks).map(({ mistake }) => mistake);
 }

@@ -1,4 +1,4 @@
-/** Writes every report of a batch into its folder. */
+/** Writes all reports of `distlab grade` into the output folder. */
 import { mkdir, readdir, rm, rmdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { SubmissionResult } from "../../../lib/grade/result";
@@ -14,20 +14,20 @@ import { oncePerGroup, similarAnswers, similarHtml } from "./similar";
 import { classSummary } from "./summary";
 import { summaryHtml, summaryMarkdown } from "./summary-pages";
 
-const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
+const formatJson = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
 
 /** The report files in each learner's folder. */
-const learnersFiles: Readonly<
+const learnerReports: Readonly<
   Record<string, (result: SubmissionResult, run: ReturnType<typeof classroomRun>) => string>
 > = {
-  "gradescope.json": (result) => json(gradescope(result)),
-  "classroom50.json": (result, run) => json(classroom50(result, run)),
+  "gradescope.json": (result) => formatJson(gradescope(result)),
+  "classroom50.json": (result, run) => formatJson(classroom50(result, run)),
   "feedback.md": (result) => feedbackMarkdown(result),
   "feedback.html": (result) => feedbackHtml(result),
 };
 
 export interface TeachersStyle {
-  /** The assistants who share the manual marking. Default: those who have a file in the folder. */
+  /** The teaching assistants who share the manual marking. Default: those with a `by-hand-NAME.csv` in the folder. */
   readonly assistants?: readonly string[];
   /** The CSV separator of the teacher's spreadsheet program. Default: a comma. */
   readonly separator?: string;
@@ -45,27 +45,29 @@ export async function writeScores(
 }
 
 /**
- * Class: results.json, scores.csv, scores-spreadsheet.csv, by-hand.csv, junit.xml, summary.json, .md and .html,
- * similar.html. Each learner, in a folder of their name: gradescope.json, classroom50.json, feedback.md and .html.
+ * Writes the class's reports: results.json, scores.csv, scores-spreadsheet.csv, by-hand.csv, junit.xml, summary.json,
+ * .md and .html, and similar.html. Each learner gets a folder with gradescope.json, classroom50.json, feedback.md and
+ * feedback.html.
  */
 export async function writeReports(
   out: string,
-  { results, resemblance, remarks, sandbox, ungraded, answers, stubOf }: Batch,
+  { results, resemblance: knownMistakes, remarks, sandbox, ungraded, answers, stubOf }: Batch,
   environment: Readonly<Record<string, string | undefined>>,
   now: Date,
   { assistants = [], separator = "," }: TeachersStyle = {},
 ): Promise<void> {
   const pairs = similarAnswers(oncePerGroup(answers), stubOf);
-  const alike = pairs.length === 0 ? [] : ["Some answers are very similar: similar.html shows them side by side"];
-  const summary = classSummary(results, resemblance, [...remarks, ...alike], ungraded);
+  const similarityRemarks =
+    pairs.length === 0 ? [] : ["Some answers are very similar: similar.html shows them side by side"];
+  const summary = classSummary(results, knownMistakes, [...remarks, ...similarityRemarks], ungraded);
   const level = { level: sandbox.level, description: sandbox.description };
   const submissions = results.map(withoutPictures);
   const incomplete = ungraded.length === 0 ? {} : { ungraded };
   await writeScores(out, { results, ungraded }, separator);
   const files: [string, string][] = [
-    ["results.json", json({ sandbox: level, submissions, remarks, ...incomplete })],
+    ["results.json", formatJson({ sandbox: level, submissions, remarks, ...incomplete })],
     ["junit.xml", junit(results, ungraded)],
-    ["summary.json", json(summary)],
+    ["summary.json", formatJson(summary)],
     ["summary.md", summaryMarkdown(summary)],
     ["summary.html", summaryHtml(summary)],
     ["similar.html", similarHtml(pairs)],
@@ -75,29 +77,29 @@ export async function writeReports(
   for (const result of results) {
     const folder = join("learners", fileOf(result.learner));
     await mkdir(join(out, folder), { recursive: true });
-    for (const [name, write] of Object.entries(learnersFiles)) files.push([join(folder, name), write(result, run)]);
+    for (const [name, render] of Object.entries(learnerReports)) files.push([join(folder, name), render(result, run)]);
   }
   for (const [name, text] of files) await writeAtomically(join(out, name), text);
   const isWholeClass = ungraded.length === 0 && results.some(({ name }) => name !== undefined);
   if (isWholeClass)
-    await removeOthers(
+    await removeStaleReports(
       join(out, "learners"),
       results.map(({ learner }) => fileOf(learner)),
     );
-  const unmarked = results.flatMap(({ learner, byHand }) => (byHand ? [] : [learner]));
-  await addLearners(out, [...unmarked, ...ungraded], { assistants, separator });
+  const unmarkedLearners = results.flatMap(({ learner, byHand }) => (byHand ? [] : [learner]));
+  await addLearners(out, [...unmarkedLearners, ...ungraded], { assistants, separator });
 }
 
 /**
  * Removes outdated reports. A learner's folder changes its name when a late answer arrives or a correction assigns one,
  * and the earlier feedback must not be sent by mistake. The teacher's own files stay.
  */
-async function removeOthers(learners: string, present: readonly string[]): Promise<void> {
-  const kept = new Set(present.map(foldedName));
-  for (const entry of await readdir(learners, { withFileTypes: true })) {
-    if (!entry.isDirectory() || kept.has(foldedName(entry.name))) continue;
-    const folder = join(learners, entry.name);
-    for (const name of Object.keys(learnersFiles)) await rm(join(folder, name), { force: true });
+async function removeStaleReports(learnersFolder: string, currentFolders: readonly string[]): Promise<void> {
+  const currentNames = new Set(currentFolders.map(foldedName));
+  for (const entry of await readdir(learnersFolder, { withFileTypes: true })) {
+    if (!entry.isDirectory() || currentNames.has(foldedName(entry.name))) continue;
+    const folder = join(learnersFolder, entry.name);
+    for (const name of Object.keys(learnerReports)) await rm(join(folder, name), { force: true });
     if ((await readdir(folder)).length === 0) await rmdir(folder);
   }
 }

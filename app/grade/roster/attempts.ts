@@ -7,12 +7,12 @@ const { compare } = new Intl.Collator("en", { numeric: true });
 
 /** A learner's latest answer to each exercise. A group's answer lists all its members. */
 export function latestAnswers(
-  theirs: readonly { readonly result: SubmissionResult; readonly owners: readonly { readonly name: string }[] }[],
-  answers: Answers,
+  attempts: readonly { readonly result: SubmissionResult; readonly owners: readonly { readonly name: string }[] }[],
+  answers: AnswersByLearner,
 ): readonly AnswerFile[] {
-  const partners = new Map(theirs.map(({ result, owners }) => [result, owners.map(({ name }) => name)]));
-  const files = latestFirst([...partners.keys()], answers).flatMap((result) => {
-    const group = partners.get(result)!;
+  const ownerNames = new Map(attempts.map(({ result, owners }) => [result, owners.map(({ name }) => name)]));
+  const files = latestFirst([...ownerNames.keys()], answers).flatMap((result) => {
+    const group = ownerNames.get(result)!;
     return (answers.get(result.learner) ?? []).map((file) => (group.length > 1 ? { ...file, group } : file));
   });
   return files.filter((file, index) => files.findIndex(({ id }) => id === file.id) === index);
@@ -22,58 +22,60 @@ export function latestAnswers(
  * The name for merged attempts, without the suffix ` (2)` of a second download, so that reports and manual marks keep
  * the same name.
  */
-function nameOf([newest, ...others]: readonly SubmissionResult[]): string {
+function mergedNameOf([newest, ...others]: readonly SubmissionResult[]): string {
   const name = newest!.learner.replace(/ \(\d+\)$/, "");
   return others.some(({ learner }) => learner === name) ? name : newest!.learner;
 }
 
-type Answers = ReadonlyMap<string, readonly AnswerFile[]>;
+type AnswersByLearner = ReadonlyMap<string, readonly AnswerFile[]>;
 
 /**
  * Sorts attempts, newest first. If the platform gives no submission time, the download time is used, but only for
  * ordering, never for the deadline.
  */
-function latestFirst(attempts: readonly SubmissionResult[], answers: Answers): readonly SubmissionResult[] {
+function latestFirst(attempts: readonly SubmissionResult[], answers: AnswersByLearner): readonly SubmissionResult[] {
   const timeOf = ({ learner, handedIn = 0 }: SubmissionResult): number =>
     Math.max(0, ...(answers.get(learner) ?? []).map(({ downloaded = 0 }) => downloaded)) || handedIn;
   return attempts.toSorted((a, b) => timeOf(b) - timeOf(a) || compare(b.learner, a.learner));
 }
 
 /** Merges attempts. The latest answer to each exercise counts; a remark lists the others with their scores. */
-export function together(attempts: readonly SubmissionResult[], given: Answers): SubmissionResult {
-  const sorted = latestFirst(attempts, given);
+export function together(attempts: readonly SubmissionResult[], answersByLearner: AnswersByLearner): SubmissionResult {
+  const sorted = latestFirst(attempts, answersByLearner);
   const [newest, ...others] = sorted;
   if (others.length === 0) return newest!;
   const answers = sorted.flatMap(({ exercises }) => exercises.filter(({ missing }) => !missing));
-  const exercises = newest!.exercises.map((one) => answers.find(({ id }) => id === one.id) ?? one);
-  const counting = sorted.filter((attempt) => attempt === newest || attempt.exercises.some((one) => counts(one)));
-  function counts(one: ExerciseResult): boolean {
-    return one.missing !== true && exercises.includes(one);
+  const exercises = newest!.exercises.map((exercise) => answers.find(({ id }) => id === exercise.id) ?? exercise);
+  const countedAttempts = sorted.filter(
+    (attempt) => attempt === newest || attempt.exercises.some((exercise) => isCounted(exercise)),
+  );
+  function isCounted(exercise: ExerciseResult): boolean {
+    return exercise.missing !== true && exercises.includes(exercise);
   }
-  const left = sorted.flatMap((attempt) => {
-    const unused = attempt.exercises.filter((one) => one.missing !== true && !counts(one));
+  const supersededAttempts = sorted.flatMap((attempt) => {
+    const unused = attempt.exercises.filter((exercise) => exercise.missing !== true && !isCounted(exercise));
     return unused.length === 0
       ? []
       : [`${attempt.learner} (${sum(unused, "score")} of ${sum(unused, "maxScore")} points)`];
   });
-  const names = counting.map(({ learner }) => learner);
+  const names = countedAttempts.map(({ learner }) => learner);
   const rule =
     names.length === 1
       ? `The latest of ${sorted.length} attempts counts: ${names[0]}`
       : `Combined from ${names.join(" and ")}: the latest answer to each exercise counts`;
-  const remark = left.length === 0 ? rule : `${rule}. Not counted: ${left.join(", ")}`;
+  const remark = supersededAttempts.length === 0 ? rule : `${rule}. Not counted: ${supersededAttempts.join(", ")}`;
   // Problems of earlier attempts are reported as long as an exercise is missing.
-  const telling = exercises.some(({ missing }) => missing) ? sorted : counting;
-  const late = counting.find((attempt) => attempt.late !== undefined)?.late;
+  const reportedAttempts = exercises.some(({ missing }) => missing) ? sorted : countedAttempts;
+  const late = countedAttempts.find((attempt) => attempt.late !== undefined)?.late;
   return {
     ...newest!,
-    learner: nameOf(sorted),
+    learner: mergedNameOf(sorted),
     ...(late === undefined ? {} : { late }),
     exercises,
     score: sum(exercises, "score"),
     maxScore: sum(exercises, "maxScore"),
-    problems: [...new Set(telling.flatMap(({ problems }) => problems))],
-    remarks: [...new Set(counting.flatMap(({ remarks = [] }) => remarks)), remark],
+    problems: [...new Set(reportedAttempts.flatMap(({ problems }) => problems))],
+    remarks: [...new Set(countedAttempts.flatMap(({ remarks = [] }) => remarks)), remark],
   };
 }
 

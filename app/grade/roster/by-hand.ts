@@ -1,6 +1,6 @@
 /**
- * `by-hand.csv`, beside the reports: the teacher's own points and comments. It is written once, and read before each
- * run. Later runs only add rows for new learners. Several people who share the work have a file each.
+ * Manual marks: the teacher's points and comments in `by-hand.csv`, in the reports' folder. Each grading run reads the
+ * file, and only adds rows for new learners. Teaching assistants who share the marking have a file each.
  */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -23,12 +23,12 @@ const columns: Columns<"learner" | "points" | "comment"> = {
 
 export const byHandFile = "by-hand.csv";
 
-/** @throws Error that names the line and the value which is no number, or a learner who is there twice */
+/** @throws Error with the line number, if points are not a number or a learner is listed twice */
 export async function readMarks(path: string): Promise<readonly Mark[]> {
   const bytes = await readIfPresent(path);
   if (bytes === null || bytes.length === 0) return [];
-  const { places, rows } = readTable(bytes, columns);
-  if (places.learner === -1 || (places.points === -1 && places.comment === -1)) {
+  const { places: columnIndexes, rows } = readTable(bytes, columns);
+  if (columnIndexes.learner === -1 || (columnIndexes.points === -1 && columnIndexes.comment === -1)) {
     throw new Error(`${path} has no header with the columns learner, points, comment`);
   }
   const seen = new Set<string>();
@@ -37,12 +37,12 @@ export async function readMarks(path: string): Promise<readonly Mark[]> {
     if (seen.has(learner))
       throw new Error(`${path}, line ${line}, names ${learner} a second time; keep one of the rows`);
     seen.add(learner);
-    return [{ learner, points: numberOf(points, `${path}, line ${line}`), comment }];
+    return [{ learner, points: parsePoints(points, `${path}, line ${line}`), comment }];
   });
 }
 
 /** An assistant's file name: `by-hand-Ana.csv`. */
-const fileOf = (assistant: string): string => byHandFile.replace(".csv", `-${assistant}.csv`);
+const assistantFileOf = (assistant: string): string => byHandFile.replace(".csv", `-${assistant}.csv`);
 
 /** The assistants who have a file in the folder. */
 export async function assistantsIn(folder: string): Promise<readonly string[]> {
@@ -52,42 +52,42 @@ export async function assistantsIn(folder: string): Promise<readonly string[]> {
 
 /** Merges the marks of all graders. @throws Error if a file is invalid, or two have marks for one learner */
 export async function allMarks(folder: string): Promise<readonly Mark[]> {
-  const files = [byHandFile, ...(await assistantsIn(folder)).map(fileOf)];
-  const by = new Map<string, { readonly file: string; readonly mark: Mark }>();
+  const files = [byHandFile, ...(await assistantsIn(folder)).map(assistantFileOf)];
+  const marksByLearner = new Map<string, { readonly file: string; readonly mark: Mark }>();
   for (const file of files) {
     for (const mark of await readMarks(join(folder, file))) {
       const isEmpty = mark.points === 0 && mark.comment === "";
-      const other = by.get(mark.learner);
-      if (isEmpty && other !== undefined) continue;
-      if (other !== undefined && (other.mark.points !== 0 || other.mark.comment !== ""))
+      const existing = marksByLearner.get(mark.learner);
+      if (isEmpty && existing !== undefined) continue;
+      if (existing !== undefined && (existing.mark.points !== 0 || existing.mark.comment !== ""))
         throw new Error(
-          `${other.file} and ${file} both have points or a comment for ${mark.learner}; keep one of them`,
+          `${existing.file} and ${file} both have points or a comment for ${mark.learner}; keep one of them`,
         );
-      by.set(mark.learner, { file, mark });
+      marksByLearner.set(mark.learner, { file, mark });
     }
   }
-  return [...by.values()].map(({ mark }) => mark);
+  return [...marksByLearner.values()].map(({ mark }) => mark);
 }
 
 /** Rereads the marks after grading. If a file has become invalid, falls back to those read before. */
 export async function marksNow(
   folder: string,
-  before: readonly Mark[],
+  previousMarks: readonly Mark[],
 ): Promise<{ readonly marks: readonly Mark[]; readonly remarks: readonly string[] }> {
   try {
     return { marks: await allMarks(folder), remarks: [] };
   } catch (error) {
-    const told = error instanceof Error ? error.message : String(error);
-    const rule = "The points that the file had before grading were used. Correct it, and grade again with --resume";
-    return { marks: before, remarks: [`${told}. ${rule}`] };
+    const message = error instanceof Error ? error.message : String(error);
+    const advice = "The points that the file had before grading were used. Correct it, and grade again with --resume";
+    return { marks: previousMarks, remarks: [`${message}. ${advice}`] };
   }
 }
 
-function numberOf(text: string, where: string): number {
+function parsePoints(text: string, location: string): number {
   if (text === "") return 0;
-  const plain = text.replace("−", "-").replace(",", ".");
-  if (/^[+-]?\d+(\.\d+)?$/.test(plain)) return Number(plain);
-  throw new Error(`${where}: "${text}" is not a number; write 2, -1 or 0.5, or leave the cell empty`);
+  const normalised = text.replace("−", "-").replace(",", ".");
+  if (/^[+-]?\d+(\.\d+)?$/.test(normalised)) return Number(normalised);
+  throw new Error(`${location}: "${text}" is not a number; write 2, -1 or 0.5, or leave the cell empty`);
 }
 
 /**
@@ -99,20 +99,21 @@ export async function addLearners(
   learners: readonly string[],
   { assistants = [], separator = "," }: { readonly assistants?: readonly string[]; readonly separator?: string } = {},
 ): Promise<void> {
-  const sharing = [...new Set([...(await assistantsIn(folder)), ...assistants])].toSorted();
-  const add = async (file: string, some: readonly string[]): Promise<void> => {
-    const rows = some.map((learner) => ({ learner, points: "", comment: "" }));
+  const allAssistants = [...new Set([...(await assistantsIn(folder)), ...assistants])].toSorted();
+  const addToFile = async (file: string, names: readonly string[]): Promise<void> => {
+    const rows = names.map((learner) => ({ learner, points: "", comment: "" }));
     await addRows(join(folder, file), columns, "learner", rows, separator);
   };
-  if (sharing.length === 0) return await add(byHandFile, learners);
+  if (allAssistants.length === 0) return await addToFile(byHandFile, learners);
   const files = await Promise.all(
-    sharing.map(async (name) => ({
-      file: fileOf(name),
-      learners: (await readMarks(join(folder, fileOf(name)))).map(({ learner }) => learner),
+    allAssistants.map(async (name) => ({
+      file: assistantFileOf(name),
+      learners: (await readMarks(join(folder, assistantFileOf(name)))).map(({ learner }) => learner),
     })),
   );
-  const taken = new Set(files.flatMap((one) => one.learners));
-  const fresh = learners.filter((learner) => !taken.has(learner));
-  const each = Math.ceil((taken.size + fresh.length) / sharing.length);
-  for (const { file, learners: own } of files) await add(file, fresh.splice(0, Math.max(0, each - own.length)));
+  const assignedLearners = new Set(files.flatMap((sheet) => sheet.learners));
+  const newLearners = learners.filter((learner) => !assignedLearners.has(learner));
+  const quota = Math.ceil((assignedLearners.size + newLearners.length) / allAssistants.length);
+  for (const { file, learners: currentLearners } of files)
+    await addToFile(file, newLearners.splice(0, Math.max(0, quota - currentLearners.length)));
 }

@@ -1,4 +1,4 @@
-/** Applies the teacher's inputs to a batch: the roster, the deadline and manual marks. */
+/** Applies the teacher's inputs to a class's grading results: the roster, the deadline and manual marks. */
 import type { SubmissionResult } from "../../../lib/grade/result";
 import type { Batch } from "../batch";
 import { someOf } from "../submissions/answers";
@@ -17,39 +17,39 @@ export interface Known {
   readonly roster?: Roster;
   /** The teacher's manual assignments of submissions and files. */
   readonly corrections?: Corrections;
-  /** In milliseconds since 1970. */
+  /** The class's deadline, in milliseconds since 1970. */
   readonly deadline?: number;
   readonly extensions?: readonly Extension[];
   readonly marks: readonly Mark[];
 }
 
-/** Another deadline for one learner or group. */
+/** An extended deadline for one learner or group. */
 export interface Extension {
   readonly learner: string;
   readonly deadline: number;
 }
 
-export function withKnown(batch: Batch, known: Known): Matched {
-  const { roster, corrections } = known;
+export function withKnown(batch: Batch, inputs: Known): Matched {
+  const { roster, corrections } = inputs;
   const people = roster?.people ?? corrections?.people ?? [];
   const ids = batch.results.flatMap(({ exercises }) => exercises.map(({ id }) => id));
   const ownersOf = ownersAmong(people, { ids, ...(corrections && { corrected: corrections.ownersOf }) });
   const isComplete = roster !== undefined;
-  const named: Matched =
+  const matchedBatch: Matched =
     people.length === 0 && !isComplete
       ? { ...batch, unassigned: [], personOf: new Map(), groupWork: new Map() }
       : matched(batch, { people, isComplete, ownersOf });
-  const marks = known.marks.filter(({ points, comment }) => points !== 0 || comment !== "");
-  const { entryOf: markOf, unused } = byResult(marks, named, people, ownersOf);
-  const extensions = byResult(known.extensions ?? [], named, people, ownersOf);
-  const results = named.results.map((result) => {
+  const marks = inputs.marks.filter(({ points, comment }) => points !== 0 || comment !== "");
+  const { entryOf: markOf, unused } = matchEntries(marks, matchedBatch, people, ownersOf);
+  const extensions = matchEntries(inputs.extensions ?? [], matchedBatch, people, ownersOf);
+  const results = matchedBatch.results.map((result) => {
     const { points = 0, comment = "" } = markOf.get(result) ?? {};
     return {
-      ...withLateness(result, known.deadline, extensions.entryOf.get(result)),
+      ...withLateness(result, inputs.deadline, extensions.entryOf.get(result)),
       ...(points === 0 && comment === "" ? {} : { byHand: { points, comment } }),
     };
   });
-  const untimed = results.filter(
+  const resultsWithoutTime = results.filter(
     ({ handedIn, late, exercises }) =>
       handedIn === undefined && late === undefined && exercises.some(({ missing }) => !missing),
   );
@@ -60,10 +60,10 @@ export function withKnown(batch: Batch, known: Known): Matched {
     ...(roster?.table.isGuessed === true
       ? ["The class list is not UTF-8. If letters in its names are wrong, save it as CSV UTF-8"]
       : []),
-    ...(known.deadline === undefined
+    ...(inputs.deadline === undefined
       ? []
       : [
-          `The deadline is ${zonedTime(known.deadline)}. ` +
+          `The deadline is ${zonedTime(inputs.deadline)}. ` +
             "For another time zone, add it after the time, as in 2026-03-01T18:00+01:00",
         ]),
     ...(unused.length === 0
@@ -72,18 +72,18 @@ export function withKnown(batch: Batch, known: Known): Matched {
           `Not used from by-hand.csv: ${unused.map(({ learner }) => learner).join(", ")}. ` +
             "Each row must name a learner as in scores.csv, and each learner can have only one row",
         ]),
-    ...(known.deadline === undefined || untimed.length === 0
+    ...(inputs.deadline === undefined || resultsWithoutTime.length === 0
       ? []
       : [
-          `The deadline was not applied to ${someOf(untimed.map(({ learner }) => learner))}: the files do not say when ` +
+          `The deadline was not applied to ${someOf(resultsWithoutTime.map(({ learner }) => learner))}: the files do not say when ` +
             "they were handed in. If you set a due date in Canvas, it marks late files; for Moodle, use its " +
             "grading worksheet as --roster",
         ]),
   ];
-  return { ...named, results, remarks: [...remarks, ...named.remarks] };
+  return { ...matchedBatch, results, remarks: [...remarks, ...matchedBatch.remarks] };
 }
 
-interface ByResult<Entry> {
+interface EntryMatches<Entry> {
   readonly entryOf: ReadonlyMap<SubmissionResult, Entry>;
   /** Entries that match no learner, or a learner who already has one. */
   readonly unused: readonly Entry[];
@@ -93,75 +93,79 @@ interface ByResult<Entry> {
  * Matches marks or extensions to results, even if a later attempt has another name or a spreadsheet has turned 00123
  * into 123. A group's entry applies to each member.
  */
-function byResult<Entry extends { readonly learner: string }>(
-  given: readonly Entry[],
+function matchEntries<Entry extends { readonly learner: string }>(
+  entries: readonly Entry[],
   { results, ungraded, personOf, groupWork }: Matched,
   people: readonly Person[],
   ownersOf: (learner: string) => Owners,
-): ByResult<Entry> {
+): EntryMatches<Entry> {
   const { find } = finderOf(people);
   const groups = new Set(groupWork.values());
   const peopleOf = (learner: string): readonly Person[] => {
-    // The name of a group's submission may hold the name or the number of one learner.
-    const found = groups.has(learner) ? [] : find(learner);
-    return found.length > 0 ? found.slice(0, found.length === 1 ? 1 : 0) : ownersOf(learner).people;
+    // Do not look up a group's submission as a person: its name may contain a single learner's name or id.
+    const matches = groups.has(learner) ? [] : find(learner);
+    return matches.length > 0 ? matches.slice(0, matches.length === 1 ? 1 : 0) : ownersOf(learner).people;
   };
   const byName = new Map(results.map((result) => [result.learner, result]));
   const resultsOf = ({ learner }: Entry): readonly SubmissionResult[] => {
     const owners = new Set<Person | undefined>(peopleOf(learner));
     if (owners.size > 0) return results.filter((result) => owners.has(personOf.get(result.learner)));
-    const isShort = (result: SubmissionResult): boolean => withoutZeros(result.learner) === withoutZeros(learner);
-    const short = /^\d+$/.test(learner) ? results.filter(isShort) : [];
-    return short.length === 1 ? short : [];
+    const hasSameNumber = (result: SubmissionResult): boolean => withoutZeros(result.learner) === withoutZeros(learner);
+    const numberMatches = /^\d+$/.test(learner) ? results.filter(hasSameNumber) : [];
+    return numberMatches.length === 1 ? numberMatches : [];
   };
   const entryOf = new Map<SubmissionResult, Entry>();
-  for (const entry of given) if (byName.has(entry.learner)) entryOf.set(byName.get(entry.learner)!, entry);
-  const others = given.filter(({ learner }) => !byName.has(learner));
-  const later = new Set(ungraded.flatMap((learner) => [learner, ...find(learner)]));
+  for (const entry of entries) if (byName.has(entry.learner)) entryOf.set(byName.get(entry.learner)!, entry);
+  const others = entries.filter(({ learner }) => !byName.has(learner));
+  const ungradedLearners = new Set(ungraded.flatMap((learner) => [learner, ...find(learner)]));
   const unused = others.filter((entry) => {
-    const theirs = resultsOf(entry);
-    if (theirs.length === 0) return ![entry.learner, ...find(entry.learner)].some((one) => later.has(one));
-    const free = theirs.filter((result) => !entryOf.has(result));
-    for (const result of free) entryOf.set(result, entry);
-    return free.length === 0;
+    const entryResults = resultsOf(entry);
+    if (entryResults.length === 0)
+      return ![entry.learner, ...find(entry.learner)].some((nameOrPerson) => ungradedLearners.has(nameOrPerson));
+    const resultsWithoutEntry = entryResults.filter((result) => !entryOf.has(result));
+    for (const result of resultsWithoutEntry) entryOf.set(result, entry);
+    return resultsWithoutEntry.length === 0;
   });
   return { entryOf, unused };
 }
 
 function withLateness(result: SubmissionResult, deadline?: number, extension?: Extension): SubmissionResult {
-  const { late: _marked, ...unmarked } = result;
-  // A platform's mark is about the class's deadline. After an extension, it stays only if there is no time to compare.
-  const late = lateness(
-    extension && result.handedIn !== undefined ? unmarked : result,
+  const { late: _late, ...withoutLateFlag } = result;
+  // The platform's late flag refers to the class's deadline. An extension drops it, if the submission time is known.
+  const late = formatLateness(
+    extension && result.handedIn !== undefined ? withoutLateFlag : result,
     extension?.deadline ?? deadline,
   );
   const remarks = extension && [
     ...(result.remarks ?? []),
     `The deadline was extended to ${zonedTime(extension.deadline)}`,
   ];
-  return { ...unmarked, ...(remarks && { remarks }), ...(late === undefined ? {} : { late }) };
+  return { ...withoutLateFlag, ...(remarks && { remarks }), ...(late === undefined ? {} : { late }) };
 }
 
-const [minute, day] = [60_000, 86_400_000];
+const [minuteMs, dayMs] = [60_000, 86_400_000];
 
 /** How late a submission is. The platform's late flag overrides an early time, which may be only the last edit. */
-function lateness({ handedIn, late: marked }: SubmissionResult, deadline: number | undefined): string | undefined {
-  const late = deadline === undefined || handedIn === undefined ? 0 : handedIn - deadline;
-  if (late <= 0) return marked;
-  if (late >= 2 * day) return `${Math.round(late / day)} days`;
-  const minutes = Math.ceil(late / minute);
+function formatLateness(
+  { handedIn, late: lateFlag }: SubmissionResult,
+  deadline: number | undefined,
+): string | undefined {
+  const lateMs = deadline === undefined || handedIn === undefined ? 0 : handedIn - deadline;
+  if (lateMs <= 0) return lateFlag;
+  if (lateMs >= 2 * dayMs) return `${Math.round(lateMs / dayMs)} days`;
+  const minutes = Math.ceil(lateMs / minuteMs);
   const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];
   return [...(hours > 0 ? [`${hours} h`] : []), ...(rest > 0 ? [`${rest} min`] : [])].join(" ");
 }
 
 /**
- * A deadline as people type it: a day, which counts to its end, or a day and a time. Without a zone it is this
- * machine's time.
+ * Parses a deadline: a date, which means the end of that day, or a date and a time. The default time zone is this
+ * machine's.
  */
 export function deadlineOf(text: string): number | undefined {
-  const [, day_ = "", time = "23:59:59"] = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d.*))?$/.exec(text.trim()) ?? [];
-  const parsed = Date.parse(`${day_}T${time.replaceAll(" ", "")}`);
-  return day_ === "" || Number.isNaN(parsed) ? undefined : parsed;
+  const [, date = "", time = "23:59:59"] = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d.*))?$/.exec(text.trim()) ?? [];
+  const parsed = Date.parse(`${date}T${time.replaceAll(" ", "")}`);
+  return date === "" || Number.isNaN(parsed) ? undefined : parsed;
 }
 
 /** The grade: the score plus manual points, at least 0. */

@@ -19,21 +19,23 @@ export interface Corrections {
   readonly people: readonly Person[];
   /** A submission's owners: empty if it does not count, undefined without a correction. */
   ownersOf(learner: string): readonly Person[] | undefined;
-  /** Which exercise a file of a learner's answers. */
+  /** The id of the exercise that the teacher has assigned to a learner's file. */
   exerciseOf(learner: string, path: string): string | undefined;
 }
 
+/** The column `found` has the name of a submission or file, and `is` has the teacher's assignment for it. */
 const columns: Columns<"found" | "is"> = {
   found: /^(found|name|file|submission|handedin)$/,
   is: /^(is|means|exercise|learner)$/,
 };
 
-/** What the teacher writes for a submission that does not count. */
-const nobody = /^(nobody|-|–)$/i;
+/** Matches the teacher's entry for a submission that must not be graded. */
+const excludedPattern = /^(nobody|-|–)$/i;
 
 /**
+ * @param ids the ids of all exercises
  * @param people everybody on the roster, if there is one
- * @throws Error that names the line, and who or what is not known
+ * @throws Error with the line number, if a row names an unknown or ambiguous learner or exercise
  */
 export async function readCorrections(
   path: string,
@@ -41,62 +43,69 @@ export async function readCorrections(
   people?: readonly Person[],
 ): Promise<Corrections> {
   const bytes = await readIfPresent(path);
-  const { places, rows } = readTable(bytes ?? Buffer.from("found,is"), columns);
-  if (places.found === -1 || places.is === -1) throw new Error(`${path} has no header with the columns found, is`);
+  const { places: columnIndexes, rows } = readTable(bytes ?? Buffer.from("found,is"), columns);
+  if (columnIndexes.found === -1 || columnIndexes.is === -1)
+    throw new Error(`${path} has no header with the columns found, is`);
   const exercises = new Map<string, string>();
   const owners = new Map<string, readonly Person[]>();
-  const named = new Map<string, Person>();
+  const peopleByName = new Map<string, Person>();
   const { find } = finderOf(people ?? []);
-  const personOf = (name: string, where: string): Person => {
+  const personOf = (name: string, location: string): Person => {
     const isPath = /^\d\d-.+\//.test(name);
-    const found = isPath ? [] : people === undefined ? [pseudonym(name, named)] : find(name);
-    if (found.length === 1) return found[0]!;
-    const no = people === undefined ? "is no exercise" : "is neither an exercise nor on the roster";
-    const why = found.length === 0 ? no : "could be several learners; write an id";
-    throw new Error(`${where}: "${name}" ${why}. Write a learner, several with + between them, an exercise, or nobody`);
+    const matches = isPath ? [] : people === undefined ? [findOrCreatePerson(name, peopleByName)] : find(name);
+    if (matches.length === 1) return matches[0]!;
+    const notFoundReason = people === undefined ? "is no exercise" : "is neither an exercise nor on the roster";
+    const reason = matches.length === 0 ? notFoundReason : "could be several learners; write an id";
+    throw new Error(
+      `${location}: "${name}" ${reason}. Write a learner, several with + between them, an exercise, or nobody`,
+    );
   };
   for (const { line, values } of rows) {
     if (values.found === "" || values.is === "") continue;
-    const found = foldedName(values.found);
-    if (exercises.has(found) || owners.has(found))
+    const key = foldedName(values.found);
+    if (exercises.has(key) || owners.has(key))
       throw new Error(`${path}, line ${line}, names ${values.found} a second time; keep one of the rows`);
-    const where = `${path}, line ${line}`;
-    const exercise = exerciseCalled(values.is, ids, where);
-    if (exercise !== undefined) exercises.set(found, exercise);
-    else if (nobody.test(values.is)) owners.set(found, []);
+    const location = `${path}, line ${line}`;
+    const exercise = resolveExercise(values.is, ids, location);
+    if (exercise !== undefined) exercises.set(key, exercise);
+    else if (excludedPattern.test(values.is)) owners.set(key, []);
     else
       owners.set(
-        found,
-        values.is.split(/\s*[+;]\s*/).map((name) => personOf(name, where)),
+        key,
+        values.is.split(/\s*[+;]\s*/).map((name) => personOf(name, location)),
       );
   }
   return {
-    people: [...named.values()],
+    people: [...peopleByName.values()],
     ownersOf: (learner) => owners.get(foldedName(learner)),
     exerciseOf(learner, file) {
       const base = file.slice(file.lastIndexOf("/") + 1);
-      const [found] = [`${learner}/${file}`, file, base].map((name) => exercises.get(foldedName(name))).filter(Boolean);
-      return found;
+      const [exerciseId] = [`${learner}/${file}`, file, base]
+        .map((name) => exercises.get(foldedName(name)))
+        .filter(Boolean);
+      return exerciseId;
     },
   };
 }
 
 /** Resolves an exercise's name, such as `idempotent-receiver`, or its full id. */
-function exerciseCalled(text: string, ids: readonly string[], where: string): string | undefined {
-  const called = foldedName(text.replace(/\.ts$/, ""));
-  const found = ids.filter((id) => id === called || id.split("/")[1] === called);
-  if (found.length > 1) throw new Error(`${where}: "${text}" could be ${found.join(" or ")}; write one of these`);
-  return found[0];
+function resolveExercise(text: string, ids: readonly string[], location: string): string | undefined {
+  const name = foldedName(text.replace(/\.ts$/, ""));
+  const matches = ids.filter((id) => id === name || id.split("/")[1] === name);
+  if (matches.length > 1)
+    throw new Error(`${location}: "${text}" could be ${matches.join(" or ")}; write one of these`);
+  return matches[0];
 }
 
-function pseudonym(name: string, named: Map<string, Person>): Person {
-  const person = named.get(foldedName(name)) ?? { name, id: "", ids: [], line: -1 - named.size };
-  named.set(foldedName(name), person);
+/** Without a roster, each distinct name stands for a person. A negative line number marks them as not on a roster. */
+function findOrCreatePerson(name: string, peopleByName: Map<string, Person>): Person {
+  const person = peopleByName.get(foldedName(name)) ?? { name, id: "", ids: [], line: -1 - peopleByName.size };
+  peopleByName.set(foldedName(name), person);
   return person;
 }
 
 export interface Unclear {
-  /** The name of a submission, or of a file with its learner's: `ada/aufgabe1.ts`. */
+  /** A submission's name, or a file's path prefixed with its learner: `ada/aufgabe1.ts`. */
   readonly found: string;
   /** The candidate learners or exercises. */
   readonly perhaps: string;
@@ -105,10 +114,11 @@ export interface Unclear {
 /** The items that the teacher must assign: submissions that match no learner, and files that match no exercise. */
 export function unclearIn({ unassigned, unclear = [], results }: Matched): readonly Unclear[] {
   const isRosterKnown =
-    results.some(({ name }) => name !== undefined) || unassigned.some(({ possible }) => possible.length > 0);
-  const people = unassigned.map(({ learner, possible }) => ({
+    results.some(({ name }) => name !== undefined) ||
+    unassigned.some(({ possible: candidates }) => candidates.length > 0);
+  const people = unassigned.map(({ learner, possible: candidates }) => ({
     found: learner,
-    perhaps: possible.map((person) => toldApart(person, possible)).join(" or "),
+    perhaps: candidates.map((person) => uniqueLabelOf(person, candidates)).join(" or "),
   }));
   const files = unclear.map(({ learner, name, perhaps }) => ({
     found: `${learner}/${name}`,
@@ -118,8 +128,8 @@ export function unclearIn({ unassigned, unclear = [], results }: Matched): reado
 }
 
 /** An unambiguous label for a person: the name, or the id if the name is shared. */
-function toldApart(person: Person, among: readonly Person[]): string {
-  const isShared = finderOf(among).find(person.name).length > 1;
+function uniqueLabelOf(person: Person, candidates: readonly Person[]): string {
+  const isShared = finderOf(candidates).find(person.name).length > 1;
   return isShared && person.id !== "" ? person.id : calledIn(person);
 }
 

@@ -1,4 +1,4 @@
-/** The package has no types of its own. */
+/** Type declarations for the CSV parser d3-dsv, which ships none. */
 declare module "d3-dsv" {
   export function dsvFormat(delimiter: string): { parseRows(text: string): string[][] };
 }

@@ -24,9 +24,10 @@ export interface Gradebook {
 }
 
 /**
- * @param results by the line of the roster
- * @param assignment its name in the gradebook. Default: the only one that there is, or a new one
- * @returns nothing where the roster is no export of a platform
+ * Fills the grades into the exported roster.
+ * @param results each learner's result, by their line number in the roster
+ * @param assignment the assignment's name in the gradebook. Default: the only existing assignment, or else a new one
+ * @returns undefined if the roster was not exported by Canvas or Moodle
  */
 export function gradebookOf(
   { table }: Roster,
@@ -36,15 +37,15 @@ export function gradebookOf(
   const { cells, header, firstLine } = table;
   const head = (cells[header] ?? []).map((cell) => cell.trim());
   const resultAt = (index: number): SubmissionResult | undefined => results.get(header + 1 + index + firstLine);
-  const file: Filled = { head, rows: cells.slice(header + 1), resultAt };
+  const file: GradeSheet = { head, rows: cells.slice(header + 1), resultAt };
   // Canvas has names in one column or, depending on the account's settings, in two.
   if (/^(student|lastname,firstname),id(,|$)/i.test(head.join(",")) && head.some(isSection))
-    return canvas(file, assignment);
-  const places = worksheetPlaces(cells, header);
-  return places === undefined ? undefined : worksheet(file, places);
+    return fillCanvasGradebook(file, assignment);
+  const columns = worksheetPlaces(cells, header);
+  return columns === undefined ? undefined : fillMoodleWorksheet(file, columns);
 }
 
-interface Filled {
+interface GradeSheet {
   readonly head: readonly string[];
   readonly rows: readonly (readonly string[])[];
   resultAt(index: number): SubmissionResult | undefined;
@@ -61,96 +62,113 @@ function gradeOf(result: SubmissionResult | undefined): number | undefined {
 }
 
 /** Scales points to the platform's maximum. */
-function scaled(points: number, maxScore: number, stated: number): number {
-  return stated > 0 && maxScore > 0 ? Math.round((100 * points * stated) / maxScore) / 100 : points;
+function scalePoints(points: number, maxScore: number, platformMaximum: number): number {
+  return platformMaximum > 0 && maxScore > 0 ? Math.round((100 * points * platformMaximum) / maxScore) / 100 : points;
 }
 
 /** Fills in a Canvas gradebook. The identity columns stay; other assignments are omitted, so they cannot change. */
-function canvas({ head, rows, resultAt }: Filled, assignment: string | undefined): Gradebook {
-  const own = head.findIndex(isSection) + 1;
-  const existing = head.slice(own).filter((cell) => / \(\d+\)$/.test(cell));
-  const called = (cell: string): string => plainWord(cell.replace(/ \(\d+\)$/, ""));
-  const wanted = assignment === undefined ? undefined : existing.find((cell) => called(cell) === plainWord(assignment));
+function fillCanvasGradebook({ head, rows, resultAt }: GradeSheet, assignment: string | undefined): Gradebook {
+  const identityColumnCount = head.findIndex(isSection) + 1;
+  const assignmentColumns = head.slice(identityColumnCount).filter((cell) => / \(\d+\)$/.test(cell));
+  const assignmentNameOf = (cell: string): string => plainWord(cell.replace(/ \(\d+\)$/, ""));
+  const requestedColumn =
+    assignment === undefined
+      ? undefined
+      : assignmentColumns.find((cell) => assignmentNameOf(cell) === plainWord(assignment));
   const column =
-    wanted ?? (assignment === undefined && existing.length === 1 ? existing[0]! : (assignment ?? "distlab"));
-  const place = head.indexOf(column);
-  const isMaximum = (row: readonly string[]): boolean => /^\s*points possible/i.test(row[0] ?? "");
+    requestedColumn ??
+    (assignment === undefined && assignmentColumns.length === 1 ? assignmentColumns[0]! : (assignment ?? "distlab"));
+  const columnIndex = head.indexOf(column);
+  const isMaximumRow = (row: readonly string[]): boolean => /^\s*points possible/i.test(row[0] ?? "");
   const maximum = maximumOf(rows, resultAt);
-  const stated = place === -1 ? maximum : numberOf(rows.find(isMaximum)?.[place]);
-  const filled = rows.map((row, index) => {
-    const kept = place === -1 ? "" : (row[place] ?? "");
+  const platformMaximum = columnIndex === -1 ? maximum : parseNumber(rows.find(isMaximumRow)?.[columnIndex]);
+  const filledRows = rows.map((row, index) => {
+    const existingGrade = columnIndex === -1 ? "" : (row[columnIndex] ?? "");
     const result = resultAt(index);
     const points = gradeOf(result);
-    const grade = result === undefined || points === undefined ? kept : scaled(points, result.maxScore, stated);
+    const grade =
+      result === undefined || points === undefined
+        ? existingGrade
+        : scalePoints(points, result.maxScore, platformMaximum);
     return [
-      ...head.slice(0, own).map((_, cell) => row[cell] ?? ""),
-      isMaximum(row) ? (place === -1 ? String(maximum) : kept) : grade,
+      ...head.slice(0, identityColumnCount).map((_, cell) => row[cell] ?? ""),
+      isMaximumRow(row) ? (columnIndex === -1 ? String(maximum) : existingGrade) : grade,
     ];
   });
-  const isNew = place === -1;
+  const isNew = columnIndex === -1;
   return {
     platform: "Canvas",
-    text: csvFile([[...head.slice(0, own), column], ...filled.filter((row) => hasText(row.map(String)))]),
+    text: csvFile([
+      [...head.slice(0, identityColumnCount), column],
+      ...filledRows.filter((row) => hasText(row.map(String))),
+    ]),
     remark: isNew
       ? `Canvas will ask whether to create the assignment "${column}"; to use an existing one, name it with --assignment`
-      : `it fills in "${column}"${stated > 0 && stated !== maximum ? `; ${scaling(maximum, stated, "Canvas")}` : ""}`,
+      : `it fills in "${column}"${platformMaximum > 0 && platformMaximum !== maximum ? `; ${scalingRemark(maximum, platformMaximum, "Canvas")}` : ""}`,
   };
 }
 
-const scaling = (maximum: number, stated: number, platform: string): string =>
-  `the grades are scaled from ${maximum} points to ${stated}, the assignment's maximum in ${platform}`;
+const scalingRemark = (maximum: number, platformMaximum: number, platform: string): string =>
+  `the grades are scaled from ${maximum} points to ${platformMaximum}, the assignment's maximum in ${platform}`;
 
-function maximumOf(rows: Filled["rows"], resultAt: Filled["resultAt"]): number {
+function maximumOf(rows: GradeSheet["rows"], resultAt: GradeSheet["resultAt"]): number {
   return Math.max(0, ...rows.map((_, index) => resultAt(index)?.maxScore ?? 0));
 }
 
 /** Fills in a Moodle worksheet. Moodle requires commas, UTF-8 and its original columns. */
-function worksheet({ head, rows, resultAt }: Filled, { grade, most, comments }: WorksheetPlaces): Gradebook {
-  const filled = rows.map((row, index) => {
+function fillMoodleWorksheet(
+  { head, rows, resultAt }: GradeSheet,
+  { grade, most: maxGrade, comments }: WorksheetPlaces,
+): Gradebook {
+  const filledRows = rows.map((row, index) => {
     const result = resultAt(index);
     const points = gradeOf(result);
     if (result === undefined || (points === undefined && result.byHand === undefined)) return row;
     const cells = [...row];
-    if (points !== undefined) cells[grade] = String(scaled(points, result.maxScore, numberOf(row[most])));
-    if (comments !== -1) cells[comments] = withOwn(row[comments] ?? "", commentOn(result));
+    if (points !== undefined) cells[grade] = String(scalePoints(points, result.maxScore, parseNumber(row[maxGrade])));
+    if (comments !== -1) cells[comments] = mergeComments(row[comments] ?? "", feedbackCommentOf(result));
     return cells;
   });
   const maximum = maximumOf(rows, resultAt);
-  const stated = numberOf(rows.find(hasText)?.[most]) || maximum;
+  const platformMaximum = parseNumber(rows.find(hasText)?.[maxGrade]) || maximum;
   return {
     platform: "Moodle",
-    text: csvFile([head, ...filled.filter(hasText)]),
-    remark: `${stated === maximum ? "" : `${scaling(maximum, stated, "Moodle")}. `}${newerGrades}`,
+    text: csvFile([head, ...filledRows.filter(hasText)]),
+    remark: `${platformMaximum === maximum ? "" : `${scalingRemark(maximum, platformMaximum, "Moodle")}. `}${moodleUploadAdvice}`,
   };
 }
 
 /**
- * Without this option, Moodle skips every learner whose grade or feedback has changed since the worksheet was
- * downloaded.
+ * Upload instructions. Without the option that they name, Moodle skips every learner whose grade or feedback has
+ * changed since the worksheet was downloaded.
  */
-const newerGrades =
+const moodleUploadAdvice =
   'In Moodle, choose Upload grading worksheet and tick "Allow updating records that have been modified more recently in ' +
   'Moodle than in the spreadsheet"';
 
-const numberOf = (text = ""): number => Number(text.replace(",", "."));
+const parseNumber = (text = ""): number => Number(text.replace(",", "."));
 
 /** Marks the start of the generated comment, which the next run replaces. */
 const heading = "Results:";
 
 /** Puts the generated comment below any text that the teacher has typed into Moodle. */
-function withOwn(typed: string, comment: string): string {
-  const at = typed.lastIndexOf(`${heading}<br>`);
-  const own = (at === -1 ? typed : typed.slice(0, at)).replace(/(<br>\s*)+$/, "").trim();
-  return [...(own === "" ? [] : [own]), heading, comment].join("<br>");
+function mergeComments(existingComment: string, comment: string): string {
+  const headingIndex = existingComment.lastIndexOf(`${heading}<br>`);
+  const teacherComment = (headingIndex === -1 ? existingComment : existingComment.slice(0, headingIndex))
+    .replace(/(<br>\s*)+$/, "")
+    .trim();
+  return [...(teacherComment === "" ? [] : [teacherComment]), heading, comment].join("<br>");
 }
 
 /** The feedback comment, as HTML for Moodle. */
-function commentOn(result: SubmissionResult): string {
+function feedbackCommentOf(result: SubmissionResult): string {
   const scores = result.exercises.map(({ title, score, maxScore }) => `${title}: ${score} of ${maxScore} points`);
-  const failed = result.exercises.flatMap(({ checks, problems, missing }) =>
+  const firstFailures = result.exercises.flatMap(({ checks, problems, missing }) =>
     missing || problems.length > 0 ? [] : checks.filter(({ passed }) => !passed).slice(0, 1),
   );
-  const reasons = failed.map(({ name, message }) => `${name}: ${message}`);
-  const own = result.byHand?.comment ?? "";
-  return [...(own === "" ? [] : [own]), ...scores, ...reasons, ...problemsOf(result)].map(xml).join("<br>");
+  const reasons = firstFailures.map(({ name, message }) => `${name}: ${message}`);
+  const teacherComment = result.byHand?.comment ?? "";
+  return [...(teacherComment === "" ? [] : [teacherComment]), ...scores, ...reasons, ...problemsOf(result)]
+    .map(xml)
+    .join("<br>");
 }

@@ -20,24 +20,24 @@ export interface Unassigned {
   readonly possible: readonly Person[];
 }
 
-/** A batch in which everybody has one result. */
+/** A class's grading results after matching, with exactly one result per learner. */
 export interface Matched extends Batch {
   readonly unassigned: readonly Unassigned[];
-  /** The person behind each learner name in the results. */
+  /** The roster entry for each learner name in the results. */
   readonly personOf: ReadonlyMap<string, Person>;
   /** The name of a group's submission, by each member's name in the results. */
   readonly groupWork: ReadonlyMap<string, string>;
 }
 
-interface Owned {
+interface OwnedSubmission {
   readonly result: SubmissionResult;
   /** More than one for a group submission. */
   readonly owners: readonly Person[];
   readonly kind: Owners["kind"];
 }
 
-interface Assigned {
-  readonly owned: readonly Owned[];
+interface OwnerAssignment {
+  readonly owned: readonly OwnedSubmission[];
   readonly strangers: readonly SubmissionResult[];
   readonly unassigned: readonly Unassigned[];
   /** Submissions that corrections.csv excludes. */
@@ -46,51 +46,53 @@ interface Assigned {
 
 export const calledIn = ({ name, id }: Person): string => name || id;
 
-const isSure = (kind: Owners["kind"]): boolean => kind === "known" || kind === "corrected";
+const isCertain = (kind: Owners["kind"]): boolean => kind === "known" || kind === "corrected";
 
 /** Assigns submissions to owners. A guessed match counts only if the learner has no other submission. */
-function assigned(results: readonly SubmissionResult[], ownersOf: ClassList["ownersOf"]): Assigned {
-  const all = results.map((result) => ({ result, ...ownersOf(result.learner) }));
-  const claims = new Map<Person, number>();
-  for (const { kind, people } of all)
-    if (isSure(kind) || kind === "guessed")
-      for (const person of people) claims.set(person, (claims.get(person) ?? 0) + 1);
+function assignOwners(results: readonly SubmissionResult[], ownersOf: ClassList["ownersOf"]): OwnerAssignment {
+  const matches = results.map((result) => ({ result, ...ownersOf(result.learner) }));
+  const submissionCounts = new Map<Person, number>();
+  for (const { kind, people } of matches)
+    if (isCertain(kind) || kind === "guessed")
+      for (const person of people) submissionCounts.set(person, (submissionCounts.get(person) ?? 0) + 1);
   const isOwned = ({ kind, people }: Owners): boolean =>
-    isSure(kind) || (kind === "guessed" && people.every((person) => claims.get(person) === 1));
-  const others = all.filter((one) => !isOwned(one) && one.kind !== "nobody");
+    isCertain(kind) || (kind === "guessed" && people.every((person) => submissionCounts.get(person) === 1));
+  const others = matches.filter((submission) => !isOwned(submission) && submission.kind !== "nobody");
   return {
-    owned: all.filter(isOwned).map(({ result, people, kind }) => ({
+    owned: matches.filter(isOwned).map(({ result, people, kind }) => ({
       result,
       owners: people,
       kind,
     })),
     strangers: others.map(({ result }) => result),
     unassigned: others.map(({ result: { learner }, people }) => ({ learner, possible: people })),
-    ignored: all.flatMap(({ result, kind }) => (kind === "nobody" ? [result.learner] : [])),
+    ignored: matches.flatMap(({ result, kind }) => (kind === "nobody" ? [result.learner] : [])),
   };
 }
 
 export function matched(batch: Batch, list: ClassList): Matched {
   const { people, isComplete, ownersOf } = list;
-  const { owned, strangers, unassigned, ignored } = assigned(batch.results, ownersOf);
-  const attempts = new Map<Person, Owned[]>();
-  for (const one of owned)
-    for (const person of one.owners) attempts.set(person, [...(attempts.get(person) ?? []), one]);
+  const { owned, strangers: unassignedResults, unassigned, ignored } = assignOwners(batch.results, ownersOf);
+  const attempts = new Map<Person, OwnedSubmission[]>();
+  for (const submission of owned)
+    for (const person of submission.owners) attempts.set(person, [...(attempts.get(person) ?? []), submission]);
   // Learners who may own an unassigned or ungraded submission.
-  const possible = new Set([
-    ...unassigned.flatMap((one) => one.possible),
+  const possibleOwners = new Set([
+    ...unassigned.flatMap((submission) => submission.possible),
     ...batch.ungraded.flatMap((learner) => ownersOf(learner).people),
   ]);
-  const absent = isComplete ? people.filter((person) => !attempts.has(person) && !possible.has(person)) : [];
-  const rows = unique([
-    ...[...attempts].map(([person, theirs]) => ({ person, ...rowOf(person, theirs, batch) })),
-    ...strangers.map((result) => ({ result })),
-    ...absent.map((person) => ({ person, result: ofPerson(nothingFrom(person, batch), person) })),
+  const nonSubmitters = isComplete
+    ? people.filter((person) => !attempts.has(person) && !possibleOwners.has(person))
+    : [];
+  const rows = withUniqueNames([
+    ...[...attempts].map(([person, submissions]) => ({ person, ...rowOf(person, submissions, batch) })),
+    ...unassignedResults.map((result) => ({ result })),
+    ...nonSubmitters.map((person) => ({ person, result: withPersonDetails(emptyResultFor(person, batch), person) })),
   ]);
-  const answers = new Map(strangers.map(({ learner }) => [learner, batch.answers.get(learner) ?? []]));
-  for (const [person, theirs] of attempts) {
+  const answers = new Map(unassignedResults.map(({ learner }) => [learner, batch.answers.get(learner) ?? []]));
+  for (const [person, submissions] of attempts) {
     const name = answers.has(calledIn(person)) ? `${person.name} (${person.id || person.line})` : calledIn(person);
-    answers.set(name, latestAnswers(theirs, batch.answers));
+    answers.set(name, latestAnswers(submissions, batch.answers));
   }
   return {
     ...batch,
@@ -100,72 +102,74 @@ export function matched(batch: Batch, list: ClassList): Matched {
     groupWork: new Map(rows.flatMap(({ result, work }) => (work === undefined ? [] : [[result.learner, work]]))),
     unassigned,
     remarks: [
-      ...remarksOn(owned),
-      ...(absent.length === 0 ? [] : [`Handed in nothing: ${absent.map(calledIn).join(", ")}`]),
-      ...remarksOnOthers(unassigned, isComplete),
+      ...uncertainMatchRemarks(owned),
+      ...(nonSubmitters.length === 0 ? [] : [`Handed in nothing: ${nonSubmitters.map(calledIn).join(", ")}`]),
+      ...unassignedRemarks(unassigned, isComplete),
       ...(ignored.length === 0 ? [] : [`Left out, as corrections.csv says: ${someOf(ignored)}`]),
       ...batch.remarks,
     ],
   };
 }
 
-function rowOf(person: Person, theirs: readonly Owned[], batch: Batch): Row {
-  const result = ofPerson(
+function rowOf(person: Person, submissions: readonly OwnedSubmission[], batch: Batch): Row {
+  const result = withPersonDetails(
     together(
-      theirs.map((one) => one.result),
+      submissions.map((submission) => submission.result),
       batch.answers,
     ),
     person,
   );
-  const partners = new Set(theirs.flatMap(({ owners }) => (owners.length > 1 ? owners : [])));
+  const partners = new Set(submissions.flatMap(({ owners }) => (owners.length > 1 ? owners : [])));
   if (partners.size === 0) return { result };
   const remark = `Handed in by a group: ${[...partners].map(calledIn).join(", ")}`;
   // Each member of a group gets a separate row.
-  const own = { ...result, learner: person.id || person.name, remarks: [...(result.remarks ?? []), remark] };
-  return { result: own, work: result.learner };
+  const memberResult = { ...result, learner: person.id || person.name, remarks: [...(result.remarks ?? []), remark] };
+  return { result: memberResult, work: result.learner };
 }
 
-function remarksOn(owned: readonly Owned[]): readonly string[] {
-  const pairs = (rule: string, some: readonly Owned[]): readonly string[] => {
-    const names = some.map(({ result, owners }) => `${result.learner} (${owners.map(calledIn).join(", ")})`);
+function uncertainMatchRemarks(owned: readonly OwnedSubmission[]): readonly string[] {
+  const remarkFor = (rule: string, submissions: readonly OwnedSubmission[]): readonly string[] => {
+    const names = submissions.map(({ result, owners }) => `${result.learner} (${owners.map(calledIn).join(", ")})`);
     return names.length === 0 ? [] : [`${rule} (please check): ${someOf(names)}`];
   };
-  const isById = ({ result, owners: [first, ...others], kind }: Owned): boolean =>
+  const isMatchedOnlyById = ({ result, owners: [first, ...others], kind }: OwnedSubmission): boolean =>
     kind === "known" && others.length === 0 && isNamedOtherwise(result.learner, first!);
   return [
-    ...pairs("Matched only by their id", owned.filter(isById)),
-    ...pairs(
+    ...remarkFor("Matched only by their id", owned.filter(isMatchedOnlyById)),
+    ...remarkFor(
       "Matched by a part of the name",
       owned.filter(({ kind }) => kind === "guessed"),
     ),
   ];
 }
 
-function remarksOnOthers(unassigned: readonly Unassigned[], isComplete: boolean): readonly string[] {
-  const unknown = unassigned.flatMap(({ learner, possible }) => (possible.length === 0 ? [learner] : []));
+function unassignedRemarks(unassigned: readonly Unassigned[], isComplete: boolean): readonly string[] {
+  const unknownNames = unassigned.flatMap(({ learner, possible: candidates }) =>
+    candidates.length === 0 ? [learner] : [],
+  );
   return [
-    ...(unknown.length === 0 || !isComplete ? [] : [`Not on the roster: ${unknown.join(", ")}`]),
-    ...unassigned.flatMap(({ learner, possible }) => {
-      const names = possible.map((person) => `${calledIn(person)} in line ${person.line}`);
+    ...(unknownNames.length === 0 || !isComplete ? [] : [`Not on the roster: ${unknownNames.join(", ")}`]),
+    ...unassigned.flatMap(({ learner, possible: candidates }) => {
+      const names = candidates.map((person) => `${calledIn(person)} in line ${person.line}`);
       return names.length === 0 ? [] : [`${learner} could be ${someOf(names)} of the roster`];
     }),
   ];
 }
 
-function ofPerson(result: SubmissionResult, { name, id, line, handedIn }: Person): SubmissionResult {
+function withPersonDetails(result: SubmissionResult, { name, id, line, handedIn }: Person): SubmissionResult {
   // The platform's submission time overrides the files' timestamps.
-  const place = line > 0 ? { rosterLine: line } : {};
-  return { ...result, name, id, ...place, ...(handedIn === undefined ? {} : { handedIn }) };
+  const lineField = line > 0 ? { rosterLine: line } : {};
+  return { ...result, name, id, ...lineField, ...(handedIn === undefined ? {} : { handedIn }) };
 }
 
-function nothingFrom({ name, id }: Person, { results, sandbox }: Batch): SubmissionResult {
-  const exercises = (results[0]?.exercises ?? []).map(unanswered);
+function emptyResultFor({ name, id }: Person, { results, sandbox }: Batch): SubmissionResult {
+  const exercises = (results[0]?.exercises ?? []).map(toMissingResult);
   const maxScore = exercises.reduce((sum, exercise) => sum + exercise.maxScore, 0);
   const learner = id || name;
   return { learner, sandbox: sandbox.level, score: 0, maxScore, exercises, problems: [], milliseconds: 0 };
 }
 
-function unanswered({ id, title, maxScore, checks }: ExerciseResult): ExerciseResult {
+function toMissingResult({ id, title, maxScore, checks }: ExerciseResult): ExerciseResult {
   const message = "nothing was handed in";
   return {
     id,
@@ -191,13 +195,13 @@ interface Row {
 }
 
 /** Sorts rows by name and makes the names unique: one learner's id may be another's folder name. */
-function unique(rows: readonly Row[]): readonly Row[] {
-  const taken = new Set<string>();
+function withUniqueNames(rows: readonly Row[]): readonly Row[] {
+  const usedNames = new Set<string>();
   const sorted = rows.toSorted((a, b) => (a.result.learner < b.result.learner ? -1 : 1));
-  return sorted.map(({ result, ...more }) => {
+  return sorted.map(({ result, ...rest }) => {
     let { learner } = result;
-    for (let number = 2; taken.has(learner); number += 1) learner = `${result.learner} (${number})`;
-    taken.add(learner);
-    return { ...more, result: { ...result, learner } };
+    for (let number = 2; usedNames.has(learner); number += 1) learner = `${result.learner} (${number})`;
+    usedNames.add(learner);
+    return { ...rest, result: { ...result, learner } };
   });
 }

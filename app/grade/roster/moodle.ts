@@ -8,20 +8,20 @@ import { plainWord } from "./table";
 
 /** The worksheet's column indexes. */
 export interface WorksheetPlaces {
-  /** `Participant 123`. */
+  /** The column with texts such as `Participant 123`. */
   readonly identifier: number;
   /** The group's name; -1 without group submissions. */
   readonly group: number;
   readonly grade: number;
   /** The maximum grade; -1 if the assignment uses a scale. */
   readonly most: number;
-  /** When the work was handed in. */
+  /** The submission time; -1 if there is no such column. */
   readonly submitted: number;
   /** The feedback comments; -1 if there is no such column. */
   readonly comments: number;
 }
 
-const words = {
+const headingPatterns = {
   grade: /^(grade|bewertung|note|calificacion|nota|valutazione|beoordeling|cijfer|ocena|hodnoceni|betyg)$/,
   most: /^(maximumgrade|bestwertung|notemaximale|calificacionmaxima|notamaxima|valutazionemassima|maximumcijfer)$/,
   group: /^(group|gruppe|groupe|grupo|gruppo|groep|grupa|skupina|grupp|grup)$/,
@@ -29,23 +29,31 @@ const words = {
     /^(feedbackcomments|feedbackalskommentare?|feedbackparcommentaires?|commentairesdefeedback|comentariosderetroalimentacion)$/,
 };
 
-/** @returns undefined where the row is not the header of a worksheet */
+/** Locates the worksheet's columns. Returns undefined if row `header` is not a worksheet's header. */
 export function worksheetPlaces(rows: readonly (readonly string[])[], header: number): WorksheetPlaces | undefined {
-  const head = rows[header] ?? [];
+  const headerRow = rows[header] ?? [];
   // Canvas may also have two columns of one name, but its first column has names, not numbered identifiers.
   const identifiers = rows.slice(header + 1).flatMap(([first = ""]) => (first.trim() === "" ? [] : [first.trim()]));
   if (!identifiers.every((text) => /^\D*\d+$/.test(text))) return undefined;
-  const halves = head.map((cell) => /^(.+?)\s*\(.+\)$/.exec(cell.trim())?.[1]);
-  const changed = halves.findLastIndex((half, index) => half !== undefined && halves.indexOf(half) < index);
-  const alone = head.findIndex((cell) => /^last modified \(grade\)$/i.test(cell.trim()));
-  if (changed === -1 && alone === -1) return undefined;
-  const submitted = changed === -1 ? -1 : halves.indexOf(halves[changed]);
-  const named = head.map(plainWord);
-  const place = (form: RegExp): number => named.findIndex((name) => form.test(name));
-  // Between the grade and the time are its maximum and whether it can be changed.
-  const grade = place(words.grade) === -1 ? submitted - 3 : place(words.grade);
+  const prefixes = headerRow.map((cell) => /^(.+?)\s*\(.+\)$/.exec(cell.trim())?.[1]);
+  const gradeModifiedIndex = prefixes.findLastIndex(
+    (prefix, index) => prefix !== undefined && prefixes.indexOf(prefix) < index,
+  );
+  const englishGradeModifiedIndex = headerRow.findIndex((cell) => /^last modified \(grade\)$/i.test(cell.trim()));
+  if (gradeModifiedIndex === -1 && englishGradeModifiedIndex === -1) return undefined;
+  const submitted = gradeModifiedIndex === -1 ? -1 : prefixes.indexOf(prefixes[gradeModifiedIndex]);
+  const headings = headerRow.map(plainWord);
+  const findColumn = (pattern: RegExp): number => headings.findIndex((name) => pattern.test(name));
+  // Fall back to Moodle's column order: grade, maximum grade, "grade can be changed", submission time.
+  const grade = findColumn(headingPatterns.grade) === -1 ? submitted - 3 : findColumn(headingPatterns.grade);
   if (grade < 1) return undefined;
-  const most = place(words.most) === -1 && submitted - grade === 3 ? submitted - 2 : place(words.most);
-  const comments = place(words.comments) === -1 && changed === head.length - 2 ? changed + 1 : place(words.comments);
-  return { identifier: 0, group: place(words.group), grade, most, submitted, comments };
+  const maxGrade =
+    findColumn(headingPatterns.most) === -1 && submitted - grade === 3
+      ? submitted - 2
+      : findColumn(headingPatterns.most);
+  const comments =
+    findColumn(headingPatterns.comments) === -1 && gradeModifiedIndex === headerRow.length - 2
+      ? gradeModifiedIndex + 1
+      : findColumn(headingPatterns.comments);
+  return { identifier: 0, group: findColumn(headingPatterns.group), grade, most: maxGrade, submitted, comments };
 }

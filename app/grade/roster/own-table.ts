@@ -1,4 +1,4 @@
-/** Tables that belong to the teacher: the grader only adds rows to them. */
+/** Appends rows to the CSV files that the teacher edits (by-hand.csv, corrections.csv), preserving those edits. */
 import { readIfPresent, writeAtomically } from "../../work/disk/files";
 import { byteOrderMark, spreadsheetFile, spreadsheetRows } from "../reports/csv";
 import { textOf } from "../submissions/gather";
@@ -26,21 +26,24 @@ export async function addRows<Column extends string>(
     const cells = rows.map((row) => names.map((name) => row[name]));
     return await writeAtomically(path, spreadsheetFile([names, ...cells], newSeparator));
   }
-  const { cells, header, places, rows: given, separator } = readTable(bytes, columns);
+  const { cells, header, places: columnIndexes, rows: existingRows, separator } = readTable(bytes, columns);
   // A spreadsheet may have turned 00123 into 123.
-  const plain = (text: string): string => (/^\d+$/.test(text) ? withoutZeros(text) : text);
-  const known = new Set(given.map(({ values }) => plain(values[key])));
-  const fresh = rows.filter((row) => !known.has(plain(row[key])));
-  if (places[key] === -1 || fresh.length === 0) return;
-  const added = fresh.map((row) =>
-    cells[header]!.map((_, place) => {
-      const name = names.find((one) => places[one] === place);
+  const normaliseKey = (text: string): string => (/^\d+$/.test(text) ? withoutZeros(text) : text);
+  const existingKeys = new Set(existingRows.map(({ values }) => normaliseKey(values[key])));
+  const newRows = rows.filter((row) => !existingKeys.has(normaliseKey(row[key])));
+  if (columnIndexes[key] === -1 || newRows.length === 0) return;
+  const newCells = newRows.map((row) =>
+    cells[header]!.map((_, index) => {
+      const name = names.find((column) => columnIndexes[column] === index);
       return name === undefined ? "" : row[name];
     }),
   );
   const text = textOf(bytes).text.toString("utf8").replace(byteOrderMark, "");
   const lineEnd = /\r\n?|\n/.exec(text)?.[0] ?? "\r\n";
-  const gap = /[\r\n]$/.test(text) ? "" : lineEnd;
+  const missingLineEnd = /[\r\n]$/.test(text) ? "" : lineEnd;
   // Always UTF-8, which can encode every name, with a byte order mark for Excel.
-  await writeAtomically(path, byteOrderMark + text + gap + spreadsheetRows(added, { separator, lineEnd }));
+  await writeAtomically(
+    path,
+    byteOrderMark + text + missingLineEnd + spreadsheetRows(newCells, { separator, lineEnd }),
+  );
 }

@@ -36,59 +36,67 @@ export const linesAboveMost = 20;
 
 export function readTable<Column extends string>(bytes: Buffer, columns: Columns<Column>): Table<Column> {
   const { text, isGuessed } = textOf(bytes);
-  const whole = text.toString("utf8").replace(/^\uFEFF/, "");
-  // Excel's own way to name the separator.
-  const [named, stated] = /^"?sep=(.)"?\r?\n/i.exec(whole) ?? [""];
-  const firstLine = named === "" ? 1 : 2;
-  const body = whole.slice(named.length);
-  const separators = stated === undefined ? [",", ";", "\t", "|"] : [stated];
-  const read = separators.map((separator) => ({ separator, ...withHeader(parsed(body, separator), columns) }));
-  const best = read.toSorted((a, b) => b.known - a.known || b.widest - a.widest)[0]!;
-  const { separator, cells, header, places } = best;
+  const content = text.toString("utf8").replace(/^\uFEFF/, "");
+  // Excel's convention: a first line such as `sep=;` declares the separator.
+  const [separatorLine, declaredSeparator] = /^"?sep=(.)"?\r?\n/i.exec(content) ?? [""];
+  const firstLine = separatorLine === "" ? 1 : 2;
+  const body = content.slice(separatorLine.length);
+  const separators = declaredSeparator === undefined ? [",", ";", "\t", "|"] : [declaredSeparator];
+  const candidates = separators.map((separator) => ({ separator, ...findHeader(parseRows(body, separator), columns) }));
+  const best = candidates.toSorted((a, b) => b.known - a.known || b.widest - a.widest)[0]!;
+  const { separator, cells, header, places: columnIndexes } = best;
   const rows = cells.flatMap((row, index) => {
     const isEmpty = row.every((cell) => cell.trim() === "");
-    return index <= header || isEmpty ? [] : [{ line: index + firstLine, values: valuesOf(row, places) }];
+    return index <= header || isEmpty ? [] : [{ line: index + firstLine, values: valuesOf(row, columnIndexes) }];
   });
-  return { separator, cells, header, places, rows, firstLine, isGuessed };
+  return { separator, cells, header, places: columnIndexes, rows, firstLine, isGuessed };
 }
 
 /** A table that was copied from a chat or a wiki may have a Markdown fence around it. */
 const isFence = (row: readonly string[]): boolean => /^(?:`{3,}|~{3,}) ?\w*$/.test(row.join("").trim());
 
-const parsed = (text: string, separator: string): string[][] =>
+const parseRows = (text: string, separator: string): string[][] =>
   dsvFormat(separator)
     .parseRows(text.replaceAll(/\r\n?/g, "\n"))
     .map((row) => (isFence(row) ? [""] : row));
 
 /** Finds the header: the first row with the most recognised column names. */
-function withHeader<Column extends string>(
+function findHeader<Column extends string>(
   cells: readonly (readonly string[])[],
   columns: Columns<Column>,
 ): Pick<Table<Column>, "cells" | "header" | "places"> & { readonly known: number; readonly widest: number } {
-  const found = cells.slice(0, linesAboveMost).map((row) => placesIn(row, columns));
-  const known = found.map((places) => Object.values(places).filter((place) => place !== -1).length);
-  const most = Math.max(0, ...known);
-  const header = most === 0 ? -1 : known.indexOf(most);
-  const widest = Math.max(0, ...cells.map((row) => row.length));
-  return { cells, header, places: found[header] ?? placesIn([], columns), known: most, widest };
+  const indexesByRow = cells.slice(0, linesAboveMost).map((row) => findColumns(row, columns));
+  const matchCounts = indexesByRow.map(
+    (columnIndexes) => Object.values(columnIndexes).filter((index) => index !== -1).length,
+  );
+  const maxMatches = Math.max(0, ...matchCounts);
+  const header = maxMatches === 0 ? -1 : matchCounts.indexOf(maxMatches);
+  const maxRowLength = Math.max(0, ...cells.map((row) => row.length));
+  return {
+    cells,
+    header,
+    places: indexesByRow[header] ?? findColumns([], columns),
+    known: maxMatches,
+    widest: maxRowLength,
+  };
 }
 
-function placesIn<Column extends string>(row: readonly string[], columns: Columns<Column>): Table<Column>["places"] {
+function findColumns<Column extends string>(row: readonly string[], columns: Columns<Column>): Table<Column>["places"] {
   const names = row.map((cell) => plainWord(shownText(cell)));
-  const entries = (Object.entries(columns) as [Column, RegExp][]).map(([column, form]) => [
+  const entries = (Object.entries(columns) as [Column, RegExp][]).map(([column, pattern]) => [
     column,
-    names.findIndex((name) => form.test(name)),
+    names.findIndex((name) => pattern.test(name)),
   ]);
   return Object.fromEntries(entries) as Table<Column>["places"];
 }
 
 function valuesOf<Column extends string>(
   row: readonly string[],
-  places: Table<Column>["places"],
+  columnIndexes: Table<Column>["places"],
 ): Row<Column>["values"] {
-  const entries = (Object.entries(places) as [Column, number][]).map(([column, place]) => [
+  const entries = (Object.entries(columnIndexes) as [Column, number][]).map(([column, index]) => [
     column,
-    shownText(row[place] ?? "").trim(),
+    shownText(row[index] ?? "").trim(),
   ]);
   return Object.fromEntries(entries) as Row<Column>["values"];
 }

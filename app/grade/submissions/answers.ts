@@ -6,13 +6,13 @@ import type { Gathered, Gathering } from "./gather";
 import { fileKind } from "./names";
 import type { FileKind } from "./names";
 
-/** What one learner handed in. */
+/** One learner's submission, ready for grading. */
 export interface Submission {
-  /** The name of the file or folder, without its ending. In a learning platform's download, name and id. */
+  /** The submitted file's or folder's name, without extension. In a platform's download, the learner's name and id. */
   readonly learner: string;
-  /** One for each exercise. */
+  /** At most one answer per exercise. */
   readonly answers: readonly AnswerFile[];
-  /** The exercises whose file is as it was handed out. */
+  /** The ids of the exercises whose answer is the unchanged stub. */
   readonly unchanged: readonly string[];
   /** Problems of the submission as a whole. */
   readonly problems: readonly string[];
@@ -32,92 +32,120 @@ export interface Submission {
 /** The problem reported for an unchanged stub. */
 export const unchangedFile = "the exercise's file was handed in unchanged";
 
-/** @param exercises those that count */
+/** @param exercises the ids of the exercises to grade */
 export async function submissionOf(
-  gathered: Gathered,
+  files: Gathered,
   exercises: readonly string[],
   { root, exportsOf }: Gathering,
-  known: KnownPrograms,
+  programCache: KnownPrograms,
 ): Promise<Submission> {
-  const { learner, possible, unnamed, problems, group, downloaded, isLate = false } = gathered;
-  const remarks = [...gathered.remarks];
+  const {
+    learner,
+    possible: allCandidates,
+    unnamed: unmatchedPrograms,
+    problems,
+    group,
+    downloaded,
+    isLate = false,
+  } = files;
+  const remarks = [...files.remarks];
   const platform = { ...(group === undefined ? {} : { group }), ...(downloaded === undefined ? {} : { downloaded }) };
   const answers: Candidate[] = [];
   const unchanged: string[] = [];
-  const unused = new Set([...gathered.others, ...unnamed.map(({ name }) => name)]);
-  const named = new Set(possible.flatMap(({ id, fits }) => (fits === undefined ? [id] : [])));
+  const unusedFiles = new Set([...files.others, ...unmatchedPrograms.map(({ name }) => name)]);
+  const idsMatchedByName = new Set(
+    allCandidates.flatMap(({ id, fits: matchingIds }) => (matchingIds === undefined ? [id] : [])),
+  );
   /** A file matched only by its functions counts if they fit just one exercise that has no named answer. */
-  const isOnlyFor = ({ id, fits }: Candidate): boolean =>
-    fits === undefined || fits.every((one) => one === id || named.has(one) || !exercises.includes(one));
+  const isUnambiguous = ({ id, fits: matchingIds }: Candidate): boolean =>
+    matchingIds === undefined ||
+    matchingIds.every((otherId) => otherId === id || idsMatchedByName.has(otherId) || !exercises.includes(otherId));
   for (const id of exercises) {
-    const candidates = possible.filter((candidate) => candidate.id === id && isOnlyFor(candidate));
+    const candidates = allCandidates.filter((candidate) => candidate.id === id && isUnambiguous(candidate));
     // Do not guess among several files that match only by their functions.
-    if (candidates.length === 0 || (candidates.length > 1 && candidates.every(({ fits }) => fits !== undefined)))
+    if (
+      candidates.length === 0 ||
+      (candidates.length > 1 && candidates.every(({ fits: matchingIds }) => matchingIds !== undefined))
+    )
       continue;
-    const { answer, remark, isStub } = await chosen(candidates, root, known);
+    const { answer, remark, isStub } = await chosen(candidates, root, programCache);
     answers.push({ ...answer, ...platform });
-    for (const { name } of candidates) unused.delete(name);
+    for (const { name } of candidates) unusedFiles.delete(name);
     if (isStub) unchanged.push(id);
     if (remark !== undefined) remarks.push(remark);
-    const why =
+    const reason =
       answer.fits === undefined
-        ? `although it is not called ${fileOf(id)}`
+        ? `although it is not called ${fileNameOf(id)}`
         : `because it declares ${exportsOf.get(id)!.join(", ")}`;
-    if (!answer.isCertain) remarks.push(`For ${id}, ${answer.name} counts, ${why}`);
+    if (!answer.isCertain) remarks.push(`For ${id}, ${answer.name} counts, ${reason}`);
   }
-  const only = answers.length === 0 && exercises.length === 1 ? theOnly(unnamed) : undefined;
-  if (only !== undefined) {
-    answers.push({ ...only, id: exercises[0]!, ...platform });
-    unused.delete(only.name);
+  const soleProgram = answers.length === 0 && exercises.length === 1 ? soleProgramOf(unmatchedPrograms) : undefined;
+  if (soleProgram !== undefined) {
+    answers.push({ ...soleProgram, id: exercises[0]!, ...platform });
+    unusedFiles.delete(soleProgram.name);
   }
   const isComplete = exercises.every((id) => answers.some((answer) => answer.id === id));
   const unclear = isComplete
     ? []
-    : [...unused].filter(isReadable).map((name) => ({ name, perhaps: perhapsFor(name, possible, exercises) }));
+    : [...unusedFiles]
+        .filter(isReadable)
+        .map((name) => ({ name, perhaps: candidateExercisesOf(name, allCandidates, exercises) }));
   const common = { learner, answers, unchanged, unclear, isLate };
-  if (answers.length === 0) return { ...common, problems: [noAnswer(problems, [...unused], exercises)], remarks };
-  if (unused.size > 0) remarks.push(`Not judged, as they match no exercise: ${someOf([...unused])}`);
-  const { handedIn = Math.max(...answers.map(({ modified }) => modified)) } = gathered;
+  if (answers.length === 0)
+    return { ...common, problems: [noAnswerMessage(problems, [...unusedFiles], exercises)], remarks };
+  if (unusedFiles.size > 0) remarks.push(`Not judged, as they match no exercise: ${someOf([...unusedFiles])}`);
+  const { handedIn = Math.max(...answers.map(({ modified }) => modified)) } = files;
   const time = handedIn !== null && handedIn > 0 ? { handedIn } : {};
-  const unread = problems.map((problem) => `not read: ${problem}`);
-  return { ...common, problems: unread, remarks, ...time };
+  const readErrors = problems.map((problem) => `not read: ${problem}`);
+  return { ...common, problems: readErrors, remarks, ...time };
 }
 
 /** Whether a file could be judged once the teacher assigns it to an exercise. */
 const isReadable = (name: string): boolean =>
   ["code", "notebook"].includes(fileKind(name)) || /\.(html?|md)$/i.test(name);
 
-/** The exercises that a file may answer by its functions. */
-const perhapsFor = (name: string, possible: readonly Candidate[], exercises: readonly string[]): readonly string[] =>
-  possible.flatMap((one) => (one.name === name && exercises.includes(one.id) ? [one.id] : []));
+/** The exercises for which a file is a candidate answer. */
+const candidateExercisesOf = (
+  name: string,
+  allCandidates: readonly Candidate[],
+  exercises: readonly string[],
+): readonly string[] =>
+  allCandidates.flatMap((candidate) =>
+    candidate.name === name && exercises.includes(candidate.id) ? [candidate.id] : [],
+  );
 
-/** Where one exercise counts, a single program of any name is its answer. */
-function theOnly(unnamed: readonly Candidate[]): Candidate | undefined {
-  const scripts = unnamed.filter(({ name }) => !/\.txt$/i.test(name) || /\.[cm]?[jt]s\.txt$/i.test(name));
-  const programs = scripts.length > 0 ? scripts : unnamed;
+/** The only source file, if there is exactly one. If a single exercise is graded, that file may have any name. */
+function soleProgramOf(unmatchedPrograms: readonly Candidate[]): Candidate | undefined {
+  const scripts = unmatchedPrograms.filter(({ name }) => !/\.txt$/i.test(name) || /\.[cm]?[jt]s\.txt$/i.test(name));
+  const programs = scripts.length > 0 ? scripts : unmatchedPrograms;
   return programs.length === 1 ? programs[0] : undefined;
 }
 
-const fileOf = (id: string): string => `${id.split("/")[1]}.ts`;
+const fileNameOf = (id: string): string => `${id.split("/")[1]}.ts`;
 
-function noAnswer(problems: readonly string[], found: readonly string[], exercises: readonly string[]): string {
-  const ofKind = (kinds: readonly FileKind[], fault: string): readonly string[] => {
-    const names = found.filter((name) => kinds.includes(fileKind(name)));
-    return names.length === 0 ? [] : [`${someOf(names)}: ${fault}`];
+function noAnswerMessage(
+  problems: readonly string[],
+  fileNames: readonly string[],
+  exercises: readonly string[],
+): string {
+  const describeFiles = (kinds: readonly FileKind[], explanation: string): readonly string[] => {
+    const names = fileNames.filter((name) => kinds.includes(fileKind(name)));
+    return names.length === 0 ? [] : [`${someOf(names)}: ${explanation}`];
   };
   const reasons = [
     ...problems,
-    ...ofKind(["code"], "no exercise has this name"),
-    ...ofKind(["notebook"], "no cell has an exercise's id as a tag"),
-    ...ofKind(["other"], "only programs, notebooks, saved e-mails and .zip, .tar and .tgz archives are read"),
+    ...describeFiles(["code"], "no exercise has this name"),
+    ...describeFiles(["notebook"], "no cell has an exercise's id as a tag"),
+    ...describeFiles(["other"], "only programs, notebooks, saved e-mails and .zip, .tar and .tgz archives are read"),
   ];
-  const names = exercises.length === 0 ? "files that are named for their exercises" : someOf(exercises.map(fileOf), 3);
-  const why = reasons.length === 0 ? "nothing was handed in" : reasons.join("; ");
-  return `no answer was found (${why}). Hand in ${names}, alone or in a .zip archive`;
+  const names =
+    exercises.length === 0 ? "files that are named for their exercises" : someOf(exercises.map(fileNameOf), 3);
+  const reason = reasons.length === 0 ? "nothing was handed in" : reasons.join("; ");
+  return `no answer was found (${reason}). Hand in ${names}, alone or in a .zip archive`;
 }
 
 /** Formats a list of names, shortened with "and 5 more". */
-export function someOf(names: readonly string[], most = 8): string {
-  const more = names.length - most;
-  return more > 1 ? `${names.slice(0, most).join(", ")} and ${more} more` : names.join(", ");
+export function someOf(names: readonly string[], maxNames = 8): string {
+  const omittedCount = names.length - maxNames;
+  return omittedCount > 1 ? `${names.slice(0, maxNames).join(", ")} and ${omittedCount} more` : names.join(", ");
 }

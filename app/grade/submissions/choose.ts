@@ -24,18 +24,18 @@ export interface Choice {
 /** A cache of normalised stubs and solutions, by path. */
 export type KnownPrograms = Map<string, Promise<string>>;
 
-interface Ranked {
+interface RankedCandidate {
   readonly candidate: Candidate;
   readonly program: string;
   /** The sort key, smallest first. The last entries only break ties. */
   readonly rank: readonly (number | string)[];
 }
 
-/** The same for every exercise, so that a whole copy of the course gets one remark. */
-const ownSolutions = "The course's own solutions, in solutions/, do not count";
+/** This remark names no exercise, so that its repetitions for a whole copy of the course can be merged. */
+const courseSolutionsRemark = "The course's own solutions, in solutions/, do not count";
 
-/** Why a candidate did not count, by the first entry of the ranks that differs. */
-const reasons = [
+/** Why a candidate lost, indexed by the first position at which its `rank` differs from the winner's. */
+const rejectionReasons = [
   "is empty",
   "is the course's own solution",
   "is the unchanged stub",
@@ -49,85 +49,85 @@ const reasons = [
 /**
  * Whether a file is the learner's work: neither the exercise's stub nor, in `solutions/`, the course's own solution.
  */
-export async function isWritten({ id, name, source }: Candidate, root: string, known: KnownPrograms): Promise<boolean> {
+export async function isWritten({ id, name, source }: Candidate, root: string, cache: KnownPrograms): Promise<boolean> {
   const { stub, solution } = exerciseFiles(root, id);
-  const program = await programOf(source);
-  if (program === (await programAt(stub, known))) return false;
-  return !(inSolutions.test(name) && program === (await programAt(solution, known)));
+  const program = await normaliseSource(source);
+  if (program === (await readNormalised(stub, cache))) return false;
+  return !(solutionsFolderPattern.test(name) && program === (await readNormalised(solution, cache)));
 }
 
-const inSolutions = /(^|\/)solutions\//;
+const solutionsFolderPattern = /(^|\/)solutions\//;
 
-/** @param candidates of one exercise, at least one */
-export async function chosen(candidates: readonly Candidate[], root: string, known: KnownPrograms): Promise<Choice> {
+/** Picks the file to grade. @param candidates one learner's files for one exercise; at least one */
+export async function chosen(candidates: readonly Candidate[], root: string, cache: KnownPrograms): Promise<Choice> {
   const [first] = candidates;
   if (first === undefined) throw new Error("there is nothing to choose from");
   const { stub, solution } = exerciseFiles(root, first.id);
-  const stubProgram = await programAt(stub, known);
-  if (candidates.length === 1) return { answer: first, isStub: (await programOf(first.source)) === stubProgram };
-  const solutionProgram = await programAt(solution, known);
-  const all = await Promise.all(
-    candidates.map(async (candidate): Promise<Ranked> => {
-      const program = await programOf(candidate.source);
-      const isCourses = program === solutionProgram && inSolutions.test(candidate.name);
-      const rank = [program === "", isCourses, program === stubProgram, !candidate.isCertain].map(Number);
-      return { candidate, program, rank: [...rank, ...order(candidate)] };
+  const stubProgram = await readNormalised(stub, cache);
+  if (candidates.length === 1) return { answer: first, isStub: (await normaliseSource(first.source)) === stubProgram };
+  const solutionProgram = await readNormalised(solution, cache);
+  const rankedCandidates = await Promise.all(
+    candidates.map(async (candidate): Promise<RankedCandidate> => {
+      const program = await normaliseSource(candidate.source);
+      const isCourseSolution = program === solutionProgram && solutionsFolderPattern.test(candidate.name);
+      const rank = [program === "", isCourseSolution, program === stubProgram, !candidate.isCertain].map(Number);
+      return { candidate, program, rank: [...rank, ...recencyKeyOf(candidate)] };
     }),
   );
-  const [best, ...sorted] = all.toSorted((a, b) => compared(a.rank, b.rank));
+  const [best, ...sorted] = rankedCandidates.toSorted((a, b) => compareRanks(a.rank, b.rank));
   const answer = best!.candidate;
   const isStub = best!.program === stubProgram;
-  // The course's own solutions come with a copy of the course.
+  // Do not list the course's own solutions (`rank[1]`): they come with every copy of the course.
   const others = sorted.filter(({ rank }) => rank[1] !== 1);
-  if (others.length === 0) return { answer, isStub, remark: ownSolutions };
-  const told = others.map((other) => `${other.candidate.name}, which ${reason(best!, other)}`);
-  return { answer, isStub, remark: `For ${answer.id}, ${answer.name} counts; not ${told.join("; nor ")}` };
+  if (others.length === 0) return { answer, isStub, remark: courseSolutionsRemark };
+  const rejections = others.map((other) => `${other.candidate.name}, which ${rejectionReasonOf(best!, other)}`);
+  return { answer, isStub, remark: `For ${answer.id}, ${answer.name} counts; not ${rejections.join("; nor ")}` };
 }
 
-function reason(best: Ranked, other: Ranked): string {
+function rejectionReasonOf(best: RankedCandidate, other: RankedCandidate): string {
   if (best.program === other.program) return "has the same text";
-  const at = best.rank.findIndex((entry, index) => entry !== other.rank[index]);
-  return reasons[at] ?? "is different, and nothing tells which is newer";
+  const firstDifference = best.rank.findIndex((entry, index) => entry !== other.rank[index]);
+  return rejectionReasons[firstDifference] ?? "is different, and nothing tells which is newer";
 }
 
-function compared(a: Ranked["rank"], b: Ranked["rank"]): number {
-  const at = a.findIndex((entry, index) => entry !== b[index]);
-  return at === -1 ? 0 : a[at]! < b[at]! ? -1 : 1;
+function compareRanks(a: RankedCandidate["rank"], b: RankedCandidate["rank"]): number {
+  const firstDifference = a.findIndex((entry, index) => entry !== b[index]);
+  return firstDifference === -1 ? 0 : a[firstDifference]! < b[firstDifference]! ? -1 : 1;
 }
 
-const asideFolder =
+const backupFolderPattern =
   /(^|[^\p{L}])(solutions?|backups?|old|archived?|copy|copies|kopie|copie|copia|tests?)(?!\p{L}).*\//iu;
-const asideFile = /(^|[^\p{L}])(backup|old|copy|kopie|copie|copia|orig|original)(?!\p{L})[^/]*$/iu;
-const attempt =
+const backupFilePattern = /(^|[^\p{L}])(backup|old|copy|kopie|copie|copia|orig|original)(?!\p{L})[^/]*$/iu;
+const attemptPattern =
   /(?:^|[^\p{L}])(?:try|attempt|version|v|rev|draft|take|versuch|abgabe)[ _.-]*(\d{1,3})(?!\d)|\((\d{1,3})\)|-(\d{1,2})(?=\.\w+$)/giu;
-const date = /(20\d\d)[-_.]?([01]\d)[-_.]?([0-3]\d)(?!\d)/g;
+const datePattern = /(20\d\d)[-_.]?([01]\d)[-_.]?([0-3]\d)(?!\d)/g;
 
 /** The sort key from name and time: backups last, and otherwise the newest first. */
-function order({ name: called, modified }: Candidate): readonly (number | string)[] {
+function recencyKeyOf({ name: label, modified }: Candidate): readonly (number | string)[] {
   // For tagged cells, use only the notebook's file name.
-  const [name = ""] = called.split(", the cells tagged ");
-  const attempts = [...name.matchAll(attempt)].map((found) => Number(found[1] ?? found[2] ?? found[3]));
-  const dates = [...name.matchAll(date)].map(([, year, month, day]) => Number(`${year}${month}${day}`));
-  const latest = Math.max(0, ...attempts) + (/(^|[^\p{L}])final(?!\p{L})/iu.test(name) ? 1000 : 0);
-  const isAside = asideFolder.test(name) || asideFile.test(name);
+  const [name = ""] = label.split(", the cells tagged ");
+  const attempts = [...name.matchAll(attemptPattern)].map((match) => Number(match[1] ?? match[2] ?? match[3]));
+  const dates = [...name.matchAll(datePattern)].map(([, year, month, day]) => Number(`${year}${month}${day}`));
+  const attemptNumber = Math.max(0, ...attempts) + (/(^|[^\p{L}])final(?!\p{L})/iu.test(name) ? 1000 : 0);
+  const isBackup = backupFolderPattern.test(name) || backupFilePattern.test(name);
   // Zip timestamps have a resolution of two seconds.
   const time = Math.floor(modified / 2000);
-  return [Number(isAside), -latest, -Math.max(0, ...dates), -time, name.length, name];
+  return [Number(isBackup), -attemptNumber, -Math.max(0, ...dates), -time, name.length, name];
 }
 
-function programAt(path: string, known: KnownPrograms): Promise<string> {
-  const program = known.get(path) ?? readFile(path).then(programOf, () => "there is none");
-  known.set(path, program);
+function readNormalised(path: string, cache: KnownPrograms): Promise<string> {
+  const program = cache.get(path) ?? readFile(path).then(normaliseSource, () => "there is none");
+  cache.set(path, program);
   return program;
 }
 
 /** Strips types, comments and formatting, so that a reformatted stub still equals the stub. */
-async function programOf(source: Uint8Array): Promise<string> {
+async function normaliseSource(source: Uint8Array): Promise<string> {
   const text = Buffer.from(source).toString("utf8");
-  // Cells of a notebook export nothing.
-  const plain = text.replaceAll(/^\s*export\s+(?=(?:async|function|const|let|var|class)\b)/gm, "");
+  // Remove `export`, since an answer from notebook cells has none.
+  const withoutExports = text.replaceAll(/^\s*export\s+(?=(?:async|function|const|let|var|class)\b)/gm, "");
   try {
-    const { code } = await transform(plain, {
+    const { code } = await transform(withoutExports, {
       loader: "ts",
       minifyWhitespace: true,
       legalComments: "none",
@@ -135,6 +135,6 @@ async function programOf(source: Uint8Array): Promise<string> {
     });
     return code.trim();
   } catch {
-    return plain;
+    return withoutExports;
   }
 }

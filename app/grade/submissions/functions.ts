@@ -2,13 +2,13 @@
 import { exerciseFiles } from "../../../lib/grade/loader";
 import { textOf } from "../../../lib/grade/modules";
 
-/** By exercise: the names that an answer exports. */
+/** The names that an answer must export, by exercise id. */
 export type ExportsOf = ReadonlyMap<string, readonly string[]>;
 
 export const exportsIn = (root: string, ids: readonly string[]): ExportsOf =>
-  new Map(ids.map((id) => [id, exportedBy(textOf(exerciseFiles(root, id).stub) ?? "")]));
+  new Map(ids.map((id) => [id, exportedNamesOf(textOf(exerciseFiles(root, id).stub) ?? "")]));
 
-const exportedBy = (stub: string): readonly string[] =>
+const exportedNamesOf = (stub: string): readonly string[] =>
   [...stub.matchAll(/^export (?:function\*?|const|let|class) (\w+)/gm)].map(([, name = ""]) => name);
 
 /** Whether the text declares the name at the top level. */
@@ -21,12 +21,14 @@ export interface Fitting {
   readonly fits: readonly string[];
 }
 
-/** The exercises whose required functions the program all declares. */
-export function exercisesWith(text: string, exportsOf: ExportsOf): readonly Fitting[] {
-  const found = [...exportsOf].filter(([, names]) => names.length > 0 && names.every((name) => declares(text, name)));
+/** The exercises for which the source text declares every required function. */
+export function exercisesWith(text: string, requiredExports: ExportsOf): readonly Fitting[] {
+  const matches = [...requiredExports].filter(
+    ([, names]) => names.length > 0 && names.every((name) => declares(text, name)),
+  );
   const key = (names: readonly string[]): string => names.toSorted().join();
-  return found.map(([id, names]) => ({
+  return matches.map(([id, names]) => ({
     id,
-    fits: found.filter(([, others]) => key(others) === key(names)).map(([other]) => other),
+    fits: matches.filter(([, others]) => key(others) === key(names)).map(([other]) => other),
   }));
 }

@@ -4,12 +4,15 @@ import type { Item, Listing, Source } from "./listing";
 import { exerciseOf, fileKind, stemOf } from "./names";
 import { gradescopeLearners, gradescopeMetadata, isDownload, platformName } from "./platforms";
 
-/** What one learner handed in. */
+/** One learner's submitted files, listed but not yet read. */
 export interface Learner {
   readonly name: string;
   readonly listing: Listing;
   readonly remarks: readonly string[];
-  /** The platform's submission time, in ms since 1970. Null if it gives none: file times are then the download's. */
+  /**
+   * The platform's submission time, in milliseconds since 1970. Null if the platform gives none, in which case the
+   * files' timestamps only show when they were downloaded.
+   */
   readonly handedIn?: number | null;
   /** The archive's download time, if the platform gives no submission time. */
   readonly downloaded?: number;
@@ -34,17 +37,17 @@ interface Child {
 }
 
 /**
- * The initial guess about a folder or archive, before its contents are read.
- * - `class`: a folder that was given alone.
- * - `perhaps`: a folder that was given among others, which may be learners' themselves.
- * - `nested`: a folder or an archive that is named like a class, such as the only one in a folder that was given.
- * - `learner`: one that is named like a learner. Only a platform's download has several learners there.
+ * The initial guess whether a folder or archive holds a class, before its contents are read.
+ * - `class`: the only folder on the command line, so probably a class.
+ * - `perhaps`: one of several folders on the command line, each of which may be a single learner's.
+ * - `nested`: an inner folder or an archive whose name suggests a class, such as `submissions`.
+ * - `learner`: the name suggests one learner. It is split only if it turns out to be a platform's download.
  */
 export type Expectation = "class" | "perhaps" | "nested" | "learner";
 
 /** The exercises and the roster, which help to interpret file names. */
 export interface Clues {
-  /** All exercises that there are. */
+  /** The ids of all the course's exercises. */
   readonly ids: readonly string[];
   /** Whether the roster has somebody of this name. */
   isLearner(name: string): boolean;
@@ -57,72 +60,69 @@ export const expectationOf = (name: string): Expectation =>
     : "learner";
 
 /** The learners in a folder or archive. A single learner is named `name`. */
-export async function learnersIn(
-  source: Source,
-  name: string,
-  clues: Clues,
-  expectation: Expectation,
-): Promise<Learners> {
+export async function learnersIn(source: Source, name: string, hints: Clues, guess: Expectation): Promise<Learners> {
   const items = await source("");
   if (isCourse(items)) return { learners: [{ name, listing: await listed(source), remarks: [] }], remarks: [] };
   const children = await Promise.all(items.map((item) => childOf(item, source)));
-  const inside = (child: Child, expected: Expectation): Promise<Learners> =>
-    learnersIn((folder) => source(joined(child.name, folder)), child.name, clues, expected);
-  const [only] = children;
-  if (only?.isFolder && children.length === 1) {
-    const expected = only.name === name ? "nested" : expectationOf(only.name);
-    const inner = await inside(only, expectation === "learner" ? "learner" : expected);
+  const learnersInChild = (child: Child, childGuess: Expectation): Promise<Learners> =>
+    learnersIn((folder) => source(joined(child.name, folder)), child.name, hints, childGuess);
+  const [onlyChild] = children;
+  if (onlyChild?.isFolder && children.length === 1) {
+    const childGuess = onlyChild.name === name ? "nested" : expectationOf(onlyChild.name);
+    const inner = await learnersInChild(onlyChild, guess === "learner" ? "learner" : childGuess);
     if (inner.learners.length > 1) return inner;
   }
-  /** One download may lie beside another, such as those of two groups, or beside a folder of what came by e-mail. */
-  const classAmong = async (some: readonly Child[]): Promise<Learners> => {
+  /**
+   * Splits entries by learner, descending into subfolders that hold several learners, such as two groups' downloads.
+   */
+  const splitClass = async (entries: readonly Child[]): Promise<Learners> => {
     const parts = await Promise.all(
-      some.map(async (child) => {
-        const expected = partExpected(child, clues);
-        const within = expected === undefined ? undefined : await inside(child, expected);
+      entries.map(async (child) => {
+        const childGuess = guessSubfolderLayout(child, hints);
+        const childLearners = childGuess === undefined ? undefined : await learnersInChild(child, childGuess);
         // A platform's download names its learners, even if there is only one.
-        return expected === "learner" || (within?.learners.length ?? 0) > 1 ? within : undefined;
+        return childGuess === "learner" || (childLearners?.learners.length ?? 0) > 1 ? childLearners : undefined;
       }),
     );
-    const own = classOf(
-      some.filter((_, index) => parts[index] === undefined),
-      clues.ids,
+    const topLevel = learnerPerEntry(
+      entries.filter((_, index) => parts[index] === undefined),
+      hints.ids,
     );
     const others = parts.filter((part) => part !== undefined);
     return {
-      learners: [...own.learners, ...others.flatMap(({ learners }) => learners)],
-      remarks: [...own.remarks, ...others.flatMap(({ remarks }) => remarks)],
+      learners: [...topLevel.learners, ...others.flatMap(({ learners }) => learners)],
+      remarks: [...topLevel.remarks, ...others.flatMap(({ remarks }) => remarks)],
     };
   };
-  const exported = await exportOf(children);
-  const isExport = expectation !== "learner" || isDownload(children.map((child) => child.name));
-  if (isExport && exported.learners.length > 0) {
-    const others = await classAmong(exported.others);
-    return { learners: merged([...exported.learners, ...others.learners]), remarks: others.remarks };
+  const platformEntries = await groupPlatformEntries(children);
+  const isExport = guess !== "learner" || isDownload(children.map((child) => child.name));
+  if (isExport && platformEntries.learners.length > 0) {
+    const others = await splitClass(platformEntries.others);
+    return { learners: mergeByName([...platformEntries.learners, ...others.learners]), remarks: others.remarks };
   }
-  if (!isClass(children, clues, expectation)) {
-    return { learners: [{ name, listing: together(children), remarks: [] }], remarks: [] };
+  if (!isClass(children, hints, guess)) {
+    return { learners: [{ name, listing: combineListings(children), remarks: [] }], remarks: [] };
   }
-  return await classAmong(children);
+  return await splitClass(children);
 }
 
 /**
  * Whether a subfolder may itself hold a class: a platform's download, a folder named like one, or a folder that has no
  * learner's name and contains several. Undefined otherwise.
  */
-function partExpected({ name, isFolder, listing }: Child, { isLearner }: Clues): Expectation | undefined {
+function guessSubfolderLayout({ name, isFolder, listing }: Child, { isLearner }: Clues): Expectation | undefined {
   if (!isFolder) return undefined;
   const names = [...new Set(listing.files.map(({ path }) => path.split("/")[0] ?? ""))];
   if (isDownload(names)) return "learner";
   if (isLearner(name)) return undefined;
-  if (names.filter((one) => isLearner(stemOf(one))).length > 1) return "class";
+  if (names.filter((entryName) => isLearner(stemOf(entryName))).length > 1) return "class";
   return expectationOf(name) === "nested" ? "nested" : undefined;
 }
 
 /** The learners for files given directly: one per file, unless a platform's names assign several to one learner. */
 export async function learnersOfFiles(items: readonly Item[]): Promise<readonly Learner[]> {
   const children = await Promise.all(items.map((item) => childOf(item, async () => [])));
-  const { learners, others } = await exportOf(children);
+  const { learners, others } = await groupPlatformEntries(children);
   return [...learners, ...others.map(({ name, listing }) => ({ name: stemOf(name), listing, remarks: [] }))];
 }
 
@@ -133,72 +133,75 @@ async function childOf({ name, kind, open }: Item, source: Source): Promise<Chil
   return { name, isFolder: false, listing: { files, leftOut, courses: [] } };
 }
 
-/** The listing of the folder that the children are in. */
-function together(children: readonly Child[]): Listing {
-  const from = ({ name, isFolder }: Child, path: string): string => (isFolder ? joined(name, path) : path);
+/** Combines the entries' listings into the listing of their parent folder. */
+function combineListings(children: readonly Child[]): Listing {
+  const pathInParent = ({ name, isFolder }: Child, path: string): string => (isFolder ? joined(name, path) : path);
   return {
     files: children.flatMap((child) =>
-      child.listing.files.map(({ path, open }) => ({ path: from(child, path), open })),
+      child.listing.files.map(({ path, open }) => ({ path: pathInParent(child, path), open })),
     ),
     leftOut: children.flatMap((child) =>
-      child.listing.leftOut.map(({ path, why }) => ({ path: from(child, path), why })),
+      child.listing.leftOut.map(({ path, why }) => ({ path: pathInParent(child, path), why })),
     ),
-    courses: children.flatMap((child) => child.listing.courses.map((path) => from(child, path))),
+    courses: children.flatMap((child) => child.listing.courses.map((path) => pathInParent(child, path))),
   };
 }
 
 /** Folder names that are typical inside one submission, and are not learners' names. */
-const ownFolder = new RegExp(
+const workFolderPattern = new RegExp(
   "^(\\.distlab|exercises|notebooks|solutions?|src|lib|tests?|docs?|notes|images|screenshots|old|new|backups?|" +
     "archived?|copy|copies|final|" +
     "(drafts?|try|attempt|version|v|part|week|homework|hw|assignment|exercise|chapter|task)[ _-]*\\d*)$",
   "i",
 );
 
-/** False for a folder with answers to other exercises: `learner-7` matches `13-paxos/learner` only by chance. */
+/**
+ * Whether an entry is named after an exercise. A folder with answers to other exercises is not: `learner-7` matches
+ * `13-paxos/learner` only by chance.
+ */
 function isNamedForExercise({ name, isFolder, listing }: Child, ids: readonly string[]): boolean {
   const match = exerciseOf(name, ids);
   if (match?.isCertain !== true) return false;
-  const inside = isFolder ? listing.files.flatMap(({ path }) => exerciseOf(path, ids) ?? []) : [];
-  return !inside.some(({ id, isCertain }) => isCertain && id !== match.id);
+  const fileMatches = isFolder ? listing.files.flatMap(({ path }) => exerciseOf(path, ids) ?? []) : [];
+  return !fileMatches.some(({ id, isCertain }) => isCertain && id !== match.id);
 }
 
-function isClass(children: readonly Child[], { ids, isLearner }: Clues, expectation: Expectation): boolean {
-  if (expectation === "learner") return false;
+function isClass(children: readonly Child[], { ids, isLearner }: Clues, guess: Expectation): boolean {
+  if (guess === "learner") return false;
   const chapters = new Set(ids.map((id) => id.split("/")[0]));
-  const isOwn = ({ name }: Child): boolean =>
-    !isLearner(stemOf(name)) && (ownFolder.test(stemOf(name)) || chapters.has(name.toLowerCase()));
+  const isWorkFolder = ({ name }: Child): boolean =>
+    !isLearner(stemOf(name)) && (workFolderPattern.test(stemOf(name)) || chapters.has(name.toLowerCase()));
   const isAnswer = (child: Child): boolean => isNamedForExercise(child, ids);
-  const theirs = children.filter((child) => !isAnswer(child) && !isOwn(child));
-  const folders = theirs.filter(({ isFolder }) => isFolder);
-  const archives = theirs.filter(({ name, isFolder }) => !isFolder && fileKind(name) === "archive");
+  const learnerEntries = children.filter((child) => !isAnswer(child) && !isWorkFolder(child));
+  const folders = learnerEntries.filter(({ isFolder }) => isFolder);
+  const archives = learnerEntries.filter(({ name, isFolder }) => !isFolder && fileKind(name) === "archive");
   const answers = folders.map(
     ({ listing }) => new Set(listing.files.flatMap(({ path }) => exerciseOf(path, ids)?.id ?? [])),
   );
-  if (expectation === "nested") {
-    return archives.length >= 2 || ids.some((id) => answers.filter((found) => found.has(id)).length >= 2);
+  if (guess === "nested") {
+    return archives.length >= 2 || ids.some((id) => answers.filter((answeredIds) => answeredIds.has(id)).length >= 2);
   }
-  const least = expectation === "class" ? 1 : 2;
-  const isBegun = children.some(
+  const minLearners = guess === "class" ? 1 : 2;
+  const hasTopLevelWork = children.some(
     (child) =>
       isAnswer(child) ||
       (child.isFolder && (/^(exercises|notebooks)$/.test(child.name) || chapters.has(child.name.toLowerCase()))),
   );
-  if (!isBegun) return theirs.length >= least;
-  // A loose answer beside several folders is a stray file; beside a single one it is the learner's own.
-  const answering = answers.filter((found) => found.size > 0).length + archives.length;
-  return folders.length + archives.length >= 2 && answering >= least;
+  if (!hasTopLevelWork) return learnerEntries.length >= minLearners;
+  // An answer file beside several folders is a stray file in a class. Beside one folder, all is one learner's work.
+  const submissionCount = answers.filter((answeredIds) => answeredIds.size > 0).length + archives.length;
+  return folders.length + archives.length >= 2 && submissionCount >= minLearners;
 }
 
 /** Treats each folder and file as a learner's, except stray files, which get a remark. */
-function classOf(children: readonly Child[], ids: readonly string[]): Learners {
+function learnerPerEntry(children: readonly Child[], ids: readonly string[]): Learners {
   const learners: Learner[] = [];
   const remarks: string[] = [];
   for (const { name, isFolder, listing } of children) {
-    const isLoose = isFolder
+    const isStray = isFolder
       ? /^(\.distlab|exercises|notebooks|solutions?)$/i.test(name)
       : exerciseOf(name, ids)?.isCertain;
-    if (isLoose === true) {
+    if (isStray === true) {
       remarks.push(
         `${name} lies beside the learners' folders and files, so it is nobody's and was not judged. ` +
           "If a learner handed it in, put it into a folder with their name",
@@ -207,17 +210,21 @@ function classOf(children: readonly Child[], ids: readonly string[]): Learners {
       remarks.push(`${name} was not read: it is no submission`);
     } else learners.push({ name: isFolder ? name : stemOf(name), listing, remarks: [] });
   }
-  return { learners: merged(learners), remarks };
+  return { learners: mergeByName(learners), remarks };
 }
 
-/** `ada/` and `ada.ipynb` are from one learner, and so are all files that a platform gives one name. */
-function merged(learners: readonly Learner[]): readonly Learner[] {
+/** Merges entries with the same learner name, such as `ada/` and `ada.ipynb`, and sorts them by name. */
+function mergeByName(learners: readonly Learner[]): readonly Learner[] {
   const byName = new Map<string, Learner>();
   for (const learner of learners) {
-    const { listing, remarks, ...known } = byName.get(learner.name) ?? { ...learner, listing: nothing, remarks: [] };
+    const { listing, remarks, ...details } = byName.get(learner.name) ?? {
+      ...learner,
+      listing: emptyListing,
+      remarks: [],
+    };
     byName.set(learner.name, {
       ...learner,
-      ...known,
+      ...details,
       listing: {
         files: [...listing.files, ...learner.listing.files],
         leftOut: [...listing.leftOut, ...learner.listing.leftOut],
@@ -229,10 +236,10 @@ function merged(learners: readonly Learner[]): readonly Learner[] {
   return [...byName.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-const nothing: Listing = { files: [], leftOut: [], courses: [] };
+const emptyListing: Listing = { files: [], leftOut: [], courses: [] };
 
 /** Groups the entries that a platform has named by learner, and returns the others separately. */
-async function exportOf(
+async function groupPlatformEntries(
   children: readonly Child[],
 ): Promise<{ readonly learners: readonly Learner[]; readonly others: readonly Child[] }> {
   const submitters = await submittersIn(children);
@@ -240,20 +247,20 @@ async function exportOf(
   const others: Child[] = [];
   for (const child of children) {
     const { name, isFolder, listing } = child;
-    const named = platformName(name);
+    const parsedName = platformName(name);
     const { learners: group, ...time } = submitters?.get(name) ?? { learners: [] };
-    if (named !== undefined) {
-      const files = listing.files.map(({ path, open }) => ({ path: isFolder ? path : named.file, open }));
-      const late = named.isLate ? { isLate: true } : {};
-      const remarks = named.isLate ? ["Canvas marked it as late"] : [];
-      learners.push({ name: named.learner, listing: { ...listing, files }, remarks, handedIn: null, ...late });
+    if (parsedName !== undefined) {
+      const files = listing.files.map(({ path, open }) => ({ path: isFolder ? path : parsedName.file, open }));
+      const late = parsedName.isLate ? { isLate: true } : {};
+      const remarks = parsedName.isLate ? ["Canvas marked it as late"] : [];
+      learners.push({ name: parsedName.learner, listing: { ...listing, files }, remarks, handedIn: null, ...late });
     } else if (group.length > 0) {
       const remarks = group.length === 1 ? [] : [`Handed in by a group: ${group.join(", ")}`];
-      const known = { listing, remarks, handedIn: null, ...time, ...(group.length === 1 ? {} : { group }) };
-      for (const learner of group) learners.push({ name: learner, ...known });
+      const details = { listing, remarks, handedIn: null, ...time, ...(group.length === 1 ? {} : { group }) };
+      for (const learner of group) learners.push({ name: learner, ...details });
     } else if (submitters === undefined || name !== gradescopeMetadata) others.push(child);
   }
-  return { learners: merged(learners), others };
+  return { learners: mergeByName(learners), others };
 }
 
 async function submittersIn(children: readonly Child[]): Promise<ReturnType<typeof gradescopeLearners> | undefined> {

@@ -17,19 +17,19 @@ export const limits = {
   totalBytes: 64 * 1024 * 1024,
 } as const;
 
-/** Why something cannot be read, as the end of a sentence that begins with its name: "is encrypted". */
+/** Thrown for a file that cannot be read. The message is worded to follow the file's name: "is encrypted". */
 export class Unreadable extends Error {}
 
 export interface Opened {
   readonly bytes: Buffer;
-  /** When it was last changed, in milliseconds since 1970. 0 if unknown. */
+  /** The modification time, in milliseconds since 1970. 0 if unknown. */
   readonly modified: number;
 }
 
-/** @throws Unreadable, also where there are more bytes than `bytesMax` */
-export type Open = (bytesMax: number) => Promise<Opened>;
+/** Reads a file. @throws Unreadable if that fails, or the file is larger than `maxBytes` */
+export type Open = (maxBytes: number) => Promise<Opened>;
 
-/** A file or a folder in a folder. */
+/** An entry of a folder, on disk or in an archive. */
 export interface Item {
   readonly name: string;
   readonly kind: "file" | "folder" | "symbolic link" | "other";
@@ -56,27 +56,27 @@ export interface Listing {
 
 export interface LeftOut {
   readonly path: string;
-  /** As the end of a sentence that begins with the path. */
+  /** The reason, worded to follow the path in a sentence: "is a symbolic link". */
   readonly why: string;
 }
 
-/** Hidden files, what macOS and Windows add, what npm installs, and the copies that editors keep. */
-const isLitter = (name: string): boolean =>
+/** Matches hidden files, the metadata files of macOS and Windows, node_modules and editors' backups. */
+const isJunk = (name: string): boolean =>
   /^(\..*|__MACOSX|node_modules|Thumbs\.db|desktop\.ini|~\$.*|.*~)$/i.test(name);
 
 /**
- * Filters out the junk files of operating systems and tools, counting their names in `litter`, and everything in
+ * Filters out the junk files of operating systems and tools, counting their names in `junkCounts`, and everything in
  * .distlab/ except the learner's chapters.
  */
-export function withoutLitter(source: Source, litter: Map<string, number>): Source {
+export function withoutLitter(source: Source, junkCounts: Map<string, number>): Source {
   return async (folder) => {
     const items = await source(folder);
-    const place = `/${folder}`;
-    if (place.endsWith(`/${stateFolder}`)) return items.filter(({ name }) => name === "notebooks");
-    if (isChapterCopy(place)) return items.filter(({ name }) => fileKind(name) === "notebook");
+    const path = `/${folder}`;
+    if (path.endsWith(`/${stateFolder}`)) return items.filter(({ name }) => name === "notebooks");
+    if (isChapterCopy(path)) return items.filter(({ name }) => fileKind(name) === "notebook");
     return items.filter(({ name, kind }) => {
-      if (!isLitter(name) || (name === stateFolder && kind === "folder")) return true;
-      litter.set(name, (litter.get(name) ?? 0) + 1);
+      if (!isJunk(name) || (name === stateFolder && kind === "folder")) return true;
+      junkCounts.set(name, (junkCounts.get(name) ?? 0) + 1);
       return false;
     });
   };
@@ -96,7 +96,7 @@ export function isCourse(items: readonly Item[]): boolean {
   return hasExercises === true && others.includes(true);
 }
 
-/** Lists all that is in a folder. Never rejects: what cannot be read is listed as such. */
+/** Lists a folder recursively. Never rejects: unreadable entries are listed in `leftOut`. */
 export async function listed(source: Source, root = ""): Promise<Listing> {
   const files: HandedFile[] = [];
   const leftOut: LeftOut[] = [];
@@ -133,7 +133,7 @@ export function reasonOf(error: unknown): string {
   return `cannot be read (${error instanceof Error ? error.message : String(error)})`;
 }
 
-/** Symbolic links are not followed: they could lead to what only the grader may read. */
+/** Reads a folder on disk. Symbolic links are not followed, since they could point to the teacher's private files. */
 export function folderSource(root: string): Source {
   return async (folder) => {
     const entries = await readdir(join(root, folder), { withFileTypes: true });
@@ -154,18 +154,18 @@ function kindOf(entry: Pick<Dirent, "isFile" | "isDirectory" | "isSymbolicLink">
 
 const openFile =
   (path: string): Open =>
-  async (bytesMax) => {
+  async (maxBytes) => {
     const { size, mtimeMs } = await lstat(path);
-    refuseLarge(size, bytesMax);
+    refuseLarge(size, maxBytes);
     return { bytes: await readFile(path), modified: mtimeMs };
   };
 
 /** @throws Unreadable */
-export function refuseLarge(bytes: number, bytesMax: number): void {
-  if (bytes > bytesMax) throw new Unreadable(`has ${bytes} bytes; ${bytesMax} are allowed`);
+export function refuseLarge(bytes: number, maxBytes: number): void {
+  if (bytes > maxBytes) throw new Unreadable(`has ${bytes} bytes; ${maxBytes} are allowed`);
 }
 
-/** A file that is handed in by itself. */
+/** The entry for a single submitted file on disk. */
 export async function fileItem(path: string, name: string): Promise<Item> {
   return { name, kind: kindOf(await lstat(path)), open: openFile(path) };
 }

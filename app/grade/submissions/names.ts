@@ -3,29 +3,29 @@
 export type FileKind = "code" | "notebook" | "archive" | "other";
 
 /** File extensions, including those that browsers and mail programs add: `answer.ts.txt`, `chapter.ipynb.json`. */
-const endings: readonly (readonly [FileKind, RegExp])[] = [
+const extensionPatterns: readonly (readonly [FileKind, RegExp])[] = [
   ["archive", /\.(zip|eml|tar|tgz|tar\.gz)$/i],
-  // The work file that a site exports, with any prefix or suffix.
+  // The file in which the course's website exports a learner's work, with any prefix or suffix.
   ["archive", /[ _-]*distlab-work[^/]*\.json(\.txt)?$/i],
   ["notebook", /\.ipynb(\.(txt|json))?$/i],
   ["other", /\.d\.[cm]?ts$/i],
   ["code", /(\.([cm]?[jt]s|[jt]sx|txt))+$/i],
 ];
 
-const baseOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
+const baseNameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
 
 export function fileKind(path: string): FileKind {
-  return endings.find(([, ending]) => ending.test(baseOf(path)))?.[0] ?? "other";
+  return extensionPatterns.find(([, pattern]) => pattern.test(baseNameOf(path)))?.[0] ?? "other";
 }
 
-/** The name of a file without its folder and its ending. */
+/** A file's name without its folder and extension. */
 export function stemOf(path: string): string {
-  const base = baseOf(path);
-  const known = endings.find(([, ending]) => ending.test(base))?.[1] ?? /\.[a-z0-9]{1,4}$/i;
-  return base.replace(known, "") || base;
+  const base = baseNameOf(path);
+  const extensionPattern = extensionPatterns.find(([, pattern]) => pattern.test(base))?.[1] ?? /\.[a-z0-9]{1,4}$/i;
+  return base.replace(extensionPattern, "") || base;
 }
 
-/** `findDisagreement`, `Find_Disagreement` and `find disagreement` are the same words. */
+/** Splits a name into lower-case words, so that `findDisagreement` and `Find_Disagreement` give the same result. */
 const wordsOf = (text: string): readonly string[] =>
   text
     .normalize("NFKD")
@@ -36,17 +36,17 @@ const wordsOf = (text: string): readonly string[] =>
     .filter((word) => word !== "");
 
 /** Words that are added to the name of a revised or duplicate file. */
-const additions = new Set(
+const revisionWords = new Set(
   (
     "copy of copies kopie von copie de copia di neu new old alt backup orig original final last latest fixed corrected " +
     "version v rev try attempt draft answer solution my the abgabe versuch"
   ).split(" "),
 );
-const isAddition = (word: string): boolean => additions.has(word) || /^(v|try|attempt|final)?\d+$/.test(word);
+const isRevisionWord = (word: string): boolean => revisionWords.has(word) || /^(v|try|attempt|final)?\d+$/.test(word);
 
 /** Words that mark a companion file, such as a test, rather than an answer. */
-const companions = ["test", "tests", "spec", "check", "checks", "notes", "readme"];
-const isCompanion = (words: readonly string[]): boolean => words.some((word) => companions.includes(word));
+const companionWords = ["test", "tests", "spec", "check", "checks", "notes", "readme"];
+const isCompanion = (words: readonly string[]): boolean => words.some((word) => companionWords.includes(word));
 
 /** An exercise that a file may answer. */
 export interface Match {
@@ -55,41 +55,41 @@ export interface Match {
   readonly isCertain: boolean;
 }
 
-/** Matches a file to an exercise by its name or its folder's. @param path with `/` */
+/** Matches a file to an exercise by its name or its folder's name. @param path separated by `/` */
 export function exerciseOf(path: string, ids: readonly string[]): Match | undefined {
   const folders = path.split("/").slice(0, -1);
   const stem = wordsOf(stemOf(path));
-  // An exercise may have such a word in its own name: `fool-the-tests`.
-  const besideNames = ids.map((id) => without(stem, id.split("/")[1]!.split("-")) ?? stem);
-  if (besideNames.every(isCompanion)) return undefined;
-  const found = bestOf(stem, folders, ids);
-  if (found !== undefined) return found;
-  const folder = folders.findLast((name) => bestOf(wordsOf(name), [], ids)?.isCertain === true);
-  const byFolder = folder === undefined ? undefined : bestOf(wordsOf(folder), folders, ids);
+  // Look for companion words only outside the exercise's name, which may contain one: `fool-the-tests`.
+  const remainingWords = ids.map((id) => removeName(stem, id.split("/")[1]!.split("-")) ?? stem);
+  if (remainingWords.every(isCompanion)) return undefined;
+  const match = bestMatch(stem, folders, ids);
+  if (match !== undefined) return match;
+  const folder = folders.findLast((name) => bestMatch(wordsOf(name), [], ids)?.isCertain === true);
+  const byFolder = folder === undefined ? undefined : bestMatch(wordsOf(folder), folders, ids);
   return byFolder && { ...byFolder, isCertain: false };
 }
 
-/** The longest name that is among the words; of two exercises of one name, the one whose chapter is in the path. */
-function bestOf(words: readonly string[], folders: readonly string[], ids: readonly string[]): Match | undefined {
+/** Finds the exercise with the longest name that occurs in `words`. A chapter's folder in the path breaks ties. */
+function bestMatch(words: readonly string[], folders: readonly string[], ids: readonly string[]): Match | undefined {
   const matches = ids.flatMap((id) => {
     const [chapter = "", name = ""] = id.split("/");
-    const rest = without(words, name.split("-"));
+    const rest = removeName(words, name.split("-"));
     if (rest === undefined) return [];
-    const ofChapter = chapter.split("-");
-    const isCertain = rest.every((word) => ofChapter.includes(word) || isAddition(word));
+    const chapterWords = chapter.split("-");
+    const isCertain = rest.every((word) => chapterWords.includes(word) || isRevisionWord(word));
     return [{ id, isCertain, weight: name.length + (folders.includes(chapter) ? 0.5 : 0) }];
   });
-  const [best, next] = matches.toSorted((a, b) => b.weight - a.weight);
+  const [best, runnerUp] = matches.toSorted((a, b) => b.weight - a.weight);
   if (best === undefined) return undefined;
-  return { id: best.id, isCertain: best.isCertain && best.weight !== next?.weight };
+  return { id: best.id, isCertain: best.isCertain && best.weight !== runnerUp?.weight };
 }
 
 /** Removes a name, also one written as a single word, from the words. Undefined if it is not among them. */
-function without(words: readonly string[], name: readonly string[]): readonly string[] | undefined {
-  const joined = name.join("");
+function removeName(words: readonly string[], name: readonly string[]): readonly string[] | undefined {
+  const joinedName = name.join("");
   for (let from = 0; from < words.length; from += 1) {
     for (const length of new Set([name.length, 1])) {
-      if (words.slice(from, from + length).join("") === joined) {
+      if (words.slice(from, from + length).join("") === joinedName) {
         return [...words.slice(0, from), ...words.slice(from + length)];
       }
     }

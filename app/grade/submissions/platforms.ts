@@ -9,24 +9,24 @@ import { isObject } from "../../notebook/json";
 
 /** The parts of a file or folder name that a platform has generated. */
 export interface PlatformName {
-  /** As the platform writes it, with its id: `lovelaceada_123`, `Ada Lovelace_12345`. */
+  /** The learner's name and id, as the platform writes them: `lovelaceada_123`, `Ada Lovelace_12345`. */
   readonly learner: string;
   /** The original file name. Empty for a folder. */
   readonly file: string;
   readonly isLate: boolean;
 }
 
-const forms: readonly RegExp[] = [
+const namePatterns: readonly RegExp[] = [
   // Moodle: a folder for each learner, or each file with the same beginning.
   /^(?<learner>.+)_assignsubmission_[a-z]+(?:_(?<file>.*))?$/,
-  // Canvas, where learners are anonymous.
+  // Canvas with anonymous grading.
   /^(?<late>LATE_)?(?<learner>anon_[A-Za-z0-9]+)_(?:\d+_)?(?<file>.+)$/,
   // Canvas: name, user id, file id. A typed text entry has no file id.
   /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?<late>LATE_)?(?<id>\d{2,})_(?:\d{2,}_(?<file>.+)|(?<typed>(?:text|link)\.html))$/u,
 ];
 
 export function platformName(name: string): PlatformName | undefined {
-  const parts = forms.map((form) => form.exec(name)?.groups).find((groups) => groups !== undefined);
+  const parts = namePatterns.map((pattern) => pattern.exec(name)?.groups).find((groups) => groups !== undefined);
   if (parts === undefined) return undefined;
   const learner = parts["learner"] ?? `${parts["name"]}_${parts["id"]}`;
   return { learner, file: parts["file"] ?? parts["typed"] ?? "", isLate: parts["late"] !== undefined };
@@ -41,9 +41,9 @@ export function isDownload(names: readonly string[]): boolean {
 export const gradescopeMetadata = "submission_metadata.yml";
 
 export interface Handed {
-  /** A group has several. */
+  /** The submitters: several for a group. */
   readonly learners: readonly string[];
-  /** In milliseconds since 1970. */
+  /** The submission time, in milliseconds since 1970. */
   readonly handedIn?: number;
 }
 

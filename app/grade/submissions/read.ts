@@ -19,9 +19,9 @@ import type { Item } from "./listing";
 import { fileKind, foldedName, stemOf } from "./names";
 
 export interface HandedIn {
-  /** In the order of the learners' names, which are unique. */
+  /** The submissions, sorted by their learners' names, which are unique. */
   readonly submissions: readonly Submission[];
-  /** The exercises that count. */
+  /** The ids of the exercises to grade. */
   readonly exercises: readonly string[];
   /** Remarks about inputs that belong to no learner. */
   readonly remarks: readonly string[];
@@ -29,9 +29,9 @@ export interface HandedIn {
 
 export interface Course {
   readonly root: string;
-  /** All exercises that there are. */
+  /** The ids of all the course's exercises. */
   readonly ids: readonly string[];
-  /** The exercises that count. Default: inferred from the class's answers. */
+  /** The ids of the exercises to grade. Default: inferred from the class's answers. */
   readonly exercises?: readonly string[];
   /** Treats all paths as one learner's submission. Default: detected from the layout. */
   readonly oneLearner?: boolean;
@@ -44,35 +44,40 @@ export interface Course {
 /** Reads all submissions. An unreadable file is listed in its learner's `problems`. */
 export async function readSubmissions(paths: readonly string[], course: Course): Promise<HandedIn> {
   const { root, ids, isLearner = () => false, exerciseOf = () => undefined } = course;
-  const gathering: Gathering = { root, ids, isLearner, exerciseOf, exportsOf: exportsIn(root, ids), litter: new Map() };
+  const context: Gathering = { root, ids, isLearner, exerciseOf, exportsOf: exportsIn(root, ids), litter: new Map() };
   const { learners, remarks } =
-    course.oneLearner === true ? await oneLearnerAt(paths, gathering) : await learnersAt(paths, gathering);
-  const told = [...remarks];
-  const all: Gathered[] = [];
+    course.oneLearner === true ? await oneLearnerAt(paths, context) : await learnersAt(paths, context);
+  const classRemarks = [...remarks];
+  const learnerFiles: Gathered[] = [];
   // Sequential, so that the whole class's files need not fit into memory.
   for (const learner of learners) {
-    const inside =
+    const contents =
       course.oneLearner === true
         ? { learners: [learner], remarks: [] }
-        : await unpacked(learner, gathering, learners.length === 1 ? expectationOf(learner.name) : "learner");
-    told.push(...inside.remarks);
-    for (const one of inside.learners) all.push(await gathered(one, gathering));
+        : await expandSoleArchive(learner, context, learners.length === 1 ? expectationOf(learner.name) : "learner");
+    classRemarks.push(...contents.remarks);
+    for (const entry of contents.learners) learnerFiles.push(await gathered(entry, context));
   }
-  const known: KnownPrograms = new Map();
-  const exercises = course.exercises ?? (await answeredIn(all, root, known));
+  const programCache: KnownPrograms = new Map();
+  const exercises = course.exercises ?? (await inferExercises(learnerFiles, root, programCache));
   const submissions: Submission[] = [];
-  for (const one of distinct(all)) submissions.push(await submissionOf(one, exercises, gathering, known));
-  const rule =
+  for (const entry of withUniqueNames(learnerFiles))
+    submissions.push(await submissionOf(entry, exercises, context, programCache));
+  const advice =
     course.exercises === undefined ? ". To include them, use --exercise and name all exercises that count" : "";
-  return { submissions, exercises, remarks: [...told, ...remarksOn(all, exercises, gathering, rule)] };
+  return {
+    submissions,
+    exercises,
+    remarks: [...classRemarks, ...generalRemarks(learnerFiles, exercises, context, advice)],
+  };
 }
 
 /** Treats all paths as one learner, named after the first path. Archives are opened later, with the other files. */
-async function oneLearnerAt(paths: readonly string[], { litter }: Gathering): Promise<Learners> {
+async function oneLearnerAt(paths: readonly string[], { litter: junkCounts }: Gathering): Promise<Learners> {
   const name = stemOf(basename(paths[0] ?? "")) || "submission";
   const listings = await Promise.all(
     paths.map(async (path) => {
-      if ((await lstat(path)).isDirectory()) return await listed(withoutLitter(folderSource(path), litter));
+      if ((await lstat(path)).isDirectory()) return await listed(withoutLitter(folderSource(path), junkCounts));
       const { open } = await fileItem(path, basename(path));
       return { files: [{ path: basename(path), open }], leftOut: [], courses: [] };
     }),
@@ -85,8 +90,8 @@ async function oneLearnerAt(paths: readonly string[], { litter }: Gathering): Pr
   return { learners: [{ name, listing, remarks: [] }], remarks: [] };
 }
 
-async function learnersAt(paths: readonly string[], gathering: Gathering): Promise<Learners> {
-  const { litter } = gathering;
+async function learnersAt(paths: readonly string[], context: Gathering): Promise<Learners> {
+  const { litter: junkCounts } = context;
   const [learners, remarks, files] = [[], [], []] as [Learner[], string[], Item[]];
   for (const path of paths) {
     const name = basename(path) || "submission";
@@ -94,115 +99,124 @@ async function learnersAt(paths: readonly string[], gathering: Gathering): Promi
       files.push(await fileItem(path, name));
       continue;
     }
-    const source = withoutLitter(folderSource(path), litter);
-    const found = await learnersIn(source, name, gathering, paths.length === 1 ? "class" : "perhaps").catch(
+    const source = withoutLitter(folderSource(path), junkCounts);
+    const contents = await learnersIn(source, name, context, paths.length === 1 ? "class" : "perhaps").catch(
       (error: unknown) => ({
-        learners: [unreadable(name, "", error)],
+        learners: [unreadableSubmission(name, "", error)],
         remarks: [],
       }),
     );
-    learners.push(...found.learners);
-    remarks.push(...found.remarks);
+    learners.push(...contents.learners);
+    remarks.push(...contents.remarks);
   }
   return { learners: [...learners, ...(await learnersOfFiles(files))], remarks };
 }
 
 /** Replaces a submission that is a single archive with its contents. */
-async function unpacked(learner: Learner, gathering: Gathering, expectation: Expectation): Promise<Learners> {
+async function expandSoleArchive(learner: Learner, context: Gathering, guess: Expectation): Promise<Learners> {
   const { name, listing, remarks, handedIn, ...platform } = learner;
-  const [only] = listing.files;
-  const isArchive = only !== undefined && fileKind(only.path) === "archive";
+  const [onlyFile] = listing.files;
+  const isArchive = onlyFile !== undefined && fileKind(onlyFile.path) === "archive";
   if (!isArchive || listing.files.length + listing.leftOut.length > 1) return { learners: [learner], remarks: [] };
   try {
-    const { bytes, modified } = await only.open(limits.archiveBytes);
-    const source = withoutLitter(await archiveSource(bytes), gathering.litter);
-    const inside = await learnersIn(source, name, gathering, expectation);
+    const { bytes, modified } = await onlyFile.open(limits.archiveBytes);
+    const source = withoutLitter(await archiveSource(bytes), context.litter);
+    const contents = await learnersIn(source, name, context, guess);
     // Without a submission time from the platform, the timestamps inside the learner's archive are used.
     const time = typeof handedIn === "number" ? { handedIn } : handedIn === null ? { downloaded: modified } : {};
-    const known = { ...platform, ...time };
-    const learners = inside.learners.map((one) => ({ ...one, ...known, remarks: [...remarks, ...one.remarks] }));
-    return { ...inside, learners };
+    const platformDetails = { ...platform, ...time };
+    const learners = contents.learners.map((entry) => ({
+      ...entry,
+      ...platformDetails,
+      remarks: [...remarks, ...entry.remarks],
+    }));
+    return { ...contents, learners };
   } catch (error) {
-    return { learners: [{ ...unreadable(name, only.path, error), ...platform, remarks }], remarks: [] };
+    return { learners: [{ ...unreadableSubmission(name, onlyFile.path, error), ...platform, remarks }], remarks: [] };
   }
 }
 
-const unreadable = (name: string, path: string, error: unknown): Learner => ({
+const unreadableSubmission = (name: string, path: string, error: unknown): Learner => ({
   name,
   listing: { files: [], leftOut: [{ path, why: reasonOf(error) }], courses: [] },
   remarks: [],
 });
 
 /**
- * Infers the assigned exercises from the class's answers: a learner who hands in a whole folder, or has worked ahead,
- * must not change everybody's total. So stubs and the course's own solutions are ignored, and of three learners or more
- * at least two must have answered an exercise. Where this leaves none, all that were handed in count.
+ * Infers the assigned exercises from the class's answers. A learner who submits a whole folder, or has worked ahead,
+ * must not change everybody's total. So stubs and the course's own solutions are ignored, and in a class of three or
+ * more, an exercise needs answers from two learners. If no exercise qualifies, all submitted ones are graded.
  */
-async function answeredIn(all: readonly Gathered[], root: string, known: KnownPrograms): Promise<readonly string[]> {
-  const named = namedIn(all);
-  const answered: ReadonlySet<string>[] = [];
-  for (const { possible } of all) {
+async function inferExercises(
+  learnerFiles: readonly Gathered[],
+  root: string,
+  programCache: KnownPrograms,
+): Promise<readonly string[]> {
+  const matchedIds = matchedExerciseIds(learnerFiles);
+  const idsPerLearner: ReadonlySet<string>[] = [];
+  for (const { possible: candidates } of learnerFiles) {
     const ids = new Set<string>();
-    for (const one of possible) if (!ids.has(one.id) && (await isWritten(one, root, known))) ids.add(one.id);
-    answered.push(ids);
+    for (const candidate of candidates)
+      if (!ids.has(candidate.id) && (await isWritten(candidate, root, programCache))) ids.add(candidate.id);
+    idsPerLearner.push(ids);
   }
-  const least = answered.filter(({ size }) => size > 0).length < 3 ? 1 : 2;
-  const ofClass = named.filter((id) => answered.filter((ids) => ids.has(id)).length >= least);
-  return ofClass.length > 0 ? ofClass : named;
+  const minLearners = idsPerLearner.filter(({ size }) => size > 0).length < 3 ? 1 : 2;
+  const commonIds = matchedIds.filter((id) => idsPerLearner.filter((ids) => ids.has(id)).length >= minLearners);
+  return commonIds.length > 0 ? commonIds : matchedIds;
 }
 
 /**
  * The exercises that files match unambiguously, by name or by functions. If there are none, all that files may match.
  */
-function namedIn(all: readonly Gathered[]): readonly string[] {
-  const possible = all.flatMap((one) => one.possible);
-  const isSure = ({ isCertain, fits = [] }: Candidate): boolean => isCertain || fits.length === 1;
-  const certain = possible.filter(isSure);
-  return [...new Set((certain.length > 0 ? certain : possible).map(({ id }) => id))].toSorted();
+function matchedExerciseIds(learnerFiles: readonly Gathered[]): readonly string[] {
+  const candidates = learnerFiles.flatMap((entry) => entry.possible);
+  const isUnambiguous = ({ isCertain, fits = [] }: Candidate): boolean => isCertain || fits.length === 1;
+  const certainCandidates = candidates.filter(isUnambiguous);
+  return [...new Set((certainCandidates.length > 0 ? certainCandidates : candidates).map(({ id }) => id))].toSorted();
 }
 
 /** Makes learner names unique: `a/answer.ts` and `b/answer.ts` would have the same one. */
-function distinct(all: readonly Gathered[]): readonly Gathered[] {
-  const taken = new Set<string>();
-  const sorted = all.toSorted((a, b) => (a.learner < b.learner ? -1 : a.learner > b.learner ? 1 : 0));
-  return sorted.map((one) => {
-    let learner = one.learner;
-    for (let number = 2; taken.has(learner); number += 1) learner = `${one.learner} (${number})`;
-    taken.add(learner);
-    return { ...one, learner };
+function withUniqueNames(learnerFiles: readonly Gathered[]): readonly Gathered[] {
+  const usedNames = new Set<string>();
+  const sorted = learnerFiles.toSorted((a, b) => (a.learner < b.learner ? -1 : a.learner > b.learner ? 1 : 0));
+  return sorted.map((entry) => {
+    let learner = entry.learner;
+    for (let number = 2; usedNames.has(learner); number += 1) learner = `${entry.learner} (${number})`;
+    usedNames.add(learner);
+    return { ...entry, learner };
   });
 }
 
-/** @param rule advice that is appended to the remark about exercises that do not count */
-function remarksOn(
-  all: readonly Gathered[],
+/** @param advice is appended to the remark about exercises that do not count */
+function generalRemarks(
+  learnerFiles: readonly Gathered[],
   exercises: readonly string[],
-  { litter }: Gathering,
-  rule: string,
+  { litter: junkCounts }: Gathering,
+  advice: string,
 ): readonly string[] {
   const remarks: string[] = [];
   if (exercises.length === 0) {
     remarks.push("No file is named for an exercise. Say which exercise counts with --exercise");
   }
-  const others = new Set(
-    all.flatMap(({ possible }) =>
-      possible.flatMap(({ id, fits }) => (fits !== undefined || exercises.includes(id) ? [] : [id])),
+  const ungradedIds = new Set(
+    learnerFiles.flatMap(({ possible: candidates }) =>
+      candidates.flatMap(({ id, fits }) => (fits !== undefined || exercises.includes(id) ? [] : [id])),
     ),
   );
-  if (others.size > 0)
-    remarks.push(`Answers to other exercises were not judged: ${someOf([...others].toSorted(), 3)}${rule}`);
-  const names = [...litter].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([name, times]) => `${name} (${times})`);
+  if (ungradedIds.size > 0)
+    remarks.push(`Answers to other exercises were not judged: ${someOf([...ungradedIds].toSorted(), 3)}${advice}`);
+  const names = [...junkCounts].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([name, count]) => `${name} (${count})`);
   if (names.length > 0) remarks.push(`Left out, as operating systems and tools make them: ${someOf(names)}`);
-  return [...remarks, ...alike(all.map(({ learner }) => learner))];
+  return [...remarks, ...similarNameWarnings(learnerFiles.map(({ learner }) => learner))];
 }
 
 /** Warns about names that differ only in case or Unicode normalisation, whose rows would look like duplicates. */
-function alike(learners: readonly string[]): readonly string[] {
-  const first = new Map<string, string>();
+function similarNameWarnings(learners: readonly string[]): readonly string[] {
+  const firstSpellings = new Map<string, string>();
   return learners.flatMap((learner) => {
     const folded = foldedName(learner);
-    const other = first.get(folded) ?? learner;
-    first.set(folded, other);
+    const other = firstSpellings.get(folded) ?? learner;
+    firstSpellings.set(folded, other);
     if (other === learner) return [];
     return [`${other} and ${learner} are two learners; their names differ only in capital letters or stored accents`];
   });

@@ -1,13 +1,13 @@
-/** Programs inside other texts: a platform's web page, and a notebook that was saved as text. */
+/** Extracts submitted source code from a learning platform's HTML page, or from a notebook that was saved as text. */
 import { decodeHTMLStrict } from "entities";
 
 /**
  * Extracts the text that a learner typed into a platform, which saves it as HTML. The input is untrusted, so each step
  * takes linear time.
  */
-export function typedText(page: string): string {
+export function typedText(html: string): string {
   const text = ["head", "style", "script"]
-    .reduce(without, page)
+    .reduce(removeElements, html)
     .replaceAll(/\r?\n(?=[ \t]*<(?:p|div|br)\b)/gi, "")
     .replaceAll(/<br[ \t]*\/?>|<\/(?:p|div|li|pre|h\d)>/gi, "\n")
     .replaceAll(/<\/?[a-z!][^<>]*>/gi, "");
@@ -17,28 +17,28 @@ export function typedText(page: string): string {
 }
 
 /** Removes all elements of this name, with their content. */
-function without(page: string, name: string): string {
-  const lower = page.toLowerCase();
+function removeElements(html: string, name: string): string {
+  const lower = html.toLowerCase();
   const [open, close] = [`<${name}>`, `</${name}>`];
-  let [text, at] = ["", 0];
+  let [text, offset] = ["", 0];
   for (;;) {
-    const from = lower.indexOf(open, at);
+    const from = lower.indexOf(open, offset);
     const to = from === -1 ? -1 : lower.indexOf(close, from);
-    if (to === -1) return text + page.slice(at);
-    text += page.slice(at, from);
-    at = to + close.length;
+    if (to === -1) return text + html.slice(offset);
+    text += html.slice(offset, from);
+    offset = to + close.length;
   }
 }
 
-/** `%% ts id tags` as the course writes it, `// %% [markdown]` as Jupytext and VS Code do, or only `%%`. */
-const cellMark = /^(?:\/\/ ?|# ?)?%%(?=\s|$)(.*)$/m;
+/** A cell separator: the course's `%% ts id tags`, `// %% [markdown]` of Jupytext and VS Code, or a bare `%%`. */
+const cellSeparatorPattern = /^(?:\/\/ ?|# ?)?%%(?=\s|$)(.*)$/m;
 
 /** The code cells of a notebook that was saved as text; undefined for any other text. */
 export function codeCellsIn(text: string): readonly string[] | undefined {
-  const [before = "", ...rest] = text.split(cellMark);
+  const [preamble = "", ...rest] = text.split(cellSeparatorPattern);
   if (rest.length === 0) return undefined;
   const isCode = (kind: string): boolean => !/^\s*(?:md|markdown|raw)\b|\[(?:md|markdown|raw)\]/.test(kind);
   const cells = rest.filter((_, index) => index % 2 === 1 && isCode(rest[index - 1]!));
   // Skip the front matter, which holds the notebook's metadata.
-  return before.trimStart().startsWith("---") ? cells : [before, ...cells];
+  return preamble.trimStart().startsWith("---") ? cells : [preamble, ...cells];
 }

@@ -10,7 +10,7 @@ import type { Item } from "./listing";
 /** An archive entry with its full path. */
 export type Packed = Omit<Item, "name"> & { readonly path: string };
 
-const unzip = promisify(gunzip);
+const gunzipAsync = promisify(gunzip);
 const blockBytes = 512;
 
 const isGzip = (bytes: Buffer): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
@@ -21,38 +21,38 @@ const isHeader = (block: Buffer): boolean => block.length === blockBytes && chec
 
 /** @throws Error that says what is wrong with the archive */
 export async function untarred(archive: Buffer): Promise<readonly Packed[]> {
-  const bytes = isGzip(archive) ? await smallEnough(archive) : archive;
-  const all: Packed[] = [];
+  const bytes = isGzip(archive) ? await gunzipWithLimit(archive) : archive;
+  const entries: Packed[] = [];
   const contents = new Map<string, Buffer>();
   let longName: string | undefined;
-  for (let at = 0; at < bytes.length;) {
-    const header = bytes.subarray(at, at + blockBytes);
+  for (let offset = 0; offset < bytes.length;) {
+    const header = bytes.subarray(offset, offset + blockBytes);
     if (header.every((byte) => byte === 0)) break;
     const size = numberAt(header, 124, 12);
-    const content = bytes.subarray(at + blockBytes, at + blockBytes + size);
-    at += blockBytes * (1 + Math.ceil(size / blockBytes));
-    if (!isHeader(header) || !(at <= bytes.length)) throw new Unreadable("it is cut off");
+    const content = bytes.subarray(offset + blockBytes, offset + blockBytes + size);
+    offset += blockBytes * (1 + Math.ceil(size / blockBytes));
+    if (!isHeader(header) || !(offset <= bytes.length)) throw new Unreadable("it is cut off");
     const type = header.toString("latin1", 156, 157);
     if (type === "L") longName = textAt(content, 0, size);
-    if (type === "x") longName = pathOf(content) ?? longName;
+    if (type === "x") longName = paxPathOf(content) ?? longName;
     // Extended headers describe the next entry or the whole archive, and are not files.
     if ("LKxg".includes(type)) continue;
     const folder = header.toString("latin1", 257, 263) === "ustar\0" ? textAt(header, 345, 155) : "";
     const path = longName ?? [folder, textAt(header, 0, 100)].filter((part) => part !== "").join("/");
     longName = undefined;
     // Type "1" is a hard link to an earlier entry.
-    const own = type === "1" ? contents.get(textAt(header, 157, 100)) : content;
-    if (own !== undefined) contents.set(path, own);
+    const resolvedContent = type === "1" ? contents.get(textAt(header, 157, 100)) : content;
+    if (resolvedContent !== undefined) contents.set(path, resolvedContent);
     const modified = numberAt(header, 136, 12) * 1000;
-    all.push({ path, kind: kindOf(type), open: opened(own ?? content, modified) });
+    entries.push({ path, kind: kindOf(type), open: createOpener(resolvedContent ?? content, modified) });
   }
-  return all;
+  return entries;
 }
 
-const opened =
+const createOpener =
   (bytes: Buffer, modified: number): Packed["open"] =>
-  async (bytesMax) => {
-    refuseLarge(bytes.length, bytesMax);
+  async (maxBytes) => {
+    refuseLarge(bytes.length, maxBytes);
     // A copy, so that the archive need not stay in memory.
     return { bytes: Buffer.from(bytes), modified };
   };
@@ -80,20 +80,20 @@ function checksum(header: Buffer): number {
 }
 
 /** The path in a pax header, whose records begin with their length in bytes: `23 path=a/long/name.ts\n`. */
-function pathOf(records: Buffer): string | undefined {
-  for (let at = 0; at < records.length;) {
-    const length = Number.parseInt(records.toString("latin1", at, at + 12), 10);
+function paxPathOf(records: Buffer): string | undefined {
+  for (let offset = 0; offset < records.length;) {
+    const length = Number.parseInt(records.toString("latin1", offset, offset + 12), 10);
     if (!(length > 0)) return undefined;
-    const found = /^\d+ path=(.*)\n$/s.exec(records.toString("utf8", at, at + length));
-    if (found !== null) return found[1];
-    at += length;
+    const match = /^\d+ path=(.*)\n$/s.exec(records.toString("utf8", offset, offset + length));
+    if (match !== null) return match[1];
+    offset += length;
   }
   return undefined;
 }
 
-async function smallEnough(archive: Buffer): Promise<Buffer> {
+async function gunzipWithLimit(archive: Buffer): Promise<Buffer> {
   try {
-    return await unzip(archive, { maxOutputLength: limits.archiveBytes });
+    return await gunzipAsync(archive, { maxOutputLength: limits.archiveBytes });
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     throw new Unreadable(`unpacked it has more than ${limits.archiveBytes / 1024 / 1024} MB; leave out node_modules`);

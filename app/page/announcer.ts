@@ -2,9 +2,9 @@
 
 const regions = new Map<"polite" | "assertive", HTMLElement>();
 
-function region(urgency: "polite" | "assertive"): HTMLElement {
-  const known = regions.get(urgency);
-  if (known !== undefined) return known;
+function liveRegionFor(urgency: "polite" | "assertive"): HTMLElement {
+  const existing = regions.get(urgency);
+  if (existing !== undefined) return existing;
   const element = document.createElement("div");
   element.className = "unseen";
   element.setAttribute("role", urgency === "assertive" ? "alert" : "status");
@@ -16,12 +16,12 @@ function region(urgency: "polite" | "assertive"): HTMLElement {
 
 /** Call this once at startup: screen readers ignore a live region that appears together with its text. */
 export function prepareAnnouncer(): void {
-  region("polite");
-  region("assertive");
+  liveRegionFor("polite");
+  liveRegionFor("assertive");
 }
 
 export function announce(sentence: string, urgency: "polite" | "assertive" = "polite"): void {
-  const element = region(urgency);
+  const element = liveRegionFor(urgency);
   // Clear the region first, or a repeated sentence is not spoken again.
   element.textContent = "";
   setTimeout(() => {

@@ -1,5 +1,5 @@
 /**
- * Jupyter's keys in command mode, as data: which keys, what they do, and what the key sheet says. In edit mode the
+ * Jupyter's shortcuts in command mode, as data: the keys, their commands, and their help texts. In edit mode the
  * editor has its own map. Single letters act only while a cell itself has the focus, never while one types.
  */
 
@@ -82,7 +82,7 @@ export const bindings: readonly Binding[] = [
   { keys: ["h", "?"], command: "help", does: "Show keyboard shortcuts" },
 ];
 
-/** "Shift-Enter", "d", "Mod-s": letters in lower case, as the table above has them. */
+/** Formats a key press as `Binding.keys` spells it, with letters in lower case: "Shift-Enter", "d", "Mod-s". */
 export function nameOf({ key, shift: shifted, mod, alt }: Press): string {
   const letter = key.length === 1 ? key.toLowerCase() : key;
   // A symbol that needs Shift ("?") is named without the modifier.
@@ -90,7 +90,7 @@ export function nameOf({ key, shift: shifted, mod, alt }: Press): string {
   return `${mod ? "Mod-" : ""}${alt ? "Alt-" : ""}${shift ? "Shift-" : ""}${letter}`;
 }
 
-const byKeys = new Map(bindings.flatMap(({ keys, command }) => keys.map((key) => [key, command] as const)));
+const commandsByKeys = new Map(bindings.flatMap(({ keys, command }) => keys.map((key) => [key, command] as const)));
 
 export interface Pressed {
   readonly command: Command | null;
@@ -101,11 +101,13 @@ export interface Pressed {
 /** Resolves a key press to a command, given the pending first key of a sequence. */
 export function press(pending: string | null, name: string): Pressed {
   if (pending !== null) {
-    const double = byKeys.get(`${pending} ${name}`);
-    if (double !== undefined) return { command: double, pending: null };
+    const sequenceCommand = commandsByKeys.get(`${pending} ${name}`);
+    if (sequenceCommand !== undefined) return { command: sequenceCommand, pending: null };
   }
-  const single = byKeys.get(name);
-  if (single !== undefined) return { command: single, pending: null };
-  const begins = [...byKeys.keys()].some((keys) => keys.startsWith(`${name} `) && keys.length > name.length + 1);
-  return { command: null, pending: begins ? name : null };
+  const singleKeyCommand = commandsByKeys.get(name);
+  if (singleKeyCommand !== undefined) return { command: singleKeyCommand, pending: null };
+  const startsSequence = [...commandsByKeys.keys()].some(
+    (keys) => keys.startsWith(`${name} `) && keys.length > name.length + 1,
+  );
+  return { command: null, pending: startsSequence ? name : null };
 }

@@ -1,16 +1,16 @@
 /** The page's entry point. A prerendered chapter is painted first, since loading the scripts would delay it. */
 
-const paintAtMostMs = 300;
+const paintTimeoutMs = 300;
 
 /** Resolves after the next paint, or after a timeout in a background tab. */
-const painted = (): Promise<void> =>
+const waitForPaint = (): Promise<void> =>
   new Promise((resolve) => {
     requestAnimationFrame(() => setTimeout(resolve));
-    setTimeout(resolve, paintAtMostMs);
+    setTimeout(resolve, paintTimeoutMs);
   });
 
 /** Preloads all scripts in parallel, to avoid a waterfall of imports. */
-function fetchScripts(): void {
+function preloadScripts(): void {
   document.head.append(document.querySelector<HTMLTemplateElement>("#scripts")!.content);
 }
 
@@ -21,10 +21,10 @@ async function startKernel(): Promise<void> {
 }
 
 async function start(): Promise<void> {
-  const isThere = document.querySelector("#known") !== null;
-  if (isThere) await painted();
-  fetchScripts();
-  if (isThere) {
+  const isPrerendered = document.querySelector("#known") !== null;
+  if (isPrerendered) await waitForPaint();
+  preloadScripts();
+  if (isPrerendered) {
     // Import one at a time, so that input is not blocked by one long task.
     await startKernel();
     await import("./editor/editor");

@@ -8,86 +8,93 @@ import { pageOf } from "./state/address";
 import { early } from "./state/early-events";
 import { keepPlace, topCell } from "./state/place";
 
-const lookAgainMs = 2000;
+const pollIntervalMs = 2000;
 
-let text: HTMLElement | null = null;
-let isTold = false;
+let banner: HTMLElement | null = null;
+let isReported = false;
 
-function say(...words: (string | Node)[]): void {
-  if (text === null) {
-    text = document.createElement("p");
-    text.className = "stuck";
-    text.setAttribute("role", "alert");
+function showBanner(...content: (string | Node)[]): void {
+  if (banner === null) {
+    banner = document.createElement("p");
+    banner.className = "stuck";
+    banner.setAttribute("role", "alert");
     // The page's body may not be there yet.
-    document.documentElement.append(text);
+    document.documentElement.append(banner);
   }
-  text.replaceChildren(...words);
+  banner.replaceChildren(...content);
 }
 
-function button(label: string, act: () => void): HTMLElement {
-  const made = Object.assign(document.createElement("button"), { type: "button", className: "small" });
-  made.textContent = label;
-  made.addEventListener("click", act);
-  return made;
+function createButton(label: string, onClick: () => void): HTMLElement {
+  const element = Object.assign(document.createElement("button"), { type: "button", className: "small" });
+  element.textContent = label;
+  element.addEventListener("click", onClick);
+  return element;
 }
 
-function close(): void {
-  text?.remove();
-  text = null;
-  isTold = false;
+function closeBanner(): void {
+  banner?.remove();
+  banner = null;
+  isReported = false;
 }
 
-const sayReload = (words: string): void =>
-  say(words, " ", button("Reload the page", reload), " ", button("Close", close));
+const offerReload = (message: string): void =>
+  showBanner(message, " ", createButton("Reload the page", reload), " ", createButton("Close", closeBanner));
 
 /** Reloads the page, preserving the reading position. */
 function reload(): void {
-  const place = topCell();
-  if (pageOf !== null && place !== null) keepPlace(pageOf, place);
+  const position = topCell();
+  if (pageOf !== null && position !== null) keepPlace(pageOf, position);
   location.reload();
 }
 
 /** Waits for the connection, then reloads automatically only if that cannot lose the reader's input. */
 async function waitForConnection(): Promise<void> {
-  say("There is no connection, so this page has not loaded completely. It continues when the connection is back.");
+  showBanner(
+    "There is no connection, so this page has not loaded completely. It continues when the connection is back.",
+  );
   // oxlint-disable-next-line no-await-in-loop -- until somebody answers
-  while (!(await isConnected())) await new Promise((resolve) => setTimeout(resolve, lookAgainMs));
+  while (!(await isConnected())) await new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
   const isUntouched = document.documentElement.dataset["live"] === undefined && early.length === 0;
   if (isUntouched) reload();
-  else sayReload("The connection is back. Reload the page, so that the rest of it loads.");
+  else offerReload("The connection is back. Reload the page, so that the rest of it loads.");
 }
 
 /** Offers to open the page in its own tab, since a host may block scripts in an iframe. */
-function sayOpenAlone(): void {
+function offerOwnTab(): void {
   const { href } = location;
   const link = Object.assign(document.createElement("a"), { href, target: "_blank", textContent: href });
-  say("Cells cannot run here, because part of the page did not load. Open the page in its own tab: ", link);
+  showBanner("Cells cannot run here, because part of the page did not load. Open the page in its own tab: ", link);
 }
 
-async function tell(reason: string | null): Promise<void> {
-  if (isTold) return;
-  isTold = true;
+/**
+ * Shows the banner, unless it is open.
+ * @param reason the error of a script that failed to run; null if a file failed to load
+ */
+async function reportFailure(reason: string | null): Promise<void> {
+  if (isReported) return;
+  isReported = true;
   if (location.protocol !== "file:" && !(await isConnected())) return waitForConnection();
-  if (reason !== null) return say(`Part of this page does not run in this browser (${reason}). ${neededBrowsers}`);
-  if (self !== top) return sayOpenAlone();
-  sayReload(
+  if (reason !== null)
+    return showBanner(`Part of this page does not run in this browser (${reason}). ${neededBrowsers}`);
+  if (self !== top) return offerOwnTab();
+  offerReload(
     "Part of this page did not load. Reload the page. If that does not help, an extension of your browser, such as an ad blocker, may stop the page: turn it off for this site.",
   );
 }
 
 /** Whether the page failed to start (set by ./main.ts). */
-const isStuck = (): boolean => document.documentElement.dataset["stuck"] !== undefined;
+const hasStartFailed = (): boolean => document.documentElement.dataset["stuck"] !== undefined;
 
-function judge(error: unknown): void {
-  const words = String(error);
-  if (isNotLoaded(error)) void tell(null);
+function handleError(error: unknown): void {
+  const message = String(error);
+  if (isNotLoaded(error)) void reportFailure(null);
   // A syntax error, other than in JSON data, means that the browser is too old.
-  else if ((error instanceof SyntaxError && !words.includes("JSON")) || isStuck()) void tell(words);
+  else if ((error instanceof SyntaxError && !message.includes("JSON")) || hasStartFailed()) void reportFailure(message);
 }
 
 /** Installs the global listeners that detect load failures. */
 export function watchParts(): void {
-  addEventListener("unhandledrejection", ({ reason }) => judge(reason));
+  addEventListener("unhandledrejection", ({ reason }) => handleError(reason));
   const folder = new URL(".", location.href).href;
   addEventListener(
     "error",
@@ -95,8 +102,8 @@ export function watchParts(): void {
       const { target } = event;
       const isScript = target instanceof HTMLScriptElement && target.type === "module";
       if (isScript) document.documentElement.dataset["stuck"] = "";
-      if (isScript || (target instanceof HTMLLinkElement && target.rel === "stylesheet")) void tell(null);
-      else if (event instanceof ErrorEvent && event.filename.startsWith(folder)) judge(event.error);
+      if (isScript || (target instanceof HTMLLinkElement && target.rel === "stylesheet")) void reportFailure(null);
+      else if (event instanceof ErrorEvent && event.filename.startsWith(folder)) handleError(event.error);
     },
     true,
   );

@@ -28,47 +28,52 @@ import { base } from "./client/address";
 
 const root = document.querySelector<HTMLElement>("#app")!;
 
-/** Unwraps the held-back cells that the reader opened before the script loaded, so that they stay visible. */
-function takeOutOpened(): void {
-  for (const fold of root.querySelectorAll<HTMLDetailsElement>("details.held-back[open]")) {
-    passOver(fold.dataset["question"] ?? "");
-    fold.replaceWith(...fold.querySelector(".held-back-cells")!.childNodes);
+/**
+ * Cells after an unanswered prediction are prerendered in a closed `<details>`. Unwraps each one that the reader opened
+ * before the script loaded, so that its cells stay visible.
+ */
+function unwrapOpenedCells(): void {
+  for (const details of root.querySelectorAll<HTMLDetailsElement>("details.held-back[open]")) {
+    passOver(details.dataset["question"] ?? "");
+    details.replaceWith(...details.querySelector(".held-back-cells")!.childNodes);
   }
 }
 
 /** Hydrates a prerendered chapter, or renders it afresh if its notebook or its hidden cells differ. */
-async function takeOver(known: KnownChapter): Promise<void> {
-  learn(isSite ? await withAnswers(known) : known);
-  const path = known.map.chapters.find(({ id }) => id === known.chapter)?.path ?? `notebooks/${known.chapter}.ipynb`;
-  const chapter = new OpenChapter(known.chapter, path, true);
+async function hydrateChapter(hydrationData: KnownChapter): Promise<void> {
+  learn(isSite ? await withAnswers(hydrationData) : hydrationData);
+  const path =
+    hydrationData.map.chapters.find(({ id }) => id === hydrationData.chapter)?.path ??
+    `notebooks/${hydrationData.chapter}.ipynb`;
+  const chapter = new OpenChapter(hydrationData.chapter, path, true);
   await Promise.all([chapter.load(), root.querySelector("math") === null ? undefined : loadMath()]);
   const loading = chapter.loading.peek();
   // The prerendered text stays on screen.
   if (typeof loading === "object") throw new Error(loading.failed);
   prepared.chapter = chapter;
   // These modes hide other cells than the prerendered page does.
-  const holdsOther = presenting.peek() || outcomesShown.peek();
-  if (holdsOther || !chapter.saver.isAs(known.version)) {
+  const hidesOtherCells = presenting.peek() || outcomesShown.peek();
+  if (hidesOtherCells || !chapter.saver.isAs(hydrationData.version)) {
     const focused = document.activeElement;
     root.replaceChildren();
     render(h(App, {}), root);
-    const now = focused === null ? null : present(focused);
-    return now === null || now === focused ? undefined : focusAgain(now);
+    const replacement = focused === null ? null : present(focused);
+    return replacement === null || replacement === focused ? undefined : focusAgain(replacement);
   }
-  takeOutOpened();
+  unwrapOpenedCells();
   noteSections(sectionsOf(chapter.document.notebook.peek()));
   for (const cell of root.querySelectorAll<HTMLElement>("[data-cell]")) stillCells.add(cell.dataset["cell"]!);
   hydrate(h(App, {}), root);
 }
 
 /** Adds the reader's answers to the hydration data. The page still opens if storage fails. */
-async function withAnswers(known: KnownChapter): Promise<KnownChapter> {
+async function withAnswers(hydrationData: KnownChapter): Promise<KnownChapter> {
   const work = await import("./client/site/readers-work");
-  return work.withAnswers(known).catch(() => known);
+  return work.withAnswers(hydrationData).catch(() => hydrationData);
 }
 
 /** Loads the reader's progress and predictions. */
-const loadWork = (): Promise<unknown> => Promise.all([loadCourse(), loadPredictions()]);
+const loadProgressAndPredictions = (): Promise<unknown> => Promise.all([loadCourse(), loadPredictions()]);
 
 export async function startPage(): Promise<void> {
   renderIn({ base, frameAddress, openKernel, safeProse, harmlessHtml, safeSvg });
@@ -80,14 +85,14 @@ export async function startPage(): Promise<void> {
   await loadServer();
   // A page restored from the back/forward cache may show outdated progress.
   addEventListener("pageshow", ({ persisted }) => persisted && void loadCourse());
-  const known = readKnown();
-  if (known === null || route.peek().view === "stage") {
-    void loadWork();
+  const hydrationData = readKnown();
+  if (hydrationData === null || route.peek().view === "stage") {
+    void loadProgressAndPredictions();
     render(h(App, {}), root);
   } else {
-    await takeOver(known);
+    await hydrateChapter(hydrationData);
     // A static site's pages are the same for all readers, so load this reader's work from the browser.
-    if (isSite) void loadWork();
+    if (isSite) void loadProgressAndPredictions();
   }
   applyTheme();
   await catchUp();
@@ -97,8 +102,8 @@ export async function startPage(): Promise<void> {
 }
 
 /** Caching for offline use is delayed, so that it does not slow the reader's first actions. */
-const offlineAfterMs = 5000;
+const offlineCacheDelayMs = 5000;
 if (isSite && aloneWith === null) {
-  const offline = async (): Promise<void> => (await import("./client/site/offline")).workOffline();
-  setTimeout(() => void offline().catch(() => undefined), offlineAfterMs);
+  const startOfflineCache = async (): Promise<void> => (await import("./client/site/offline")).workOffline();
+  setTimeout(() => void startOfflineCache().catch(() => undefined), offlineCacheDelayMs);
 }

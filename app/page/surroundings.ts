@@ -7,7 +7,7 @@ import type { ChapterKernel } from "./client/kernel";
 export interface Surroundings {
   /** The page's base URL. */
   readonly base: string;
-  /** An empty document in a sandbox of its own, for outputs with scripts. */
+  /** The URL of an empty, sandboxed document, in which outputs with scripts are shown. */
   readonly frameAddress: string;
   /** @param path the chapter's notebook */
   openKernel(path: string): ChapterKernel;
@@ -21,7 +21,7 @@ export interface Surroundings {
 
 export let surroundings: Surroundings;
 
-/** To be called before anything is rendered. */
-export function renderIn(given: Surroundings): void {
-  surroundings = given;
+/** Call this before anything is rendered. */
+export function renderIn(environment: Surroundings): void {
+  surroundings = environment;
 }

@@ -5,12 +5,12 @@
  */
 import { options, type VNode } from "preact";
 
-/** The translations, by the texts that they replace. */
+/** The elements that the browser's translator has inserted, by the text nodes that they replace. */
 const translations = new WeakMap<Node, Element>();
 
 const isTranslation = (node: Node | null): node is Element => node?.nodeName === "FONT";
 
-function takeBack(text: Node): void {
+function reattachTextNode(text: Node): void {
   const translation = translations.get(text);
   translations.delete(text);
   if (translation === undefined) return;
@@ -18,31 +18,31 @@ function takeBack(text: Node): void {
   else translation.replaceWith(text);
 }
 
-const changes = new MutationObserver((records) => {
-  for (const { target } of records) takeBack(target);
+const textChangeObserver = new MutationObserver((records) => {
+  for (const { target } of records) reattachTextNode(target);
 });
 
-const replacements = new MutationObserver((records) => {
+const replacementObserver = new MutationObserver((records) => {
   for (const { addedNodes, removedNodes, previousSibling, nextSibling } of records) {
-    for (const text of addedNodes) if (translations.has(text)) takeBack(text);
+    for (const text of addedNodes) if (translations.has(text)) reattachTextNode(text);
     const translation = [...addedNodes, previousSibling, nextSibling].find(isTranslation);
     if (translation === undefined) continue;
     for (const text of removedNodes) {
       if (!(text instanceof Text) || text.isConnected) continue;
       translations.set(text, translation);
-      changes.observe(text, { characterData: true });
+      textChangeObserver.observe(text, { characterData: true });
     }
   }
 });
 
 /** `__e` is Preact's minified name for a virtual node's DOM node. Its hooks have no other access to it. */
-type Rendered = VNode & { readonly __e?: Node | null };
+type RenderedVNode = VNode & { readonly __e?: Node | null };
 
 /** @param root the element that Preact renders into */
 export function followTranslators(root: Element): void {
-  replacements.observe(root, { childList: true, subtree: true });
+  replacementObserver.observe(root, { childList: true, subtree: true });
   const { unmount } = options;
-  options.unmount = (node: Rendered) => {
+  options.unmount = (node: RenderedVNode) => {
     const { __e: text } = node;
     if (text instanceof Text) translations.get(text)?.remove();
     unmount?.(node);

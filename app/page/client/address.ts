@@ -1,15 +1,15 @@
 /** The server's base URL, request options and path escaping. */
 
 /** The server's root: the page's own folder, or `?base=/user/ada/` where something else serves the page's files. */
-function baseUrl(): string {
-  const wanted = new URLSearchParams(location.search).get("base");
-  const own = new URL(".", document.baseURI);
-  if (wanted === null) return own.href;
-  const url = new URL(wanted.endsWith("/") ? wanted : `${wanted}/`, location.origin);
-  return url.origin === location.origin ? url.href : own.href;
+function findBaseUrl(): string {
+  const baseParameter = new URLSearchParams(location.search).get("base");
+  const pageFolder = new URL(".", document.baseURI);
+  if (baseParameter === null) return pageFolder.href;
+  const url = new URL(baseParameter.endsWith("/") ? baseParameter : `${baseParameter}/`, location.origin);
+  return url.origin === location.origin ? url.href : pageFolder.href;
 }
 
-export const base: string = baseUrl();
+export const base: string = findBaseUrl();
 
 export interface RequestOptions {
   readonly method?: string;

@@ -1,26 +1,28 @@
-/** The worker that compiles cells. It outlives the kernel: an interrupt ends only the worker that runs them. */
+/**
+ * The page's client for the web worker that compiles cells. This worker survives an interrupt, which terminates only
+ * the worker that runs the cells.
+ */
 import type { TypedFile, TypeFault } from "../../../lib/grade/check-answer";
 import type { FromCompiler, Question } from "../../browser-kernel/messages";
 import type { Completions } from "./kernel";
 import { startWorker } from "./worker";
 import type { KernelFiles, RunningWorker } from "./worker";
 
-interface Waiting {
+interface PendingRequest {
   resolve(answer: unknown): void;
   reject(error: Error): void;
 }
 
 export class TabCompiler {
   readonly #files: KernelFiles;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #pendingRequests = new Map<number, PendingRequest>();
   #worker: Promise<RunningWorker> | null = null;
-  #count = 0;
+  #requestCount = 0;
 
   constructor(files: KernelFiles) {
     this.#files = files;
   }
 
-  /** Whether the worker has been started. */
   get isThere(): boolean {
     return this.#worker !== null;
   }
@@ -33,21 +35,21 @@ export class TabCompiler {
 
   async #open(): Promise<RunningWorker> {
     let worker: RunningWorker | null = null;
-    let fault: string | null = null;
+    let startError: string | null = null;
     try {
       const program = await this.#files.text("compile.js");
       // The browser parses the script while the types download.
       const types = this.#files.text("types.json");
       worker = (this.#files.start ?? startWorker)(
         program,
-        (data) => this.#take(data as FromCompiler),
-        (why) => {
-          fault = why;
-          this.#fail(why);
+        (data) => this.#onReply(data as FromCompiler),
+        (reason) => {
+          startError = reason;
+          this.#rejectAll(reason);
         },
       );
       const text = await types;
-      if (fault !== null) throw new Error(`the compiler does not run: ${String(fault)}`);
+      if (startError !== null) throw new Error(`the compiler does not run: ${String(startError)}`);
       worker.send(text);
       return worker;
     } catch (error) {
@@ -57,25 +59,25 @@ export class TabCompiler {
     }
   }
 
-  #take({ number, answer, failure }: FromCompiler): void {
-    const waiting = this.#waiting.get(number);
-    this.#waiting.delete(number);
-    if (failure === undefined) waiting?.resolve(answer);
-    else waiting?.reject(new Error(failure));
+  #onReply({ number, answer, failure }: FromCompiler): void {
+    const request = this.#pendingRequests.get(number);
+    this.#pendingRequests.delete(number);
+    if (failure === undefined) request?.resolve(answer);
+    else request?.reject(new Error(failure));
   }
 
-  #fail(why: string): void {
-    for (const { reject } of this.#waiting.values()) reject(new Error(`the compiler does not run: ${why}`));
-    this.#waiting.clear();
+  #rejectAll(reason: string): void {
+    for (const { reject } of this.#pendingRequests.values()) reject(new Error(`the compiler does not run: ${reason}`));
+    this.#pendingRequests.clear();
     this.#worker = null;
   }
 
   async ask(question: Question): Promise<unknown> {
     const worker = await this.start();
-    this.#count += 1;
-    const number = this.#count;
+    this.#requestCount += 1;
+    const number = this.#requestCount;
     return new Promise((resolve, reject) => {
-      this.#waiting.set(number, { resolve, reject });
+      this.#pendingRequests.set(number, { resolve, reject });
       worker.send({ number, question });
     });
   }
@@ -101,7 +103,7 @@ export class TabCompiler {
     return (reply as { readonly data: { readonly "text/plain"?: string } }).data["text/plain"] ?? null;
   }
 
-  /** The declarations without these names. */
+  /** Removes these names from the declarations of earlier cells. */
   async without(names: readonly string[], declarations: string): Promise<string> {
     return (await this.ask({ kind: "forget", names, declarations })) as string;
   }

@@ -1,9 +1,9 @@
 /** The URL for the connectivity check: the icon, since a server may be slow to render a chapter's page. */
-const address = (): string => document.querySelector<HTMLLinkElement>('link[rel="icon"]')?.href ?? document.baseURI;
+const probeUrl = (): string => document.querySelector<HTMLLinkElement>('link[rel="icon"]')?.href ?? document.baseURI;
 
 /** Whether the page's host is reachable. Bypasses the cache. */
 export const isConnected = (): Promise<boolean> =>
-  fetch(address(), { method: "HEAD", mode: "no-cors", cache: "no-store" }).then(
+  fetch(probeUrl(), { method: "HEAD", mode: "no-cors", cache: "no-store" }).then(
     () => true,
     () => false,
   );

@@ -9,7 +9,7 @@ import type { NotebookModel } from "../../work/readers-work";
 import { readersWork } from "./settings";
 import { isObject } from "../../notebook/json";
 
-/** Which state of a file an edit is based on. */
+/** The version of a file, on which an edit is based. */
 export interface Version {
   /** A digest of the content, from servers that give one. */
   readonly hash: string | null;
@@ -62,7 +62,7 @@ export async function save(
   return model === null ? { kind: "newer", stored: await load(path) } : { kind: "saved", version: versionOf(model) };
 }
 
-/** Makes a file that must not exist yet. */
+/** Creates a notebook file. Throws if the file exists. */
 export async function create(path: string, notebook: Notebook): Promise<void> {
   const model = await (await readersWork()).saveNotebook(path, writeNotebook(notebook), null);
   if (model === null) throw new Error(`"${path}" exists already`);

@@ -23,37 +23,43 @@ export type {
   TypeFault,
 } from "../../course/contract";
 
+/** "14-raft-election" → "14". Empty for a notebook without a number. */
 export function numberOf(id: string): string {
   return /^\d+/.exec(id)?.[0] ?? "";
 }
 
 /** Forwards a method to the active implementation of `ReadersWork`. */
-const ask = <Name extends keyof ReadersWork>(name: Name): ReadersWork[Name] =>
-  (async (...given: readonly unknown[]) => {
+const delegate = <Name extends keyof ReadersWork>(name: Name): ReadersWork[Name] =>
+  (async (...args: readonly unknown[]) => {
     const work = await readersWork();
-    return (work[name] as (...given: readonly unknown[]) => unknown)(...given);
+    return (work[name] as (...args: readonly unknown[]) => unknown)(...args);
   }) as ReadersWork[Name];
 
-export const loadMap = ask("loadMap");
-export const findables = ask("findables");
-export const summaries = ask("summaries");
-export const changeProgress = ask("changeProgress");
-export const predictions = ask("predictions");
-export const settledPredictions = ask("settledPredictions");
-export const predict = ask("predict");
-export const loadExercise = ask("loadExercise");
-export const saveExercise = ask("saveExercise");
-export const resetExercise = ask("resetExercise");
-export const keptTexts = ask("keptTexts");
-export const keepText = ask("keepText");
-export const exerciseState = ask("exerciseState");
-export const checkExercise = ask("checkExercise");
-export const openHint = ask("openHint");
-export const showSolution = ask("showSolution");
-export const typeFaults = ask("typeFaults");
-export const originalChapter = ask("originalChapter");
-export const deleteNotebook = ask("deleteNotebook");
-export const courseText = ask("courseText");
+export const loadMap = delegate("loadMap");
+export const findables = delegate("findables");
+export const summaries = delegate("summaries");
+export const changeProgress = delegate("changeProgress");
+export const predictions = delegate("predictions");
+/** Loads the reader's predictions together with the correct answers. */
+export const settledPredictions = delegate("settledPredictions");
+export const predict = delegate("predict");
+export const loadExercise = delegate("loadExercise");
+export const saveExercise = delegate("saveExercise");
+export const resetExercise = delegate("resetExercise");
+/** Lists the backed-up earlier versions of an answer. */
+export const keptTexts = delegate("keptTexts");
+/** Backs up a text as an earlier version of an answer. */
+export const keepText = delegate("keepText");
+export const exerciseState = delegate("exerciseState");
+export const checkExercise = delegate("checkExercise");
+export const openHint = delegate("openHint");
+export const showSolution = delegate("showSolution");
+export const typeFaults = delegate("typeFaults");
+/** Backs up the reader's version of a chapter, and loads the course's version. */
+export const originalChapter = delegate("originalChapter");
+export const deleteNotebook = delegate("deleteNotebook");
+/** Loads the course's version of a chapter, as notebook JSON. */
+export const courseText = delegate("courseText");
 
 /** The executions of a server's kernel, so that a reloaded page can recover output that it missed. */
 export async function executions(kernelId: string): Promise<readonly Execution[]> {

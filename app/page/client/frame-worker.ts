@@ -7,79 +7,79 @@ import { workerFrame } from "../../site/frame";
 import { faultIn, outOfMemory, startWorker, starter, type RunningWorker, type StartWorker } from "./worker";
 
 /** A message from the iframe: see `workerFrame` in app/site/frame.ts. */
-type FromFrame =
+type FrameMessage =
   | { readonly kind: "message"; readonly data: unknown }
   | { readonly kind: "error"; readonly message?: string }
   | { readonly kind: "alive" };
 
-const askEveryMs = 1000;
+const pingIntervalMs = 1000;
 /** How many pings may go unanswered before the iframe counts as not started or crashed. Hidden tabs ping less often. */
-const unansweredMax = { atFirst: 4, later: 10 };
+const maxMissedPings = { atFirst: 4, later: 10 };
 
 /**
  * @param content the iframe's URL or HTML
- * @param instead the fallback if the host's content security policy blocks the iframe's script
+ * @param fallback the fallback if the host's content security policy blocks the iframe's script
  */
-const framed =
-  (content: { readonly src: string } | { readonly srcdoc: string }, instead?: StartWorker): StartWorker =>
-  (program, onMessage, onFault) => {
+const createFrameStarter =
+  (content: { readonly src: string } | { readonly srcdoc: string }, fallback?: StartWorker): StartWorker =>
+  (program, onMessage, onError) => {
     const frame = Object.assign(document.createElement("iframe"), { ...content, hidden: true });
     frame.sandbox.add("allow-scripts");
     // Messages queued until the iframe first replies.
-    let waiting: unknown[] | null = [];
-    let unanswered = 0;
-    let replacement: RunningWorker | undefined;
+    let queuedMessages: unknown[] | null = [];
+    let missedPings = 0;
+    let fallbackWorker: RunningWorker | undefined;
     let timer: ReturnType<typeof setInterval> | undefined;
     // The iframe's origin is opaque, so the target origin must be "*".
     const post = (message: unknown): void => frame.contentWindow?.postMessage(message, "*");
-    const end = (): void => {
+    const removeFrame = (): void => {
       clearInterval(timer);
-      removeEventListener("message", hear);
+      removeEventListener("message", onFrameMessage);
       frame.remove();
     };
-    const answered = (): void => {
-      unanswered = 0;
-      if (waiting === null) return;
-      for (const message of [starter, program, ...waiting]) post(message);
-      waiting = null;
+    const onAlive = (): void => {
+      missedPings = 0;
+      if (queuedMessages === null) return;
+      for (const message of [starter, program, ...queuedMessages]) post(message);
+      queuedMessages = null;
     };
-    const hear = ({ data, source }: MessageEvent): void => {
+    const onFrameMessage = ({ data, source }: MessageEvent): void => {
       if (source !== frame.contentWindow) return;
-      const told = data as FromFrame;
-      if (told.kind === "alive") answered();
-      else if (told.kind === "message") onMessage(told.data);
-      else onFault(faultIn(told.message));
+      const frameMessage = data as FrameMessage;
+      if (frameMessage.kind === "alive") onAlive();
+      else if (frameMessage.kind === "message") onMessage(frameMessage.data);
+      else onError(faultIn(frameMessage.message));
     };
-    const ask = (): void => {
-      unanswered += 1;
-      if (unanswered <= (waiting === null ? unansweredMax.later : unansweredMax.atFirst)) return post("ping");
-      end();
-      if (waiting === null) return onFault(outOfMemory);
-      if (instead === undefined) return onFault("the frame for its worker did not start");
-      replacement = instead(program, onMessage, onFault);
-      for (const message of waiting) replacement.send(message);
+    const ping = (): void => {
+      missedPings += 1;
+      if (missedPings <= (queuedMessages === null ? maxMissedPings.later : maxMissedPings.atFirst)) return post("ping");
+      removeFrame();
+      if (queuedMessages === null) return onError(outOfMemory);
+      if (fallback === undefined) return onError("the frame for its worker did not start");
+      fallbackWorker = fallback(program, onMessage, onError);
+      for (const message of queuedMessages) fallbackWorker.send(message);
     };
     frame.addEventListener("load", () => {
-      timer = setInterval(ask, askEveryMs);
-      ask();
+      timer = setInterval(ping, pingIntervalMs);
+      ping();
     });
-    addEventListener("message", hear);
+    addEventListener("message", onFrameMessage);
     document.body.append(frame);
     return {
       send(message) {
-        if (replacement !== undefined) replacement.send(message);
-        else if (waiting === null) post(message);
-        else waiting.push(message);
+        if (fallbackWorker !== undefined) fallbackWorker.send(message);
+        else if (queuedMessages === null) post(message);
+        else queuedMessages.push(message);
       },
       end() {
-        end();
-        replacement?.end();
+        removeFrame();
+        fallbackWorker?.end();
       },
     };
   };
 
 /** @param address the URL of the iframe's document */
-export const inFrame = (address: string): StartWorker => framed({ src: address });
+export const inFrame = (address: string): StartWorker => createFrameStarter({ src: address });
 
 /** Starts a worker in its own iframe, for code that may run out of memory. */
-export const startApart: StartWorker = framed({ srcdoc: workerFrame }, startWorker);
+export const startApart: StartWorker = createFrameStarter({ srcdoc: workerFrame }, startWorker);

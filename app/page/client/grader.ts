@@ -16,7 +16,7 @@ import type { ExerciseResult } from "../../course/contract";
 import type { TabCompiler } from "./compiler";
 import { outOfMemory, startWorker, type KernelFiles, type StartWorker } from "./worker";
 
-const exercisesIn = async (files: KernelFiles): Promise<PublishedExercises> =>
+const loadExercises = async (files: KernelFiles): Promise<PublishedExercises> =>
   JSON.parse(await files.text("exercises.json")) as PublishedExercises;
 
 /** @param source the answer to the exercise `id` */
@@ -25,29 +25,29 @@ export async function checkInTab(
   compiler: TabCompiler,
   id: string,
   source: string,
-  how: HowToCheck = {},
+  options: HowToCheck = {},
 ): Promise<ExerciseResult> {
-  const published = (await exercisesIn(files))[id];
-  if (published === undefined) throw new Error(`there is no exercise "${id}" here`);
-  const checks = { id, path: `${root}/test/exercises/${id}.checks.ts`, text: published.checks };
+  const exercise = (await loadExercises(files))[id];
+  if (exercise === undefined) throw new Error(`there is no exercise "${id}" here`);
+  const checks = { id, path: `${root}/test/exercises/${id}.checks.ts`, text: exercise.checks };
   const path = `${root}/exercises/${id}.ts`;
-  const answer = { root, path, source, exercise: published.outline, checks };
-  return checkAnswer(checkParts(files, compiler), answer, { lines: true, ...how });
+  const answer = { root, path, source, exercise: exercise.outline, checks };
+  return checkAnswer(checkParts(files, compiler), answer, { lines: true, ...options });
 }
 
 /** The grader's compile, type-check and judge steps. They also serve cells that call `check`. */
 export const checkParts = (files: KernelFiles, compiler: TabCompiler): CheckParts => ({
   async compile(answer) {
-    const wanted = String(answer.imports ?? []);
-    const same = Object.values(await exercisesIn(files)).find(
-      ({ outline }) => String(outline.imports ?? []) === wanted,
+    const importsKey = String(answer.imports ?? []);
+    const matchingExercise = Object.values(await loadExercises(files)).find(
+      ({ outline }) => String(outline.imports ?? []) === importsKey,
     );
-    return (await compiler.ask({ kind: "answer", answer, library: same?.values ?? null })) as Bundled;
+    return (await compiler.ask({ kind: "answer", answer, library: matchingExercise?.values ?? null })) as Bundled;
   },
   typeFaults: (file) => compiler.typeFaults(file).catch(() => []),
-  async judge(task, { timeMsMax }, _root, watching = {}) {
+  async judge(task, { timeMsMax }, _root, watchOptions = {}) {
     const program = await Promise.all(["library.js", "cells.js"].map((name) => files.text(name)));
-    return judged(program.join(""), task, timeMsMax, watching, files.startJudge ?? files.start);
+    return judgeInWorker(program.join(""), task, timeMsMax, watchOptions, files.startJudge ?? files.start);
   },
 });
 
@@ -55,46 +55,46 @@ export const checkParts = (files: KernelFiles, compiler: TabCompiler): CheckPart
  * Judges an answer in its own worker, which can be terminated whatever the answer does.
  * @param program the script of the cells' worker, including the library
  */
-function judged(
+function judgeInWorker(
   program: string,
   task: Task,
-  timeMsMax: number,
-  watching: Watching,
+  timeoutMs: number,
+  watchOptions: Watching,
   start: StartWorker = startWorker,
 ): Promise<Found> {
-  const found = nothingYet();
+  const findings = nothingYet();
   return new Promise((resolve) => {
-    const settle = (): void => {
+    const finish = (): void => {
       clearTimeout(timer);
-      watching.signal?.removeEventListener("abort", stop);
+      watchOptions.signal?.removeEventListener("abort", onAbort);
       worker.end();
-      resolve(found);
+      resolve(findings);
     };
-    const stop = (): void => {
-      found.problems.push(wasStopped);
-      settle();
+    const onAbort = (): void => {
+      findings.problems.push(wasStopped);
+      finish();
     };
-    watching.signal?.addEventListener("abort", stop);
+    watchOptions.signal?.addEventListener("abort", onAbort);
     const timer = setTimeout(() => {
-      found.unfinished.push(`the answer ${tookLonger(timeMsMax)}`);
-      settle();
-    }, timeMsMax);
+      findings.unfinished.push(`the answer ${tookLonger(timeoutMs)}`);
+      finish();
+    }, timeoutMs);
     const worker = start(
       program,
       (data) => {
         const message = data as FromCells;
         if (message.kind !== "told") return;
-        if (message.told.kind === "done") settle();
-        else note(found, message.told, watching);
+        if (message.told.kind === "done") finish();
+        else note(findings, message.told, watchOptions);
       },
-      (why) => {
-        if (why === outOfMemory) found.unfinished.push(`the answer was stopped, because ${why}`);
-        else found.problems.push(`the answer could not be checked: ${why}`);
-        settle();
+      (reason) => {
+        if (reason === outOfMemory) findings.unfinished.push(`the answer was stopped, because ${reason}`);
+        else findings.problems.push(`the answer could not be checked: ${reason}`);
+        finish();
       },
     );
     const message: ToCells = { kind: "judge", task };
-    if (watching.signal?.aborted === true) stop();
+    if (watchOptions.signal?.aborted === true) onAbort();
     else worker.send(message);
   });
 }

@@ -1,11 +1,11 @@
-/** The tab's kernel for a program that drives the browser: `distlab run --kernel browser`. */
+/** Exposes the in-browser kernel as a global, for `distlab run --kernel browser`, which drives a headless browser. */
 import { startApart } from "./frame-worker";
 import type { Message } from "./kernel";
 import { TabKernel } from "./tab-kernel";
 import { type KernelFiles } from "./worker";
 
 /** A run's outcome and its messages so far. */
-interface Heard {
+interface RunResult {
   readonly outcome: string;
   readonly messages: readonly Message[];
 }
@@ -16,27 +16,27 @@ const files: KernelFiles = {
   startJudge: startApart,
 };
 const kernel = new TabKernel(files);
-const heard = new Map<string, Message[]>();
+const messagesByCell = new Map<string, Message[]>();
 
-const program = {
-  /** Runs a cell; after `timeoutMs` it is interrupted. */
-  async run(id: string, code: string, timeoutMs: number | null): Promise<Heard> {
+const headlessApi = {
+  /** Runs a cell. After `timeoutMs` the cell is interrupted, and the outcome is "late". */
+  async run(id: string, code: string, timeoutMs: number | null): Promise<RunResult> {
     const messages: Message[] = [];
-    heard.set(id, messages);
-    let isLate = false;
-    const limit = timeoutMs === null ? undefined : setTimeout(() => void stop(), timeoutMs);
-    const stop = async (): Promise<void> => {
-      isLate = true;
+    messagesByCell.set(id, messages);
+    let hasTimedOut = false;
+    const timer = timeoutMs === null ? undefined : setTimeout(() => void onTimeout(), timeoutMs);
+    const onTimeout = async (): Promise<void> => {
+      hasTimedOut = true;
       await kernel.interrupt();
     };
     const onMessage = (message: Message): void => void messages.push(message);
     const { outcome } = await kernel.execute(code, id, onMessage, { controls: [], repeats: null });
-    clearTimeout(limit);
-    return { outcome: isLate ? "late" : outcome, messages: messages.splice(0) };
+    clearTimeout(timer);
+    return { outcome: hasTimedOut ? "late" : outcome, messages: messages.splice(0) };
   },
   /** Takes the messages that a cell has published since it ended. */
-  late: (id: string): readonly Message[] => heard.get(id)?.splice(0) ?? [],
+  late: (id: string): readonly Message[] => messagesByCell.get(id)?.splice(0) ?? [],
 };
 
-export type HeadlessProgram = typeof program;
-Object.assign(globalThis, { distlabKernel: program });
+export type HeadlessProgram = typeof headlessApi;
+Object.assign(globalThis, { distlabKernel: headlessApi });

@@ -1,5 +1,5 @@
 /**
- * One chapter's kernel, as the page knows it. It runs behind a socket (`socket-kernel.ts`) or, where the course is a
+ * The interface of a chapter's kernel. The kernel runs on a server (`socket-kernel.ts`) or, where the course is a
  * site of static files, in this tab (`tab-kernel.ts`).
  */
 import type { ReadonlySignal } from "@preact/signals";
@@ -9,13 +9,14 @@ export type KernelState =
   | { readonly kind: "idle" }
   | { readonly kind: "busy" }
   | { readonly kind: "restarting" }
-  /** Its process ended; nothing runs until it is restarted. */
+  /** The kernel's process has ended; nothing runs until it is restarted. */
   | { readonly kind: "dead" }
   /** The server does not answer. */
   | { readonly kind: "unreachable" }
-  /** It could not be started: `reason` says why. */
+  /** The kernel could not be started. */
   | { readonly kind: "failed"; readonly reason: string };
 
+/** "lost" means that the kernel died or could not be reached. */
 export type RunOutcome = "ok" | "error" | "aborted" | "lost";
 
 export interface Message {
@@ -43,7 +44,7 @@ export interface Completions {
   /** The part of the code that a match replaces, in Unicode characters. */
   readonly from: number;
   readonly to: number;
-  /** What each match is: "function", "const" … */
+  /** The kind of each match: "function", "const" … */
   readonly types: readonly string[];
 }
 
@@ -64,7 +65,7 @@ export interface ChapterKernel {
     code: string,
     cellId: string,
     onMessage: (message: Message) => void,
-    given: Given,
+    inputs: Given,
   ): Promise<{ readonly outcome: RunOutcome; readonly executionCount: number | null }>;
   /** Runs code silently, outside any cell. Returns false on failure. */
   prepare(code: string): Promise<boolean>;
@@ -72,7 +73,7 @@ export interface ChapterKernel {
    * Subscribes to all kernel messages, including those of runs that another page started. Resolves once no further
    * message can be missed.
    */
-  listen(onSaid: (said: Said) => void): Promise<void>;
+  listen(onMessage: (message: Said) => void): Promise<void>;
   /** Unsubscribes from late output of a cell's last run. */
   release(cellId: string): void;
   interrupt(): Promise<void>;

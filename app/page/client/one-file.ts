@@ -5,11 +5,11 @@ import { isSite, siteFiles } from "./site/site";
 import { escapePath } from "./address";
 
 /** The export's options: the chapter, what the file opens with, and any text that replaces the course's. */
-type Wanted = Omit<OneFile, "source">;
+type ExportOptions = Omit<OneFile, "source">;
 
-export async function chapterFile({ chapter, ...wanted }: Wanted): Promise<Blob> {
+export async function chapterFile({ chapter, ...options }: ExportOptions): Promise<Blob> {
   const text = isSite
-    ? await oneFile({ source: siteFiles, chapter, ...wanted })
-    : String(await request(`course/chapters/${escapePath(chapter)}/one-file`, { method: "POST", body: wanted }));
+    ? await oneFile({ source: siteFiles, chapter, ...options })
+    : String(await request(`course/chapters/${escapePath(chapter)}/one-file`, { method: "POST", body: options }));
   return new Blob([text], { type: "text/html" });
 }

@@ -11,39 +11,39 @@ import { type KernelFiles } from "./worker";
 import { base } from "./address";
 
 /** The open chapter's kernel, if it runs in this tab. */
-let newest: TabKernel | null = null;
+let currentKernel: TabKernel | null = null;
 
 /** Preloads the compiler, which takes seconds, as soon as the reader clicks into code. */
-function expectEdits({ target }: Event): void {
-  if (target instanceof Element && target.closest(".still-code, .cm-content") !== null) newest?.expectEdits();
+function preloadCompilerOnEdit({ target }: Event): void {
+  if (target instanceof Element && target.closest(".still-code, .cm-content") !== null) currentKernel?.expectEdits();
 }
 
-if (isSite) for (const type of ["mousedown", "focusin"]) addEventListener(type, expectEdits, true);
+if (isSite) for (const type of ["mousedown", "focusin"]) addEventListener(type, preloadCompilerOnEdit, true);
 
 /** Retries a kernel that failed to start, for example while offline. */
-function startAgain(): void {
-  if (newest?.state.peek().kind === "failed") void newest.start();
+function retryFailedStart(): void {
+  if (currentKernel?.state.peek().kind === "failed") void currentKernel.start();
 }
 
-if (isSite) addEventListener("online", startAgain);
+if (isSite) addEventListener("online", retryFailedStart);
 
 /** The kernel that `startAhead` started. */
-let ahead: { readonly path: string; readonly kernel: TabKernel } | null = null;
+let prestarted: { readonly path: string; readonly kernel: TabKernel } | null = null;
 
-function tabKernel(path: string): TabKernel {
+function createTabKernel(path: string): TabKernel {
   const answers = async () => (await import("./site/readers-work")).answerFiles();
   const recordedCheck = async (id: string, isQuick: boolean) =>
     (await import("./site/readers-work")).checkForCell(id, isQuick);
-  newest = new TabKernel(siteFiles, {
+  currentKernel = new TabKernel(siteFiles, {
     published: compiledCells(path),
     answers,
     recordedCheck,
     compiler: chapterCompiler,
   });
-  for (const event of early) expectEdits(event);
+  for (const event of early) preloadCompilerOnEdit(event);
   // A reader who has run a cell may soon edit one. Preload the compiler, without delaying that run's downloads.
-  whenIdleAfterRun(() => newest?.expectEdits());
-  return newest;
+  whenIdleAfterRun(() => currentKernel?.expectEdits());
+  return currentKernel;
 }
 
 /**
@@ -52,21 +52,21 @@ function tabKernel(path: string): TabKernel {
  */
 export function startAhead(path: string): void {
   if (!isSite) return;
-  ahead = { path, kernel: tabKernel(path) };
-  void ahead.kernel.start();
+  prestarted = { path, kernel: createTabKernel(path) };
+  void prestarted.kernel.start();
 }
 
 /** @param path the chapter's notebook */
 export function openKernel(path: string): ChapterKernel {
   if (!isSite) return new (theServer().SocketKernel)(path, "tslab");
-  const started = ahead;
-  ahead = null;
+  const started = prestarted;
+  prestarted = null;
   if (started?.path === path) return started.kernel;
   started?.kernel.close();
-  return tabKernel(path);
+  return createTabKernel(path);
 }
 
-async function fromServer(name: string): Promise<Response> {
+async function fetchKernelFile(name: string): Promise<Response> {
   const response = await fetch(`${base}course/tab-kernel/${name}`);
   if (!response.ok) throw new Error(`the server did not send ${name} (status ${response.status})`);
   return response;
@@ -74,8 +74,8 @@ async function fromServer(name: string): Promise<Response> {
 
 const serverFiles: KernelFiles = {
   // The server does not publish checks or solutions: code from links has no answers to check.
-  text: async (name) => (/^(?:exercises|solutions)\.json$/.test(name) ? "{}" : (await fromServer(name)).text()),
-  bytes: async (name) => (await fromServer(name)).arrayBuffer(),
+  text: async (name) => (/^(?:exercises|solutions)\.json$/.test(name) ? "{}" : (await fetchKernelFile(name)).text()),
+  bytes: async (name) => (await fetchKernelFile(name)).arrayBuffer(),
   start: inFrame(`${base}course/worker-frame`),
 };
 

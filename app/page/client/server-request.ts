@@ -14,7 +14,7 @@ export const serverSettings: ServerConnection.ISettings = ServerConnection.makeS
   appendToken: false,
 });
 
-function messageOf(body: unknown, status: number): string {
+function errorMessageOf(body: unknown, status: number): string {
   if (typeof body === "object" && body !== null && "message" in body && typeof body.message === "string") {
     if (body.message !== "") return body.message;
   }
@@ -35,12 +35,12 @@ export async function request(path: string, options: RequestOptions): Promise<un
     throw new RequestError(0, "the server does not answer");
   }
   const text = await response.text();
-  const body = parsed(text);
-  if (!response.ok) throw new RequestError(response.status, messageOf(body, response.status), body);
+  const body = parseBody(text);
+  if (!response.ok) throw new RequestError(response.status, errorMessageOf(body, response.status), body);
   return body;
 }
 
-function parsed(text: string): unknown {
+function parseBody(text: string): unknown {
   if (text === "") return null;
   try {
     return JSON.parse(text);

@@ -4,18 +4,18 @@ import { isSite } from "./site/site";
 import { base } from "./address";
 import type { RequestOptions } from "./address";
 
-type Server = typeof import("./server");
+type ServerModule = typeof import("./server");
 
-let loaded: Server | null = null;
+let serverModule: ServerModule | null = null;
 
 /** Call this before the page is shown: a save during unload has no time to import modules. */
 export async function loadServer(): Promise<void> {
-  if (!isSite) loaded ??= await import("./server");
+  if (!isSite) serverModule ??= await import("./server");
 }
 
-export function theServer(): Server {
-  if (loaded === null) throw new Error("loadServer comes first");
-  return loaded;
+export function theServer(): ServerModule {
+  if (serverModule === null) throw new Error("loadServer comes first");
+  return serverModule;
 }
 
 /** JSON in, JSON out; anything but 2xx is a RequestError. Not available on a static site. */
@@ -27,7 +27,7 @@ export async function request(path: string, options: RequestOptions = {}): Promi
 export const readersWork = async (): Promise<ReadersWork> =>
   isSite ? (await import("./site/readers-work")).siteWork() : theServer().serverWork;
 
-/** An empty document in a sandbox of its own, for outputs with scripts. */
+/** The URL of an empty, sandboxed document, in which outputs with scripts are shown. */
 export const frameAddress: string =
   document.querySelector<HTMLMetaElement>('meta[name="distlab-frame"]')?.content ??
   base + (isSite ? "frame.html" : "course/frame");

@@ -2,7 +2,7 @@
  * A chapter's kernel over a WebSocket: finds or starts it, runs code on it, and tracks its state.
  *
  * Jupyter's client reconnects slowly, and mistakes a restarted server for a slow one. When the connection drops, a
- * watchdog (`#lookOut`) therefore polls the server to learn whether the server or only the kernel is gone.
+ * watchdog therefore polls the server to learn whether the server or only the kernel is gone.
  */
 import { KernelConnection } from "@jupyterlab/services/lib/kernel/default";
 import { getKernelModel, restartKernel } from "@jupyterlab/services/lib/kernel/restapi";
@@ -22,7 +22,7 @@ import { serverSettings } from "./server-request";
 
 type ExecuteFuture = IShellFuture<IExecuteRequestMsg, IExecuteReplyMsg>;
 
-const lookOutEveryMs = 700;
+const watchdogIntervalMs = 700;
 
 /** A kernel on the course's server or on a Jupyter server. */
 export class SocketKernel implements ChapterKernel {
@@ -33,10 +33,10 @@ export class SocketKernel implements ChapterKernel {
   readonly generation: ReadonlySignal<number> = this.#generation;
   readonly #futures = new Map<string, ExecuteFuture>();
   #connection: KernelConnection | null = null;
-  #lookOut: ReturnType<typeof setTimeout> | null = null;
+  #watchdogTimer: ReturnType<typeof setTimeout> | null = null;
   #starting: Promise<void> | null = null;
   #closed = false;
-  #executing = 0;
+  #activeRunCount = 0;
 
   constructor(
     readonly path: string,
@@ -68,7 +68,7 @@ export class SocketKernel implements ChapterKernel {
     } catch (error) {
       if (error instanceof ServerConnection.NetworkError) {
         this.#state.value = { kind: "unreachable" };
-        this.#scheduleLookOut(null);
+        this.#scheduleWatchdog(null);
       } else {
         this.#state.value = { kind: "failed", reason: error instanceof Error ? error.message : String(error) };
       }
@@ -78,20 +78,20 @@ export class SocketKernel implements ChapterKernel {
   #attach(connection: KernelConnection): void {
     this.#connection = connection;
     this.#generation.value += 1;
-    connection.statusChanged.connect(() => this.#refresh());
-    connection.connectionStatusChanged.connect(() => this.#refresh());
-    connection.disposed.connect(() => this.#refresh());
-    this.#refresh();
+    connection.statusChanged.connect(() => this.#refreshState());
+    connection.connectionStatusChanged.connect(() => this.#refreshState());
+    connection.disposed.connect(() => this.#refreshState());
+    this.#refreshState();
   }
 
   /** Updates `state` from the status of Jupyter's client. */
-  #refresh(): void {
+  #refreshState(): void {
     const connection = this.#connection;
     if (connection === null || this.#closed) return;
     const state = this.#stateOf(connection);
     if (state !== null && state.kind !== this.#state.value.kind) this.#state.value = state;
     if (state?.kind === "dead") this.#dropFutures();
-    if (!connection.isDisposed && connection.connectionStatus !== "connected") this.#scheduleLookOut(connection);
+    if (!connection.isDisposed && connection.connectionStatus !== "connected") this.#scheduleWatchdog(connection);
   }
 
   #stateOf(connection: KernelConnection): KernelState | null {
@@ -114,15 +114,15 @@ export class SocketKernel implements ChapterKernel {
     }
   }
 
-  #scheduleLookOut(connection: KernelConnection | null): void {
-    if (this.#lookOut !== null || this.#closed) return;
-    this.#lookOut = setTimeout(() => {
-      this.#lookOut = null;
-      void (connection === null ? this.start() : this.#look(connection));
-    }, lookOutEveryMs);
+  #scheduleWatchdog(connection: KernelConnection | null): void {
+    if (this.#watchdogTimer !== null || this.#closed) return;
+    this.#watchdogTimer = setTimeout(() => {
+      this.#watchdogTimer = null;
+      void (connection === null ? this.start() : this.#pollKernel(connection));
+    }, watchdogIntervalMs);
   }
 
-  async #look(connection: KernelConnection): Promise<void> {
+  async #pollKernel(connection: KernelConnection): Promise<void> {
     if (this.#closed || connection !== this.#connection || connection.isDisposed) return;
     if (connection.connectionStatus === "connected") return;
     try {
@@ -138,7 +138,7 @@ export class SocketKernel implements ChapterKernel {
     } catch {
       this.#state.value = { kind: "unreachable" };
     }
-    if (!connection.isDisposed) this.#scheduleLookOut(connection);
+    if (!connection.isDisposed) this.#scheduleWatchdog(connection);
   }
 
   #dropFutures(): void {
@@ -163,7 +163,7 @@ export class SocketKernel implements ChapterKernel {
     future.onIOPub = (message: IIOPubMessage) => {
       onMessage({ type: message.header.msg_type, content: message.content });
     };
-    this.#executing += 1;
+    this.#activeRunCount += 1;
     try {
       const reply = await future.done;
       const outcome: RunOutcome =
@@ -172,7 +172,7 @@ export class SocketKernel implements ChapterKernel {
     } catch {
       return { outcome: "lost", executionCount: null };
     } finally {
-      this.#executing -= 1;
+      this.#activeRunCount -= 1;
     }
   }
 
@@ -190,19 +190,19 @@ export class SocketKernel implements ChapterKernel {
   }
 
   /** Subscribes to all kernel messages, including other pages' runs. Resolves once the socket is connected. */
-  async listen(onSaid: (said: Said) => void): Promise<void> {
+  async listen(onMessage: (message: Said) => void): Promise<void> {
     const connection = this.#connection;
     if (connection === null) return;
     connection.iopubMessage.connect((_, { header, parent_header: parent, content }) => {
-      if ("msg_id" in parent) onSaid({ id: header.msg_id, request: parent.msg_id, type: header.msg_type, content });
+      if ("msg_id" in parent) onMessage({ id: header.msg_id, request: parent.msg_id, type: header.msg_type, content });
     });
     await new Promise<void>((resolve) => {
-      const look = (): void => {
+      const resolveIfConnected = (): void => {
         if (connection.isDisposed || connection.connectionStatus === "connected") resolve();
       };
-      connection.connectionStatusChanged.connect(look);
+      connection.connectionStatusChanged.connect(resolveIfConnected);
       connection.disposed.connect(() => resolve());
-      look();
+      resolveIfConnected();
     });
   }
 
@@ -230,12 +230,12 @@ export class SocketKernel implements ChapterKernel {
     }
     this.#generation.value += 1;
     await connection.restart();
-    this.#refresh();
+    this.#refreshState();
   }
 
   /** False while a cell runs, because a completion or hover reply would come too late. */
   get canAsk(): boolean {
-    if (this.#connection === null || this.#connection.isDisposed || this.#executing > 0) return false;
+    if (this.#connection === null || this.#connection.isDisposed || this.#activeRunCount > 0) return false;
     return this.#connection.connectionStatus === "connected";
   }
 
@@ -244,8 +244,8 @@ export class SocketKernel implements ChapterKernel {
     const reply = await this.#connection.requestComplete({ code, cursor_pos: position });
     if (reply.content.status !== "ok") return null;
     const { matches, cursor_start: from, cursor_end: to, metadata } = reply.content;
-    const described = metadata["_jupyter_types_experimental"];
-    const types = Array.isArray(described) ? described.map((entry) => typeOf(entry)) : [];
+    const typeEntries = metadata["_jupyter_types_experimental"];
+    const types = Array.isArray(typeEntries) ? typeEntries.map((entry) => typeOf(entry)) : [];
     return { matches: [...matches], from, to, types };
   }
 
@@ -265,18 +265,18 @@ export class SocketKernel implements ChapterKernel {
     const { clientId: session, username } = connection;
     const id = crypto.randomUUID();
     const content = { comm_id: id, target_name: target, data: question as never };
-    const opened = createMessage<ICommOpenMsg<"shell">>({
+    const openMessage = createMessage<ICommOpenMsg<"shell">>({
       msgType: "comm_open",
       channel: "shell",
       session,
       username,
       content,
     });
-    const future = connection.sendShellMessage(opened, false, true);
+    const future = connection.sendShellMessage(openMessage, false, true);
     let answer: unknown = null;
-    future.onIOPub = ({ header, content: said }) => {
+    future.onIOPub = ({ header, content: replyContent }) => {
       // `data` is empty if the library has no reply.
-      const { data } = said as { readonly data?: object };
+      const { data } = replyContent as { readonly data?: object };
       if (header.msg_type === "comm_close" && data !== undefined && Object.keys(data).length > 0) answer = data;
     };
     await future.done.catch(() => undefined);
@@ -286,7 +286,7 @@ export class SocketKernel implements ChapterKernel {
   /** Disconnects. The kernel keeps running, so its variables are there when the reader returns. */
   close(): void {
     this.#closed = true;
-    if (this.#lookOut !== null) clearTimeout(this.#lookOut);
+    if (this.#watchdogTimer !== null) clearTimeout(this.#watchdogTimer);
     this.#dropFutures();
     this.#connection?.dispose();
     this.#connection = null;

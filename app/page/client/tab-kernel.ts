@@ -1,7 +1,7 @@
 /**
  * A kernel in this tab: cells run in a worker, with the same library and compiled by the same converter as in the
- * installed course. An interrupt ends the worker, and with it all variables; the page then runs again what a cell
- * needs.
+ * installed course. An interrupt terminates the worker, which loses all variables; the page later reruns a cell's
+ * dependencies.
  */
 import { signal, type ReadonlySignal } from "@preact/signals";
 import { tookLonger } from "../../../lib/grade/processes/messages";
@@ -17,27 +17,28 @@ import { partsNamedIn, type LibraryParts } from "./library-parts";
 import { startWorker, type KernelFiles, type RunningWorker } from "./worker";
 
 /** Patterns for code that needs the reader's answers, and code that also needs the solutions. */
-const [usesAnswers, usesSolutions] = [/\b(?:capstone|check|replay)\b/, /\bcapstone\s*\(/];
+const [answersPattern, solutionsPattern] = [/\b(?:capstone|check|replay)\b/, /\bcapstone\s*\(/];
 
-/** The large parts other than the library, each with the pattern of code that needs it. */
-const parts: readonly (readonly [name: PartName, word: RegExp])[] = [
+/** The large bundles (parts) that load on demand, other than the library's, each with the code that needs it. */
+const lazyParts: readonly (readonly [name: PartName, word: RegExp])[] = [
   ["exercises", /\b(?:capstone|check|grading|hint|replay)\b/],
   ["vega", /\bchart\b/],
   ["pglite", /\bopenPostgres\b|electric-sql\/pglite/],
 ];
 const postgresFiles = ["pglite.wasm", "initdb.wasm", "pglite.data"];
 /** Matches an import without renaming. It is ignored, so that a part loads only when a cell uses the name. */
-const plainImport = /\bimport\s*\{(?:(?!\bas\b)[^}])*\}\s*from\s*["']distlab["']/g;
+const plainImportPattern = /\bimport\s*\{(?:(?!\bas\b)[^}])*\}\s*from\s*["']distlab["']/g;
 
-/** Texts by their paths in the course. */
-interface Files {
+/** File contents by their paths in the course. */
+interface FileContents {
   readonly [path: string]: string;
 }
 
 export interface TabKernelOptions {
+  /** The chapter's precompiled cells, with which an unedited cell runs without the compiler. */
   readonly published?: PublishedCells;
   /** The reader's answers to exercises, by their paths: cells can check them. */
-  readonly answers?: () => Promise<Files>;
+  readonly answers?: () => Promise<FileContents>;
   /** Checks one of these answers and records its points. */
   readonly recordedCheck?: (id: string, isQuick: boolean) => Promise<PageReply>;
   /** A shared compiler. By default the kernel creates its own, and closes it at the end. */
@@ -55,7 +56,7 @@ interface Run {
 }
 
 /** A run request before compilation. */
-type Wanted = Omit<RunMessage, "kind" | "run" | "cell">;
+type RunRequest = Omit<RunMessage, "kind" | "run" | "cell">;
 
 export class TabKernel implements ChapterKernel {
   readonly #state = signal<KernelState>({ kind: "starting" });
@@ -70,17 +71,17 @@ export class TabKernel implements ChapterKernel {
   #starting: Promise<void> | null = null;
   /** Each cell's last run, by cell id. It may still produce output. */
   readonly #runs = new Map<string, Run>();
-  #current: Run | null = null;
+  #currentRun: Run | null = null;
   /** The tail of the promise chain that serializes runs. */
-  #last: Promise<unknown> = Promise.resolve();
+  #queueTail: Promise<unknown> = Promise.resolve();
   /** The parts that were sent to this worker, or are being sent. */
-  readonly #sent = new Map<PartName | "solutions", Promise<void>>();
+  readonly #sentParts = new Map<PartName | "solutions", Promise<void>>();
   /** The callbacks of pending library requests, by request number. */
-  readonly #questions = new Map<number, (answer: unknown) => void>();
-  #questionCount = 0;
+  readonly #pendingRequests = new Map<number, (answer: unknown) => void>();
+  #requestCount = 0;
   #declarations = "";
   /** Whether names were undeclared. Precompiled cells are then bypassed, since they would still see those names. */
-  #hasForgotten = false;
+  #hasUndeclared = false;
   #executionCount = 0;
   #runCount = 0;
   #closed = false;
@@ -98,7 +99,7 @@ export class TabKernel implements ChapterKernel {
   }
 
   get canAsk(): boolean {
-    return this.#worker !== null && this.#current === null;
+    return this.#worker !== null && this.#currentRun === null;
   }
 
   start(): Promise<void> {
@@ -115,8 +116,8 @@ export class TabKernel implements ChapterKernel {
       if (this.#closed) return;
       this.#worker = (this.#files.start ?? startWorker)(
         program,
-        (data) => this.#take(data as FromCells),
-        (why) => this.#fail(why),
+        (data) => this.#onWorkerMessage(data as FromCells),
+        (reason) => this.#fail(reason),
       );
       // The previous worker failed, so its variables are lost.
       if (this.#workerCount > 0 && this.#state.peek().kind === "failed") this.#generation.value += 1;
@@ -127,22 +128,22 @@ export class TabKernel implements ChapterKernel {
     }
   }
 
-  #take(message: FromCells): void {
+  #onWorkerMessage(message: FromCells): void {
     if (message.kind === "answered") {
-      this.#questions.get(message.number)?.(message.answer);
-      this.#questions.delete(message.number);
+      this.#pendingRequests.get(message.number)?.(message.answer);
+      this.#pendingRequests.delete(message.number);
       return;
     }
-    if (message.kind === "request") return void this.#answer(message);
+    if (message.kind === "request") return void this.#serveRequest(message);
     if (message.kind === "told") return;
-    if (message.kind === "limit") return this.#limit(message.limitMs);
-    const run = [...this.#runs.values(), this.#current].find((one) => one?.id === message.run);
+    if (message.kind === "limit") return this.#setTimeLimit(message.limitMs);
+    const run = [...this.#runs.values(), this.#currentRun].find((candidate) => candidate?.id === message.run);
     if (message.kind === "ended") run?.end(message.ok ? "ok" : "error");
     else run?.onMessage({ type: message.type, content: JSON.parse(message.content) as unknown });
   }
 
-  /** Does for the worker what it cannot do itself: compiling an answer, and judging it in another worker. */
-  async #answer(request: Extract<FromCells, { readonly kind: "request" }>): Promise<void> {
+  /** Serves a request that the worker cannot handle itself: compiling an answer, or judging it in another worker. */
+  async #serveRequest(request: Extract<FromCells, { readonly kind: "request" }>): Promise<void> {
     const worker = this.#worker;
     const { number } = request;
     let message: ToCells;
@@ -163,22 +164,22 @@ export class TabKernel implements ChapterKernel {
     return grader.judge(request.judge, request.limits, courseRoot);
   }
 
-  #fail(why: string): void {
-    this.#end();
-    this.#state.value = { kind: "failed", reason: why };
+  #fail(reason: string): void {
+    this.#terminateWorker();
+    this.#state.value = { kind: "failed", reason };
   }
 
-  /** Ends the worker and what runs in it. */
-  #end(outcome: RunOutcome = "lost"): void {
+  /** Terminates the worker, and ends the current run with this outcome. */
+  #terminateWorker(outcome: RunOutcome = "lost"): void {
     clearTimeout(this.#limitTimer);
     this.#worker?.end();
     this.#worker = null;
-    this.#sent.clear();
+    this.#sentParts.clear();
     this.#declarations = "";
-    this.#hasForgotten = false;
-    for (const answer of this.#questions.values()) answer(null);
-    this.#questions.clear();
-    const run = this.#current;
+    this.#hasUndeclared = false;
+    for (const resolve of this.#pendingRequests.values()) resolve(null);
+    this.#pendingRequests.clear();
+    const run = this.#currentRun;
     this.#runs.clear();
     run?.end(outcome);
   }
@@ -187,12 +188,12 @@ export class TabKernel implements ChapterKernel {
     code: string,
     cellId: string,
     onMessage: (message: Message) => void,
-    given: Given,
+    inputs: Given,
   ): Promise<{ outcome: RunOutcome; executionCount: number | null }> {
-    if (given.repeats === null) this.#executionCount += 1;
-    const executionCount = given.repeats ?? this.#executionCount;
-    const wanted = { code, executionCount, silent: false, controls: given.controls };
-    const outcome = await this.#queue(wanted, onMessage, given.repeats !== null, cellId);
+    if (inputs.repeats === null) this.#executionCount += 1;
+    const executionCount = inputs.repeats ?? this.#executionCount;
+    const request = { code, executionCount, silent: false, controls: inputs.controls };
+    const outcome = await this.#enqueueRun(request, onMessage, inputs.repeats !== null, cellId);
     return { outcome, executionCount };
   }
 
@@ -202,20 +203,25 @@ export class TabKernel implements ChapterKernel {
   }
 
   async prepare(code: string): Promise<boolean> {
-    const wanted = { code, executionCount: 0, silent: true, controls: [] };
-    return (await this.#queue(wanted, () => undefined, false, null)) === "ok";
+    const request = { code, executionCount: 0, silent: true, controls: [] };
+    return (await this.#enqueueRun(request, () => undefined, false, null)) === "ok";
   }
 
-  #queue(wanted: Wanted, onMessage: Run["onMessage"], repeats: boolean, cellId: string | null): Promise<RunOutcome> {
-    const outcome = this.#last.then(() => this.#run(wanted, onMessage, repeats, cellId));
-    this.#last = outcome;
+  #enqueueRun(
+    request: RunRequest,
+    onMessage: Run["onMessage"],
+    isRepeat: boolean,
+    cellId: string | null,
+  ): Promise<RunOutcome> {
+    const outcome = this.#queueTail.then(() => this.#run(request, onMessage, isRepeat, cellId));
+    this.#queueTail = outcome;
     return outcome;
   }
 
   async #run(
-    wanted: Wanted,
+    request: RunRequest,
     onMessage: Run["onMessage"],
-    repeats: boolean,
+    isRepeat: boolean,
     cellId: string | null,
   ): Promise<RunOutcome> {
     await this.start();
@@ -225,43 +231,43 @@ export class TabKernel implements ChapterKernel {
     const id = String(this.#runCount);
     return new Promise((resolve) => {
       const end = (outcome: RunOutcome): void => {
-        if (this.#current !== run) return;
-        this.#current = null;
+        if (this.#currentRun !== run) return;
+        this.#currentRun = null;
         if (outcome === "ok") this.#declarations = run.declarations;
         if (this.#worker !== null) this.#state.value = { kind: "idle" };
         resolve(outcome);
       };
       const run: Run = { id, onMessage, end, declarations: this.#declarations, isSent: false };
-      this.#current = run;
+      this.#currentRun = run;
       this.#state.value = { kind: "busy" };
       if (cellId !== null) this.#runs.set(cellId, run);
       onMessage({ type: "status", content: { execution_state: "busy" } });
-      void this.#send(worker, run, wanted, repeats);
+      void this.#compileAndSend(worker, run, request, isRepeat);
     });
   }
 
   /** Compiles the cell and sends it to the worker. */
-  async #send(worker: RunningWorker, run: Run, wanted: Wanted, repeats: boolean): Promise<void> {
-    const { code } = wanted;
+  async #compileAndSend(worker: RunningWorker, run: Run, request: RunRequest, isRepeat: boolean): Promise<void> {
+    const { code } = request;
     const declarations = this.#declarations;
     try {
-      const published = this.#hasForgotten ? undefined : await this.#options.published?.find(code, declarations);
-      if (this.#current !== run) return;
-      if (published?.recorded !== undefined) return this.#replay(run, published.recorded);
+      const precompiled = this.#hasUndeclared ? undefined : await this.#options.published?.find(code, declarations);
+      if (this.#currentRun !== run) return;
+      if (precompiled?.recorded !== undefined) return this.#replay(run, precompiled.recorded);
       const [cell] = await Promise.all([
-        published?.cell ?? this.#compiled(code, declarations, repeats),
+        precompiled?.cell ?? this.#compile(code, declarations, isRepeat),
         this.#sendParts(worker, code),
         this.#sendLibrary(worker, code),
       ]);
       if (cell.kind === "code") await Promise.all(cell.sideOutputs.map(({ data }) => this.#sendLibrary(worker, data)));
       // An interrupt may have come meanwhile.
-      if (this.#current !== run) return;
+      if (this.#currentRun !== run) return;
       if (cell.kind === "code") run.declarations = cell.declarations;
-      const whole: ToCells = { kind: "run", run: run.id, cell, ...wanted };
+      const message: ToCells = { kind: "run", run: run.id, cell, ...request };
       run.isSent = true;
-      worker.send(whole);
+      worker.send(message);
     } catch (error) {
-      if (this.#current !== run) return;
+      if (this.#currentRun !== run) return;
       const text = error instanceof Error ? error.message : String(error);
       run.onMessage({ type: "error", content: { ename: "Error", evalue: text, traceback: [text] } });
       run.end("error");
@@ -276,23 +282,26 @@ export class TabKernel implements ChapterKernel {
     run.end("ok");
   }
 
-  async #compiled(code: string, declarations: string, repeats: boolean): Promise<PreparedCell> {
-    return (await this.#compiler.ask({ kind: "prepare", code, declarations, repeats })) as PreparedCell;
+  async #compile(code: string, declarations: string, isRepeat: boolean): Promise<PreparedCell> {
+    return (await this.#compiler.ask({ kind: "prepare", code, declarations, repeats: isRepeat })) as PreparedCell;
   }
 
   async #sendParts(worker: RunningWorker, text: string): Promise<void> {
-    const code = text.replaceAll(plainImport, "");
-    if (usesAnswers.test(code)) sendFiles(worker, (await this.#options.answers?.()) ?? {});
-    const solutions = async () => sendFiles(worker, JSON.parse(await this.#files.text("solutions.json")) as Files);
-    if (usesSolutions.test(code)) await this.#sendOnce(worker, "solutions", solutions);
-    const wanted = parts.filter(([, word]) => word.test(code));
-    await Promise.all(wanted.map(([name]) => this.#sendPart(worker, name)));
+    const code = text.replaceAll(plainImportPattern, "");
+    if (answersPattern.test(code)) sendFiles(worker, (await this.#options.answers?.()) ?? {});
+    const sendSolutions = async () =>
+      sendFiles(worker, JSON.parse(await this.#files.text("solutions.json")) as FileContents);
+    if (solutionsPattern.test(code)) await this.#sendOnce(worker, "solutions", sendSolutions);
+    const neededParts = lazyParts.filter(([, pattern]) => pattern.test(code));
+    await Promise.all(neededParts.map(([name]) => this.#sendPart(worker, name)));
   }
 
   async #sendLibrary(worker: RunningWorker, code: string): Promise<void> {
-    const named = partsNamedIn(code, JSON.parse(await this.#files.text("library-parts.json")) as LibraryParts);
+    const neededParts = partsNamedIn(code, JSON.parse(await this.#files.text("library-parts.json")) as LibraryParts);
     // "library" holds every other part.
-    await Promise.all(named.map((name) => this.#sendPart(worker, this.#sent.has("library") ? "library" : name)));
+    await Promise.all(
+      neededParts.map((name) => this.#sendPart(worker, this.#sentParts.has("library") ? "library" : name)),
+    );
   }
 
   #sendPart(worker: RunningWorker, name: PartName): Promise<void> {
@@ -303,14 +312,14 @@ export class TabKernel implements ChapterKernel {
   #sendOnce(worker: RunningWorker, name: PartName | "solutions", send: () => Promise<void>): Promise<void> {
     // A part for a terminated worker must not be marked as sent to its successor.
     if (worker !== this.#worker) return Promise.resolve();
-    const known = this.#sent.get(name);
-    if (known !== undefined) return known;
-    const sent = send().catch((error: unknown) => {
-      if (this.#sent.get(name) === sent) this.#sent.delete(name);
+    const existing = this.#sentParts.get(name);
+    if (existing !== undefined) return existing;
+    const sending = send().catch((error: unknown) => {
+      if (this.#sentParts.get(name) === sending) this.#sentParts.delete(name);
       throw error;
     });
-    this.#sent.set(name, sent);
-    return sent;
+    this.#sentParts.set(name, sending);
+    return sending;
   }
 
   async #loadPart(worker: RunningWorker, name: PartName): Promise<void> {
@@ -324,38 +333,38 @@ export class TabKernel implements ChapterKernel {
   }
 
   /** Does nothing, since no other page shares this kernel. */
-  async listen(_onSaid: (said: Said) => void): Promise<void> {}
+  async listen(_onMessage: (message: Said) => void): Promise<void> {}
 
   release(cellId: string): void {
     this.#runs.delete(cellId);
   }
 
-  /** Stops a cell whose answer to an exercise takes too long. */
-  #limit(limitMs: number | null): void {
+  /** Sets the time after which a cell that checks an answer is interrupted. Null clears the limit. */
+  #setTimeLimit(limitMs: number | null): void {
     clearTimeout(this.#limitTimer);
     if (limitMs === null) return;
-    const why = `the answer that this cell checks ${tookLonger(limitMs)}, so `;
-    this.#limitTimer = setTimeout(() => void this.interrupt(why), limitMs);
+    const reasonPrefix = `the answer that this cell checks ${tookLonger(limitMs)}, so `;
+    this.#limitTimer = setTimeout(() => void this.interrupt(reasonPrefix), limitMs);
   }
 
-  /** @param why the beginning of the sentence that the cell shows */
-  async interrupt(why = ""): Promise<void> {
-    const run = this.#current;
+  /** @param reasonPrefix text to put before "the cell was stopped" in the cell's error message */
+  async interrupt(reasonPrefix = ""): Promise<void> {
+    const run = this.#currentRun;
     if (run === null) return;
-    const cleared = " and all variables were cleared. When you run a cell, the cells that it depends on run first";
-    const text = `${why}the cell was stopped${run.isSent ? cleared : ""}.`;
+    const clearedNote = " and all variables were cleared. When you run a cell, the cells that it depends on run first";
+    const text = `${reasonPrefix}the cell was stopped${run.isSent ? clearedNote : ""}.`;
     run.onMessage({
       type: "error",
       content: { ename: "Interrupted", evalue: text, traceback: [`Interrupted: ${text}`] },
     });
     if (!run.isSent) return run.end("error");
-    this.#end("error");
+    this.#terminateWorker("error");
     await new Promise((resolve) => setTimeout(resolve));
     await this.start();
   }
 
   async restart(): Promise<void> {
-    this.#end();
+    this.#terminateWorker();
     this.#executionCount = 0;
     this.#generation.value += 1;
     this.#state.value = { kind: "restarting" };
@@ -375,10 +384,10 @@ export class TabKernel implements ChapterKernel {
       const draft = question as Draft;
       return { found: await this.#compiler.ask({ kind: "objections", draft, declarations: this.#declarations }) };
     }
-    const forgotten = namesToForget(target, question);
-    if (forgotten !== null) {
-      this.#declarations = await this.#compiler.without(forgotten, this.#declarations);
-      this.#hasForgotten = true;
+    const undeclaredNames = namesToForget(target, question);
+    if (undeclaredNames !== null) {
+      this.#declarations = await this.#compiler.without(undeclaredNames, this.#declarations);
+      this.#hasUndeclared = true;
       return null;
     }
     const worker = this.#worker;
@@ -387,21 +396,21 @@ export class TabKernel implements ChapterKernel {
     // If the library fails to load, the worker replies with null.
     await this.#sendPart(worker, "library").catch(() => undefined);
     if (worker !== this.#worker) return null;
-    this.#questionCount += 1;
-    const number = this.#questionCount;
+    this.#requestCount += 1;
+    const number = this.#requestCount;
     return new Promise((resolve) => {
-      this.#questions.set(number, resolve);
+      this.#pendingRequests.set(number, resolve);
       worker.send({ kind: "ask", number, target, question } satisfies ToCells);
     });
   }
 
   close(): void {
     this.#closed = true;
-    this.#end();
+    this.#terminateWorker();
     if (this.#options.compiler === undefined) this.#compiler.close();
   }
 }
 
-function sendFiles(worker: RunningWorker, files: Files): void {
+function sendFiles(worker: RunningWorker, files: FileContents): void {
   for (const [path, content] of Object.entries(files)) worker.send({ kind: "file", path, content } satisfies ToCells);
 }

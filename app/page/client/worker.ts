@@ -16,7 +16,7 @@ interface BrowserWorker {
   terminate(): void;
 }
 
-interface WithWorkers {
+interface WorkerGlobals {
   readonly Worker: new (address: string) => BrowserWorker;
 }
 
@@ -36,12 +36,12 @@ export const outOfMemory = "it needed more memory than the browser gives";
 export function startWorker(
   program: string,
   onMessage: (data: unknown) => void,
-  onFault: (why: string) => void,
+  onError: (reason: string) => void,
 ): RunningWorker {
-  const { Worker } = globalThis as unknown as WithWorkers;
+  const { Worker } = globalThis as unknown as WorkerGlobals;
   const worker = new Worker(starter);
   worker.addEventListener("message", ({ data }) => onMessage(data));
-  worker.addEventListener("error", ({ message }) => onFault(faultIn(message)));
+  worker.addEventListener("error", ({ message }) => onError(faultIn(message)));
   worker.postMessage(program, []);
   return { send: (message) => worker.postMessage(message, []), end: () => worker.terminate() };
 }
@@ -52,7 +52,7 @@ export type StartWorker = typeof startWorker;
 export interface KernelFiles {
   text(name: string): Promise<string>;
   bytes(name: string): Promise<ArrayBuffer>;
-  /** How workers start, if the page may not do it itself. */
+  /** Replaces `startWorker` where the page's content security policy forbids workers. */
   readonly start?: StartWorker;
   /** Starts the workers that judge answers, which may run out of memory. Default: `start`. */
   readonly startJudge?: StartWorker;

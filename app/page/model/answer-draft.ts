@@ -11,8 +11,8 @@ export function readDraft(text: string | null): Draft | null {
   try {
     const value: unknown = JSON.parse(text ?? "null");
     if (!isObject(value)) return null;
-    const { text: written, base } = value;
-    return typeof written === "string" && typeof base === "string" ? { text: written, base } : null;
+    const { text: draftText, base } = value;
+    return typeof draftText === "string" && typeof base === "string" ? { text: draftText, base } : null;
   } catch {
     return null;
   }

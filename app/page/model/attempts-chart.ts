@@ -1,4 +1,7 @@
-/** A challenge's attempts as points in one Vega-Lite chart of cost against time, with the region that reaches par. */
+/**
+ * Charts the attempts at a challenge (an exercise with measured results) in Vega-Lite, as cost against time. A green
+ * region shows the results that meet par, the target value of each measure.
+ */
 import type { ExerciseResult, Measure } from "../../../lib/grade/result";
 import type { JsonObject } from "../../notebook/json";
 
@@ -19,28 +22,30 @@ function axisOf(
   };
 }
 
-/** Without both a cost and a time, the first figure is drawn against the attempt's number. Null without any. */
+/** Without both a cost and a time, one measure is plotted against the attempt's number. Null if there is no measure. */
 export function attemptsChart({ checks, attempts }: Pick<ExerciseResult, "checks" | "attempts">): JsonObject | null {
-  const now = checks.flatMap(({ measures = [] }) => measures);
-  // If several stages report a figure, the last one has the par to aim for.
-  const latest = (all: readonly Measure[], like?: Measure): Measure | undefined =>
-    all.findLast(({ name }) => name === like?.name);
-  // A figure that misses par comes first: a failing attempt must not lie in the green area.
-  const ranked = [...now.filter(({ value, par }) => value > par), ...now];
-  const cost = latest(now, ranked.find(({ unit }) => unit !== "ms") ?? ranked[0]);
+  const currentMeasures = checks.flatMap(({ measures = [] }) => measures);
+  // If several stages report a measure, the last one has the par to aim for.
+  const lastMeasureLike = (candidates: readonly Measure[], example?: Measure): Measure | undefined =>
+    candidates.findLast(({ name }) => name === example?.name);
+  // A measure that misses par comes first: a failing attempt must not lie in the green area.
+  const rankedMeasures = [...currentMeasures.filter(({ value, par }) => value > par), ...currentMeasures];
+  const cost = lastMeasureLike(currentMeasures, rankedMeasures.find(({ unit }) => unit !== "ms") ?? rankedMeasures[0]);
   if (cost === undefined) return null;
-  const time = latest(
-    now,
-    ranked.find(({ unit, name }) => unit === "ms" && name !== cost.name),
+  const time = lastMeasureLike(
+    currentMeasures,
+    rankedMeasures.find(({ unit, name }) => unit === "ms" && name !== cost.name),
   );
-  const points = (attempts ?? [{ measures: now }]).flatMap(({ measures }, at, all) => {
-    const [x, y] = [time ? latest(measures, time)?.value : at + 1, latest(measures, cost)?.value];
-    return x === undefined || y === undefined ? [] : [{ x, y, attempt: at === all.length - 1 ? "now" : `${at + 1}` }];
+  const points = (attempts ?? [{ measures: currentMeasures }]).flatMap(({ measures }, index, allAttempts) => {
+    const [x, y] = [time ? lastMeasureLike(measures, time)?.value : index + 1, lastMeasureLike(measures, cost)?.value];
+    return x === undefined || y === undefined
+      ? []
+      : [{ x, y, attempt: index === allAttempts.length - 1 ? "now" : `${index + 1}` }];
   });
-  const across = time ?? { name: "attempt", unit: "", value: 0, par: points.length + 1 };
+  const xMeasure = time ?? { name: "attempt", unit: "", value: 0, par: points.length + 1 };
   const x = axisOf(
     "x",
-    across,
+    xMeasure,
     points.map((point) => point.x),
   );
   const y = axisOf(
@@ -48,7 +53,7 @@ export function attemptsChart({ checks, attempts }: Pick<ExerciseResult, "checks
     cost,
     points.map((point) => point.y),
   );
-  const par = { values: [{ x: across.par, y: cost.par, x2: x.least, y2: y.least }] };
+  const par = { values: [{ x: xMeasure.par, y: cost.par, x2: x.least, y2: y.least }] };
   const opacity = { condition: { test: { field: "attempt", equal: "now" }, value: 1 }, value: 0.4 };
   return {
     width: 560,

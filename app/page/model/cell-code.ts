@@ -5,7 +5,7 @@ import { controlsIn } from "./control";
 import { isObject } from "../../notebook/json";
 
 /** Ids of the cells that a cell's metadata says it needs. */
-function needsOf(cell: Cell): readonly string[] {
+function declaredDependenciesOf(cell: Cell): readonly string[] {
   const distlab = cell.metadata["distlab"];
   const needs = isObject(distlab) ? distlab["needs"] : undefined;
   return Array.isArray(needs) ? needs.filter((id) => typeof id === "string") : [];
@@ -20,4 +20,9 @@ export function givenOf(outputs: readonly Output[]): string {
 export const codeOf = ({ cells }: Notebook): readonly CellCode[] =>
   cells
     .filter(({ kind }) => kind === "code")
-    .map((cell) => ({ id: cell.id, source: cell.source, needs: needsOf(cell), given: givenOf(cell.outputs) }));
+    .map((cell) => ({
+      id: cell.id,
+      source: cell.source,
+      needs: declaredDependenciesOf(cell),
+      given: givenOf(cell.outputs),
+    }));

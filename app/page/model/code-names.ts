@@ -1,5 +1,5 @@
 /**
- * What a name in an answer refers to, by the editor's syntax tree: its definition, and its value in a step of a run.
+ * Resolves a name in an answer with the editor's syntax tree: finds its definition, and its value in a step of a run.
  */
 import type { SyntaxNode, Tree } from "@lezer/common";
 import { parser } from "@lezer/javascript";
@@ -21,7 +21,7 @@ const declaresVariable = (node: SyntaxNode): boolean =>
 const isMember = (node: SyntaxNode): boolean =>
   node.name.includes("Property") && !declaresVariable(node) && !isShorthand(node, "Property");
 
-const functions = /^(?:ArrowFunction|Function(?:Declaration|Expression)|MethodDeclaration)$/;
+const functionNodePattern = /^(?:ArrowFunction|Function(?:Declaration|Expression)|MethodDeclaration)$/;
 
 function scopeOf(definition: SyntaxNode): SyntaxNode {
   const scope = ancestorsOf(definition).find(({ name }) =>
@@ -31,69 +31,81 @@ function scopeOf(definition: SyntaxNode): SyntaxNode {
 }
 
 /**
- * A variable or a type is found by its scope. A member is found by its name alone, since the tree has no types: the
- * declarations come first, and from one of them this leads to the next.
+ * Finds a name's definition. A variable or type is resolved by scope. A member is matched by name alone, since the tree
+ * has no types: declarations are preferred to object literals, and starting from one match returns the next.
  */
 export function definitionOf(tree: Tree, code: string, name: SyntaxNode): SyntaxNode | undefined {
-  const alike: SyntaxNode[] = [];
-  const wanted = textOf(code, name);
+  const sameNameNodes: SyntaxNode[] = [];
+  const nameText = textOf(code, name);
   tree.iterate({
-    enter: (one) =>
-      void (one.to - one.from === wanted.length && textOf(code, one.node) === wanted && alike.push(one.node)),
+    enter: (candidate) =>
+      void (
+        candidate.to - candidate.from === nameText.length &&
+        textOf(code, candidate.node) === nameText &&
+        sameNameNodes.push(candidate.node)
+      ),
   });
   if (!isMember(name)) {
-    const visible = alike.filter(
-      (one) => declaresVariable(one) && scopeOf(one).from <= name.from && name.to <= scopeOf(one).to,
+    const inScope = sameNameNodes.filter(
+      (candidate) =>
+        declaresVariable(candidate) && scopeOf(candidate).from <= name.from && name.to <= scopeOf(candidate).to,
     );
-    return visible.toSorted((one, other) => scopeOf(other).from - scopeOf(one).from)[0];
+    return inScope.toSorted((candidate, other) => scopeOf(other).from - scopeOf(candidate).from)[0];
   }
-  const isParameterProperty = (one: SyntaxNode): boolean =>
-    declaresVariable(one) && /^(?:Privacy|readonly)$/.test(one.prevSibling?.name ?? "");
-  const members = alike.filter(
-    (one) => one.name.endsWith("PropertyDefinition") || one.parent?.name === "EnumBody" || isParameterProperty(one),
+  const isParameterProperty = (candidate: SyntaxNode): boolean =>
+    declaresVariable(candidate) && /^(?:Privacy|readonly)$/.test(candidate.prevSibling?.name ?? "");
+  const members = sameNameNodes.filter(
+    (candidate) =>
+      candidate.name.endsWith("PropertyDefinition") ||
+      candidate.parent?.name === "EnumBody" ||
+      isParameterProperty(candidate),
   );
   const classOf = (node: SyntaxNode): number | undefined =>
-    ancestorsOf(node).find((one) => one.name === "ClassBody")?.from;
-  const declared = members.filter(({ parent }) => parent?.name !== "Property");
-  const own = name.parent?.firstChild?.name === "this" ? declared.filter((one) => classOf(one) === classOf(name)) : [];
-  const found = [own, declared, members].find(({ length }) => length > 0) ?? [];
-  return found[(found.findIndex(({ from }) => from === name.from) + 1) % found.length];
+    ancestorsOf(node).find((ancestor) => ancestor.name === "ClassBody")?.from;
+  const declarations = members.filter(({ parent }) => parent?.name !== "Property");
+  const ownClassMembers =
+    name.parent?.firstChild?.name === "this"
+      ? declarations.filter((candidate) => classOf(candidate) === classOf(name))
+      : [];
+  const matches = [ownClassMembers, declarations, members].find(({ length }) => length > 0) ?? [];
+  return matches[(matches.findIndex(({ from }) => from === name.from) + 1) % matches.length];
 }
 
 /** `["this", "state", "log"]` for `this.state.log`; undefined if a call or an index is part of it. */
 function pathOf(code: string, name: SyntaxNode): readonly string[] | undefined {
   if (!isMember(name)) return [textOf(code, name)];
-  const written = name.parent?.name === "MemberExpression" ? textOf(code, name.parent) : "";
-  return /^[\w$.?!]+$/.test(written) ? written.split(/[?!]?\./) : undefined;
+  const expression = name.parent?.name === "MemberExpression" ? textOf(code, name.parent) : "";
+  return /^[\w$.?!]+$/.test(expression) ? expression.split(/[?!]?\./) : undefined;
 }
 
-/** A part of a value that is written as code; undefined if it is missing or was cut off. */
-function partOf(value: string | undefined, [field, ...rest]: readonly string[]): string | undefined {
+/** Extracts a nested field from a value that is printed as code; undefined if the field is missing or was cut off. */
+function extractField(value: string | undefined, [field, ...rest]: readonly string[]): string | undefined {
   if (value === undefined || field === undefined) return value;
   const code = `(${value})`;
   const literal = parser.parse(code).topNode.firstChild?.firstChild?.getChild("Expression");
   if (literal?.name === "ArrayExpression" && field === "length" && !value.includes("…"))
     return String(literal.getChildren("Expression").length);
-  const found = literal
+  const property = literal
     ?.getChildren("Property")
     .find(({ firstChild }) => firstChild && textOf(code, firstChild) === field);
-  return partOf(found?.lastChild ? textOf(code, found.lastChild) : undefined, rest);
+  return extractField(property?.lastChild ? textOf(code, property.lastChild) : undefined, rest);
 }
 
 /** The name of the innermost named function around a node, as the grader labels local variables. */
-function ownerOf(code: string, node: SyntaxNode): string | undefined {
-  for (const one of ancestorsOf(node)) {
-    if (!functions.test(one.name) && !(one.name === "Property" && one.getChild("ParamList"))) continue;
-    const isNamed = (holder: SyntaxNode | null): SyntaxNode | null | undefined =>
-      holder?.getChild("PropertyDefinition") ?? holder?.getChild("VariableDefinition");
-    const name = isNamed(one) ?? isNamed(one.parent);
+function enclosingFunctionName(code: string, node: SyntaxNode): string | undefined {
+  for (const ancestor of ancestorsOf(node)) {
+    if (!functionNodePattern.test(ancestor.name) && !(ancestor.name === "Property" && ancestor.getChild("ParamList")))
+      continue;
+    const nameNodeOf = (declaration: SyntaxNode | null): SyntaxNode | null | undefined =>
+      declaration?.getChild("PropertyDefinition") ?? declaration?.getChild("VariableDefinition");
+    const name = nameNodeOf(ancestor) ?? nameNodeOf(ancestor.parent);
     if (name) return textOf(code, name);
   }
   return undefined;
 }
 
-const valuesAfter = (lines: readonly string[], start: string): readonly string[] =>
-  lines.filter((line) => line.startsWith(start)).map((line) => line.slice(start.length));
+const valuesAfterPrefix = (lines: readonly string[], prefix: string): readonly string[] =>
+  lines.filter((line) => line.startsWith(prefix)).map((line) => line.slice(prefix.length));
 
 export type StepValues = Pick<
   NonNullable<CheckResult["stepped"]>["steps"][number],
@@ -105,16 +117,16 @@ export function valueOf(tree: Tree, code: string, name: SyntaxNode, step: StepVa
   const [root, ...fields] = pathOf(code, name) ?? [];
   if (root === undefined) return [];
   const variable = fields.length === 0 ? name : nameAt(tree, name.parent!.from);
-  const owner = ownerOf(code, (variable && definitionOf(tree, code, variable)) ?? name);
+  const functionName = enclosingFunctionName(code, (variable && definitionOf(tree, code, variable)) ?? name);
   const { locals = [], state = [], stateNames = [] } = step;
-  if (root !== "this" && !stateNames.includes(`${owner}: ${root}`))
-    return valuesAfter(locals, `${owner}: ${root} = `)
-      .flatMap((value) => partOf(value, fields) ?? [])
+  if (root !== "this" && !stateNames.includes(`${functionName}: ${root}`))
+    return valuesAfterPrefix(locals, `${functionName}: ${root} = `)
+      .flatMap((value) => extractField(value, fields) ?? [])
       .map((value) => `${[root, ...fields].join(".")} = ${value}`);
   const [field, ...rest] = fields.slice(root === "this" ? 1 : 0);
   if (field === undefined)
     return root === "this" || state.length === 0 ? [] : ["The state before this step:", ...state];
-  const [path, before] = [[field, ...rest].join("."), partOf(valuesAfter(state, `${field} = `)[0], rest)];
+  const [path, before] = [[field, ...rest].join("."), extractField(valuesAfterPrefix(state, `${field} = `)[0], rest)];
   const changes = step.changes.filter((change) => `${change.field.replaceAll("[", ".")}.`.startsWith(`${path}.`));
   return [
     ...(before === undefined ? [] : [`state.${path} = ${before} before this step`]),

@@ -1,20 +1,21 @@
 /**
- * The controls that a cell's outputs hold (`slider` and `choice` of the library). The reader's value stands in the
- * output itself: so it is saved with the notebook, it is there after a reload, and other tabs get it.
+ * Reads and updates controls: the outputs of the library's `slider` and `choice`. The reader's value is stored in the
+ * output itself, so it is saved with the notebook, survives a reload, and reaches other tabs.
  */
 import { controlMime } from "../../notebook/display";
 import type { Ancestor } from "../../notebook/merge";
 import type { Cell, Output } from "../../notebook/notebook";
 import { isObject, type Json, type JsonObject } from "../../notebook/json";
 
-interface Common {
+interface ControlBase {
   /** The default value, from the cell's code. */
   readonly initial: string | number | boolean;
   readonly label: string | null;
+  /** Whether cells rerun only when the reader lets go of the control, not while dragging. */
   readonly onRelease: boolean;
 }
 
-export interface Slider extends Common {
+export interface Slider extends ControlBase {
   readonly kind: "slider";
   readonly initial: number;
   readonly value: number;
@@ -24,7 +25,7 @@ export interface Slider extends Common {
   readonly unit: string;
 }
 
-export interface Choice extends Common {
+export interface Choice extends ControlBase {
   readonly kind: "choice";
   readonly value: string | number | boolean;
   readonly options: readonly (string | number | boolean)[];
@@ -32,7 +33,7 @@ export interface Choice extends Common {
 
 export type Control = Slider | Choice;
 
-const isPlain = (value: unknown): value is string | number | boolean =>
+const isPrimitive = (value: unknown): value is string | number | boolean =>
   ["string", "number", "boolean"].includes(typeof value);
 const isNumber = (value: unknown): value is number => typeof value === "number" && Number.isFinite(value);
 
@@ -46,8 +47,8 @@ export function readControl(json: Json): Control | null {
     if (min >= max || step <= 0) return null;
     return { kind: "slider", ...common, initial, value, min, max, step, unit: typeof unit === "string" ? unit : "" };
   }
-  if (control !== "choice" || !isPlain(initial) || !isPlain(value) || !Array.isArray(options)) return null;
-  return options.every(isPlain) ? { kind: "choice", ...common, initial, value, options } : null;
+  if (control !== "choice" || !isPrimitive(initial) || !isPrimitive(value) || !Array.isArray(options)) return null;
+  return options.every(isPrimitive) ? { kind: "choice", ...common, initial, value, options } : null;
 }
 
 function controlIn(output: Output | undefined): JsonObject | null {
@@ -66,49 +67,58 @@ export function movedControls(outputs: readonly Output[]): readonly JsonObject[]
   return controls.some(({ initial, value }) => initial !== value) ? controls : [];
 }
 
-/** Controls as outputs of a cell that has not run yet: its first run gets them. */
+/** Wraps controls as the outputs of a cell that has not run yet, so that its first run receives their values. */
 export function asOutputs(controls: readonly JsonObject[]): readonly Output[] {
   return controls.map((json) => ({ kind: "display", data: { [controlMime]: json }, metadata: {} }));
 }
 
-/** The control in the output at position `at`, if there is one. */
-export function controlAt(outputs: readonly Output[], at: number): Control | null {
-  return readControl(controlIn(outputs[at]));
+/** The control in the output at `index`, if there is one. */
+export function controlAt(outputs: readonly Output[], index: number): Control | null {
+  return readControl(controlIn(outputs[index]));
 }
 
-/** The outputs after the control at position `at` has moved. */
-export function withValue(outputs: readonly Output[], at: number, value: Control["value"]): readonly Output[] {
-  const output = outputs[at];
+/** The outputs with a new value for the control at `index`. */
+export function withValue(outputs: readonly Output[], index: number, value: Control["value"]): readonly Output[] {
+  const output = outputs[index];
   const json = controlIn(output);
   if (json === null || output?.kind !== "display" || json["value"] === value) return outputs;
-  return outputs.with(at, { ...output, data: { ...output.data, [controlMime]: { ...json, value } } });
+  return outputs.with(index, { ...output, data: { ...output.data, [controlMime]: { ...json, value } } });
 }
 
 /** A key for a control that ignores its value. Fields are sorted, since saving a notebook reorders them. */
-const kindOf = (control: JsonObject): string =>
-  JSON.stringify(Object.entries({ ...control, value: 0 }).toSorted(([one], [other]) => (one < other ? -1 : 1)));
+const controlKeyOf = (control: JsonObject): string =>
+  JSON.stringify(Object.entries({ ...control, value: 0 }).toSorted(([first], [second]) => (first < second ? -1 : 1)));
 
-/** Are these the same control, perhaps with another value? */
-const isSame = (one: JsonObject | null, other: JsonObject | null): boolean =>
-  one !== null && other !== null && kindOf(one) === kindOf(other);
+/** Whether two controls are the same, apart from their values. */
+const isSameControl = (first: JsonObject | null, second: JsonObject | null): boolean =>
+  first !== null && second !== null && controlKeyOf(first) === controlKeyOf(second);
 
 /**
  * A cell's outputs during a rerun for a changed control. New outputs replace old ones by index, so nothing flickers,
  * and a control retains any value that the reader has set since.
- * @param given the outputs when the run began, to detect a kernel that ignored the controls' values
+ * @param initialOutputs the outputs when the run began, to detect a kernel that ignored the controls' values
  */
-export function redrawn(shown: readonly Output[], next: readonly Output[], given = shown): readonly Output[] {
-  const replaced = next.map((output, at) => {
-    const [now, before] = [controlIn(output), controlIn(given[at])];
-    return now?.["value"] === before?.["value"] && isSame(now, controlIn(shown[at])) ? shown[at]! : output;
+export function redrawn(
+  current: readonly Output[],
+  next: readonly Output[],
+  initialOutputs = current,
+): readonly Output[] {
+  const replaced = next.map((output, index) => {
+    const [control, initialControl] = [controlIn(output), controlIn(initialOutputs[index])];
+    return control?.["value"] === initialControl?.["value"] && isSameControl(control, controlIn(current[index]))
+      ? current[index]!
+      : output;
   });
-  return [...replaced, ...shown.slice(next.length)];
+  return [...replaced, ...current.slice(next.length)];
 }
 
 /** The controls of a cell that have another value than they had in `before`. */
-function movesIn({ outputs }: Cell, before: Ancestor | undefined): readonly JsonObject[] {
-  const old = controlsIn(before?.outputs ?? []);
-  return controlsIn(outputs).filter((now, at) => isSame(now, old[at] ?? null) && now["value"] !== old[at]!["value"]);
+function controlChangesIn({ outputs }: Cell, before: Ancestor | undefined): readonly JsonObject[] {
+  const oldControls = controlsIn(before?.outputs ?? []);
+  return controlsIn(outputs).filter(
+    (control, index) =>
+      isSameControl(control, oldControls[index] ?? null) && control["value"] !== oldControls[index]!["value"],
+  );
 }
 
 /**
@@ -116,18 +126,20 @@ function movesIn({ outputs }: Cell, before: Ancestor | undefined): readonly Json
  * same control, `chosen` wins.
  */
 export function withMovesOf(other: Cell, chosen: Cell, base: Ancestor | undefined): Cell {
-  const [theirs, own] = [movesIn(other, base), movesIn(chosen, base)];
-  if (theirs.length === 0) return chosen;
-  if (own.length === 0 && other.source === chosen.source) {
+  const [otherChanges, chosenChanges] = [controlChangesIn(other, base), controlChangesIn(chosen, base)];
+  if (otherChanges.length === 0) return chosen;
+  if (chosenChanges.length === 0 && other.source === chosen.source) {
     return { ...chosen, outputs: other.outputs, executionCount: other.executionCount };
   }
-  const [controls, others] = [controlsIn(chosen.outputs), controlsIn(other.outputs)];
+  const [controls, otherControls] = [controlsIn(chosen.outputs), controlsIn(other.outputs)];
   let { outputs } = chosen;
-  for (const [at, output] of chosen.outputs.entries()) {
+  for (const [index, output] of chosen.outputs.entries()) {
     const control = controlIn(output);
-    const moved = control === null || own.includes(control) ? undefined : others[controls.indexOf(control)];
-    if (moved === undefined || !theirs.includes(moved) || !isSame(moved, control)) continue;
-    outputs = withValue(outputs, at, moved["value"] as Control["value"]);
+    const otherControl =
+      control === null || chosenChanges.includes(control) ? undefined : otherControls[controls.indexOf(control)];
+    if (otherControl === undefined || !otherChanges.includes(otherControl) || !isSameControl(otherControl, control))
+      continue;
+    outputs = withValue(outputs, index, otherControl["value"] as Control["value"]);
   }
   return outputs === chosen.outputs ? chosen : { ...chosen, outputs };
 }

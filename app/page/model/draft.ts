@@ -20,30 +20,32 @@ export function draftOf(base: readonly Ancestor[], notebook: Notebook): Draft {
   };
 }
 
-/** The notebook that the draft describes, with the outputs of `saved` where the text is still the same. */
+/** The notebook that the draft describes. A cell keeps its outputs from `saved` unless its kind has changed. */
 export function applyDraft(draft: Draft, saved: Notebook): Notebook {
-  const known = new Map(saved.cells.map((cell) => [cell.id, cell]));
+  const savedCells = new Map(saved.cells.map((cell) => [cell.id, cell]));
   return {
     ...saved,
     cells: draft.cells.map((cell): Cell => {
-      const before = known.get(cell.id);
-      const blank = { outputs: [], executionCount: null };
-      return before !== undefined && before.kind === cell.kind ? { ...before, ...cell } : { ...blank, ...cell };
+      const savedCell = savedCells.get(cell.id);
+      const noOutputs = { outputs: [], executionCount: null };
+      return savedCell !== undefined && savedCell.kind === cell.kind
+        ? { ...savedCell, ...cell }
+        : { ...noOutputs, ...cell };
     }),
   };
 }
 
-function texts(cells: readonly Ancestor[]): string {
+function serializeSources(cells: readonly Ancestor[]): string {
   return JSON.stringify(cells.map(({ id, kind, source }) => [id, kind, source]));
 }
 
 /** True when the draft holds nothing that the saved notebook lacks. */
 export function isSpent(draft: Draft, saved: Notebook): boolean {
-  const mine = texts(draft.cells);
-  return mine === texts(draft.base) || mine === texts(saved.cells);
+  const draftSources = serializeSources(draft.cells);
+  return draftSources === serializeSources(draft.base) || draftSources === serializeSources(saved.cells);
 }
 
-function isAncestor(value: unknown): value is Ancestor {
+function isDraftCell(value: unknown): value is Ancestor {
   return isObject(value) && typeof value["id"] === "string" && typeof value["source"] === "string";
 }
 
@@ -55,7 +57,7 @@ export function readDraft(text: string | null): Draft | null {
     if (!isObject(value)) return null;
     const { base, cells } = value as { base?: unknown; cells?: unknown };
     if (!Array.isArray(base) || !Array.isArray(cells)) return null;
-    if (![...base, ...cells].every((cell) => isAncestor(cell))) return null;
+    if (![...base, ...cells].every((cell) => isDraftCell(cell))) return null;
     return value as unknown as Draft;
   } catch {
     return null;

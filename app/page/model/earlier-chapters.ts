@@ -9,21 +9,21 @@ import form3 from "./earlier-chapters-3.json";
 import form2 from "./earlier-chapters.json";
 import type { EarlierForm } from "./link";
 
-interface EarlierChapter {
+interface LegacyChapter {
   /** The chapter's anchors in page order, separated by spaces: "cell-title section-two-generals …". */
   readonly places: string;
   readonly code: readonly { readonly id: string; readonly source: string; readonly distlab?: object }[];
 }
 
 /** The earlier chapters, by link format version. */
-const earlier = {
-  2: new Map<string, EarlierChapter>(Object.entries(form2)),
-  3: new Map<string, EarlierChapter>(Object.entries(form3)),
+const legacyChapters = {
+  2: new Map<string, LegacyChapter>(Object.entries(form2)),
+  3: new Map<string, LegacyChapter>(Object.entries(form3)),
 };
 
-/** A chapter's code cells as they were; null for a notebook that has no earlier code. */
-export function earlierCode(chapter: string, form: EarlierForm): Notebook | null {
-  const cells = earlier[form]
+/** A chapter's code cells in the release that made links of this format version; null if there were none. */
+export function earlierCode(chapter: string, version: EarlierForm): Notebook | null {
+  const cells = legacyChapters[version]
     .get(chapter)
     ?.code.map(({ id, source, distlab = {} }) => ({ cell_type: "code", id, source, metadata: { distlab } }));
   return cells === undefined ? null : readNotebook({ nbformat: 4, cells });
@@ -32,21 +32,25 @@ export function earlierCode(chapter: string, form: EarlierForm): Notebook | null
 /**
  * Resolves an old anchor to a current cell: the same cell, the cell whose metadata `replaces` it, or else the nearest
  * surviving one above it.
- * @param place an anchor: "cell-two-bobs", "section-retries"
+ * @param anchor an anchor: "cell-two-bobs", "section-retries"
  * @returns null for an anchor that the chapter never had
  */
-export function cellInPlaceOf(chapter: string, place: string, today: Notebook): string | null {
-  const present = new Map<string, string>([
-    ...today.cells.flatMap(({ id, metadata: { distlab } }) =>
-      (isObject(distlab) ? [distlab["replaces"] ?? []].flat() : []).map((old) => [String(old), id] as const),
+export function cellInPlaceOf(chapter: string, anchor: string, currentChapter: Notebook): string | null {
+  const cellIdsByAnchor = new Map<string, string>([
+    ...currentChapter.cells.flatMap(({ id, metadata: { distlab } }) =>
+      (isObject(distlab) ? [distlab["replaces"] ?? []].flat() : []).map(
+        (oldAnchor) => [String(oldAnchor), id] as const,
+      ),
     ),
-    ...today.cells.map(({ id }) => [`cell-${id}`, id] as const),
-    ...outline(today).map(({ slug, cellId }) => [`section-${slug}`, cellId] as const),
+    ...currentChapter.cells.map(({ id }) => [`cell-${id}`, id] as const),
+    ...outline(currentChapter).map(({ slug, cellId }) => [`section-${slug}`, cellId] as const),
   ]);
-  const releases = [earlier[3], earlier[2]].map((release) => release.get(chapter)?.places.split(" ") ?? []);
-  const places = releases.find((all) => all.includes(place)) ?? [];
-  const at = places.indexOf(place);
-  if (at < 0) return present.get(place) ?? null;
-  const found = places.slice(0, at + 1).findLast((one) => present.has(one));
-  return present.get(found ?? "") ?? today.cells[0]?.id ?? null;
+  const anchorsByRelease = [legacyChapters[3], legacyChapters[2]].map(
+    (release) => release.get(chapter)?.places.split(" ") ?? [],
+  );
+  const anchors = anchorsByRelease.find((releaseAnchors) => releaseAnchors.includes(anchor)) ?? [];
+  const index = anchors.indexOf(anchor);
+  if (index < 0) return cellIdsByAnchor.get(anchor) ?? null;
+  const survivingAnchor = anchors.slice(0, index + 1).findLast((candidate) => cellIdsByAnchor.has(candidate));
+  return cellIdsByAnchor.get(survivingAnchor ?? "") ?? currentChapter.cells[0]?.id ?? null;
 }

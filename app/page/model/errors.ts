@@ -1,4 +1,4 @@
-/** Finds in an error the lines of the cell that it is about, so that the editor can mark them. */
+/** Finds the lines of a cell that an error refers to, so that the editor can mark them. */
 import { stripAnsi } from "../../notebook/ansi";
 import type { Output } from "../../notebook/notebook";
 
@@ -13,27 +13,27 @@ export interface Mark {
 export type ErrorValue = Extract<Output, { kind: "error" }>;
 
 /** Matches a compiler diagnostic from the kernel: "3:14 - Cannot find name 'x'." */
-const compilerLine = /^(\d+):(\d+) - (.+)$/;
+const diagnosticPattern = /^(\d+):(\d+) - (.+)$/;
 
 /**
- * A frame of a stack that lies in a cell: "cell [7]:3:14", and on an unchanged tslab "evalmachine.<anonymous>:3:14".
+ * Matches a stack frame in a cell: "cell [7]:3:14", or "evalmachine.<anonymous>:3:14" from the stock tslab kernel.
  */
-const frame = /(?:cell \[(\d+)\]|evalmachine\.<anonymous>):(\d+):(\d+)/g;
+const stackFramePattern = /(?:cell \[(\d+)\]|evalmachine\.<anonymous>):(\d+):(\d+)/g;
 
 /** The compiler's messages, one mark each. */
 export function compilerMarks(text: string): Mark[] {
   return stripAnsi(text)
     .split("\n")
     .flatMap((line) => {
-      const match = compilerLine.exec(line.trim());
+      const match = diagnosticPattern.exec(line.trim());
       return match === null ? [] : [{ line: Number(match[1]), column: Number(match[2]), message: match[3]! }];
     });
 }
 
-/** A stack's innermost line in this cell; functions that earlier cells defined have lines of their own cells. */
+/** Marks the innermost stack frame in this cell, skipping frames of functions that other cells defined. */
 function stackMark(error: ErrorValue, executionCount: number | null): Mark[] {
   const trace = stripAnsi(error.traceback.join("\n"));
-  for (const [, cell, line, column] of trace.matchAll(frame)) {
+  for (const [, cell, line, column] of trace.matchAll(stackFramePattern)) {
     if (cell !== undefined && executionCount !== null && Number(cell) !== executionCount) continue;
     const message = error.message === "" ? error.name : `${error.name}: ${stripAnsi(error.message)}`;
     return [{ line: Number(line), column: Number(column), message }];

@@ -25,38 +25,42 @@ export interface FirstRun {
   flightsAt(atMs: number): readonly Flight[];
 }
 
-const placeOf = (node: string): number => (servers as readonly string[]).indexOf(node);
+const serverIndexOf = (node: string): number => (servers as readonly string[]).indexOf(node);
 
 /** Simulates the demo. The seed is fixed, so adding a fault changes nothing before that fault. */
 export function firstRun(faults: readonly Fault[], untilMs: number): FirstRun {
   const run = simulate({ protocol, faults, untilMs, network: { latencyMs }, seed: 1 });
   const { events } = run.trace;
   const states = snapshots(run);
-  const sent = events.filter((event) => event.kind === "send");
+  const sendEvents = events.filter((event) => event.kind === "send");
   return {
     faults,
     untilMs,
     rolesAt: (atMs) =>
       servers.map((server) => {
-        const last = states.findLast(({ node, event }) => node === server && events[event]!.at <= atMs);
-        return viewOf(run.protocols[server], last?.state ?? null).role ?? "down";
+        const lastSnapshot = states.findLast(({ node, event }) => node === server && events[event]!.at <= atMs);
+        return viewOf(run.protocols[server], lastSnapshot?.state ?? null).role ?? "down";
       }),
     flightsAt: (atMs) =>
-      sent
+      sendEvents
         .filter(({ at }) => at <= atMs && atMs < at + latencyMs)
-        .map(({ node, to, at }) => ({ from: placeOf(node), to: placeOf(to), share: (atMs - at) / latencyMs })),
+        .map(({ node, to, at }) => ({
+          from: serverIndexOf(node),
+          to: serverIndexOf(to),
+          share: (atMs - at) / latencyMs,
+        })),
   };
 }
 
 /** Describes the servers' state in a sentence for a beginner. */
 export function sentenceFor(roles: readonly string[]): string {
-  const withRole = (role: string): readonly string[] => servers.filter((_, place) => roles[place] === role);
-  const [[leader], candidates, { length: down }] = [withRole("leader"), withRole("candidate"), withRole("down")];
-  if (down > servers.length / 2)
-    return `With ${down} of ${servers.length} servers down, there is no majority to elect a leader. Restart one.`;
+  const withRole = (role: string): readonly string[] => servers.filter((_, index) => roles[index] === role);
+  const [[leader], candidates, { length: downCount }] = [withRole("leader"), withRole("candidate"), withRole("down")];
+  if (downCount > servers.length / 2)
+    return `With ${downCount} of ${servers.length} servers down, there is no majority to elect a leader. Restart one.`;
   if (leader !== undefined) {
-    if (down === 0) return `${leader} is the leader, and keeps telling the others that it is alive.`;
-    return `${leader} leads, although ${down === 1 ? "one server is" : "two servers are"} down. How many can you crash?`;
+    if (downCount === 0) return `${leader} is the leader, and keeps telling the others that it is alive.`;
+    return `${leader} leads, although ${downCount === 1 ? "one server is" : "two servers are"} down. How many can you crash?`;
   }
   if (candidates.length === 0) return "The leader is silent. Each of the others waits for a random time.";
   return `${list(candidates)} ${candidates.length === 1 ? "asks" : "ask"} the others for their votes.`;

@@ -7,21 +7,21 @@ export interface History {
 }
 
 export const emptyHistory: History = { past: [], future: [] };
-const stepsMax = 100;
+const maxUndoSteps = 100;
 
-/** Remembers the shape before an operation; what was undone before can no longer be redone. */
+/** Records the cells from before an operation, and clears the redo stack. */
 export function remember(history: History, before: Shape): History {
-  return { past: [...history.past, before].slice(-stepsMax), future: [] };
+  return { past: [...history.past, before].slice(-maxUndoSteps), future: [] };
 }
 
-export function undo(history: History, now: Shape): { history: History; shape: Shape } | null {
-  const shape = history.past.at(-1);
-  if (shape === undefined) return null;
-  return { shape, history: { past: history.past.slice(0, -1), future: [...history.future, now] } };
+export function undo(history: History, current: Shape): { history: History; shape: Shape } | null {
+  const snapshot = history.past.at(-1);
+  if (snapshot === undefined) return null;
+  return { shape: snapshot, history: { past: history.past.slice(0, -1), future: [...history.future, current] } };
 }
 
-export function redo(history: History, now: Shape): { history: History; shape: Shape } | null {
-  const shape = history.future.at(-1);
-  if (shape === undefined) return null;
-  return { shape, history: { past: [...history.past, now], future: history.future.slice(0, -1) } };
+export function redo(history: History, current: Shape): { history: History; shape: Shape } | null {
+  const snapshot = history.future.at(-1);
+  if (snapshot === undefined) return null;
+  return { shape: snapshot, history: { past: [...history.past, current], future: history.future.slice(0, -1) } };
 }

@@ -1,18 +1,18 @@
 /** The ninety-minute lesson of docs/instructor.md, as the presenter's notes show it. A test compares the two. */
 
 /** A section or cell of a chapter, as named in a URL. */
-type PlaceIn = { readonly section: string } | { readonly cell: string };
+type ChapterAnchor = { readonly section: string } | { readonly cell: string };
 
 export interface Part {
-  /** The minute at which it begins. It ends where the next one begins. */
+  /** The minute at which the part begins. It ends where the next one begins. */
   readonly from: number;
   readonly title: string;
   /** The presenter's instructions and questions for this part. */
   readonly ask: string;
-  /** For those who finish early; the countdown shows it. */
+  /** A task for students who finish early, shown with the countdown. */
   readonly extraTask?: string;
   /** The chapter and anchor to show. A break has none. */
-  readonly at?: { readonly chapter: string; readonly place: PlaceIn };
+  readonly at?: { readonly chapter: string; readonly place: ChapterAnchor };
 }
 
 export const lessonMinutes = 90;
@@ -78,19 +78,21 @@ export const lesson: readonly Part[] = [
   },
 ];
 
-export const anchorOf = (place: PlaceIn): string =>
-  "section" in place ? `section-${place.section}` : `cell-${place.cell}`;
+export const anchorOf = (anchor: ChapterAnchor): string =>
+  "section" in anchor ? `section-${anchor.section}` : `cell-${anchor.cell}`;
 
 /** The part being presented: the one at the chapter's last anchor reached. Undefined outside the lesson. */
-export const partAt = (chapter: string, reached: readonly string[]): Part | undefined =>
-  reached
-    .flatMap((anchor) => lesson.filter(({ at }) => at?.chapter === chapter && anchorOf(at.place) === anchor))
+export const partAt = (chapter: string, reachedAnchors: readonly string[]): Part | undefined =>
+  reachedAnchors
+    .flatMap((anchor) =>
+      lesson.filter(({ at: target }) => target?.chapter === chapter && anchorOf(target.place) === anchor),
+    )
     .at(-1);
 
 export const isLessonStart = (chapter: string, section: string): boolean =>
   partAt(chapter, [anchorOf({ section })]) === lesson[0];
 
-/** @param cells those of the section that is on the wall */
+/** @param cells the ids of the cells in the section that is being presented */
 export const extraTaskIn = (chapter: string, cells: readonly string[]): string | undefined =>
   partAt(
     chapter,
@@ -99,9 +101,10 @@ export const extraTaskIn = (chapter: string, cells: readonly string[]): string |
 
 /** The next part with an anchor. Breaks are skipped, since they leave the screen unchanged. */
 export const partAfter = (part: Part): Part | undefined =>
-  lesson.find(({ from, at }) => from > part.from && at !== undefined);
+  lesson.find(({ from: startMinute, at: target }) => startMinute > part.from && target !== undefined);
 
-export const endOf = (part: Part): number => lesson.find(({ from }) => from > part.from)?.from ?? lessonMinutes;
+export const endOf = (part: Part): number =>
+  lesson.find(({ from: startMinute }) => startMinute > part.from)?.from ?? lessonMinutes;
 
 /** Whole minutes behind the plan; negative if ahead. */
 export function minutesLate(part: Part, minutes: number): number {

@@ -4,13 +4,14 @@
  */
 
 /** Captures the link's kind, format version, cell id and encoded payload. */
-const pattern = /^#?(code|run)-(\d+)-([a-zA-Z0-9-]+)_([\w-]*)$/;
+const linkPattern = /^#?(code|run)-(\d+)-([a-zA-Z0-9-]+)_([\w-]*)$/;
 
 export interface LinkAddress {
   /** Code is shown beside the reader's cell; a run fills the window. */
   readonly kind: "code" | "run";
   readonly version: string;
   readonly cell: string;
+  /** The compressed payload, in base64url. */
   readonly letters: string;
 }
 
@@ -19,10 +20,10 @@ export interface LinkAddress {
  * @returns null if it is not a link to code or a run
  */
 export function linkIn(hash: string): LinkAddress | null {
-  const [, kind, version = "", cell = "", letters = ""] = pattern.exec(hash) ?? [];
-  return kind === "code" || kind === "run" ? { kind, version, cell, letters } : null;
+  const [, kind, version = "", cell = "", payload = ""] = linkPattern.exec(hash) ?? [];
+  return kind === "code" || kind === "run" ? { kind, version, cell, letters: payload } : null;
 }
 
 /** Formats a fragment: the inverse of `linkIn`. */
-export const linkAddress = ({ kind, version, cell, letters }: LinkAddress): string =>
-  `${kind}-${version}-${cell}_${letters}`;
+export const linkAddress = ({ kind, version, cell, letters: payload }: LinkAddress): string =>
+  `${kind}-${version}-${cell}_${payload}`;

@@ -11,24 +11,28 @@ export interface LinkedIn {
 }
 
 /**
- * @param today the course's current version of the chapter; null if `chapter` is null
+ * @param currentChapter the course's current version of the chapter; null if `chapter` is null
  * @throws Error that says why the link cannot be read
  */
 export async function readLinkTo(
   chapter: string | null,
-  today: Notebook | null,
+  currentChapter: Notebook | null,
   address: LinkAddress,
 ): Promise<LinkedIn> {
-  const linked = await readLink(address, (id) => textsOf(today, id));
-  if (chapter === null || address.version === linkForm) return { linked, course: today };
-  const earlierForm = address.version === "3" ? "3" : "2";
-  const course = (await import("./earlier-chapters")).earlierCode(chapter, earlierForm);
-  const then = await readLink(address, (id) => textsOf(course, id));
-  const isKnown = ({ original, source }: SentCell): boolean => original !== "" || source !== "";
-  // If none of the code has changed, today's chapter is better: it has saved results.
-  if (earlierForm === "3" && linked.isWhole && fingerprintIn(today, linked) === fingerprintIn(course, then))
-    return { linked, course: today };
-  return course !== null && then.isWhole && then.cells.every(isKnown)
-    ? { linked: { ...then, earlierForm }, course }
-    : { linked, course: today };
+  const link = await readLink(address, (id) => textsOf(currentChapter, id));
+  if (chapter === null || address.version === linkForm) return { linked: link, course: currentChapter };
+  const legacyVersion = address.version === "3" ? "3" : "2";
+  const legacyChapter = (await import("./earlier-chapters")).earlierCode(chapter, legacyVersion);
+  const legacyLink = await readLink(address, (id) => textsOf(legacyChapter, id));
+  const hasCode = ({ original, source }: SentCell): boolean => original !== "" || source !== "";
+  // If none of the code has changed, prefer the current chapter, which has saved outputs.
+  if (
+    legacyVersion === "3" &&
+    link.isWhole &&
+    fingerprintIn(currentChapter, link) === fingerprintIn(legacyChapter, legacyLink)
+  )
+    return { linked: link, course: currentChapter };
+  return legacyChapter !== null && legacyLink.isWhole && legacyLink.cells.every(hasCode)
+    ? { linked: { ...legacyLink, earlierForm: legacyVersion }, course: legacyChapter }
+    : { linked: link, course: currentChapter };
 }

@@ -11,12 +11,12 @@ import { isObject, type JsonObject } from "../../notebook/json";
 
 /** The link format version. 2 to 4 share an encoding; older links refer to the chapters in ./earlier-chapters.ts. */
 export const linkForm = "4";
-/** Form 1 refers to the same chapters as form 2. */
+/** The link format versions of earlier releases. Version 1 refers to the same chapters as version 2. */
 export type EarlierForm = "2" | "3";
 
 /** Long enough for any notebook's code; a damaged or hostile link must not fill the memory. */
-const lettersMax = 200_000;
-const markLength = 5;
+const maxPayloadLength = 200_000;
+const hashLength = 5;
 
 /** A cell in a link. */
 export interface SentCell {
@@ -25,15 +25,15 @@ export interface SentCell {
   /** The course's code; empty for a cell that the course does not have. */
   readonly original: string;
   readonly source: string;
-  /** The controls that were moved, as the cell's outputs hold them. */
+  /** The cell's sliders and choices, as its outputs hold them; empty if none was changed. */
   readonly controls: readonly JsonObject[];
 }
 
 /** The sender's changes to a run, as plain data. */
 export interface SentRun {
-  /** Which of the cell's outputs shows the run. */
+  /** The index of the cell's output that shows the run. */
   readonly output: number;
-  /** Which of that output's runs, if it is a table of verdicts. Default 0. */
+  /** The run's index within that output, if the output is a table of verdicts. Default 0. */
   readonly place?: number;
   readonly changes: readonly RunChange[];
   /** The time to show. Default: the time at which the runs diverge. */
@@ -44,7 +44,7 @@ export interface SentRun {
 
 /** Hashes a changed run's faults or moves and its turning points, independently of wording and layout. */
 export const checksumOf = ({ code, turningPoints }: Pick<ChangedRun, "code" | "turningPoints">): string =>
-  fingerprintOf(JSON.stringify([code.match(/\d[\d.]*/g), turningPoints])).slice(0, markLength);
+  fingerprintOf(JSON.stringify([code.match(/\d[\d.]*/g), turningPoints])).slice(0, hashLength);
 
 /** A link's payload. */
 export interface Sent {
@@ -60,26 +60,31 @@ export interface Sent {
 }
 
 /** A diff hunk: `lines` replaces the original's lines from `from` up to, but not including, `to`. */
-type Change = readonly [from: number, to: number, lines: readonly string[]];
-type Moved = readonly [control: string, label: string | null, initial: unknown, value: unknown];
-/** An encoded cell. `mark` is the original's hash; null means the course's current code, unchanged. */
-type PackedCell = readonly [cell: string, mark: string | null, changes: readonly Change[], moved?: readonly Moved[]];
+type DiffHunk = readonly [from: number, to: number, lines: readonly string[]];
+type EncodedControl = readonly [control: string, label: string | null, initial: unknown, value: unknown];
+/** An encoded cell. `mark` is the hash of the course's code that `changes` apply to; null if that code is unchanged. */
+type EncodedCell = readonly [
+  cell: string,
+  mark: string | null,
+  changes: readonly DiffHunk[],
+  moved?: readonly EncodedControl[],
+];
 
-const markOf = (original: string): string => (original === "" ? "" : fingerprintOf(original).slice(0, markLength));
+const shortHashOf = (original: string): string => (original === "" ? "" : fingerprintOf(original).slice(0, hashLength));
 
-const through = (content: string | Uint8Array<ArrayBuffer>, by: CompressionStream | DecompressionStream) =>
-  new Blob([content]).stream().pipeThrough(by);
+const pipeContent = (content: string | Uint8Array<ArrayBuffer>, transform: CompressionStream | DecompressionStream) =>
+  new Blob([content]).stream().pipeThrough(transform);
 
-async function packed(text: string): Promise<string> {
-  const bytes = await new Response(through(text, new CompressionStream("deflate-raw"))).arrayBuffer();
-  const letters = btoa(Array.from(new Uint8Array(bytes), (byte) => String.fromCodePoint(byte)).join(""));
-  return letters.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+async function compress(text: string): Promise<string> {
+  const bytes = await new Response(pipeContent(text, new CompressionStream("deflate-raw"))).arrayBuffer();
+  const base64 = btoa(Array.from(new Uint8Array(bytes), (byte) => String.fromCodePoint(byte)).join(""));
+  return base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
-async function unpacked(letters: string): Promise<string> {
-  const plain = atob(letters.replaceAll("-", "+").replaceAll("_", "/"));
-  const bytes = Uint8Array.from(plain, (letter) => letter.codePointAt(0)!);
-  const reader = through(bytes, new DecompressionStream("deflate-raw")).getReader();
+async function decompress(base64: string): Promise<string> {
+  const binary = atob(base64.replaceAll("-", "+").replaceAll("_", "/"));
+  const bytes = Uint8Array.from(binary, (character) => character.codePointAt(0)!);
+  const reader = pipeContent(bytes, new DecompressionStream("deflate-raw")).getReader();
   const decoder = new TextDecoder();
   let text = "";
   for (;;) {
@@ -87,43 +92,50 @@ async function unpacked(letters: string): Promise<string> {
     const { done, value } = await reader.read();
     if (done) return text + decoder.decode();
     text += decoder.decode(value, { stream: true });
-    if (text.length > lettersMax) throw new Error("it is too long");
+    if (text.length > maxPayloadLength) throw new Error("it is too long");
   }
 }
 
 /** Diffs by whole lines, so that the changes stay readable if the course's code has changed since. */
-function changesBetween(original: readonly string[], source: readonly string[]): readonly Change[] {
-  const most = Math.min(original.length, source.length);
+function diffLines(original: readonly string[], source: readonly string[]): readonly DiffHunk[] {
+  const maxCommon = Math.min(original.length, source.length);
   let [head, tail] = [0, 0];
-  while (head < most && original[head] === source[head]) head += 1;
-  while (tail < most - head && original.at(-1 - tail) === source.at(-1 - tail)) tail += 1;
+  while (head < maxCommon && original[head] === source[head]) head += 1;
+  while (tail < maxCommon - head && original.at(-1 - tail) === source.at(-1 - tail)) tail += 1;
   const [to, end] = [original.length - tail, source.length - tail];
   return head === to && head === end ? [] : [[head, to, source.slice(head, end)]];
 }
 
 const linesOf = (text: string): readonly string[] => (text === "" ? [] : text.split("\n"));
 
-function packedCell({ cell, original, source, controls }: SentCell): PackedCell {
-  const changes = changesBetween(linesOf(original), linesOf(source));
-  const mark = original !== "" && changes.length === 0 ? null : markOf(original);
-  const moved = controls.map(({ control, label, initial, value }) => [control, label ?? null, initial, value]);
-  return moved.length === 0 ? [cell, mark, changes] : [cell, mark, changes, moved as unknown as Moved[]];
+function encodeCell({ cell, original, source, controls }: SentCell): EncodedCell {
+  const changes = diffLines(linesOf(original), linesOf(source));
+  const hash = original !== "" && changes.length === 0 ? null : shortHashOf(original);
+  const encodedControls = controls.map(({ control, label, initial, value }) => [
+    control,
+    label ?? null,
+    initial,
+    value,
+  ]);
+  return encodedControls.length === 0
+    ? [cell, hash, changes]
+    : [cell, hash, changes, encodedControls as unknown as EncodedControl[]];
 }
 
 /**
  * @returns the URL fragment, without "#"
  * @throws Error if the payload exceeds the receiver's limit
  */
-export async function linkTo({ cells, earlierForm, ...others }: Sent): Promise<string> {
-  const text = JSON.stringify({ cells: cells.map((cell) => packedCell(cell)), ...others });
-  if (text.length > lettersMax) {
-    const [has, most] = [text.length, lettersMax].map((count) => count.toLocaleString("en"));
-    throw new Error(`the code has ${has} characters, and a link can hold ${most}`);
+export async function linkTo({ cells, earlierForm: legacyVersion, ...others }: Sent): Promise<string> {
+  const text = JSON.stringify({ cells: cells.map((cell) => encodeCell(cell)), ...others });
+  if (text.length > maxPayloadLength) {
+    const [actual, limit] = [text.length, maxPayloadLength].map((count) => count.toLocaleString("en"));
+    throw new Error(`the code has ${actual} characters, and a link can hold ${limit}`);
   }
   const kind = others.run === undefined && others.title === undefined ? "code" : "run";
   // Cell ids may contain characters that the fragment's syntax does not allow.
   const cell = cells.at(-1)!.cell.replaceAll(/[^a-zA-Z0-9-]/g, "-") || "cell";
-  return linkAddress({ kind, version: earlierForm ?? linkForm, cell, letters: await packed(text) });
+  return linkAddress({ kind, version: legacyVersion ?? linkForm, cell, letters: await compress(text) });
 }
 
 /** A decoded link. */
@@ -135,21 +147,22 @@ export interface Linked extends Sent {
   readonly isWhole: boolean;
 }
 
-const isChange = (value: unknown): value is Change =>
+const isDiffHunk = (value: unknown): value is DiffHunk =>
   Array.isArray(value) &&
   value.slice(0, 2).every(Number.isInteger) &&
   Array.isArray(value[2]) &&
   value[2].every((line) => typeof line === "string");
 
-function isPackedCell(value: unknown): value is PackedCell {
-  const [cell, mark, changes, moved = []] = Array.isArray(value) ? (value as unknown[]) : [];
-  const isList = (list: unknown, isOne: (one: unknown) => boolean): boolean => Array.isArray(list) && list.every(isOne);
-  const isMark = mark === null || typeof mark === "string";
-  return typeof cell === "string" && isMark && isList(changes, isChange) && isList(moved, Array.isArray);
+function isEncodedCell(value: unknown): value is EncodedCell {
+  const [cell, hash, changes, encodedControls = []] = Array.isArray(value) ? (value as unknown[]) : [];
+  const isList = (list: unknown, isItem: (item: unknown) => boolean): boolean =>
+    Array.isArray(list) && list.every(isItem);
+  const isHash = hash === null || typeof hash === "string";
+  return typeof cell === "string" && isHash && isList(changes, isDiffHunk) && isList(encodedControls, Array.isArray);
 }
 
 /** Checks only the shape. The kernel validates the changes when it applies them. */
-function isSentRun(value: unknown): value is SentRun {
+function isSharedRun(value: unknown): value is SentRun {
   const { output, place = 0, changes, at = 0, checksum } = isObject(value) ? value : {};
   const hasChanges = Array.isArray(changes) && changes.every(isObject);
   return (
@@ -157,43 +170,56 @@ function isSentRun(value: unknown): value is SentRun {
   );
 }
 
-async function contentOf(address: LinkAddress): Promise<Omit<Sent, "cells"> & { readonly cells: PackedCell[] }> {
+async function decodePayload(address: LinkAddress): Promise<Omit<Sent, "cells"> & { readonly cells: EncodedCell[] }> {
   if (!["1", "2", "3", linkForm].includes(address.version))
     throw new Error("it was made by a newer version of the course");
-  const damaged = new Error("part of it is missing or damaged");
-  const json: unknown = await unpacked(address.letters)
+  const damagedError = new Error("part of it is missing or damaged");
+  const json: unknown = await decompress(address.letters)
     .then((text) => JSON.parse(text) as unknown)
-    .catch(() => Promise.reject(damaged));
+    .catch(() => Promise.reject(damagedError));
   // Format 1 holds a single cell, whose id is in the fragment.
   const content = address.version === "1" && Array.isArray(json) ? { cells: [[address.cell, ...json]] } : json;
   const { cells, isAlone, title, run } = (isObject(content) ? content : {}) as { readonly [field: string]: unknown };
-  if (!Array.isArray(cells) || cells.length === 0 || !cells.every(isPackedCell)) throw damaged;
-  if ((run !== undefined && !isSentRun(run)) || (title !== undefined && typeof title !== "string")) throw damaged;
+  if (!Array.isArray(cells) || cells.length === 0 || !cells.every(isEncodedCell)) throw damagedError;
+  if ((run !== undefined && !isSharedRun(run)) || (title !== undefined && typeof title !== "string"))
+    throw damagedError;
   return { cells, isAlone: isAlone === true || undefined, title, run };
 }
 
-/** @param texts the current and earlier sources of the course's cell, current first */
-function readCell([cell, mark, changes, moved = []]: PackedCell, texts: readonly string[]): [SentCell, boolean] {
-  const base = mark === "" ? "" : texts.find((text) => mark === null || markOf(text) === mark);
-  const original = mark === "" ? "" : (texts[0] ?? "");
+/**
+ * Decodes a cell, and reports whether its diff applied.
+ * @param sources the current and earlier sources of the course's cell, current first
+ */
+function decodeCell(
+  [cell, hash, changes, encodedControls = []]: EncodedCell,
+  sources: readonly string[],
+): [SentCell, boolean] {
+  const base = hash === "" ? "" : sources.find((text) => hash === null || shortHashOf(text) === hash);
+  const original = hash === "" ? "" : (sources[0] ?? "");
   if (base === undefined) {
-    const source = changes.map(([, , written]) => written.join("\n")).join("\n…\n");
+    const source = changes.map(([, , newLines]) => newLines.join("\n")).join("\n…\n");
     return [{ cell, original, source, controls: [] }, false];
   }
-  const controls = moved.map(([control, label, initial, value]) => ({ control, label, initial, value }) as JsonObject);
+  const controls = encodedControls.map(
+    ([control, label, initial, value]) => ({ control, label, initial, value }) as JsonObject,
+  );
   // Apply the hunks in reverse, so that earlier line numbers stay valid.
   let lines = linesOf(base);
-  for (const [from, to, written] of changes.toReversed()) lines = lines.toSpliced(from, to - from, ...written);
+  for (const [from, to, newLines] of changes.toReversed()) lines = lines.toSpliced(from, to - from, ...newLines);
   return [{ cell, original, source: lines.join("\n"), controls }, true];
 }
 
 /**
  * Decodes a link.
- * @param textsOf the current and earlier sources of a course's cell, current first; empty for an unknown cell
+ * @param sourcesOf the current and earlier sources of a course's cell, current first; empty for an unknown cell
  * @throws Error that says why the link cannot be read
  */
-export async function readLink(address: LinkAddress, textsOf: (cell: string) => readonly string[]): Promise<Linked> {
-  const { cells, ...others } = await contentOf(address);
-  const read = cells.map((cell) => readCell(cell, textsOf(cell[0])));
-  return { ...others, cells: read.map(([cell]) => cell), isWhole: read.every(([, fits]) => fits) };
+export async function readLink(address: LinkAddress, sourcesOf: (cell: string) => readonly string[]): Promise<Linked> {
+  const { cells, ...others } = await decodePayload(address);
+  const decodedCells = cells.map((cell) => decodeCell(cell, sourcesOf(cell[0])));
+  return {
+    ...others,
+    cells: decodedCells.map(([cell]) => cell),
+    isWhole: decodedCells.every(([, applies]) => applies),
+  };
 }

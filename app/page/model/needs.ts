@@ -1,27 +1,27 @@
 /** Chapters' prerequisites: the transitive closure, and the transitive reduction for display. */
 
-interface Needing {
+interface ChapterNode {
   readonly id: string;
   readonly prerequisites: readonly string[];
 }
 
 /** All direct and indirect prerequisites of `id`, excluding itself. An unknown chapter has none. */
-export function allNeeds(id: string, chapters: readonly Needing[]): ReadonlySet<string> {
-  const found = new Set<string>();
-  const visit = (one: string): void => {
-    for (const need of chapters.find((chapter) => chapter.id === one)?.prerequisites ?? []) {
-      if (found.has(need)) continue;
-      found.add(need);
-      visit(need);
+export function allNeeds(id: string, chapters: readonly ChapterNode[]): ReadonlySet<string> {
+  const visited = new Set<string>();
+  const visit = (chapterId: string): void => {
+    for (const prerequisite of chapters.find((chapter) => chapter.id === chapterId)?.prerequisites ?? []) {
+      if (visited.has(prerequisite)) continue;
+      visited.add(prerequisite);
+      visit(prerequisite);
     }
   };
   visit(id);
-  found.delete(id);
-  return found;
+  visited.delete(id);
+  return visited;
 }
 
 /** The prerequisites of `chapter` that none of its other prerequisites needs, in their order. */
-export function nearestNeeds(chapter: Needing, chapters: readonly Needing[]): readonly string[] {
-  const implied = new Set(chapter.prerequisites.flatMap((need) => [...allNeeds(need, chapters)]));
-  return chapter.prerequisites.filter((need) => !implied.has(need));
+export function nearestNeeds(chapter: ChapterNode, chapters: readonly ChapterNode[]): readonly string[] {
+  const implied = new Set(chapter.prerequisites.flatMap((prerequisite) => [...allNeeds(prerequisite, chapters)]));
+  return chapter.prerequisites.filter((prerequisite) => !implied.has(prerequisite));
 }

@@ -15,12 +15,12 @@ export function cellOf(notebook: Notebook, id: string): Cell | undefined {
 
 /** The notebook with one cell changed; the same object when the cell is gone or nothing changed. */
 export function change(notebook: Notebook, id: string, patch: Partial<Omit<Cell, "id">>): Notebook {
-  const at = indexOf(notebook, id);
-  const old = notebook.cells[at];
-  if (old === undefined) return notebook;
-  const next = { ...old, ...patch };
-  if ((Object.keys(patch) as (keyof typeof patch)[]).every((key) => old[key] === next[key])) return notebook;
-  return { ...notebook, cells: notebook.cells.with(at, next) };
+  const index = indexOf(notebook, id);
+  const oldCell = notebook.cells[index];
+  if (oldCell === undefined) return notebook;
+  const next = { ...oldCell, ...patch };
+  if ((Object.keys(patch) as (keyof typeof patch)[]).every((key) => oldCell[key] === next[key])) return notebook;
+  return { ...notebook, cells: notebook.cells.with(index, next) };
 }
 
 export function setSource(notebook: Notebook, id: string, source: string): Notebook {
@@ -44,13 +44,13 @@ export function clearOutputs(notebook: Notebook): Notebook {
 
 /** Puts cells at a position (0 to the number of cells); ids already taken get a number. */
 export function insertAt(notebook: Notebook, position: number, cells: readonly Cell[]): Notebook {
-  const taken = new Set(notebook.cells.map((cell) => cell.id));
-  const fresh = cells.map((cell) => {
-    const id = unused(cell.id, taken);
-    taken.add(id);
+  const usedIds = new Set(notebook.cells.map((cell) => cell.id));
+  const newCells = cells.map((cell) => {
+    const id = unused(cell.id, usedIds);
+    usedIds.add(id);
     return id === cell.id ? cell : { ...cell, id };
   });
-  return { ...notebook, cells: notebook.cells.toSpliced(position, 0, ...fresh) };
+  return { ...notebook, cells: notebook.cells.toSpliced(position, 0, ...newCells) };
 }
 
 export function remove(notebook: Notebook, id: string): Notebook {
@@ -66,7 +66,7 @@ export function moveBy(notebook: Notebook, id: string, step: -1 | 1): Notebook {
   return { ...notebook, cells: notebook.cells.toSpliced(from, 1).toSpliced(to, 0, cell) };
 }
 
-/** Code becomes text or the other way; outputs belong to code only. */
+/** Changes a cell between code and text, and clears its outputs. */
 export function changeKind(notebook: Notebook, id: string, kind: CellKind): Notebook {
   const cell = cellOf(notebook, id);
   if (cell === undefined || cell.kind === kind) return notebook;
@@ -90,15 +90,15 @@ export function splitAt(notebook: Notebook, id: string, offset: number): Noteboo
 /** A snapshot for undo: the cells, their order and their kinds. */
 export type Shape = readonly Cell[];
 
-/** The cells of `shape` in its order, with the text and outputs that those still present have now. */
-export function restore(notebook: Notebook, shape: Shape): Notebook {
-  const now = new Map(notebook.cells.map((cell) => [cell.id, cell]));
+/** Restores a snapshot's cells and order. Cells that still exist keep their current text and outputs. */
+export function restore(notebook: Notebook, snapshot: Shape): Notebook {
+  const currentCells = new Map(notebook.cells.map((cell) => [cell.id, cell]));
   return {
     ...notebook,
-    cells: shape.map((old) => {
-      const current = now.get(old.id);
-      if (current === undefined) return old;
-      return current.kind === old.kind ? current : { ...old, source: current.source };
+    cells: snapshot.map((oldCell) => {
+      const current = currentCells.get(oldCell.id);
+      if (current === undefined) return oldCell;
+      return current.kind === oldCell.kind ? current : { ...oldCell, source: current.source };
     }),
   };
 }

@@ -9,7 +9,7 @@ import { questionOf, type Question } from "../../notebook/prediction";
 const beginsSection = (cell: Cell): boolean => cell.kind === "markdown" && /^\s*#{1,3}\s/.test(cell.source);
 
 /** Whether a text ends with a question that the result of the next cell answers. */
-const asksInPassing = (cell: Cell, next: Cell | undefined): boolean =>
+const endsWithQuestion = (cell: Cell, next: Cell | undefined): boolean =>
   cell.kind === "markdown" &&
   cell.source.trimEnd().endsWith("?") &&
   next !== undefined &&
@@ -19,24 +19,25 @@ const asksInPassing = (cell: Cell, next: Cell | undefined): boolean =>
 
 /**
  * Maps each hidden cell's id to the id of the question that hides it. A heading or exercise ends the hidden range.
- * @param isOpen whether a question is still unanswered
- * @param pauses whether a text that ends with a question also hides what follows, as in presentation mode
+ * @param isUnanswered whether a question is still unanswered
+ * @param pausesAfter whether a text that ends with a question also hides what follows, as in presentation mode
  */
 export function heldBack(
   cells: readonly Cell[],
-  isOpen: (question: Question) => boolean,
-  pauses: (text: Cell) => boolean = () => false,
+  isUnanswered: (question: Question) => boolean,
+  pausesAfter: (text: Cell) => boolean = () => false,
 ): ReadonlyMap<string, string> {
-  const held = new Map<string, string>();
-  let holder: string | null = null;
-  for (const [at, cell] of cells.entries()) {
-    if (beginsSection(cell) || exerciseOf(cell) !== null) holder = null;
-    if (holder !== null) {
-      held.set(cell.id, holder);
+  const hiddenBy = new Map<string, string>();
+  let questionCellId: string | null = null;
+  for (const [index, cell] of cells.entries()) {
+    if (beginsSection(cell) || exerciseOf(cell) !== null) questionCellId = null;
+    if (questionCellId !== null) {
+      hiddenBy.set(cell.id, questionCellId);
       continue;
     }
     const question = questionOf(cell);
-    if (question === null ? asksInPassing(cell, cells[at + 1]) && pauses(cell) : isOpen(question)) holder = cell.id;
+    if (question === null ? endsWithQuestion(cell, cells[index + 1]) && pausesAfter(cell) : isUnanswered(question))
+      questionCellId = cell.id;
   }
-  return held;
+  return hiddenBy;
 }

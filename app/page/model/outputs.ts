@@ -1,5 +1,5 @@
 /**
- * How a cell's outputs grow with the kernel's messages: text of one stream is joined, a display with an id can be
+ * Applies kernel messages to a cell's outputs: text of one stream is joined, a display with an id can be
  * updated later from any cell, and a clearing may wait for the next output so that an animation does not flicker.
  */
 import type { Notebook, Output } from "../../notebook/notebook";
@@ -15,13 +15,13 @@ export interface OutputState {
 
 export const noOutputs: OutputState = { outputs: [], clearBeforeNext: false };
 
-/** A kernel message's type and content, as far as outputs care. */
+/** The fields of a kernel message that outputs are built from. */
 export interface OutputMessage {
   readonly type: string;
   readonly content: unknown;
 }
 
-function transientId(content: JsonObject): string | undefined {
+function displayIdOf(content: JsonObject): string | undefined {
   const transient = content["transient"];
   const id = isObject(transient) ? transient["display_id"] : undefined;
   return typeof id === "string" ? id : undefined;
@@ -33,7 +33,7 @@ function toOutput(type: string, content: JsonObject): Output | null {
     case "stream":
       return { kind: "stream", name: joined(content["name"]) || "stdout", text: joined(content["text"]) };
     case "display_data": {
-      const displayId = transientId(content);
+      const displayId = displayIdOf(content);
       return {
         kind: "display",
         data: readBundle(content["data"]),
@@ -84,7 +84,7 @@ export function receive(state: OutputState, message: OutputMessage): OutputState
 /** Replaces the content of every display with the message's id, wherever in the notebook it stands. */
 export function updateDisplay(notebook: Notebook, message: OutputMessage): Notebook {
   const content = isObject(message.content) ? message.content : {};
-  const id = transientId(content);
+  const id = displayIdOf(content);
   if (id === undefined) return notebook;
   const data = readBundle(content["data"]);
   const metadata = isObject(content["metadata"]) ? content["metadata"] : {};

@@ -4,19 +4,20 @@ export interface Predicted {
   readonly prediction: string;
   /** In per cent. */
   readonly confidence: number;
+  /** The reader's reason for the prediction. */
   readonly because: string;
 }
 
-const text = String.raw`"(?:[^"\\\n]|\\.)*"`;
-const constant = (name: keyof Predicted): RegExp =>
+const stringLiteralPattern = String.raw`"(?:[^"\\\n]|\\.)*"`;
+const constantPattern = (name: keyof Predicted): RegExp =>
   new RegExp(
-    String.raw`^(export const ${name}\b[^=\n]*=\s*)(${name === "confidence" ? "[\\d.]+" : text})(?=;?\s*$)`,
+    String.raw`^(export const ${name}\b[^=\n]*=\s*)(${name === "confidence" ? "[\\d.]+" : stringLiteralPattern})(?=;?\s*$)`,
     "m",
   );
 
 /** Parses the three constants. Returns null if one is not a plain literal: such a file needs the editor. */
-export function predictedIn(file: string): Predicted | null {
-  const valueOf = (name: keyof Predicted): unknown => JSON.parse(constant(name).exec(file)?.[2] ?? "");
+export function predictedIn(source: string): Predicted | null {
+  const valueOf = (name: keyof Predicted): unknown => JSON.parse(constantPattern(name).exec(source)?.[2] ?? "");
   try {
     return {
       prediction: valueOf("prediction"),
@@ -29,10 +30,10 @@ export function predictedIn(file: string): Predicted | null {
 }
 
 /** The file with one value replaced. All else in it stays. */
-export const withPredicted = (file: string, name: keyof Predicted, value: string | number): string =>
-  file.replace(constant(name), (_all, head: string) => head + JSON.stringify(value));
+export const withPredicted = (source: string, name: keyof Predicted, value: string | number): string =>
+  source.replace(constantPattern(name), (_all, head: string) => head + JSON.stringify(value));
 
-/** The task without what the buttons say: the list of choices, and how to fill in the file. */
+/** The task's text for a page that shows the choices as buttons: without their list and the editing instructions. */
 export const taskForButtons = (task: string): string =>
   task
     .split("\n\n")

@@ -15,46 +15,48 @@ export interface Subject {
   readonly notebooks: readonly Answered[];
 }
 
-/** The short answers under their subjects; then each chapter, whose subject is its title. */
+/** Groups short answers (brief notebooks on one question) by subject. Each chapter is a subject of its own. */
 export function questionsBySubject(entries: readonly Findable[]): { shortAnswers: Subject[]; chapters: Subject[] } {
-  const asked = entries.filter(({ question }) => question !== undefined);
-  const answered = (main: Findable): Answered => ({
+  const questionEntries = entries.filter(({ question }) => question !== undefined);
+  const notebookQuestionsOf = (main: Findable): Answered => ({
     main,
-    others: asked.filter((other) => other.chapter === main.chapter && other !== main),
+    others: questionEntries.filter((other) => other.chapter === main.chapter && other !== main),
   });
-  const titles = asked.filter((entry, at) => entry.kind === "question" && asked[at - 1]?.chapter !== entry.chapter);
+  const mainQuestions = questionEntries.filter(
+    (entry, index) => entry.kind === "question" && questionEntries[index - 1]?.chapter !== entry.chapter,
+  );
   const shortAnswers = subjects.map((title) => ({
     title,
-    notebooks: titles.filter(({ subject }) => subject === title).map(answered),
+    notebooks: mainQuestions.filter(({ subject }) => subject === title).map(notebookQuestionsOf),
   }));
   const chapters = entries.filter(({ kind, chapter }) => kind === "chapter" && isNumbered(chapter));
   return {
     shortAnswers: shortAnswers.filter(({ notebooks }) => notebooks.length > 0),
     chapters: chapters.map((entry) => ({
       title: entry.name,
-      notebooks: [answered({ ...entry, question: entry.detail || entry.name })],
+      notebooks: [notebookQuestionsOf({ ...entry, question: entry.detail || entry.name })],
     })),
   };
 }
 
-export const countOf = (all: readonly Subject[]): number =>
-  all.flatMap(({ notebooks }) => notebooks).reduce((sum, { others }) => sum + 1 + others.length, 0);
+export const countOf = (groups: readonly Subject[]): number =>
+  groups.flatMap(({ notebooks }) => notebooks).reduce((sum, { others }) => sum + 1 + others.length, 0);
 
 /**
  * Filters the questions: each typed word must be a prefix of a word in the question or its subject. The notebook's main
  * question stays as a heading.
  */
-export function matching(all: readonly Subject[], query: string): readonly Subject[] {
+export function matching(groups: readonly Subject[], query: string): readonly Subject[] {
   // So that "retry" finds "retries".
-  const wanted = slug(query)
+  const prefixes = slug(query)
     .split("-")
     .map((word) => word.replace(/(?<=...)(?:ies|y|s)$/, ""));
-  return all.flatMap(({ title, notebooks }) => {
+  return groups.flatMap(({ title, notebooks }) => {
     const matches = ({ question }: Findable): boolean =>
-      wanted.every((word) => `-${slug(`${title} ${question}`)}`.includes(`-${word}`));
-    const found = notebooks
+      prefixes.every((word) => `-${slug(`${title} ${question}`)}`.includes(`-${word}`));
+    const matchingNotebooks = notebooks
       .map(({ main, others }) => ({ main, others: others.filter(matches) }))
       .filter(({ main, others }) => others.length > 0 || matches(main));
-    return found.length === 0 ? [] : [{ title, notebooks: found }];
+    return matchingNotebooks.length === 0 ? [] : [{ title, notebooks: matchingNotebooks }];
   });
 }

@@ -33,38 +33,38 @@ export type QueueEvent =
   | { readonly kind: "next" }
   /** An error drops the waiting jobs with the same `isRedraw`. An aborted or lost run drops all. */
   | { readonly kind: "end"; readonly outcome: "ok" | "error" | "aborted" | "lost" }
-  /** The running job has to begin again. */
+  /** Puts the running job back at the front of the queue, because a control has a newer value. */
   | { readonly kind: "supersede" }
   | { readonly kind: "cancel" };
 
-function added(waiting: readonly Job[], event: Extract<QueueEvent, { kind: "add" }>): readonly Job[] {
-  const { ids, isRedraw, beforehand } = event;
+function addJobs(waiting: readonly Job[], event: Extract<QueueEvent, { kind: "add" }>): readonly Job[] {
+  const { ids, isRedraw, beforehand: preamble } = event;
   const jobs = [...waiting];
   for (const id of ids) {
     const isFirst = jobs.length === waiting.length;
-    const waits = jobs.some((job) => job.id === id && job.isRedraw === isRedraw);
-    // Asking twice adds nothing, but a redraw has to come after its control's cell.
-    if (!waits || (isRedraw && !isFirst)) jobs.push({ id, isRedraw, beforehand: isFirst ? beforehand : nothing });
+    const isQueued = jobs.some((job) => job.id === id && job.isRedraw === isRedraw);
+    // A cell that is already queued is skipped, except in a redraw, where it must run again after the control's cell.
+    if (!isQueued || (isRedraw && !isFirst)) jobs.push({ id, isRedraw, beforehand: isFirst ? preamble : nothing });
   }
   return jobs;
 }
 
 export function queueAfter(queue: Queue, event: QueueEvent): Queue {
-  const { running, waiting, ended } = queue;
-  if (event.kind === "add") return { ...queue, waiting: added(waiting, event) };
+  const { running, waiting, ended: finishedIds } = queue;
+  if (event.kind === "add") return { ...queue, waiting: addJobs(waiting, event) };
   if (event.kind === "cancel") return { ...queue, waiting: [] };
   if (event.kind === "next") {
-    return waiting.length === 0 ? emptyQueue : { running: waiting[0]!, waiting: waiting.slice(1), ended };
+    return waiting.length === 0 ? emptyQueue : { running: waiting[0]!, waiting: waiting.slice(1), ended: finishedIds };
   }
   if (running === null) return queue;
-  if (event.kind === "supersede") return { running: null, waiting: [running, ...waiting], ended };
+  if (event.kind === "supersede") return { running: null, waiting: [running, ...waiting], ended: finishedIds };
   const { outcome } = event;
   return {
     running: null,
     waiting: waiting.filter(
       ({ isRedraw }) => outcome === "ok" || (outcome === "error" && isRedraw !== running.isRedraw),
     ),
-    ended: running.isRedraw ? ended : [...ended, running.id],
+    ended: running.isRedraw ? finishedIds : [...finishedIds, running.id],
   };
 }
 
@@ -74,7 +74,7 @@ export interface Batch {
   readonly ended: number;
 }
 
-export function batchOf({ running, waiting, ended }: Queue): Batch | null {
-  const ids = [...ended, ...[running, ...waiting].flatMap((job) => (job?.isRedraw === false ? [job.id] : []))];
-  return ids.length === 0 ? null : { ids, ended: ended.length };
+export function batchOf({ running, waiting, ended: finishedIds }: Queue): Batch | null {
+  const ids = [...finishedIds, ...[running, ...waiting].flatMap((job) => (job?.isRedraw === false ? [job.id] : []))];
+  return ids.length === 0 ? null : { ids, ended: finishedIds.length };
 }

@@ -13,7 +13,7 @@ export interface Report {
 }
 
 /** Longer output is truncated; its beginning is enough to identify it. */
-const resultLengthMax = 2000;
+const maxResultLength = 2000;
 
 export function resultText(outputs: readonly Output[]): string {
   const texts = outputs.map((output) => {
@@ -21,17 +21,19 @@ export function resultText(outputs: readonly Output[]): string {
     return output.kind === "stream" ? output.text : (textOf(output.data) ?? "");
   });
   const text = stripAnsi(texts.join("\n")).trim();
-  return text.length > resultLengthMax ? `${text.slice(0, resultLengthMax)} …` : text;
+  return text.length > maxResultLength ? `${text.slice(0, maxResultLength)} …` : text;
 }
 
 /** Wraps text in a Markdown code fence longer than any run of backticks in it. */
-function fenced(text: string): string {
+function wrapInFence(text: string): string {
   const fence = "`".repeat(Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
   return `${fence}\n${text.trimEnd()}\n${fence}`;
 }
 
-export function reportText({ words, facts, blocks }: Report): string {
-  const head = Object.entries(facts).map(([name, value]) => `${name}: ${value}`);
-  const shown = Object.entries(blocks).flatMap(([title, text]) => (text === "" ? [] : [`${title}:\n${fenced(text)}`]));
-  return [words.trim(), head.join("\n"), ...shown].filter((part) => part !== "").join("\n\n");
+export function reportText({ words: description, facts, blocks }: Report): string {
+  const factLines = Object.entries(facts).map(([name, value]) => `${name}: ${value}`);
+  const blockTexts = Object.entries(blocks).flatMap(([title, text]) =>
+    text === "" ? [] : [`${title}:\n${wrapInFence(text)}`],
+  );
+  return [description.trim(), factLines.join("\n"), ...blockTexts].filter((part) => part !== "").join("\n\n");
 }

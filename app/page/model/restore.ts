@@ -1,4 +1,4 @@
-/** Brings a cell, a section or a whole chapter back to the course's text. */
+/** Computes the notebook in which a cell, a section or the whole chapter is reset to the course's version. */
 import type { Cell, Notebook } from "../../notebook/notebook";
 
 export type Extent = "cell" | "section" | "chapter";
@@ -6,54 +6,57 @@ export type Extent = "cell" | "section" | "chapter";
 const beginsSection = (cell: Cell): boolean => cell.kind === "markdown" && /^\s*#{1,2}\s/.test(cell.source);
 
 /** Maps each cell to the id of its section's first cell. Cells that the reader added belong to the section above. */
-function sectionsOf(cells: readonly Cell[], course: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+function sectionsOf(cells: readonly Cell[], courseSections: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const sections = new Map<string, string>();
-  let here = course.values().next().value ?? "";
+  let sectionId = courseSections.values().next().value ?? "";
   for (const { id } of cells) {
-    here = course.get(id) ?? here;
-    sections.set(id, here);
+    sectionId = courseSections.get(id) ?? sectionId;
+    sections.set(id, sectionId);
   }
   return sections;
 }
 
 function sectionsOfCourse(cells: readonly Cell[]): ReadonlyMap<string, string> {
   const sections = new Map<string, string>();
-  let here = cells[0]?.id ?? "";
+  let sectionId = cells[0]?.id ?? "";
   for (const cell of cells) {
-    if (beginsSection(cell)) here = cell.id;
-    sections.set(cell.id, here);
+    if (beginsSection(cell)) sectionId = cell.id;
+    sections.set(cell.id, sectionId);
   }
   return sections;
 }
 
-function restoredSection(mine: readonly Cell[], original: readonly Cell[], id: string): readonly Cell[] {
-  const course = sectionsOfCourse(original);
-  const present = sectionsOf(mine, course);
-  const section = present.get(id);
-  const isHere = (cell: Cell): boolean => present.get(cell.id) === section;
-  const at = mine.findIndex(isHere);
-  const rest = mine.filter((cell) => !isHere(cell));
-  return rest.toSpliced(at, 0, ...original.filter((cell) => course.get(cell.id) === section));
+function restoreSection(current: readonly Cell[], original: readonly Cell[], id: string): readonly Cell[] {
+  const courseSections = sectionsOfCourse(original);
+  const currentSections = sectionsOf(current, courseSections);
+  const section = currentSections.get(id);
+  const isInSection = (cell: Cell): boolean => currentSections.get(cell.id) === section;
+  const index = current.findIndex(isInSection);
+  const rest = current.filter((cell) => !isInSection(cell));
+  return rest.toSpliced(index, 0, ...original.filter((cell) => courseSections.get(cell.id) === section));
 }
 
 /**
- * @param id the cell, or one in the section
- * @returns null when it is as in the course already, or when the course has no such cell
+ * @param id the id of the cell, or of any cell in the section
+ * @returns null if nothing differs from the course's version, or if the course has no such cell
  */
-export function restored(mine: Notebook, original: Notebook, extent: Extent, id: string): Notebook | null {
-  if (extent === "chapter") return sameText(mine.cells, original.cells) ? null : original;
+export function restored(current: Notebook, original: Notebook, extent: Extent, id: string): Notebook | null {
+  if (extent === "chapter") return haveSameContent(current.cells, original.cells) ? null : original;
   if (extent === "section") {
-    const cells = restoredSection(mine.cells, original.cells, id);
-    return sameText(mine.cells, cells) ? null : { ...mine, cells };
+    const cells = restoreSection(current.cells, original.cells, id);
+    return haveSameContent(current.cells, cells) ? null : { ...current, cells };
   }
-  const [at, cell] = [mine.cells.findIndex((one) => one.id === id), original.cells.find((one) => one.id === id)];
-  if (cell === undefined || at < 0 || sameText([mine.cells[at]!], [cell])) return null;
-  return { ...mine, cells: mine.cells.with(at, cell) };
+  const [index, cell] = [
+    current.cells.findIndex((candidate) => candidate.id === id),
+    original.cells.find((candidate) => candidate.id === id),
+  ];
+  if (cell === undefined || index < 0 || haveSameContent([current.cells[index]!], [cell])) return null;
+  return { ...current, cells: current.cells.with(index, cell) };
 }
 
 /** Whether the cells have the same sources and outputs, ignoring execution counts. */
-function sameText(left: readonly Cell[], right: readonly Cell[]): boolean {
-  const shown = (cells: readonly Cell[]): string =>
+function haveSameContent(left: readonly Cell[], right: readonly Cell[]): boolean {
+  const serialize = (cells: readonly Cell[]): string =>
     JSON.stringify(cells.map(({ id, kind, source, outputs }) => [id, kind, source, outputs]));
-  return shown(left) === shown(right);
+  return serialize(left) === serialize(right);
 }

@@ -8,38 +8,41 @@ const { window, document } = parseHTML(
 // Properties that the stub DOM lacks.
 Object.assign(document, { cookie: "", compatMode: "CSS1Compat" });
 
-const nothing = (): void => {};
+const noop = (): void => {};
 
-class NoObserver {
-  observe = nothing;
-  unobserve = nothing;
-  disconnect = nothing;
+class StubObserver {
+  observe = noop;
+  unobserve = noop;
+  disconnect = noop;
 }
 
-class NoChannel {
-  addEventListener = nothing;
-  close = nothing;
+class StubChannel {
+  addEventListener = noop;
+  close = noop;
 }
 
-const browser = {
+const browserGlobals = {
   window: globalThis,
   document,
   location: new URL("http://course.invalid/"),
-  localStorage: { getItem: () => null, setItem: nothing, removeItem: nothing },
-  matchMedia: () => ({ matches: false, addEventListener: nothing }),
-  addEventListener: nothing,
-  removeEventListener: nothing,
-  IntersectionObserver: NoObserver,
-  ResizeObserver: NoObserver,
-  BroadcastChannel: NoChannel,
-  // Ids in the course are words and dashes; any other character is written as its number.
-  CSS: { escape: (text: string) => text.replaceAll(/[^\w-]|^\d/g, (one) => `\\${one.codePointAt(0)!.toString(16)} `) },
+  localStorage: { getItem: () => null, setItem: noop, removeItem: noop },
+  matchMedia: () => ({ matches: false, addEventListener: noop }),
+  addEventListener: noop,
+  removeEventListener: noop,
+  IntersectionObserver: StubObserver,
+  ResizeObserver: StubObserver,
+  BroadcastChannel: StubChannel,
+  // A minimal `CSS.escape`: anything but word characters and dashes, and a leading digit, becomes a hex escape.
+  CSS: {
+    escape: (text: string) =>
+      text.replaceAll(/[^\w-]|^\d/g, (character) => `\\${character.codePointAt(0)!.toString(16)} `),
+  },
   Element: window.Element,
   HTMLElement: window.HTMLElement,
   Node: window.Node,
   navigator: { userAgent: "", platform: "" },
 };
 // Newer versions of Node have some of these, which cannot be replaced by assignment.
-for (const [name, value] of Object.entries(browser)) {
+for (const [name, value] of Object.entries(browserGlobals)) {
   Object.defineProperty(globalThis, name, { value, configurable: true, writable: true });
 }

@@ -1,11 +1,10 @@
 /**
- * A chapter as HTML that can be read at once: text, outputs and drawings, before any script has run and without one. It
- * is made of the page's own components, so that the page's script can take it over without anything moving
- * (../start.ts). What follows a prediction that was not made is in a closed `<details>`. The server sends it
- * (app/server/chapter-pages.ts). A static site writes one file for each chapter, beside the other files of
- * app/dist/page: `15-raft-log.html` holds `await chapterPage(index, known, notebook)`, where `index` is the text of
- * that folder's index.html, `known.map` the course without anybody's progress, `known.predictions` empty, and
- * `known.exercises` the stubs. Use app/course/prerender.ts, which keeps this file's globals in a thread.
+ * Prerenders a chapter as HTML, so that its text, outputs and drawings can be read without scripts. It uses the page's
+ * own components, so the page's script can hydrate it without a layout shift (../start.ts). Cells after an unanswered
+ * prediction are in a closed `<details>`.
+ * The server renders these pages on request (app/server/chapter-pages.ts). A static site writes one file per chapter,
+ * with no progress or predictions, and with the stubs as answers.
+ * Call this module through app/course/prerender.ts, which confines its fake browser globals to a worker thread.
  */
 // oxlint-disable-next-line import/no-unassigned-import -- it makes the globals that the others need
 import "./browser";
@@ -30,11 +29,11 @@ const openKernel = (): ChapterKernel =>
 
 renderIn({ base: "", frameAddress: "", openKernel, safeProse, harmlessHtml, safeSvg });
 
-const escape = (text: string): string =>
+const escapeHtml = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
 
 /** Serializes shadow roots as declarative shadow DOM. */
-function writeShadows(root: HTMLElement): void {
+function serializeShadowRoots(root: HTMLElement): void {
   for (const host of root.querySelectorAll<HTMLElement>(".shadow-output")) {
     if (host.shadowRoot === null) continue;
     const template = document.createElement("template");
@@ -45,27 +44,31 @@ function writeShadows(root: HTMLElement): void {
 }
 
 /** Fields left out of the cache key: reading times and positions, which do not affect the markup. */
-const unseen = new Set(["leftOff", "openedAt", "lastAt", "ran", "cell", "cells", "at"]);
-const pagesKept = 40;
+const ignoredFields = new Set(["leftOff", "openedAt", "lastAt", "ran", "cell", "cells", "at"]);
+const maxCachedPages = 40;
 /** An LRU cache of rendered markup, keyed by its input. */
-const made = new Map<string, string>();
+const markupCache = new Map<string, string>();
 
-function markupOf(known: KnownChapter, notebook: unknown): string | null {
-  const key = JSON.stringify(known, (name, value: unknown) => (unseen.has(name) ? undefined : value));
-  const markup = made.get(key) ?? (notebook === null ? null : write(known, notebook));
+function markupOf(hydrationData: KnownChapter, notebook: unknown): string | null {
+  const key = JSON.stringify(hydrationData, (name, value: unknown) => (ignoredFields.has(name) ? undefined : value));
+  const markup = markupCache.get(key) ?? (notebook === null ? null : renderMarkup(hydrationData, notebook));
   if (markup === null) return null;
-  made.delete(key);
-  made.set(key, markup);
-  const [oldest = ""] = made.keys();
-  if (made.size > pagesKept) made.delete(oldest);
+  markupCache.delete(key);
+  markupCache.set(key, markup);
+  const [oldestKey = ""] = markupCache.keys();
+  if (markupCache.size > maxCachedPages) markupCache.delete(oldestKey);
   return markup;
 }
 
 /** Renders the components to HTML, then unmounts them. */
-function write(known: KnownChapter, notebook: unknown): string {
-  learn(known);
-  const { chapter: id, map } = known;
-  const chapter = new OpenChapter(id, map.chapters.find((one) => one.id === id)?.path ?? `notebooks/${id}.ipynb`, true);
+function renderMarkup(hydrationData: KnownChapter, notebook: unknown): string {
+  learn(hydrationData);
+  const { chapter: id, map } = hydrationData;
+  const chapter = new OpenChapter(
+    id,
+    map.chapters.find((entry) => entry.id === id)?.path ?? `notebooks/${id}.ipynb`,
+    true,
+  );
   chapter.document.notebook.value = readNotebook(notebook);
   chapter.loading.value = "ready";
   prepared.chapter = chapter;
@@ -73,7 +76,7 @@ function write(known: KnownChapter, notebook: unknown): string {
   route.value = { view: "chapter", chapter: id, section: null, cell: null, text: null };
   const root = document.createElement("div");
   render(<App />, root);
-  writeShadows(root);
+  serializeShadowRoots(root);
   markFar([...root.querySelectorAll(".cells [data-cell]")]);
   const markup = root.innerHTML;
   render(null, root);
@@ -81,27 +84,31 @@ function write(known: KnownChapter, notebook: unknown): string {
 }
 
 /**
- * @param index the built index.html, into which the chapter is written
- * @param known the hydration data about the course and its reader
+ * @param indexHtml the built index.html, into which the chapter is written
+ * @param hydrationData the hydration data about the course and its reader
  * @param notebook the chapter's notebook as JSON; null to use only the cache
  * @returns null if `notebook` is null and the page is not cached
  */
-export async function chapterPage(index: string, known: KnownChapter, notebook: unknown): Promise<string | null> {
+export async function chapterPage(
+  indexHtml: string,
+  hydrationData: KnownChapter,
+  notebook: unknown,
+): Promise<string | null> {
   await loadMath();
-  const markup = markupOf(known, notebook);
+  const markup = markupOf(hydrationData, notebook);
   if (markup === null) return null;
-  const about = known.map.chapters.find(({ id }) => id === known.chapter);
-  const { title = known.chapter, question, description = question, progress } = about ?? {};
-  const place = progress?.cell ? ` data-place="${escape(progress.cell)}"` : "";
-  const data = JSON.stringify(known).replaceAll("<", "\\u003c");
-  const parts = {
-    '<html lang="en">': `<html lang="en" data-chapter="${escape(known.chapter)}"${place}>`,
-    "<title>distlab</title>": `<title>${escape(title)} · distlab</title>`,
+  const chapterEntry = hydrationData.map.chapters.find(({ id }) => id === hydrationData.chapter);
+  const { title = hydrationData.chapter, question, description = question, progress } = chapterEntry ?? {};
+  const positionAttribute = progress?.cell ? ` data-place="${escapeHtml(progress.cell)}"` : "";
+  const data = JSON.stringify(hydrationData).replaceAll("<", "\\u003c");
+  const replacements = {
+    '<html lang="en">': `<html lang="en" data-chapter="${escapeHtml(hydrationData.chapter)}"${positionAttribute}>`,
+    "<title>distlab</title>": `<title>${escapeHtml(title)} · distlab</title>`,
     '<div id="app"></div>': `<div id="app">${markup}</div><script type="application/json" id="known">${data}</script>`,
   };
-  let page = index;
-  for (const [mark, text] of Object.entries(parts)) page = page.replace(mark, () => text);
+  let page = indexHtml;
+  for (const [placeholder, text] of Object.entries(replacements)) page = page.replace(placeholder, () => text);
   return description
-    ? page.replace(/(name="description" content=")[^"]*/, (_, start) => `${start}${escape(description)}`)
+    ? page.replace(/(name="description" content=")[^"]*/, (_, start) => `${start}${escapeHtml(description)}`)
     : page;
 }

@@ -3,33 +3,33 @@
  * Everything else is left out until the browser renders it with the full sanitizer (../prose/safe.ts).
  */
 
-interface Allowed {
+interface Allowlist {
   readonly tags: ReadonlySet<string>;
   readonly attributes: ReadonlySet<string>;
 }
 
-const listed = (words: string): ReadonlySet<string> => new Set(words.split(" "));
+const setOfNames = (names: string): ReadonlySet<string> => new Set(names.split(" "));
 
-const html: Allowed = {
-  tags: listed(
+const proseAllowlist: Allowlist = {
+  tags: setOfNames(
     "a b blockquote br caption code dd del details div dl dt em h1 h2 h3 h4 h5 h6 hr i img kbd li ol p pre s section " +
       "small span strong sub summary sup table tbody td tfoot th thead tr u ul",
   ),
-  attributes: listed("align alt class colspan href id open rowspan scope src start title"),
+  attributes: setOfNames("align alt class colspan href id open rowspan scope src start title"),
 };
 
 /** Outputs may have inline styles, since they are shown in a shadow root. */
-const outputs: Allowed = {
-  tags: html.tags,
-  attributes: new Set([...html.attributes, "style"]),
+const outputAllowlist: Allowlist = {
+  tags: proseAllowlist.tags,
+  attributes: new Set([...proseAllowlist.attributes, "style"]),
 };
 
-const drawings: Allowed = {
-  tags: listed(
+const svgAllowlist: Allowlist = {
+  tags: setOfNames(
     "circle clippath defs desc ellipse g line lineargradient marker path polygon polyline rect stop style svg text " +
       "title tspan",
   ),
-  attributes: listed(
+  attributes: setOfNames(
     "aria-hidden aria-label aria-roledescription class clip-path cx cy d dominant-baseline dx dy fill fill-opacity " +
       "fill-rule font-family font-size font-style font-weight gradienttransform gradientunits height id marker-end " +
       "marker-start markerheight markerunits markerwidth offset opacity orient pointer-events points " +
@@ -39,43 +39,49 @@ const drawings: Allowed = {
   ),
 };
 
-const plainTag = /^<\/?([a-z][a-z0-9]*)((?:\s+[a-z][\w:-]*(?:="[^"<]*")?)*)\s*\/?>$/i;
+const plainTagPattern = /^<\/?([a-z][a-z0-9]*)((?:\s+[a-z][\w:-]*(?:="[^"<]*")?)*)\s*\/?>$/i;
 /** Allowed URLs: the web, mail, paths within the course, and inline images. */
-const address = /^(?:https?:|mailto:|data:image\/(?:png|jpeg|gif|webp);|#|[\w.%/-]+(?:[?#]|$))/i;
+const allowedUrlPattern = /^(?:https?:|mailto:|data:image\/(?:png|jpeg|gif|webp);|#|[\w.%/-]+(?:[?#]|$))/i;
 
-function isAllowed(name: string, value: string, { attributes }: Allowed): boolean {
+function isAllowed(name: string, value: string, { attributes }: Allowlist): boolean {
   if (!attributes.has(name)) return false;
-  if (name === "href" || name === "src") return address.test(value) && !value.startsWith("//");
-  if (name === "id") return value.startsWith("fn") || attributes === drawings.attributes;
+  if (name === "href" || name === "src") return allowedUrlPattern.test(value) && !value.startsWith("//");
+  if (name === "id") return value.startsWith("fn") || attributes === svgAllowlist.attributes;
   return !/url\(\s*["']?(?!#)/i.test(value);
 }
 
 /** Removes everything that begins with "<" and is not an allowed tag with allowed attributes. */
-function clean(markup: string, allowed: Allowed): string {
+function stripDisallowedTags(markup: string, allowlist: Allowlist): string {
   return markup.replace(/<(script|iframe|object|textarea|template)\b[^]*?<\/\1\s*>|<[^>]*(?:>|$)/gi, (tag) => {
-    const [, name = "", attributes = ""] = plainTag.exec(tag) ?? [];
-    if (!allowed.tags.has(name.toLowerCase())) return "";
-    const given = attributes.matchAll(/([a-z][\w:-]*)(?:="([^"]*)")?/gi);
-    return [...given].every(([, key = "", value = ""]) => isAllowed(key.toLowerCase(), value, allowed)) ? tag : "";
+    const [, name = "", attributes = ""] = plainTagPattern.exec(tag) ?? [];
+    if (!allowlist.tags.has(name.toLowerCase())) return "";
+    const attributeMatches = attributes.matchAll(/([a-z][\w:-]*)(?:="([^"]*)")?/gi);
+    return [...attributeMatches].every(([, key = "", value = ""]) => isAllowed(key.toLowerCase(), value, allowlist))
+      ? tag
+      : "";
   });
 }
 
-function parsed(markup: string): DocumentFragment {
+function parseFragment(markup: string): DocumentFragment {
   const template = document.createElement("template");
   template.innerHTML = markup;
   return template.content;
 }
 
-export const safeProse = (markup: string): DocumentFragment => parsed(clean(markup, html));
+export const safeProse = (markup: string): DocumentFragment =>
+  parseFragment(stripDisallowedTags(markup, proseAllowlist));
 
 /** Parses HTML, or returns null if sanitizing would change it. */
 export function harmlessHtml(markup: string): DocumentFragment | null {
-  return clean(markup, outputs) === markup ? parsed(markup) : null;
+  return stripDisallowedTags(markup, outputAllowlist) === markup ? parseFragment(markup) : null;
 }
 
 /** Parses SVG, or returns null if sanitizing would change it or it loads any resource. */
 export function safeSvg(markup: string): SVGSVGElement | null {
-  if (clean(markup, drawings) !== markup || /@import|@font-face|image-set|url\(\s*["']?(?!#)/i.test(markup))
+  if (
+    stripDisallowedTags(markup, svgAllowlist) !== markup ||
+    /@import|@font-face|image-set|url\(\s*["']?(?!#)/i.test(markup)
+  )
     return null;
-  return parsed(markup).querySelector("svg");
+  return parseFragment(markup).querySelector("svg");
 }

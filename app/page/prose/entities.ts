@@ -3,10 +3,10 @@
  * kB.
  */
 
-const place = document.createElement("textarea");
+const textarea = document.createElement("textarea");
 
-/** "&eacute;" → "é". A text area holds text only, whatever is put into it. */
+/** "&eacute;" → "é". This is safe for any input, because a `<textarea>` never parses its content as elements. */
 export function decodeHTMLStrict(text: string): string {
-  place.innerHTML = text;
-  return place.value;
+  textarea.innerHTML = text;
+  return textarea.value;
 }

@@ -1,4 +1,4 @@
-/** Prose: Markdown with tables, footnotes, formulas and a safe part of HTML, as elements to put into the page. */
+/** Renders a text cell's Markdown to DOM elements, with tables, footnotes, formulas and a safe subset of HTML. */
 import { highlightCode } from "@lezer/highlight";
 import { typescriptLanguage } from "@codemirror/lang-javascript";
 import Markdown, { type MarkdownIt } from "markdown-it";
@@ -12,48 +12,50 @@ import { mathRules, renderMath } from "./math";
 import { surroundings } from "../surroundings";
 import { isObject, type JsonObject } from "../../notebook/json";
 
-function makeMarkdown(): MarkdownIt {
+function createParser(): MarkdownIt {
   const markdown = new Markdown({ html: true, linkify: true, typographer: false });
   markdown.linkify.set({ fuzzyLink: false, fuzzyEmail: false });
   markdown.use(footnote).use(mathRules);
   return markdown;
 }
 
-let shared: MarkdownIt | null = null;
+let sharedParser: MarkdownIt | null = null;
 
 export interface ProseOptions {
   /** Keeps the footnotes of one cell apart from those of another. */
   readonly cellId: string;
   readonly attachments?: JsonObject;
-  /** The folder of the notebook: what links and images are relative to. */
+  /** The notebook's folder, against which relative image paths are resolved. */
   readonly folder: string;
+  /** The page's base URL. */
   readonly base: string;
 }
 
 /** Highlights a block of TypeScript with the editor's grammar. */
-function colourBlock(code: HTMLElement): void {
+function highlightBlock(code: HTMLElement): void {
   const text = code.textContent ?? "";
   const pieces = document.createDocumentFragment();
-  const put = (piece: string, classes: string): void => {
+  const appendToken = (piece: string, classes: string): void => {
     if (classes === "") return pieces.append(piece);
     const span = document.createElement("span");
     span.className = classes;
     span.textContent = piece;
     pieces.append(span);
   };
-  highlightCode(text, typescriptLanguage.parser.parse(text), codeColours, put, () => pieces.append("\n"));
+  highlightCode(text, typescriptLanguage.parser.parse(text), codeColours, appendToken, () => pieces.append("\n"));
   code.replaceChildren(pieces);
 }
 
-/** `attachment:plot.png` becomes the image that the cell carries. */
-function attached(source: string, attachments: JsonObject | undefined): string | null {
+/** Resolves `attachment:plot.png` to a data URL of the cell's attachment; null if there is no such image. */
+function attachmentDataUrl(source: string, attachments: JsonObject | undefined): string | null {
   const bundle = attachments?.[decodeURIComponent(source.slice("attachment:".length))];
   if (!isObject(bundle)) return null;
-  const found = Object.entries(bundle).find(([mime]) => /^image\/(png|jpeg|gif|webp)$/.test(mime));
-  return found === undefined ? null : `data:${found[0]};base64,${joined(found[1]).trim()}`;
+  const imageEntry = Object.entries(bundle).find(([mime]) => /^image\/(png|jpeg|gif|webp)$/.test(mime));
+  return imageEntry === undefined ? null : `data:${imageEntry[0]};base64,${joined(imageEntry[1]).trim()}`;
 }
 
-function mendLink(link: HTMLAnchorElement): void {
+/** Points links to notebooks at their chapter pages, and opens external links in a new tab. */
+function rewriteLink(link: HTMLAnchorElement): void {
   const target = link.getAttribute("href") ?? "";
   const chapter = /^(?:\.\/)?([a-z0-9-]+)\.ipynb(?:#(.*))?$/.exec(target);
   if (chapter !== null && hasPage(chapter[1]!)) {
@@ -67,43 +69,43 @@ function mendLink(link: HTMLAnchorElement): void {
 }
 
 /** Makes footnote links scroll without changing the URL fragment, which the router uses. */
-function jumpInside(link: HTMLAnchorElement, fragment: ParentNode): void {
+function setUpFootnoteLink(link: HTMLAnchorElement, fragment: ParentNode): void {
   const target = link.getAttribute("href")!.slice(1);
   if (!target.startsWith("fn")) return;
   link.addEventListener("click", (event) => {
     event.preventDefault();
-    const goal = (link.getRootNode() as ParentNode).querySelector?.(`[id="${CSS.escape(target)}"]`);
-    goal?.scrollIntoView({ block: "center" });
-    if (goal instanceof HTMLElement) {
-      goal.tabIndex = -1;
-      goal.focus({ preventScroll: true });
+    const targetElement = (link.getRootNode() as ParentNode).querySelector?.(`[id="${CSS.escape(target)}"]`);
+    targetElement?.scrollIntoView({ block: "center" });
+    if (targetElement instanceof HTMLElement) {
+      targetElement.tabIndex = -1;
+      targetElement.focus({ preventScroll: true });
     }
   });
-  const goal = fragment.querySelector(`[id="${CSS.escape(target)}"]`);
+  const targetElement = fragment.querySelector(`[id="${CSS.escape(target)}"]`);
   if (link.closest(".footnote-ref") !== null) link.setAttribute("aria-label", `Footnote ${link.textContent ?? ""}`);
   if (link.classList.contains("footnote-backref")) link.setAttribute("aria-label", "Back to the text");
-  if (goal === null) link.removeAttribute("href");
+  if (targetElement === null) link.removeAttribute("href");
 }
 
 /** Replaces an external image with a link, since loading it would reveal the reader to its host. */
-function linkInstead(image: HTMLImageElement, address: string): void {
+function replaceWithLink(image: HTMLImageElement, address: string): void {
   const link = document.createElement("a");
   link.href = address;
   link.textContent = image.alt === "" ? "External image, not loaded" : image.alt;
   image.replaceWith(link);
 }
 
-function mendImage(image: HTMLImageElement, options: ProseOptions): void {
+function rewriteImage(image: HTMLImageElement, options: ProseOptions): void {
   const source = image.getAttribute("src") ?? "";
-  if (/^https?:/i.test(source)) return linkInstead(image, source);
-  const inline = source.startsWith("attachment:") ? attached(source, options.attachments) : null;
-  if (inline !== null) image.src = inline;
+  if (/^https?:/i.test(source)) return replaceWithLink(image, source);
+  const dataUrl = source.startsWith("attachment:") ? attachmentDataUrl(source, options.attachments) : null;
+  if (dataUrl !== null) image.src = dataUrl;
   else if (!/^(?:[a-z]+:|\/|#)/i.test(source)) image.src = `${options.base}files/${options.folder}/${source}`;
   image.loading = "lazy";
   if (!image.hasAttribute("alt")) image.alt = "";
 }
 
-/** Wide tables scroll by themselves, not the page; a keyboard can reach them. */
+/** Wraps a table in a focusable scroll container, so that a wide table does not make the page scroll sideways. */
 function wrapTable(table: HTMLTableElement): void {
   const frame = document.createElement("div");
   frame.className = "table-frame";
@@ -114,25 +116,26 @@ function wrapTable(table: HTMLTableElement): void {
   frame.append(table);
 }
 
-const attachmentSource = /(!\[[^\]]*\]\()attachment:/g;
+const attachmentPattern = /(!\[[^\]]*\]\()attachment:/g;
 const attachmentPath = "./attachment%3A";
 
 export function renderProse(source: string, options: ProseOptions): DocumentFragment {
-  shared ??= makeMarkdown();
-  const text = source.replace(attachmentSource, `$1${attachmentPath}`);
-  const fragment = surroundings.safeProse(shared.render(text, { docId: options.cellId }));
+  sharedParser ??= createParser();
+  const text = source.replace(attachmentPattern, `$1${attachmentPath}`);
+  const fragment = surroundings.safeProse(sharedParser.render(text, { docId: options.cellId }));
   for (const image of fragment.querySelectorAll("img")) {
-    const at = image.getAttribute("src") ?? "";
-    if (at.startsWith(attachmentPath)) image.setAttribute("src", `attachment:${at.slice(attachmentPath.length)}`);
-    mendImage(image, options);
+    const imageUrl = image.getAttribute("src") ?? "";
+    if (imageUrl.startsWith(attachmentPath))
+      image.setAttribute("src", `attachment:${imageUrl.slice(attachmentPath.length)}`);
+    rewriteImage(image, options);
   }
   for (const link of fragment.querySelectorAll("a")) {
-    mendLink(link);
-    if (link.getAttribute("href")?.startsWith("#fn") === true) jumpInside(link, fragment);
+    rewriteLink(link);
+    if (link.getAttribute("href")?.startsWith("#fn") === true) setUpFootnoteLink(link, fragment);
   }
   for (const table of fragment.querySelectorAll("table")) wrapTable(table);
   for (const code of fragment.querySelectorAll<HTMLElement>("pre > code")) {
-    if (/language-(?:ts|typescript|js|javascript)\b/.test(code.className)) colourBlock(code);
+    if (/language-(?:ts|typescript|js|javascript)\b/.test(code.className)) highlightBlock(code);
     code.parentElement!.setAttribute("tabindex", "0");
   }
   for (const heading of fragment.querySelectorAll<HTMLElement>("h1, h2, h3, h4")) {

@@ -4,7 +4,7 @@
  */
 import DOMPurify, { type Config } from "dompurify";
 
-const common: Config = {
+const baseConfig: Config = {
   ALLOW_DATA_ATTR: false,
   ALLOW_ARIA_ATTR: true,
   FORBID_ATTR: [
@@ -26,7 +26,7 @@ const common: Config = {
 };
 
 /** Links may go to the web, to mail and to places in the course, images may be the course's or inline. */
-const uris =
+const allowedUrlPattern =
   /^(?:https?:|mailto:|data:image\/(?:png|jpeg|gif|webp|svg\+xml);|#|\/(?!\/)|\.{0,2}\/?[\w-][\w./%-]*(?:[?#]|$))/i;
 
 const purifier = DOMPurify(window);
@@ -46,12 +46,12 @@ purifier.addHook("uponSanitizeElement", (node, { tagName }) => {
   if (/@import|@font-face|image-set|url\(\s*["']?(?!#|data:)/i.test(text)) node.textContent = "";
 });
 
-/** Markdown's HTML, ready to be put into the page. */
+/** Sanitizes HTML that was rendered from Markdown. */
 export function safeProse(html: string): DocumentFragment {
   return purifier.sanitize(html, {
-    ...common,
+    ...baseConfig,
     USE_PROFILES: { html: true },
-    ALLOWED_URI_REGEXP: uris,
+    ALLOWED_URI_REGEXP: allowedUrlPattern,
     RETURN_DOM_FRAGMENT: true,
   });
 }
@@ -61,25 +61,25 @@ export function safeProse(html: string): DocumentFragment {
  * are allowed, since the result is shown in a shadow root.
  */
 export function harmlessHtml(html: string): DocumentFragment | null {
-  const forbidden = common.FORBID_TAGS!.filter((tag) => tag !== "style");
+  const forbiddenTags = baseConfig.FORBID_TAGS!.filter((tag) => tag !== "style");
   const fragment = purifier.sanitize(html, {
-    ...common,
-    FORBID_TAGS: forbidden,
-    FORBID_ATTR: common.FORBID_ATTR!.filter((name) => name !== "style"),
+    ...baseConfig,
+    FORBID_TAGS: forbiddenTags,
+    FORBID_ATTR: baseConfig.FORBID_ATTR!.filter((name) => name !== "style"),
     USE_PROFILES: { html: true, svg: true, mathMl: true },
-    ALLOWED_URI_REGEXP: uris,
+    ALLOWED_URI_REGEXP: allowedUrlPattern,
     FORCE_BODY: true,
     RETURN_DOM_FRAGMENT: true,
   });
-  // Comments are dropped without harm, and so is the mark that FORCE_BODY itself puts in; anything else is a loss.
-  const lost = purifier.removed.some(
+  // Removed comments do not count as lost content, nor does the `<remove>` element that FORCE_BODY inserts.
+  const hasLostContent = purifier.removed.some(
     (entry) =>
       !("element" in entry) || !(entry.element.nodeType === Node.COMMENT_NODE || entry.element.nodeName === "REMOVE"),
   );
-  return lost ? null : fragment;
+  return hasLostContent ? null : fragment;
 }
 
-/** A drawing without scripts, links out and foreign content; null when nothing of it is left. */
+/** Sanitizes an SVG: removes scripts, links, images and foreign content. Returns null if no `<svg>` is left. */
 export function safeSvg(svg: string): SVGSVGElement | null {
   const fragment = purifier.sanitize(svg, {
     USE_PROFILES: { svg: true, svgFilters: true },

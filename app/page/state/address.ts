@@ -22,15 +22,17 @@ export interface Route {
   readonly chapter: string | null;
   readonly section: string | null;
   readonly cell: string | null;
+  /** Words within the cell to scroll to. */
   readonly text: string | null;
   /** The exercise whose workbench covers the chapter: its id after the slash. */
   readonly workbench?: string;
 }
 
+/** A link's target within a chapter: a section, or a cell and optionally some words in it. */
 export type PlaceIn = { readonly section: string } | { readonly cell: string; readonly text?: string | undefined };
 
-const cellMark = "cell:";
-const workbenchMark = "workbench:";
+const cellPrefix = "cell:";
+const workbenchPrefix = "workbench:";
 
 /** The id of this page's chapter; null on index.html. */
 export const pageOf: string | null = document.documentElement.dataset["chapter"] ?? null;
@@ -42,46 +44,49 @@ export const isPrerendering = document.documentElement.dataset["prerendering"] !
 export const aloneWith: string | null = document.documentElement.dataset["alone"] ?? null;
 
 /** A single-file export's default URL fragment. */
-const opens = document.documentElement.dataset["opens"] ?? "";
+const defaultFragment = document.documentElement.dataset["opens"] ?? "";
 
 /** The current URL fragment with its "#", or the export's default. */
-export const hashOf = (): string => location.hash || (opens === "" ? "" : `#${opens}`);
+export const hashOf = (): string => location.hash || (defaultFragment === "" ? "" : `#${defaultFragment}`);
 
 /** Whether chapters have their own pages. They do not on a Jupyter server or in a single-file export. */
-const hasPages = aloneWith === null && !new URLSearchParams(location.search).has("base");
-const firstPage = pageOf === null ? "" : "index.html";
+const hasChapterPages = aloneWith === null && !new URLSearchParams(location.search).has("base");
+const indexPage = pageOf === null ? "" : "index.html";
 
-export const homeAddress = `${firstPage}#/`;
-export const eveningAddress = `${firstPage}#evening`;
-export const summariesAddress = `${firstPage}#summaries`;
-export const questionsAddress = `${firstPage}#questions`;
-export const predictionsAddress = `${firstPage}#predictions`;
-export const notesAddress = `${firstPage}#notes`;
+export const homeAddress = `${indexPage}#/`;
+export const eveningAddress = `${indexPage}#evening`;
+export const summariesAddress = `${indexPage}#summaries`;
+export const questionsAddress = `${indexPage}#questions`;
+export const predictionsAddress = `${indexPage}#predictions`;
+export const notesAddress = `${indexPage}#notes`;
 
-/** The ids of the reader's own notebooks, once they are known: they have no page, whatever they are called. */
+/** The ids of the reader's own notebooks, filled when the course map loads. These have no HTML page of their own. */
 export const ownIds = new Set<string>();
 
-function anchorOf(place: PlaceIn): string {
-  if ("section" in place) return `section-${encodeURIComponent(place.section)}`;
-  const text = place.text === undefined ? "" : `/${encodeURIComponent(place.text)}`;
-  return `cell-${encodeURIComponent(place.cell)}${text}`;
+function formatAnchor(anchor: PlaceIn): string {
+  if ("section" in anchor) return `section-${encodeURIComponent(anchor.section)}`;
+  const text = anchor.text === undefined ? "" : `/${encodeURIComponent(anchor.text)}`;
+  return `cell-${encodeURIComponent(anchor.cell)}${text}`;
 }
 
 /** The URL of a chapter or notebook, or of a section or cell in it. */
-export function addressOf(chapter: string, place: PlaceIn | null = null): string {
-  if (hasPages && hasPage(chapter) && !ownIds.has(chapter))
-    return `${chapter}.html${place === null ? "" : `#${anchorOf(place)}`}`;
-  const start = `${firstPage}#/${encodeURIComponent(chapter)}`;
-  if (place === null) return start;
-  if ("section" in place) return `${start}/${encodeURIComponent(place.section)}`;
-  const text = place.text === undefined ? "" : `/${encodeURIComponent(place.text)}`;
-  return `${start}/${cellMark}${encodeURIComponent(place.cell)}${text}`;
+export function addressOf(chapter: string, anchor: PlaceIn | null = null): string {
+  if (hasChapterPages && hasPage(chapter) && !ownIds.has(chapter))
+    return `${chapter}.html${anchor === null ? "" : `#${formatAnchor(anchor)}`}`;
+  const chapterUrl = `${indexPage}#/${encodeURIComponent(chapter)}`;
+  if (anchor === null) return chapterUrl;
+  if ("section" in anchor) return `${chapterUrl}/${encodeURIComponent(anchor.section)}`;
+  const text = anchor.text === undefined ? "" : `/${encodeURIComponent(anchor.text)}`;
+  return `${chapterUrl}/${cellPrefix}${encodeURIComponent(anchor.cell)}${text}`;
 }
 
-/** @param exercise its id, or the part after the slash */
+/**
+ * The URL of a lab's workbench.
+ * @param exercise the exercise's id, or the id's part after the slash
+ */
 export function workbenchAddress(chapter: string, exercise: string): string {
-  const [start, name] = [addressOf(chapter), encodeURIComponent(exercise.split("/").at(-1)!)];
-  return start.includes("#") ? `${start}/${workbenchMark}${name}` : `${start}#workbench-${name}`;
+  const [chapterUrl, name] = [addressOf(chapter), encodeURIComponent(exercise.split("/").at(-1)!)];
+  return chapterUrl.includes("#") ? `${chapterUrl}/${workbenchPrefix}${name}` : `${chapterUrl}#workbench-${name}`;
 }
 
 /** The URL of a search result. */
@@ -93,9 +98,9 @@ export function addressOfEntry({ kind, detail, chapter, cell, section, text }: F
   return addressOf(chapter, cell === null ? null : { cell, text });
 }
 
-/** The address of a famous failure; that of its section where there are no pages. */
+/** The URL of a famous failure's page, or of its section in the gallery if chapters have no pages of their own. */
 export const failureAddress = (id: string, section: string): string =>
-  hasPages ? `${failureName(id)}.html` : addressOf(galleryId, { section });
+  hasChapterPages ? `${failureName(id)}.html` : addressOf(galleryId, { section });
 
 /** Decodes a URL component; null if it is empty. One with invalid escapes is taken literally. */
 function decode(part: string): string | null {
@@ -106,59 +111,60 @@ function decode(part: string): string | null {
   }
 }
 
-const nowhere = { chapter: null, section: null, cell: null, text: null };
+const emptyRouteFields = { chapter: null, section: null, cell: null, text: null };
 
 const namedViews = ["evening", "summaries", "questions", "predictions", "notes"] as const;
-const viewIn = (hash: string): Route["view"] | undefined => namedViews.find((view) => hash === `#${view}`);
+const namedViewOf = (hash: string): Route["view"] | undefined => namedViews.find((view) => hash === `#${view}`);
 
 /** Parses a fragment of index.html. */
-function readFirst(hash: string): Route {
-  const view = viewIn(hash);
-  if (view !== undefined) return { view, ...nowhere };
-  const code = linkIn(hash);
-  if (code !== null && aloneWith !== null) return { ...nowhere, view: "chapter", chapter: aloneWith, cell: code.cell };
+function parseIndexRoute(hash: string): Route {
+  const view = namedViewOf(hash);
+  if (view !== undefined) return { view, ...emptyRouteFields };
+  const sharedLink = linkIn(hash);
+  if (sharedLink !== null && aloneWith !== null)
+    return { ...emptyRouteFields, view: "chapter", chapter: aloneWith, cell: sharedLink.cell };
   const [first = "", second = "", third = ""] = (hash || `#/${aloneWith ?? ""}`).replace(/^#\/?/, "").split("/");
   const chapter = decode(first);
-  if (chapter === null) return { view: "home", ...nowhere };
-  const place = decode(second);
-  if (place?.startsWith(workbenchMark) === true)
-    return { ...nowhere, view: "chapter", chapter, workbench: place.slice(workbenchMark.length) };
-  const isCell = place?.startsWith(cellMark) === true;
+  if (chapter === null) return { view: "home", ...emptyRouteFields };
+  const anchor = decode(second);
+  if (anchor?.startsWith(workbenchPrefix) === true)
+    return { ...emptyRouteFields, view: "chapter", chapter, workbench: anchor.slice(workbenchPrefix.length) };
+  const isCell = anchor?.startsWith(cellPrefix) === true;
   return {
     view: "chapter",
     chapter,
-    section: isCell ? null : place,
-    cell: isCell ? place.slice(cellMark.length) : null,
+    section: isCell ? null : anchor,
+    cell: isCell ? anchor.slice(cellPrefix.length) : null,
     text: isCell ? decode(third) : null,
   };
 }
 
 /** Parses a URL fragment into a route. */
 export function readRoute(hash: string, chapter: string | null = pageOf): Route {
-  const [code, known] = [linkIn(hash), chapter ?? aloneWith];
-  if (code?.kind === "run" || (known === galleryId && failureIn(hash) !== null))
-    return { ...nowhere, view: "stage", chapter: known };
-  if (chapter === null) return readFirst(hash);
-  if (code !== null) return { ...nowhere, view: "chapter", chapter, cell: code.cell };
+  const [sharedLink, chapterId] = [linkIn(hash), chapter ?? aloneWith];
+  if (sharedLink?.kind === "run" || (chapterId === galleryId && failureIn(hash) !== null))
+    return { ...emptyRouteFields, view: "stage", chapter: chapterId };
+  if (chapter === null) return parseIndexRoute(hash);
+  if (sharedLink !== null) return { ...emptyRouteFields, view: "chapter", chapter, cell: sharedLink.cell };
   const [, kind, name = "", text = ""] = /^#(section|cell|workbench)-([^/]*)\/?(.*)$/.exec(hash) ?? [];
-  const place = decode(name);
+  const anchor = decode(name);
   return {
     view: "chapter",
     chapter,
-    section: kind === "section" ? place : null,
-    cell: kind === "cell" ? place : null,
+    section: kind === "section" ? anchor : null,
+    cell: kind === "cell" ? anchor : null,
     text: kind === "cell" ? decode(text) : null,
-    ...(kind === "workbench" && place !== null && { workbench: place }),
+    ...(kind === "workbench" && anchor !== null && { workbench: anchor }),
   };
 }
 
 /** The URL to redirect to if a fragment belongs to another page; otherwise null. */
 export function otherPage(hash: string): string | null {
   // A chapter's page was given a fragment of index.html.
-  if (pageOf !== null) return hash.startsWith("#/") || viewIn(hash) !== undefined ? `${firstPage}${hash}` : null;
+  if (pageOf !== null) return hash.startsWith("#/") || namedViewOf(hash) !== undefined ? `${indexPage}${hash}` : null;
   const { chapter, section, cell, text, workbench } = readRoute(hash);
   // The reader's notebook "Q and A" has an id like a short answer's. index.html can show either kind.
-  if (chapter === null || !hasPages || !hasPage(chapter) || isShortAnswer(chapter)) return null;
+  if (chapter === null || !hasChapterPages || !hasPage(chapter) || isShortAnswer(chapter)) return null;
   if (workbench !== undefined) return workbenchAddress(chapter, workbench);
   if (cell !== null) return addressOf(chapter, { cell, ...(text === null ? {} : { text }) });
   return addressOf(chapter, section === null ? null : { section });

@@ -1,53 +1,57 @@
 /** Restores focus and replays clicks after cells are re-rendered, by finding each old element's counterpart. */
 import { elementOf } from "./place";
 
-const place = globalThis as { repeatedEvents?: WeakSet<Event> };
+const sharedGlobals = globalThis as { repeatedEvents?: WeakSet<Event> };
 /** The events that the page has replayed. The set is global, to be shared with ../early.ts. */
-export const repeated = (place.repeatedEvents ??= new WeakSet());
+export const repeated = (sharedGlobals.repeatedEvents ??= new WeakSet());
 
 export function dispatchAgain(element: Element, event: Event): void {
   repeated.add(event);
   element.dispatchEvent(event);
 }
 
-/** The selector for code: the static placeholder or the editor. */
+/** Matches a cell's code: the static placeholder or the editor. */
 export const code = ".still-code, .cm-content";
 /** The selector for elements that take the focus when clicked. */
 export const focusable = "a, button, input, select, summary, textarea, [data-cell]";
 /** The selector for elements that a reader can click or focus. */
-const operable = `a, button, input, select, summary, textarea, .shadow-output, pre, [id^='section-'], ${code}`;
+const interactiveSelector = `a, button, input, select, summary, textarea, .shadow-output, pre, [id^='section-'], ${code}`;
 
-const isAlike =
-  (old: HTMLElement) =>
-  (one: HTMLElement): boolean =>
-    one.tagName === old.tagName &&
-    one.textContent === old.textContent &&
-    one.getAttribute("aria-label") === old.getAttribute("aria-label");
+const looksLike =
+  (original: HTMLElement) =>
+  (candidate: HTMLElement): boolean =>
+    candidate.tagName === original.tagName &&
+    candidate.textContent === original.textContent &&
+    candidate.getAttribute("aria-label") === original.getAttribute("aria-label");
 
-/** Finds the element in `now` that corresponds to `target` in `old`: by tag, text and label, or else by index. */
-export function counterpart(target: Element, old: Element, now: ParentNode): HTMLElement | null {
-  const found = target.closest<HTMLElement>(operable);
-  if (found === null || !old.contains(found)) return null;
-  const kind = found.matches(code) ? code : operable;
-  const [before, after] = [old, now].map((cell) => [...cell.querySelectorAll<HTMLElement>(kind)]) as [
-    HTMLElement[],
-    HTMLElement[],
-  ];
-  const same = after[before.indexOf(found)] ?? null;
-  if (kind === code) return same;
-  return after.filter(isAlike(found))[before.filter(isAlike(found)).indexOf(found)] ?? same;
+/** Finds the element in `newCell` that corresponds to `target` in `oldCell`: by tag, text and label, or by index. */
+export function counterpart(target: Element, oldCell: Element, newCell: ParentNode): HTMLElement | null {
+  const oldElement = target.closest<HTMLElement>(interactiveSelector);
+  if (oldElement === null || !oldCell.contains(oldElement)) return null;
+  const selector = oldElement.matches(code) ? code : interactiveSelector;
+  const [oldElements, newElements] = [oldCell, newCell].map((cell) => [
+    ...cell.querySelectorAll<HTMLElement>(selector),
+  ]) as [HTMLElement[], HTMLElement[]];
+  const atSameIndex = newElements[oldElements.indexOf(oldElement)] ?? null;
+  if (selector === code) return atSameIndex;
+  return (
+    newElements.filter(looksLike(oldElement))[oldElements.filter(looksLike(oldElement)).indexOf(oldElement)] ??
+    atSameIndex
+  );
 }
 
 /** The element itself if it is still in the DOM, or else its replacement, falling back to its cell. */
 export function present(element: Element): HTMLElement | null {
   if (element.isConnected) return element as HTMLElement;
-  const old = element.closest<HTMLElement>("[data-cell]");
-  if (old !== null) {
-    const cell = elementOf(old.dataset["cell"]!);
-    return cell === null ? null : (counterpart(element, old, cell) ?? cell);
+  const oldCell = element.closest<HTMLElement>("[data-cell]");
+  if (oldCell !== null) {
+    const cell = elementOf(oldCell.dataset["cell"]!);
+    return cell === null ? null : (counterpart(element, oldCell, cell) ?? cell);
   }
-  const found = element.closest<HTMLElement>(operable);
-  return found === null ? null : ([...document.querySelectorAll<HTMLElement>(operable)].find(isAlike(found)) ?? null);
+  const oldElement = element.closest<HTMLElement>(interactiveSelector);
+  return oldElement === null
+    ? null
+    : ([...document.querySelectorAll<HTMLElement>(interactiveSelector)].find(looksLike(oldElement)) ?? null);
 }
 
 export function focusAgain(element: HTMLElement): void {
@@ -60,7 +64,7 @@ type Point = Pick<MouseEvent, "clientX" | "clientY">;
 /** Replays a click. Editors also get `mousedown`, on which they take the focus and place the caret. */
 export function clickAgain(element: HTMLElement, { clientX, clientY }: Point): void {
   // Editors count clicks: two select a word.
-  const at = { bubbles: true, cancelable: true, clientX, clientY, detail: 1 };
+  const eventInit = { bubbles: true, cancelable: true, clientX, clientY, detail: 1 };
   const types = element.matches(code) ? ["mousedown", "mouseup", "click"] : ["click"];
-  for (const type of types) dispatchAgain(element, new MouseEvent(type, at));
+  for (const type of types) dispatchAgain(element, new MouseEvent(type, eventInit));
 }

@@ -4,6 +4,7 @@ import type { Freshness } from "./freshness";
 import type { Runner } from "./runner";
 import type { Saver } from "./saver";
 
+/** A message to the reader, shown as a toast. */
 export interface Notice {
   readonly id: number;
   readonly text: string;
@@ -13,11 +14,14 @@ export interface Notice {
 
 export interface ChapterParts {
   readonly id: string;
+  /** Whether the backend has the course's API. False on a plain Jupyter server. */
   readonly isCourse: boolean;
   readonly document: ChapterDocument;
   readonly runner: Runner;
   readonly saver: Saver;
+  /** Tracks which outputs are out of date. */
   readonly freshness: Freshness;
-  notify(text: string, action?: Notice["action"], forMs?: number): void;
+  /** Shows a notice, which is dismissed after `durationMs` if that is given. */
+  notify(text: string, action?: Notice["action"], durationMs?: number): void;
   run(id: string): void;
 }

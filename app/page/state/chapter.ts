@@ -38,8 +38,8 @@ export interface Reported {
 }
 
 let noticeCount = 0;
-/** More would cover the text. */
-const noticesMax = 3;
+/** More notices at once would cover the chapter's text. */
+const maxNotices = 3;
 
 /** "41 ms", "1.2 s", "3 min 5 s". */
 export function duration(milliseconds: number): string {
@@ -49,7 +49,7 @@ export function duration(milliseconds: number): string {
   return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }
 
-/** The chapter that is loaded before its view is made. */
+/** During hydration and prerendering, holds the chapter that is already loaded, for its view to pick up. */
 export const prepared: { chapter: OpenChapter | null } = { chapter: null };
 
 export class OpenChapter {
@@ -60,12 +60,14 @@ export class OpenChapter {
   readonly redraw: Redraw;
   readonly saver: Saver;
   readonly progress: Progress;
+  /** Tracks which outputs are out of date. */
   readonly freshness: Freshness;
+  /** The cells that are hidden until the reader has made a prediction. */
   readonly heldBack: HeldBackCells;
   readonly times: Times;
-  /** The what-if state of the runs that cells show. */
+  /** The reader's what-if changes to the simulated runs that cells show. */
   readonly whatIfs = new WhatIfs(
-    (...asked) => this.#askOfRun(...asked),
+    (...args) => this.#requestWhatIf(...args),
     (cell) => ({
       source: () => this.document.cell(cell)?.source ?? "",
       add: (source) => this.document.insertCode(cell, source, controlsIn(this.document.cell(cell)?.outputs ?? [])),
@@ -76,23 +78,29 @@ export class OpenChapter {
   readonly loading = signal<"loading" | "ready" | { readonly failed: string }>("loading");
   readonly keySheetShown = signal(false);
   readonly reported = signal<Reported | null>(null);
-  readonly #stops: (() => void)[] = [];
-  #loaded: Promise<void> | null = null;
+  readonly #cleanups: (() => void)[] = [];
+  #loadPromise: Promise<void> | null = null;
 
   constructor(
     readonly id: string,
     readonly path: string,
+    /** Whether the backend has the course's API. False on a plain Jupyter server. */
     readonly isCourse: boolean,
   ) {
     this.kernel = surroundings.openKernel(path);
     this.freshness = new Freshness(path, this.document, this.kernel);
     this.heldBack = new HeldBackCells(this.document, isCourse);
     this.times = new Times(path);
-    this.runner = new Runner(this.document, this.kernel, (ended) => this.#noteDone(ended), this.freshness);
+    this.runner = new Runner(
+      this.document,
+      this.kernel,
+      (finishedRun) => this.#onRunEnded(finishedRun),
+      this.freshness,
+    );
     this.redraw = new Redraw(this.document, {
       run: (cells) => this.#redraw(cells),
       rest: () => void this.freshness.endRedraw(),
-      end: (moved) => this.runner.supersede(this.freshness.reachedBy(moved)),
+      end: (changedIds) => this.runner.supersede(this.freshness.reachedBy(changedIds)),
     });
     this.saver = new Saver(path, this.document, (sentence) => this.notify(sentence));
     this.progress = new Progress(id, isCourse);
@@ -100,8 +108,8 @@ export class OpenChapter {
 
   /** Loads the notebook. */
   load(): Promise<void> {
-    this.#loaded ??= this.#load();
-    return this.#loaded;
+    this.#loadPromise ??= this.#load();
+    return this.#loadPromise;
   }
 
   async #load(): Promise<void> {
@@ -115,42 +123,42 @@ export class OpenChapter {
 
   /** Loads the notebook; its kernel starts meanwhile, so that the first cell need not wait for it. */
   async open(): Promise<void> {
-    const started = this.kernel.start();
+    const kernelStart = this.kernel.start();
     this.progress.begin();
     await this.load();
     if (this.loading.peek() !== "ready") return;
     // An address that names a cell has selected it by now.
     this.document.selected.value ??= this.progress.place()?.cell ?? this.document.cells[0]?.id ?? null;
     this.freshness.open();
-    this.#stops.push(
+    this.#cleanups.push(
       this.heldBack.followSelection(),
-      beforeLeaving(() => this.#settle()),
+      beforeLeaving(() => this.#saveBeforeLeaving()),
     );
-    if (isSite) this.#stops.push(watchForEnd(this));
+    if (isSite) this.#cleanups.push(watchForEnd(this));
     this.#watchKernel();
-    await started;
+    await kernelStart;
     if (this.isCourse) await recoverRuns(this.kernel, this.runner, this.saver.openedAs, this.document);
   }
 
   /** Saves the notebook and progress before the reader leaves. */
-  async #settle(): Promise<void> {
+  async #saveBeforeLeaving(): Promise<void> {
     await Promise.all([this.saver.saveNow(), this.progress.send()]);
   }
 
   /** Notifies the reader when the kernel restarts, dies or becomes unreachable. */
   #watchKernel(): void {
-    let known = this.kernel.generation.peek();
-    this.#stops.push(
+    let lastGeneration = this.kernel.generation.peek();
+    this.#cleanups.push(
       effect(() => {
         const generation = this.kernel.generation.value;
-        if (generation > known && known > 0) {
+        if (generation > lastGeneration && lastGeneration > 0) {
           this.runner.cancelQueued();
           this.notify("Restarted; variables were cleared.", {
             label: "Run all above",
             act: () => void this.runAbove(),
           });
         }
-        known = generation;
+        lastGeneration = generation;
       }),
       effect(() => {
         const { kind } = this.kernel.state.value;
@@ -161,14 +169,14 @@ export class OpenChapter {
     );
   }
 
-  /** @param forMs dismisses the notice automatically after this time */
-  notify(text: string, action?: Notice["action"], forMs?: number): void {
+  /** @param durationMs dismisses the notice automatically after this time */
+  notify(text: string, action?: Notice["action"], durationMs?: number): void {
     noticeCount += 1;
     const id = noticeCount;
     const notice = action === undefined ? { id, text } : { id, text, action };
-    this.notices.value = [...this.notices.peek().filter((old) => old.text !== text), notice].slice(-noticesMax);
+    this.notices.value = [...this.notices.peek().filter((old) => old.text !== text), notice].slice(-maxNotices);
     announce(text);
-    if (forMs !== undefined) setTimeout(() => this.dismiss(id), forMs);
+    if (durationMs !== undefined) setTimeout(() => this.dismiss(id), durationMs);
   }
 
   /** Copies a link to a cell, or to its changed run. */
@@ -180,29 +188,29 @@ export class OpenChapter {
     this.notices.value = this.notices.peek().filter((notice) => notice.id !== id);
   }
 
-  async #noteDone({ id, run, isRedraw, notRun }: Ended): Promise<void> {
+  async #onRunEnded({ id, run, isRedraw, notRun }: Ended): Promise<void> {
     if (isRedraw) return;
     this.progress.noteRun(id);
-    this.#tellRun(id, run);
+    this.#announceRun(id, run);
     if (run.outcome === "ok") this.times.note(id, run.milliseconds);
-    else if (run.outcome === "error" && notRun.length > 0) this.#tellNotRun(id, notRun.length);
+    else if (run.outcome === "error" && notRun.length > 0) this.#reportSkippedCells(id, notRun.length);
     if (run.outcome === "ok" && rerunsByItself.peek() && this.runner.pending.length === 0) {
-      void this.#runWithNeeds(await this.freshness.outdated(id));
+      void this.#runWithDependencies(await this.freshness.outdated(id));
     }
   }
 
-  #tellNotRun(failed: string, count: number): void {
+  #reportSkippedCells(failedId: string, count: number): void {
     const cells = count === 1 ? "One cell was" : `${count} cells were`;
     this.notify(`${cells} not run, because a cell before failed.`, {
       label: "Go to the error",
       act: () => {
-        stepTo(this.id, { cell: failed });
-        this.document.select(failed);
+        stepTo(this.id, { cell: failedId });
+        this.document.select(failedId);
       },
     });
   }
 
-  #tellRun(id: string, run: Ended["run"]): void {
+  #announceRun(id: string, run: Ended["run"]): void {
     const { outputs = [] } = this.document.cell(id) ?? {};
     // Use the same number as the accessible names of the cell and its editor.
     const name = `Cell ${operations.indexOf(this.document.notebook.peek(), id) + 1}`;
@@ -211,8 +219,8 @@ export class OpenChapter {
       return announce(`${name} ran in ${duration(run.milliseconds)}${result === null ? "." : `: ${result}`}`);
     }
     const error = outputs.find((output) => output.kind === "error");
-    const what = error === undefined ? "was stopped" : `failed: ${error.name}: ${error.message}`;
-    announce(`${name} ${run.outcome === "lost" ? "crashed" : what}.`, "assertive");
+    const failure = error === undefined ? "was stopped" : `failed: ${error.name}: ${error.message}`;
+    announce(`${name} ${run.outcome === "lost" ? "crashed" : failure}.`, "assertive");
   }
 
   /** The base folder of the notebook's relative links and images. */
@@ -229,16 +237,16 @@ export class OpenChapter {
   /**
    * Runs a code cell, and before it the cells above that it needs and that have not run as they are now. A text cell is
    * shown as text again.
-   * @param alone runs this cell only
+   * @param skipsDependencies runs this cell only
    */
-  run(id: string, alone = false): void {
+  run(id: string, skipsDependencies = false): void {
     const cell = this.document.cell(id);
     if (cell === undefined) return;
     this.document.showSource(id, false);
-    if (cell.kind === "code") void (alone ? this.runner.run([id]) : this.#runWithNeeds([id]));
+    if (cell.kind === "code") void (skipsDependencies ? this.runner.run([id]) : this.#runWithDependencies([id]));
   }
 
-  #runWithNeeds(ids: readonly string[], isRedraw = false): Promise<void> {
+  #runWithDependencies(ids: readonly string[], isRedraw = false): Promise<void> {
     const running = this.#planAndRun(ids, isRedraw);
     void comesFirst(running);
     return running;
@@ -252,38 +260,43 @@ export class OpenChapter {
     await this.runner.run(plan.cells, plan, isRedraw);
   }
 
-  /** Sends a what-if request. If the kernel does not know the run, runs its cell and retries, unless `peeks`. */
-  async #askOfRun(cell: string, at: number, request: WhatIfRequest, peeks = false): Promise<WhatIfAnswer> {
+  /** Sends a what-if request. If the kernel does not know the run, runs its cell and retries, unless `skipsRun`. */
+  async #requestWhatIf(
+    cell: string,
+    outputIndex: number,
+    request: WhatIfRequest,
+    skipsRun = false,
+  ): Promise<WhatIfAnswer> {
     const ask = async (player: string): Promise<WhatIfAnswer> =>
       ((await this.kernel.ask("distlab.what-if", { ...request, player })) as WhatIfAnswer | null) ?? {
         kind: "unknown",
       };
-    const names = (): readonly string[] => runNamesIn(this.document.cell(cell)?.outputs[at]);
+    const runNames = (): readonly string[] => runNamesIn(this.document.cell(cell)?.outputs[outputIndex]);
     const answer = await ask(request.player);
-    const place = names().indexOf(request.player);
-    if (answer.kind !== "unknown" || peeks || place < 0) return answer;
-    await this.#runWithNeeds([cell], true);
-    return ask(names()[place] ?? request.player);
+    const runIndex = runNames().indexOf(request.player);
+    if (answer.kind !== "unknown" || skipsRun || runIndex < 0) return answer;
+    await this.#runWithDependencies([cell], true);
+    return ask(runNames()[runIndex] ?? request.player);
   }
 
-  /** Runs cells whose controls have moved, and what depends on them. */
-  async #redraw(moved: readonly string[]): Promise<void> {
-    const cells = await this.freshness.beginRedraw(moved, this.runner.pending);
+  /** Reruns the cells whose sliders or choices have changed, and their dependents. */
+  async #redraw(changedIds: readonly string[]): Promise<void> {
+    const cells = await this.freshness.beginRedraw(changedIds, this.runner.pending);
     this.runner.supersede(cells);
-    await this.#runWithNeeds(cells, true);
+    await this.#runWithDependencies(cells, true);
   }
 
-  /** Runs what is out of date, in page order. */
+  /** Runs the cells whose outputs are out of date, in page order. */
   async runOutdated(): Promise<void> {
-    await this.#runWithNeeds(await this.freshness.outdated());
+    await this.#runWithDependencies(await this.freshness.outdated());
   }
 
   runAll(): Promise<void> {
-    return this.#runWithNeeds(this.codeCells());
+    return this.#runWithDependencies(this.codeCells());
   }
 
   runAbove(): Promise<void> {
-    return this.#runWithNeeds(this.codeCells(this.document.selected.peek() ?? undefined));
+    return this.#runWithDependencies(this.codeCells(this.document.selected.peek() ?? undefined));
   }
 
   async restart(): Promise<void> {
@@ -315,10 +328,10 @@ export class OpenChapter {
   perform(command: Command): boolean {
     const { document } = this;
     const [before, cell] = [document.notebook.peek(), document.cell(document.selected.peek())];
-    const isDone = this.#commands()[command]() !== false;
-    const words = cell === undefined ? null : replacedBy(command, cell);
-    if (words !== null) offerUndo(this, words, before);
-    return isDone;
+    const isHandled = this.#commands()[command]() !== false;
+    const undoText = cell === undefined ? null : replacedBy(command, cell);
+    if (undoText !== null) offerUndo(this, undoText, before);
+    return isHandled;
   }
 
   #commands(): Record<Command, () => unknown> {
@@ -373,12 +386,12 @@ export class OpenChapter {
     this.document.insert("below", "code", "edit");
   }
 
-  onClose(stop: () => void): void {
-    this.#stops.push(stop);
+  onClose(cleanup: () => void): void {
+    this.#cleanups.push(cleanup);
   }
 
   async close(): Promise<void> {
-    for (const stop of this.#stops) stop();
+    for (const cleanup of this.#cleanups) cleanup();
     await this.saver.close();
     this.freshness.close();
     this.runner.close();

@@ -1,5 +1,6 @@
 /**
- * Copies a text that is not ready at the click. Safari allows writing only within the click, so it gets a promise then.
+ * Copies text that is computed asynchronously after a click. Safari allows a clipboard write only during the click, so
+ * the write starts at once, with a promise of the text.
  */
 
 /** Copies text. Returns false if the browser refuses, or the page is not a secure context. */
@@ -14,21 +15,21 @@ async function succeeds(write: () => Promise<void>): Promise<boolean> {
   }
 }
 
-/** Call it in the click itself, before any `await`. If `make` copies nothing, the clipboard stays as it is. */
-export async function withClipboard(make: (copy: Copy) => Promise<unknown>): Promise<void> {
-  let settle!: (text: string | null) => void;
+/** Call this in the click handler, before any `await`. If `task` copies nothing, the clipboard is unchanged. */
+export async function withClipboard(task: (copy: Copy) => Promise<unknown>): Promise<void> {
+  let provideText!: (text: string | null) => void;
   const blob = new Promise<Blob>((resolve, reject) => {
-    settle = (text) =>
+    provideText = (text) =>
       text === null ? reject(new Error("nothing to copy")) : resolve(new Blob([text], { type: "text/plain" }));
   });
   blob.catch(() => undefined);
-  const written = succeeds(() => navigator.clipboard.write([new ClipboardItem({ "text/plain": blob })]));
+  const earlyWrite = succeeds(() => navigator.clipboard.write([new ClipboardItem({ "text/plain": blob })]));
   try {
-    await make(async (text) => {
-      settle(text);
-      return (await written) || (await succeeds(() => navigator.clipboard.writeText(text)));
+    await task(async (text) => {
+      provideText(text);
+      return (await earlyWrite) || (await succeeds(() => navigator.clipboard.writeText(text)));
     });
   } finally {
-    settle(null);
+    provideText(null);
   }
 }

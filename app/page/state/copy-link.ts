@@ -17,17 +17,17 @@ import { download } from "./download";
 import type { WhatIf } from "./what-if";
 
 /** Some chat programs truncate links with more characters than this. */
-const lettersMax = 2000;
-const toldForMs = 8000;
+const maxSafeLinkLength = 2000;
+const noticeDurationMs = 8000;
 
 /** Shows notices to the reader. */
-type Teller = Pick<ChapterParts, "notify">;
+type Notifier = Pick<ChapterParts, "notify">;
 
 /** Where a link leads. */
-interface Destination {
+interface LinkTarget {
   /** The chapter's id; null for a self-contained link. */
   readonly chapter: string | null;
-  /** The famous failure whose page it is. */
+  /** The id of a famous failure, if the link leads to that failure's page. */
   readonly failure?: string | undefined;
   /** The URL fragment, without "#". */
   readonly letters?: string;
@@ -39,59 +39,66 @@ export function publicAddress(): string | null {
   return theCourse.peek()?.map.homepage ?? (isPublic ? new URL(".", location.href).href : null);
 }
 
-async function saveFile(teller: Teller, { chapter, failure, letters }: Destination): Promise<void> {
+async function saveFile(notifier: Notifier, { chapter, failure, letters: fragment }: LinkTarget): Promise<void> {
   const page = failure === undefined ? chapter : failureName(failure);
   const name = `${page ?? "run"}.html`;
   // An export always includes a chapter, even if the link needs none.
-  const carrier = chapter ?? theCourse.peek()?.map.chapters.find(({ own }) => !own)?.id ?? "";
+  const exportedChapter = chapter ?? theCourse.peek()?.map.chapters.find(({ own }) => !own)?.id ?? "";
   try {
-    download(await chapterFile({ chapter: carrier, opens: letters ?? page ?? "" }), name);
-    teller.notify(`It was saved as ${name}. The file opens with a double-click, and also works offline.`);
+    download(await chapterFile({ chapter: exportedChapter, opens: fragment ?? page ?? "" }), name);
+    notifier.notify(`It was saved as ${name}. The file opens with a double-click, and also works offline.`);
   } catch (error) {
-    teller.notify(`No file was saved: ${reasonOf(error)}.`);
+    notifier.notify(`No file was saved: ${reasonOf(error)}.`);
   }
 }
 
-async function handOver(teller: Teller, copy: Copy, to: Destination): Promise<void> {
-  const asFile = { label: "Save a file", act: () => void saveFile(teller, to) };
-  const home = publicAddress();
-  if (home === null)
-    return teller.notify("This course is not published on the web, so there is no link. Send a file instead.", asFile);
-  const page = to.failure === undefined ? (to.chapter ?? "index") : failureName(to.failure);
-  const address = `${home}${page}.html${to.letters === undefined ? "" : `#${to.letters}`}`;
+/** Copies the link, or else offers a button that copies it, shares it or saves a file. */
+async function deliverLink(notifier: Notifier, copy: Copy, target: LinkTarget): Promise<void> {
+  const saveFileAction = { label: "Save a file", act: () => void saveFile(notifier, target) };
+  const courseUrl = publicAddress();
+  if (courseUrl === null)
+    return notifier.notify(
+      "This course is not published on the web, so there is no link. Send a file instead.",
+      saveFileAction,
+    );
+  const page = target.failure === undefined ? (target.chapter ?? "index") : failureName(target.failure);
+  const address = `${courseUrl}${page}.html${target.letters === undefined ? "" : `#${target.letters}`}`;
   const length = `${address.length.toLocaleString("en")} characters`;
-  const tell = (): void => {
-    const told = `The link was copied (${length}).`;
-    if (address.length <= lettersMax) return teller.notify(told, undefined, toldForMs);
-    teller.notify(`${told} Some chat programs truncate links this long. You can send a file instead.`, asFile);
+  const reportCopied = (): void => {
+    const message = `The link was copied (${length}).`;
+    if (address.length <= maxSafeLinkLength) return notifier.notify(message, undefined, noticeDurationMs);
+    notifier.notify(
+      `${message} Some chat programs truncate links this long. You can send a file instead.`,
+      saveFileAction,
+    );
   };
-  if (await copy(address)) return tell();
+  if (await copy(address)) return reportCopied();
   // Copying and sharing each need a fresh user gesture.
-  const again = (): void => void withClipboard(async (copyNow) => (await copyNow(address)) && tell());
+  const retryCopy = (): void => void withClipboard(async (copyNow) => (await copyNow(address)) && reportCopied());
   const share = (): void => void navigator.share({ url: address }).catch(() => undefined);
   const isPhone = "share" in navigator && matchMedia("(pointer: coarse)").matches;
-  const action = isPhone ? { label: "Share", act: share } : { label: "Copy", act: again };
+  const action = isPhone ? { label: "Share", act: share } : { label: "Copy", act: retryCopy };
   // Neither is available outside a secure context.
-  teller.notify(`Copy this link (${length}): ${address}`, isSecureContext ? action : asFile);
+  notifier.notify(`Copy this link (${length}): ${address}`, isSecureContext ? action : saveFileAction);
 }
 
-export const sendFailure = (teller: Teller, copy: Copy, failure: string): Promise<void> =>
-  handOver(teller, copy, { chapter: galleryId, failure });
+export const sendFailure = (notifier: Notifier, copy: Copy, failure: string): Promise<void> =>
+  deliverLink(notifier, copy, { chapter: galleryId, failure });
 
 /** @param course the course's version of the chapter; null if `chapter` is null */
 export async function send(
-  teller: Teller,
+  notifier: Notifier,
   copy: Copy,
   chapter: string | null,
   course: Notebook | null,
-  sent: Sent,
+  payload: Sent,
 ): Promise<void> {
-  const failures = chapter === galleryId && sent.run !== undefined ? failuresIn(course?.cells ?? []) : [];
-  const failure = failures.find(({ cell }) => cell === sent.cells.at(-1)?.cell)?.id;
+  const failures = chapter === galleryId && payload.run !== undefined ? failuresIn(course?.cells ?? []) : [];
+  const failure = failures.find(({ cell }) => cell === payload.cells.at(-1)?.cell)?.id;
   try {
-    await handOver(teller, copy, { chapter, failure, letters: await linkTo(sent) });
+    await deliverLink(notifier, copy, { chapter, failure, letters: await linkTo(payload) });
   } catch (error) {
-    teller.notify(`No link was made: ${reasonOf(error)}.`);
+    notifier.notify(`No link was made: ${reasonOf(error)}.`);
   }
 }
 
@@ -103,9 +110,15 @@ async function isCurrent({ document, freshness }: ChapterParts, id: string, what
 
 /** The link payload for a player's changed run, at its current time. */
 export function runToSend({ future, output, at }: WhatIf, outputs: readonly Output[]): SentRun {
-  const shown = future.peek()!;
-  const place = runNamesIn(outputs[output]).indexOf(shown.original);
-  return { output, ...(place > 0 ? { place } : {}), changes: shown.changes, at, checksum: checksumOf(shown) };
+  const currentRun = future.peek()!;
+  const runIndex = runNamesIn(outputs[output]).indexOf(currentRun.original);
+  return {
+    output,
+    ...(runIndex > 0 ? { place: runIndex } : {}),
+    changes: currentRun.changes,
+    at,
+    checksum: checksumOf(currentRun),
+  };
 }
 
 /** Copies a link to a cell with its current code, or to its changed run. */
@@ -119,13 +132,13 @@ export async function copyLink(chapter: ChapterParts, copy: Copy, id: string, wh
     const course = isChapterOfCourse(chapter) ? readNotebook(await courseText(chapter.id)) : null;
     const title = course === null ? (chapterOf(chapter.id)?.title ?? chapter.id) : undefined;
     const run = whatIf && runToSend(whatIf, chapter.document.cell(id)?.outputs ?? []);
-    const sent = { ...cellsToSend(course, notebook, id), title, run };
-    const sendWith = (how: Copy): Promise<void> =>
-      send(chapter, how, course === null ? null : chapter.id, course, sent);
+    const payload = { ...cellsToSend(course, notebook, id), title, run };
+    const shareWith = (copyText: Copy): Promise<void> =>
+      send(chapter, copyText, course === null ? null : chapter.id, course, payload);
     const missing = notCarried(notebook, id);
-    if (missing.length === 0) return await sendWith(copy);
+    if (missing.length === 0) return await shareWith(copy);
     const text = `A link cannot carry ${missing.join(" or ")}, so its receiver may see something else than you do.`;
-    chapter.notify(text, { label: "Copy the link anyway", act: () => void withClipboard(sendWith) });
+    chapter.notify(text, { label: "Copy the link anyway", act: () => void withClipboard(shareWith) });
   } catch (error) {
     chapter.notify(`No link was made: ${reasonOf(error)}.`);
   }

@@ -1,6 +1,6 @@
 /**
- * The course's map: loaded at the start and whenever the reader comes back to the home page, and changed at once by
- * what the reader does meanwhile.
+ * The course map: the list of chapters with the reader's progress. It is loaded at the start and on each return to the
+ * home page, and updated locally in between.
  */
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
 import { galleryId, isShortAnswer } from "../../course/numbered";
@@ -11,19 +11,22 @@ import { predictionsMade } from "./predictions";
 
 export interface Course {
   readonly map: course.CourseMap;
+  /** Whether the backend has the course's API. False on a plain Jupyter server. */
   readonly isCourse: boolean;
 }
 
 const loadedCourse = signal<Course | null>(null);
 /** The course map, including predictions made on this page since the map was loaded. */
 export const theCourse: ReadonlySignal<Course | null> = computed(() => {
-  const [known, made] = [loadedCourse.value, predictionsMade.value];
-  if (known === null) return null;
-  const chapters = known.map.chapters.map((chapter) => ({
+  const [loaded, predictions] = [loadedCourse.value, predictionsMade.value];
+  if (loaded === null) return null;
+  const chapters = loaded.map.chapters.map((chapter) => ({
     ...chapter,
-    predictions: chapter.predictions.map((one) => (made.has(one.id) ? { ...one, answered: true } : one)),
+    predictions: chapter.predictions.map((prediction) =>
+      predictions.has(prediction.id) ? { ...prediction, answered: true } : prediction,
+    ),
   }));
-  return { ...known, map: { ...known.map, chapters } };
+  return { ...loaded, map: { ...loaded.map, chapters } };
 });
 export const courseFailed = signal<string | null>(null);
 
@@ -41,15 +44,16 @@ export async function loadCourse(): Promise<void> {
   }
 }
 
-/** The course's numbered chapters, its gallery, its short answers, and the notebooks that the reader has made. */
-export const chaptersOf = (known: Course | null): readonly course.Chapter[] =>
-  known?.map.chapters.filter(({ id, own }) => !own && id !== galleryId && !isShortAnswer(id)) ?? [];
-export const galleryOf = (known: Course | null): course.Chapter | undefined =>
-  known?.map.chapters.find(({ id, own }) => !own && id === galleryId);
-export const shortAnswersOf = (known: Course | null): readonly course.Chapter[] =>
-  known?.map.chapters.filter(({ id, own }) => !own && isShortAnswer(id)) ?? [];
-export const notebooksOf = (known: Course | null): readonly course.Chapter[] =>
-  known?.map.chapters.filter(({ own }) => own) ?? [];
+/** The course's numbered chapters. */
+export const chaptersOf = (loaded: Course | null): readonly course.Chapter[] =>
+  loaded?.map.chapters.filter(({ id, own }) => !own && id !== galleryId && !isShortAnswer(id)) ?? [];
+/** The notebook of famous failures. */
+export const galleryOf = (loaded: Course | null): course.Chapter | undefined =>
+  loaded?.map.chapters.find(({ id, own }) => !own && id === galleryId);
+export const shortAnswersOf = (loaded: Course | null): readonly course.Chapter[] =>
+  loaded?.map.chapters.filter(({ id, own }) => !own && isShortAnswer(id)) ?? [];
+export const notebooksOf = (loaded: Course | null): readonly course.Chapter[] =>
+  loaded?.map.chapters.filter(({ own }) => own) ?? [];
 
 export function chapterOf(id: string): course.Chapter | undefined {
   return theCourse.value?.map.chapters.find((chapter) => chapter.id === id);
@@ -66,7 +70,7 @@ export const shareDone = (chapter: course.Chapter): number => standingOf(chapter
 export const progressLabel = (chapter: course.Chapter): string =>
   standingInWords(standingOf(chapter), chapter.progress !== null);
 
-/** The points of a chapter's exercises: those earned, and all. Null where there are none to earn. */
+/** The earned and the total points of a chapter's exercises. Null if there are none to earn. */
 export function pointsOf(chapter: course.Chapter): { readonly earned: number; readonly all: number } | null {
   const all = chapter.exercises.reduce((sum, { points }) => sum + (points ?? 0), 0);
   const earned = chapter.exercises.reduce((sum, { best }) => sum + best, 0);
@@ -74,23 +78,25 @@ export function pointsOf(chapter: course.Chapter): { readonly earned: number; re
 }
 
 /** Updates a chapter's entry in the loaded map. */
-function note(id: string, change: (chapter: course.Chapter) => Partial<course.Chapter>): void {
-  const known = loadedCourse.peek();
-  if (known === null) return;
-  const chapters = known.map.chapters.map((one) => (one.id === id ? { ...one, ...change(one) } : one));
-  loadedCourse.value = { ...known, map: { ...known.map, chapters } };
+function updateChapter(id: string, change: (chapter: course.Chapter) => Partial<course.Chapter>): void {
+  const loaded = loadedCourse.peek();
+  if (loaded === null) return;
+  const chapters = loaded.map.chapters.map((chapter) =>
+    chapter.id === id ? { ...chapter, ...change(chapter) } : chapter,
+  );
+  loadedCourse.value = { ...loaded, map: { ...loaded.map, chapters } };
 }
 
-const chapterIn = (id: string): string => id.split("/")[0] ?? "";
+const chapterIdOfExercise = (id: string): string => id.split("/")[0] ?? "";
 
 /** Records an exercise's best score in the map. */
 export function noteBest(id: string, best: number): void {
-  note(chapterIn(id), ({ exercises }) => ({
-    exercises: exercises.map((one) => (one.id === id ? { ...one, best } : one)),
+  updateChapter(chapterIdOfExercise(id), ({ exercises }) => ({
+    exercises: exercises.map((exercise) => (exercise.id === id ? { ...exercise, best } : exercise)),
   }));
 }
 
 /** Marks a chapter as begun. Later changes of the reading position appear only when the map is reloaded. */
 export function noteBegun(id: string, progress: course.ChapterProgress): void {
-  if (chapterOf(id)?.progress === null) note(id, () => ({ progress }));
+  if (chapterOf(id)?.progress === null) updateChapter(id, () => ({ progress }));
 }

@@ -33,7 +33,7 @@ export class ChapterDocument {
   readonly shape: ReadonlySignal<string> = computed(() =>
     this.notebook.value.cells.map(({ id, kind }) => `${id}:${kind}`).join("\n"),
   );
-  readonly #byId = computed(() => new Map(this.notebook.value.cells.map((cell) => [cell.id, cell])));
+  readonly #cellsById = computed(() => new Map(this.notebook.value.cells.map((cell) => [cell.id, cell])));
   #history: History = emptyHistory;
   #clipboard: Cell | null = null;
 
@@ -42,30 +42,30 @@ export class ChapterDocument {
   }
 
   cell(id: string | null): Cell | undefined {
-    return id === null ? undefined : this.#byId.peek().get(id);
+    return id === null ? undefined : this.#cellsById.peek().get(id);
   }
 
   /** A cell as a signal, for views. */
   watch(id: string): ReadonlySignal<Cell | undefined> {
-    return computed(() => this.#byId.value.get(id));
+    return computed(() => this.#cellsById.value.get(id));
   }
 
-  /** Changes the notebook; `structural` changes can be undone by Z. */
-  change(operation: (notebook: Notebook) => Notebook, structural = false): void {
+  /** Changes the notebook. A structural change, such as inserting or moving a cell, is added to the undo history. */
+  change(operation: (notebook: Notebook) => Notebook, isStructural = false): void {
     const before = this.notebook.peek();
     const after = operation(before);
     if (after === before) return;
-    if (structural) this.#history = remember(this.#history, before.cells);
+    if (isStructural) this.#history = remember(this.#history, before.cells);
     this.notebook.value = after;
-    this.#keepSelection(before);
+    this.#repairSelection(before);
   }
 
-  /** After a deletion the selection moves to what took the cell's place. */
-  #keepSelection(before: Notebook): void {
+  /** If the selected cell was deleted, selects the cell that now has its index. */
+  #repairSelection(before: Notebook): void {
     const id = this.selected.peek();
     if (id === null || this.cell(id) !== undefined) return;
-    const at = Math.min(operations.indexOf(before, id), this.cells.length - 1);
-    this.selected.value = this.cells[at]?.id ?? null;
+    const index = Math.min(operations.indexOf(before, id), this.cells.length - 1);
+    this.selected.value = this.cells[index]?.id ?? null;
   }
 
   select(id: string, request: Partial<FocusRequest> & { mode?: Mode } = {}): void {
@@ -82,7 +82,7 @@ export class ChapterDocument {
     this.mode.value = mode;
   }
 
-  /** Selects a cell; in edit mode, where it shows an editor, at that end of its text. */
+  /** Selects a cell. In edit mode, if the cell shows an editor, puts the caret at the start or end of its text. */
   enter({ id, kind }: Cell, mode: Mode, caret: "start" | "end"): void {
     const canEdit = mode === "edit" && (kind === "code" || this.sourcesShown.peek().has(id));
     this.select(id, canEdit ? { mode, caret } : {});
@@ -95,17 +95,17 @@ export class ChapterDocument {
     this.select(cell.id, { mode: "edit" });
   }
 
-  showSource(id: string, shown: boolean): void {
+  showSource(id: string, isShown: boolean): void {
     const next = new Set(this.sourcesShown.peek());
-    if (shown) next.add(id);
+    if (isShown) next.add(id);
     else next.delete(id);
     this.sourcesShown.value = next;
   }
 
   /** Puts a new cell above or below the selected one and selects it. */
   insert(where: "above" | "below", kind: CellKind = "code", mode: Mode = "command"): void {
-    const at = operations.indexOf(this.notebook.peek(), this.selected.peek() ?? "");
-    const position = at < 0 ? this.cells.length : at + (where === "below" ? 1 : 0);
+    const index = operations.indexOf(this.notebook.peek(), this.selected.peek() ?? "");
+    const position = index < 0 ? this.cells.length : index + (where === "below" ? 1 : 0);
     const cell = emptyCell(this.notebook.peek(), kind);
     this.change((notebook) => operations.insertAt(notebook, position, [cell]), true);
     if (kind !== "code") this.showSource(cell.id, true);
@@ -144,8 +144,8 @@ export class ChapterDocument {
   paste(where: "above" | "below"): boolean {
     const cell = this.#clipboard;
     if (cell === null) return false;
-    const at = operations.indexOf(this.notebook.peek(), this.selected.peek() ?? "");
-    const position = at < 0 ? this.cells.length : at + (where === "below" ? 1 : 0);
+    const index = operations.indexOf(this.notebook.peek(), this.selected.peek() ?? "");
+    const position = index < 0 ? this.cells.length : index + (where === "below" ? 1 : 0);
     this.change((notebook) => operations.insertAt(notebook, position, [cell]), true);
     const pasted = this.cells[position];
     if (pasted !== undefined) this.select(pasted.id);
@@ -176,8 +176,8 @@ export class ChapterDocument {
   /** Joins the selected cell with the one below, if both are of the same kind. */
   mergeBelow(): void {
     const notebook = this.notebook.peek();
-    const at = operations.indexOf(notebook, this.selected.peek() ?? "");
-    const [above, below] = [notebook.cells[at], notebook.cells[at + 1]];
+    const index = operations.indexOf(notebook, this.selected.peek() ?? "");
+    const [above, below] = [notebook.cells[index], notebook.cells[index + 1]];
     if (above === undefined || below === undefined || above.kind !== below.kind) return;
     this.change((before) => {
       const joined = operations.setSource(before, above.id, `${above.source}\n${below.source}`);
@@ -187,22 +187,22 @@ export class ChapterDocument {
   }
 
   undo(): boolean {
-    return this.#travel(undo);
+    return this.#stepHistory(undo);
   }
 
   redo(): boolean {
-    return this.#travel(redo);
+    return this.#stepHistory(redo);
   }
 
-  #travel(step: typeof undo): boolean {
+  #stepHistory(step: typeof undo): boolean {
     const result = step(this.#history, this.cells);
     if (result === null) return false;
     this.#history = result.history;
     const before = this.cells;
     this.change((notebook) => operations.restore(notebook, result.shape));
-    const back = this.cells.find((cell) => !before.some((old) => old.id === cell.id));
-    if (back === undefined) this.#refocus();
-    else this.select(back.id);
+    const restoredCell = this.cells.find((cell) => !before.some((old) => old.id === cell.id));
+    if (restoredCell === undefined) this.#refocus();
+    else this.select(restoredCell.id);
     return true;
   }
 

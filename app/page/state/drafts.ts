@@ -7,24 +7,24 @@
 import { noteWaiting } from "./former-address";
 import { ownKey } from "./own-key";
 
-const prefix = ownKey("draft:");
+const keyPrefix = ownKey("draft:");
 
-/** Removes a draft. After the last one, also clears the cookie that announces drafts (former-address.ts). */
-function forget(key: string): void {
+/** Removes a draft. After the last one, also clears the cookie that announces drafts to pages on other ports. */
+function removeDraft(key: string): void {
   localStorage.removeItem(key);
-  if (!Object.keys(localStorage).some((other) => other.startsWith(prefix))) noteWaiting(null);
+  if (!Object.keys(localStorage).some((other) => other.startsWith(keyPrefix))) noteWaiting(null);
 }
 const lockName = (tab: string): string => `distlab:tab:${tab}`;
 /** Web Locks and `crypto.randomUUID` are unavailable outside a secure context. */
 const locks: LockManager | undefined = globalThis.navigator?.locks;
 
-const newName = (): string =>
+const randomId = (): string =>
   [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
-const tab = newName();
+const tab = randomId();
 void locks?.request(lockName(tab), () => new Promise(() => {}));
 
-async function livingTabs(): Promise<ReadonlySet<string>> {
+async function heldLockNames(): Promise<ReadonlySet<string>> {
   const { held = [] } = (await locks?.query()) ?? {};
   return new Set(held.map((lock) => lock.name ?? ""));
 }
@@ -32,10 +32,10 @@ async function livingTabs(): Promise<ReadonlySet<string>> {
 /** The drafts of all tabs, open or closed. */
 export const allDrafts = (): readonly { readonly path: string; readonly stored: string | null }[] =>
   Object.keys(localStorage)
-    .filter((key) => key.startsWith(prefix))
-    .map((key) => ({ path: key.slice(key.indexOf(":", prefix.length) + 1), stored: localStorage.getItem(key) }));
+    .filter((key) => key.startsWith(keyPrefix))
+    .map((key) => ({ path: key.slice(key.indexOf(":", keyPrefix.length) + 1), stored: localStorage.getItem(key) }));
 
-/** An orphaned draft. It stays stored until `taken` is called, once it is saved or has become this tab's draft. */
+/** A closed tab's draft. Call `remove` once its text is saved or has become this tab's draft. */
 export interface Left<Draft> {
   readonly draft: Draft;
   taken(): void;
@@ -43,17 +43,17 @@ export interface Left<Draft> {
 
 export class DraftStore<Draft> {
   readonly #key: string;
-  readonly #awaited = new Map<string, AbortController>();
+  readonly #watchedTabs = new Map<string, AbortController>();
 
   /**
    * @param path the file that the text belongs to
-   * @param read makes a draft of what was stored; null when it is damaged
+   * @param parse parses a stored draft; returns null if it is damaged
    */
   constructor(
     readonly path: string,
     readonly read: (text: string | null) => Draft | null,
   ) {
-    this.#key = `${prefix}${tab}:${path}`;
+    this.#key = `${keyPrefix}${tab}:${path}`;
   }
 
   /** Stores the draft. Returns false if storage is full. */
@@ -68,52 +68,52 @@ export class DraftStore<Draft> {
   }
 
   clear(): void {
-    forget(this.#key);
+    removeDraft(this.#key);
   }
 
   /**
    * This file's orphaned drafts.
-   * @param later called when another tab with a draft closes, since that may orphan it
+   * @param onTabClosed called when another tab with a draft closes, since that may orphan it
    */
-  async left(later: () => void): Promise<readonly Left<Draft>[]> {
-    const living = await livingTabs();
-    const found: Left<Draft>[] = [];
+  async left(onTabClosed: () => void): Promise<readonly Left<Draft>[]> {
+    const heldLocks = await heldLockNames();
+    const orphans: Left<Draft>[] = [];
     for (const key of Object.keys(localStorage).toSorted()) {
-      if (key === this.#key || !key.startsWith(prefix) || !key.endsWith(`:${this.path}`)) continue;
-      const owner = key.slice(prefix.length, -this.path.length - 1);
-      if (living.has(lockName(owner))) {
-        void this.#await(owner, later);
+      if (key === this.#key || !key.startsWith(keyPrefix) || !key.endsWith(`:${this.path}`)) continue;
+      const ownerTab = key.slice(keyPrefix.length, -this.path.length - 1);
+      if (heldLocks.has(lockName(ownerTab))) {
+        void this.#waitForTabClose(ownerTab, onTabClosed);
         continue;
       }
       const draft = this.read(localStorage.getItem(key));
-      if (draft === null) forget(key);
-      else found.push({ draft, taken: () => forget(key) });
+      if (draft === null) removeDraft(key);
+      else orphans.push({ draft, taken: () => removeDraft(key) });
     }
-    return found;
+    return orphans;
   }
 
   /** Waits for another tab's lock to be released. After a reload, the previous page may still hold its lock. */
-  async #await(owner: string, later: () => void): Promise<void> {
-    if (this.#awaited.has(owner)) return;
-    const stop = new AbortController();
-    this.#awaited.set(owner, stop);
+  async #waitForTabClose(ownerTab: string, onTabClosed: () => void): Promise<void> {
+    if (this.#watchedTabs.has(ownerTab)) return;
+    const controller = new AbortController();
+    this.#watchedTabs.set(ownerTab, controller);
     try {
-      await locks?.request(lockName(owner), { signal: stop.signal }, () => {});
+      await locks?.request(lockName(ownerTab), { signal: controller.signal }, () => {});
     } catch {
       // This tab has closed the file first.
       return;
     }
-    this.#awaited.delete(owner);
-    later();
+    this.#watchedTabs.delete(ownerTab);
+    onTabClosed();
   }
 
   /** Call this on closing the file. An unsaved draft is orphaned, for the next tab that opens it. */
   release(): void {
-    for (const stop of this.#awaited.values()) stop.abort();
-    this.#awaited.clear();
-    const left = localStorage.getItem(this.#key);
-    if (left === null) return;
-    localStorage.setItem(`${prefix}left-${newName()}:${this.path}`, left);
+    for (const controller of this.#watchedTabs.values()) controller.abort();
+    this.#watchedTabs.clear();
+    const storedDraft = localStorage.getItem(this.#key);
+    if (storedDraft === null) return;
+    localStorage.setItem(`${keyPrefix}left-${randomId()}:${this.path}`, storedDraft);
     localStorage.removeItem(this.#key);
   }
 }

@@ -3,9 +3,12 @@ import { letterOf } from "../letter";
 import { isMac } from "../mac";
 import { clickAgain, code, dispatchAgain, focusable, present } from "./anew";
 
-const place = globalThis as { earlyEvents?: (MouseEvent | KeyboardEvent)[]; unhandledInputs?: Set<EventTarget | null> };
+const sharedGlobals = globalThis as {
+  earlyEvents?: (MouseEvent | KeyboardEvent)[];
+  unhandledInputs?: Set<EventTarget | null>;
+};
 
-export const early: (MouseEvent | KeyboardEvent)[] = (place.earlyEvents ??= []);
+export const early: (MouseEvent | KeyboardEvent)[] = (sharedGlobals.earlyEvents ??= []);
 
 /** The selector for elements whose clicks need replaying. The browser handles folds and anchors itself. */
 export const clicked = `button, ${code}`;
@@ -20,10 +23,10 @@ export function isText(event: KeyboardEvent): boolean {
 export const isWriting = (): boolean =>
   document.activeElement?.matches(".cm-content, input:not([type=range], [type=radio]), textarea") === true;
 
-/** Longer than it takes to render what an event has changed. */
+/** The pause after a replayed event: long enough for the page to render the event's effects. */
 const tickMs = 10;
-/** Longer than Preact waits before the search begins to listen. */
-const listeningMs = 50;
+/** Long enough for Preact to run the effect that installs the listener for the search shortcut. */
+const searchListenerDelayMs = 50;
 const tick = (ms = tickMs): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Fires `focusin` again on the focused element, which may have got the focus before its listener existed. */
@@ -32,17 +35,17 @@ export async function tellFocused(): Promise<void> {
   await tick();
 }
 
-const searchMsMax = 3000;
+const searchTimeoutMs = 3000;
 
 /** Waits for the lazily loaded search field. On timeout, drops the queued keys, which would act as shortcuts. */
-async function searchOpens(): Promise<void> {
+async function waitForSearchField(): Promise<void> {
   // oxlint-disable-next-line no-await-in-loop -- until it is there
-  for (let waited = 0; waited < searchMsMax && !isWriting(); waited += tickMs) await tick();
+  for (let waited = 0; waited < searchTimeoutMs && !isWriting(); waited += tickMs) await tick();
   if (!isWriting()) early.length = 0;
 }
 
 /** Takes this key's character, and those that directly follow it in the queue. */
-function typedFrom({ key }: KeyboardEvent): string {
+function takeTypedText({ key }: KeyboardEvent): string {
   let text = key;
   for (let [next] = early; next !== undefined && "key" in next && isText(next); [next] = early) {
     text += next.key;
@@ -51,23 +54,23 @@ function typedFrom({ key }: KeyboardEvent): string {
   return text;
 }
 
-async function pressAgain(event: KeyboardEvent): Promise<void> {
+async function replayKeyEvent(event: KeyboardEvent): Promise<void> {
   if (!isWriting()) await tellFocused();
-  const writes = isWriting();
-  if (writes && isText(event)) {
+  const isTyping = isWriting();
+  if (isTyping && isText(event)) {
     // Synthetic key events insert no text. The editor must process each change before the next.
-    document.execCommand("insertText", false, typedFrom(event));
+    document.execCommand("insertText", false, takeTypedText(event));
     return tick();
   }
   const isShortcut = isMac ? event.metaKey : event.ctrlKey;
-  const opensSearch = (event.key === "/" && !writes) || (letterOf(event) === "k" && isShortcut);
-  if (opensSearch) await tick(listeningMs);
+  const opensSearch = (event.key === "/" && !isTyping) || (letterOf(event) === "k" && isShortcut);
+  if (opensSearch) await tick(searchListenerDelayMs);
   if (document.activeElement !== null) dispatchAgain(document.activeElement, new KeyboardEvent("keydown", event));
   await tick();
-  if (opensSearch) await searchOpens();
+  if (opensSearch) await waitForSearchField();
 }
 
-async function clickOnceMore(event: MouseEvent): Promise<void> {
+async function replayMouseEvent(event: MouseEvent): Promise<void> {
   if (!(event.target instanceof Element)) return;
   const target = present(event.target);
   if (event.target.closest(clicked) === null) {
@@ -79,7 +82,7 @@ async function clickOnceMore(event: MouseEvent): Promise<void> {
     clickAgain(target, { clientX: event.pageX - scrollX, clientY: event.pageY - scrollY });
   }
   await tick();
-  if (event.target.closest(".search-button") !== null) await searchOpens();
+  if (event.target.closest(".search-button") !== null) await waitForSearchField();
 }
 
 /** Replays the queued events, including any that arrive meanwhile. */
@@ -87,21 +90,21 @@ export async function catchUp(): Promise<void> {
   while (early.length > 0) {
     const event = early.shift()!;
     // oxlint-disable-next-line no-await-in-loop -- each may depend on what the one before has changed
-    await ("key" in event ? pressAgain(event) : clickOnceMore(event));
+    await ("key" in event ? replayKeyEvent(event) : replayMouseEvent(event));
   }
 }
 
 /** Sliders and choices that the reader has moved in a prerendered cell, where no component listens yet. */
-export const unhandledInputs: Set<EventTarget | null> = (place.unhandledInputs ??= new Set());
+export const unhandledInputs: Set<EventTarget | null> = (sharedGlobals.unhandledInputs ??= new Set());
 
 /** Copies the values of `unhandledInputs` to the live controls that replaced them. */
 export function replayInputs(): void {
-  for (const old of unhandledInputs) {
-    if (!(old instanceof HTMLInputElement) || old.isConnected) continue;
-    unhandledInputs.delete(old);
-    const live = present(old);
-    if (!(live instanceof HTMLInputElement) || (old.type === "radio" && !old.checked)) continue;
-    Object.assign(live, { value: old.value, checked: old.checked });
-    live.dispatchEvent(new Event("change"));
+  for (const oldInput of unhandledInputs) {
+    if (!(oldInput instanceof HTMLInputElement) || oldInput.isConnected) continue;
+    unhandledInputs.delete(oldInput);
+    const liveInput = present(oldInput);
+    if (!(liveInput instanceof HTMLInputElement) || (oldInput.type === "radio" && !oldInput.checked)) continue;
+    Object.assign(liveInput, { value: oldInput.value, checked: oldInput.checked });
+    liveInput.dispatchEvent(new Event("change"));
   }
 }

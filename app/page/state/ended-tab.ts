@@ -5,11 +5,11 @@
 import { effect } from "@preact/signals";
 import type { ChapterParts } from "./chapter-parts";
 
-const key = "distlab:running";
+const storageKey = "distlab:running";
 
-function note(cell: string | null): void {
-  if (cell === null) sessionStorage.removeItem(key);
-  else sessionStorage.setItem(key, cell);
+function storeRunningCell(cell: string | null): void {
+  if (cell === null) sessionStorage.removeItem(storageKey);
+  else sessionStorage.setItem(storageKey, cell);
 }
 
 /**
@@ -17,20 +17,20 @@ function note(cell: string | null): void {
  * @returns a function that stops recording
  */
 export function watchForEnd(chapter: ChapterParts): () => void {
-  const cell = chapter.document.cell(sessionStorage.getItem(key) ?? "");
+  const cell = chapter.document.cell(sessionStorage.getItem(storageKey) ?? "");
   if (cell !== undefined) {
     const [line = ""] = cell.source.trim().split("\n");
     const text = `This tab ended while the cell “${line.slice(0, 60)}” ran, most likely because the cell needed more memory than the browser gives. Your text is kept, and no cell was run again.`;
     chapter.notify(text, { label: "Go to the cell", act: () => chapter.document.select(cell.id) });
   }
   const { runner } = chapter;
-  const stop = effect(() => note(runner.runs.value.size === 0 ? null : runner.current));
+  const stop = effect(() => storeRunningCell(runner.runs.value.size === 0 ? null : runner.current));
   // Reloading or leaving the page is not a crash.
-  const leave = (): void => note(null);
-  addEventListener("pagehide", leave);
+  const clearRunningCell = (): void => storeRunningCell(null);
+  addEventListener("pagehide", clearRunningCell);
   return () => {
     stop();
-    leave();
-    removeEventListener("pagehide", leave);
+    clearRunningCell();
+    removeEventListener("pagehide", clearRunningCell);
   };
 }

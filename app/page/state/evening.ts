@@ -1,4 +1,4 @@
-/** Where the reader is on the route "One evening". The browser remembers it. */
+/** The reader's progress on "One evening", a short guided route through the course. It is stored in localStorage. */
 import { signal, type ReadonlySignal } from "@preact/signals";
 import { evening } from "../../course/evening";
 import { Kept } from "./kept";
@@ -11,10 +11,10 @@ interface EveningProgress {
   readonly done: readonly number[];
 }
 
-const stored = new Kept<Partial<EveningProgress>>(ownKey("evening"));
+const storedProgress = new Kept<Partial<EveningProgress>>(ownKey("evening"));
 
-function read(): EveningProgress {
-  const { current, done } = stored.value ?? {};
+function readProgress(): EveningProgress {
+  const { current, done } = storedProgress.value ?? {};
   const steps = [...evening.stops.keys()];
   return {
     current: steps.find((step) => step === current) ?? null,
@@ -22,15 +22,21 @@ function read(): EveningProgress {
   };
 }
 
-const progress = signal(read());
-stored.onOthers(() => (progress.value = read()));
+const progress = signal(readProgress());
+storedProgress.onOthers(() => (progress.value = readProgress()));
 
 export const eveningProgress: ReadonlySignal<EveningProgress> = progress;
 
-/** @param step null, or a step beyond the last, leaves the route  @param finished a step that is done now */
-export function goToStep(step: number | null, finished?: number): void {
-  stored.write({ current: step, done: [...read().done, ...(finished === undefined ? [] : [finished])] });
-  progress.value = read();
+/**
+ * @param step the index of the new current step; null, or an index beyond the last, leaves the route
+ * @param finishedStep the index of a step to mark as done
+ */
+export function goToStep(step: number | null, finishedStep?: number): void {
+  storedProgress.write({
+    current: step,
+    done: [...readProgress().done, ...(finishedStep === undefined ? [] : [finishedStep])],
+  });
+  progress.value = readProgress();
 }
 
 /** Whether the reader follows the route, and it leads through this chapter. */

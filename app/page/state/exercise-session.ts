@@ -23,7 +23,7 @@ export class ExerciseSession {
     this.grading = new ExerciseGrading(id);
   }
 
-  /** Follows the file and the points until the chapter is closed. A second call does nothing. */
+  /** Loads the file and the points, and keeps both up to date until the chapter closes. A second call does nothing. */
   open(): void {
     if (openSessions.peek().includes(this)) return;
     openSessions.value = [...openSessions.peek(), this];
@@ -39,18 +39,21 @@ export class ExerciseSession {
     });
   }
 
-  /** Loads the points again, and the file if that has failed so far. */
+  /** Reloads the points, and retries loading the file if that has failed. */
   readonly reload = (): void => {
     if (this.exercise.file.peek() === null) void this.exercise.pull();
     void this.grading.load();
   };
 
-  /** Saves and checks the answer. @param asked whether the reader has asked for it */
-  async check(asked = true, isThorough = false): Promise<void> {
+  /**
+   * Saves and checks the answer.
+   * @param isRequested whether the reader started the check, and so is waiting for the result
+   */
+  async check(isRequested = true, isThorough = false): Promise<void> {
     const { exercise, chapter, cellId } = this;
     await exercise.save();
     if (exercise.state.peek().kind !== "saved") return;
-    const result = await this.grading.check(asked, isThorough);
+    const result = await this.grading.check(isRequested, isThorough);
     // A server without a grader leaves the check to the chapter's own cell.
     if (result === "no grader") return chapter.run(cellId);
     if (result === null) return;
@@ -65,9 +68,9 @@ export class ExerciseSession {
 const sessions = new WeakMap<OpenChapter, readonly ExerciseSession[]>();
 
 export function sessionOf(chapter: OpenChapter, cellId: string, id: string): ExerciseSession {
-  const known = sessions.get(chapter) ?? [];
-  const found = known.find((session) => session.cellId === cellId && session.exercise.id === id);
-  const session = found ?? new ExerciseSession(chapter, cellId, id);
-  if (found === undefined) sessions.set(chapter, [...known, session]);
+  const chapterSessions = sessions.get(chapter) ?? [];
+  const existing = chapterSessions.find((session) => session.cellId === cellId && session.exercise.id === id);
+  const session = existing ?? new ExerciseSession(chapter, cellId, id);
+  if (existing === undefined) sessions.set(chapter, [...chapterSessions, session]);
   return session;
 }

@@ -15,7 +15,7 @@ import { SyncedFile, type SaveState } from "./synced-file";
 export const knownFiles = new Map<string, course.ExerciseFile>();
 
 /** The legacy draft key, which all tabs shared. */
-const formerKey = (id: string): string => ownKey(`exercise:${id}`);
+const legacyDraftKey = (id: string): string => ownKey(`exercise:${id}`);
 
 export class OpenExercise {
   readonly state: ReadonlySignal<SaveState<course.ExerciseFile>>;
@@ -26,13 +26,13 @@ export class OpenExercise {
   readonly beforeReset = signal<string | null>(null);
   /** Why the file could not be loaded or reset, or an earlier version not read or stored. */
   readonly trouble = signal<string | null>(null);
-  readonly #synced: SyncedFile<string, course.ExerciseFile, Draft>;
+  readonly #syncedFile: SyncedFile<string, course.ExerciseFile, Draft>;
   /** Whether an orphaned draft could not be adopted yet. */
-  #othersWait = false;
+  #hasPendingOrphans = false;
   #restoredDrafts: Promise<void> | undefined;
 
   constructor(readonly id: string) {
-    this.#synced = new SyncedFile(`exercises/${id}.ts`, this.text, {
+    this.#syncedFile = new SyncedFile(`exercises/${id}.ts`, this.text, {
       contentOf: ({ content }: course.ExerciseFile) => content,
       loadNewer: async ({ version }) => {
         const file = await course.loadExercise(id);
@@ -41,22 +41,22 @@ export class OpenExercise {
       save: async (text, { version }) => {
         const { kind, file } = await course.saveExercise(id, text, version);
         if (kind === "newer") return { isSaved: false, stored: file };
-        if (this.#othersWait) void this.#bringBack();
+        if (this.#hasPendingOrphans) void this.#adoptOrphanedDrafts();
         return { isSaved: true, stored: { ...file, content: text } };
       },
       merge: (base, mine, { content }) => (mine === base.content || mine === content ? content : null),
       draftOf: ({ version }, text) => ({ text, base: version }),
       readDraft,
     });
-    this.state = this.#synced.state;
-    this.file = this.#synced.stored;
-    const known = knownFiles.get(id);
-    if (known !== undefined) this.#synced.accept(known);
+    this.state = this.#syncedFile.state;
+    this.file = this.#syncedFile.stored;
+    const preloadedFile = knownFiles.get(id);
+    if (preloadedFile !== undefined) this.#syncedFile.accept(preloadedFile);
     knownFiles.delete(id);
   }
 
   async open(): Promise<void> {
-    this.#synced.watch();
+    this.#syncedFile.watch();
     await this.pull();
   }
 
@@ -64,7 +64,7 @@ export class OpenExercise {
   async #load(): Promise<void> {
     if (this.file.peek() !== null) return;
     try {
-      this.#synced.accept(await course.loadExercise(this.id));
+      this.#syncedFile.accept(await course.loadExercise(this.id));
       this.trouble.value = null;
     } catch (error) {
       // A cell may check an exercise that has no file.
@@ -74,56 +74,59 @@ export class OpenExercise {
   }
 
   async #restoreDrafts(): Promise<void> {
-    const former = readDraft(localStorage.getItem(formerKey(this.id)));
-    if (former === null || (await this.#takeOver(former))) localStorage.removeItem(formerKey(this.id));
-    await this.#bringBack();
+    const legacyDraft = readDraft(localStorage.getItem(legacyDraftKey(this.id)));
+    if (legacyDraft === null || (await this.#adoptDraft(legacyDraft))) localStorage.removeItem(legacyDraftKey(this.id));
+    await this.#adoptOrphanedDrafts();
   }
 
   /** Adopts the drafts of closed tabs. */
-  async #bringBack(): Promise<void> {
-    this.#othersWait = false;
-    for (const { draft, taken } of await this.#synced.leftDrafts(() => void this.#bringBack())) {
+  async #adoptOrphanedDrafts(): Promise<void> {
+    this.#hasPendingOrphans = false;
+    for (const { draft, taken: remove } of await this.#syncedFile.leftDrafts(() => void this.#adoptOrphanedDrafts())) {
       // oxlint-disable-next-line no-await-in-loop -- each text is compared with what the one before has made
-      if (await this.#takeOver(draft)) taken();
-      else this.#othersWait = true;
+      if (await this.#adoptDraft(draft)) remove();
+      else this.#hasPendingOrphans = true;
     }
   }
 
-  /** @returns false if the text could not be stored elsewhere, so that the draft must stay */
-  async #takeOver({ text, base }: Draft): Promise<boolean> {
+  /**
+   * Adopts a draft as the editor's text, or backs it up if the editor has unsaved text.
+   * @returns false if the text could not be stored elsewhere, so that the draft must stay
+   */
+  async #adoptDraft({ text, base }: Draft): Promise<boolean> {
     await this.save();
     const theirs = this.file.peek();
     if (theirs === null) return false;
     if (text === theirs.content || text === this.text.peek()) return true;
-    if (this.state.peek().kind !== "saved") return this.#keepAside(text);
-    // The draft keeps its base until the reader has chosen, also through another reload.
-    this.#synced.accept({ ...theirs, version: base }, text);
-    if (base !== theirs.version) this.#synced.mergeWith(theirs);
-    return this.#synced.keepDraft();
+    if (this.state.peek().kind !== "saved") return this.#backUpText(text);
+    // The draft keeps its base version until the reader resolves the conflict, even across another reload.
+    this.#syncedFile.accept({ ...theirs, version: base }, text);
+    if (base !== theirs.version) this.#syncedFile.mergeWith(theirs);
+    return this.#syncedFile.keepDraft();
   }
 
   edit(text: string): void {
     this.text.value = text;
-    this.#synced.keepDraft();
+    this.#syncedFile.keepDraft();
   }
 
   /** Saves pending changes. Resolves when the save has succeeded or failed. */
   save(): Promise<void> {
-    return this.#synced.save();
+    return this.#syncedFile.save();
   }
 
   /** Reloads the file if it was changed elsewhere. Unsaved text here then causes a conflict. */
   async pull(): Promise<void> {
-    await (this.file.peek() === null ? this.#synced.inTurn(() => this.#load()) : this.#synced.pull());
+    await (this.file.peek() === null ? this.#syncedFile.inTurn(() => this.#load()) : this.#syncedFile.pull());
     if (this.file.peek() !== null) await (this.#restoredDrafts ??= this.#restoreDrafts());
   }
 
   /** Backs up a text as an earlier version. Returns false on failure. */
-  async #keepAside(text: string): Promise<boolean> {
+  async #backUpText(text: string): Promise<boolean> {
     try {
       const { length } = await course.keepText(this.id, text);
       const file = this.file.peek();
-      if (file !== null) this.#synced.stored.value = { ...file, keptCount: length };
+      if (file !== null) this.#syncedFile.stored.value = { ...file, keptCount: length };
       this.trouble.value = null;
       return true;
     } catch (error) {
@@ -135,9 +138,9 @@ export class OpenExercise {
   /**
    * Stores the editor's text as an earlier version, and again if the reader types meanwhile. False when that failed.
    */
-  async #backUp(): Promise<boolean> {
+  async #backUpEditorText(): Promise<boolean> {
     const text = this.text.peek();
-    return (await this.#keepAside(text)) && (this.text.peek() === text || this.#backUp());
+    return (await this.#backUpText(text)) && (this.text.peek() === text || this.#backUpEditorText());
   }
 
   /** Resolves a conflict in favour of the editor's text or the file's. The other text is backed up. */
@@ -145,17 +148,17 @@ export class OpenExercise {
     const state = this.state.peek();
     if (state.kind !== "newer") return;
     const { theirs } = state;
-    if (!(await (choice === "mine" ? this.#keepAside(theirs.content) : this.#backUp()))) return;
-    const now = this.state.peek();
-    if (now.kind !== "newer" || now.theirs.version !== theirs.version) return;
+    if (!(await (choice === "mine" ? this.#backUpText(theirs.content) : this.#backUpEditorText()))) return;
+    const currentState = this.state.peek();
+    if (currentState.kind !== "newer" || currentState.theirs.version !== theirs.version) return;
     const file = { ...theirs, keptCount: this.file.peek()?.keptCount ?? theirs.keptCount };
-    this.#synced.accept(file, choice === "mine" ? this.text.peek() : file.content);
+    this.#syncedFile.accept(file, choice === "mine" ? this.text.peek() : file.content);
     await this.save();
   }
 
   /** Restores an earlier version, after backing up the current text. */
   async goBackTo(text: string): Promise<boolean> {
-    if (!(await this.#backUp())) return false;
+    if (!(await this.#backUpEditorText())) return false;
     this.edit(text);
     await this.save();
     return true;
@@ -164,34 +167,34 @@ export class OpenExercise {
   /** Resets the file to the stub. The old text is backed up, and `takeBack` restores it. */
   async reset(): Promise<void> {
     await this.save();
-    await this.#synced.inTurn(() => this.#reset());
+    await this.#syncedFile.inTurn(() => this.#reset());
   }
 
   async #reset(): Promise<void> {
-    const before = this.text.peek();
-    if (before !== this.file.peek()?.content && !(await this.#keepAside(before))) return;
+    const previousText = this.text.peek();
+    if (previousText !== this.file.peek()?.content && !(await this.#backUpText(previousText))) return;
     try {
       const stub = await course.resetExercise(this.id);
       // Include text typed meanwhile. A second reset must not overwrite the first one's undo text.
-      const replaced = this.text.peek();
-      if (replaced !== stub.content || this.beforeReset.peek() === null) this.beforeReset.value = replaced;
-      this.#synced.accept(stub);
+      const replacedText = this.text.peek();
+      if (replacedText !== stub.content || this.beforeReset.peek() === null) this.beforeReset.value = replacedText;
+      this.#syncedFile.accept(stub);
       this.trouble.value = null;
-      if (replaced !== before) await this.#keepAside(replaced);
+      if (replacedText !== previousText) await this.#backUpText(replacedText);
     } catch (error) {
       this.trouble.value = `The file was not reset: ${reasonOf(error)}.`;
     }
   }
 
   takeBack(): void {
-    const before = this.beforeReset.peek();
-    if (before === null) return;
+    const previousText = this.beforeReset.peek();
+    if (previousText === null) return;
     this.beforeReset.value = null;
-    this.edit(before);
+    this.edit(previousText);
     void this.save();
   }
 
   close(): Promise<void> {
-    return this.#synced.close();
+    return this.#syncedFile.close();
   }
 }

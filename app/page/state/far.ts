@@ -4,29 +4,34 @@
  */
 
 /** The class of a cell that is laid out only when it comes into view. */
-const far = "is-far";
+const deferredClass = "is-far";
 
-const atATime = 5;
+const batchSize = 5;
 const frameMs = 16;
 
 /** Defers the layout of all but the first few cells. */
 export function markFar(cells: readonly Element[]): void {
-  for (const cell of cells.slice(atATime)) cell.classList.add(far);
+  for (const cell of cells.slice(batchSize)) cell.classList.add(deferredClass);
 }
 
-/** Lays out the cells up to an element, so that its place is known, and a few more. */
+/** Lays out the cells up to an element, so that its position is known, and a few more. */
 export function layOutTo(target: Element): void {
-  const cells = [...document.querySelectorAll(`.${far}`)];
-  const isBehind = (cell: Element): boolean =>
+  const cells = [...document.querySelectorAll(`.${deferredClass}`)];
+  const isAfterTarget = (cell: Element): boolean =>
     (cell.compareDocumentPosition(target) & Node.DOCUMENT_POSITION_PRECEDING) !== 0;
-  const behind = cells.findIndex(isBehind);
-  for (const cell of behind < 0 ? cells : cells.slice(0, behind + atATime)) cell.classList.remove(far);
+  const firstAfterIndex = cells.findIndex(isAfterTarget);
+  for (const cell of firstAfterIndex < 0 ? cells : cells.slice(0, firstAfterIndex + batchSize))
+    cell.classList.remove(deferredClass);
 }
 
 /** Lays out all remaining cells, in batches. */
 export async function layOutAll(): Promise<void> {
-  for (let cells = [...document.querySelectorAll(`.${far}`)]; cells.length > 0; cells = cells.slice(atATime)) {
-    for (const cell of cells.slice(0, atATime)) cell.classList.remove(far);
+  for (
+    let cells = [...document.querySelectorAll(`.${deferredClass}`)];
+    cells.length > 0;
+    cells = cells.slice(batchSize)
+  ) {
+    for (const cell of cells.slice(0, batchSize)) cell.classList.remove(deferredClass);
     await new Promise((resolve) => setTimeout(resolve, frameMs));
   }
 }

@@ -1,13 +1,13 @@
 /** The setting that shows all folded code. It is stored in this browser. */
 import { signal, type ReadonlySignal } from "@preact/signals";
 
-const key = "distlab:code";
-const shown = signal(localStorage.getItem(key) === "shown");
+const storageKey = "distlab:code";
+const setting = signal(localStorage.getItem(storageKey) === "shown");
 
-export const codeShown: ReadonlySignal<boolean> = shown;
+export const codeShown: ReadonlySignal<boolean> = setting;
 
-export function showCode(all: boolean): void {
-  shown.value = all;
-  if (all) localStorage.setItem(key, "shown");
-  else localStorage.removeItem(key);
+export function showCode(isShown: boolean): void {
+  setting.value = isShown;
+  if (isShown) localStorage.setItem(storageKey, "shown");
+  else localStorage.removeItem(storageKey);
 }

@@ -2,14 +2,14 @@
  * Finds drafts stored under another port. localStorage is per origin, so drafts are out of reach when the course moves
  * to another port. Cookies are shared by all ports of a host, so a cookie records which port has drafts.
  */
-const name = (port: string): string => `distlab-waits-${port}`;
+const cookieName = (port: string): string => `distlab-waits-${port}`;
 const yearInSeconds = 31_536_000;
 
 /** Sets the cookie that says this port has a draft of `path`; null clears it. */
 export function noteWaiting(path: string | null): void {
   const chapter = path === null ? null : (/\d\d-[a-z0-9-]+/.exec(path)?.[0] ?? "");
-  const age = chapter === null ? 0 : yearInSeconds;
-  document.cookie = `${name(location.port)}=${chapter ?? ""}; Path=/; SameSite=Strict; Max-Age=${age}`;
+  const maxAge = chapter === null ? 0 : yearInSeconds;
+  document.cookie = `${cookieName(location.port)}=${chapter ?? ""}; Path=/; SameSite=Strict; Max-Age=${maxAge}`;
 }
 
 export interface Elsewhere {

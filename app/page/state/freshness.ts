@@ -24,33 +24,34 @@ interface KernelRecord {
 }
 
 /** The delay before the out-of-date marks are updated, after a keystroke or a result. */
-const restMs = 200;
+const debounceMs = 200;
 
 /** A string that identifies the cells' code and control values. */
-const textOf = (cells: readonly CellCode[]): string =>
+const codeKeyOf = (cells: readonly CellCode[]): string =>
   cells.map(({ id, source, given }) => `${id}\n${source}\n${given}`).join("\n");
 
 export class Freshness {
-  /** Why results are out of date, by their cells. */
-  readonly marks: ReadonlySignal<ReadonlyMap<string, Reason>> = computed(() => this.#marks());
+  /** The reason why each out-of-date cell is marked as such, by cell id. */
+  readonly marks: ReadonlySignal<ReadonlyMap<string, Reason>> = computed(() => this.#computeMarks());
   /** The inputs of the runs that produced the current outputs, by cell. */
-  readonly #seen = signal<ReadonlyMap<string, Seen>>(new Map());
+  readonly #recordedInputs = signal<ReadonlyMap<string, Seen>>(new Map());
   /** The inputs that each cell would have if it ran now. */
-  readonly #right = signal<ReadonlyMap<string, Snapshot>>(new Map());
-  readonly #origins: Origins;
-  readonly #keptValues: Kept<KernelRecord>;
+  readonly #currentInputs = signal<ReadonlyMap<string, Snapshot>>(new Map());
+  /** The stored provenance of outputs: the inputs of the run that produced each. */
+  readonly #provenance: Origins;
+  readonly #storedRecord: Kept<KernelRecord>;
   /** This tab's last record. On a static site, each tab has its own kernel and overwrites the others' records. */
-  #ownValues: KernelRecord | null = null;
-  /** The run that this tab waits for. On a server's kernel, another tab may have queued one behind it. */
-  #begun: CellCode | null = null;
+  #ownRecord: KernelRecord | null = null;
+  /** The run that this tab waits for. On a server's kernel, another tab may have queued one after it. */
+  #startedRun: CellCode | null = null;
   /** Cells that are rerunning for a changed control. Their marks are suppressed to avoid flicker. */
-  readonly #redrawn = signal<ReadonlySet<string>>(new Set());
-  readonly #stops: (() => void)[] = [];
+  readonly #rerunningIds = signal<ReadonlySet<string>>(new Set());
+  readonly #cleanups: (() => void)[] = [];
   #analysis: Analysis | null = null;
   /** The notebook as it was loaded, until the analysis has read it. */
-  #loaded: Notebook | null = null;
-  #analysed: { readonly code: string; readonly snapshots: ReadonlyMap<string, Snapshot> } | null = null;
-  #text = "";
+  #loadedNotebook: Notebook | null = null;
+  #snapshotCache: { readonly code: string; readonly snapshots: ReadonlyMap<string, Snapshot> } | null = null;
+  #codeKey = "";
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -58,61 +59,61 @@ export class Freshness {
     readonly document: ChapterDocument,
     readonly kernel: ChapterKernel,
   ) {
-    this.#origins = new Origins(path);
-    this.#keptValues = new Kept(ownKey(`values:${path}`));
+    this.#provenance = new Origins(path);
+    this.#storedRecord = new Kept(ownKey(`values:${path}`));
   }
 
   get #cells(): readonly CellCode[] {
     return codeOf(this.document.notebook.peek());
   }
 
-  get #held(): KernelRecord {
+  get #kernelRecord(): KernelRecord {
     const { id: kernel } = this.kernel;
-    const known = [this.#keptValues.value, this.#ownValues].find((record) => record?.kernel === kernel);
+    const matchingRecord = [this.#storedRecord.value, this.#ownRecord].find((record) => record?.kernel === kernel);
     // Legacy records hold a single run or null instead of a list.
-    return { kernel, values: known?.values ?? new Map(), running: [known?.running ?? []].flat() };
+    return { kernel, values: matchingRecord?.values ?? new Map(), running: [matchingRecord?.running ?? []].flat() };
   }
 
-  #hold(values: Memory, running: readonly CellCode[]): void {
-    this.#ownValues = { kernel: this.kernel.id, values, running };
-    this.#keptValues.write(this.#ownValues);
+  #storeKernelRecord(values: Memory, running: readonly CellCode[]): void {
+    this.#ownRecord = { kernel: this.kernel.id, values, running };
+    this.#storedRecord.write(this.#ownRecord);
   }
 
   /** Starts watching the freshly loaded notebook. Outputs without a provenance record are assumed to be current. */
   open(): void {
     const loaded = this.document.notebook.peek();
-    this.#loaded = loaded;
-    this.#text = textOf(this.#cells);
+    this.#loadedNotebook = loaded;
+    this.#codeKey = codeKeyOf(this.#cells);
     // Defer the analysis until the page is shown.
-    if (this.#origins.open(this.#text)) this.#updateSoon();
-    const keep = (): void => this.#keep();
-    addEventListener("pagehide", keep);
-    this.#stops.push(
+    if (this.#provenance.open(this.#codeKey)) this.#updateSoon();
+    const updateProvenance = (): void => this.#updateProvenance();
+    addEventListener("pagehide", updateProvenance);
+    this.#cleanups.push(
       effect(() => {
-        if (this.document.notebook.value !== loaded) this.#noteChange();
+        if (this.document.notebook.value !== loaded) this.#onNotebookChange();
       }),
       effect(() => {
         const { kind } = this.kernel.state.value;
-        if (kind === "dead" || kind === "restarting") this.#hold(new Map(), []);
+        if (kind === "dead" || kind === "restarting") this.#storeKernelRecord(new Map(), []);
       }),
-      this.#origins.onOthers(() => this.#updateSoon()),
-      () => removeEventListener("pagehide", keep),
+      this.#provenance.onOthers(() => this.#updateSoon()),
+      () => removeEventListener("pagehide", updateProvenance),
     );
   }
 
   close(): void {
-    this.#keep();
-    for (const stop of this.#stops) stop();
+    this.#updateProvenance();
+    for (const cleanup of this.#cleanups) cleanup();
     clearTimeout(this.#timer);
   }
 
-  #noteChange(): void {
-    const text = textOf(this.#cells);
-    if (text !== this.#text) {
-      this.#text = text;
-      this.#origins.follow(text);
+  #onNotebookChange(): void {
+    const codeKey = codeKeyOf(this.#cells);
+    if (codeKey !== this.#codeKey) {
+      this.#codeKey = codeKey;
+      this.#provenance.follow(codeKey);
       // Record provenance before the new code is saved, or the old outputs would be attributed to it.
-      if (this.#loaded !== null) void this.load().then(() => this.#keep());
+      if (this.#loadedNotebook !== null) void this.load().then(() => this.#updateProvenance());
       clearTimeout(this.#timer);
       this.#timer = undefined;
     }
@@ -123,7 +124,7 @@ export class Freshness {
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;
       void this.#update();
-    }, restMs);
+    }, debounceMs);
   }
 
   /** Loads the dependency analysis on demand, since reading alone does not need it. */
@@ -136,57 +137,66 @@ export class Freshness {
    * The provenance of a notebook's outputs. An output without a record inherits the cell's entry in `before` (it has
    * gained a line, or a control has changed), or else is assumed to come from the current code.
    */
-  #originsIn(notebook: Notebook, before: ReadonlyMap<string, Seen>): ReadonlyMap<string, Seen> {
+  #provenanceOf(notebook: Notebook, before: ReadonlyMap<string, Seen>): ReadonlyMap<string, Seen> {
     const { seenBy } = this.#analysis!;
-    const seen = new Map(before);
-    const unnoted: [Cell, Seen][] = [];
-    let right: ReadonlyMap<string, Snapshot> | undefined;
+    const recordedInputs = new Map(before);
+    const unrecorded: [Cell, Seen][] = [];
+    let currentInputs: ReadonlyMap<string, Snapshot> | undefined;
     for (const cell of notebook.cells.filter(({ kind }) => kind === "code")) {
-      const noted = this.#origins.of(cell);
+      const storedOrigin = this.#provenance.of(cell);
       const origin =
-        noted ?? before.get(cell.id) ?? seenBy((right ??= this.#snapshotsOf(codeOf(notebook))).get(cell.id)!);
-      if (noted === undefined) unnoted.push([cell, origin]);
-      seen.set(cell.id, origin);
+        storedOrigin ??
+        before.get(cell.id) ??
+        seenBy((currentInputs ??= this.#snapshotsOf(codeOf(notebook))).get(cell.id)!);
+      if (storedOrigin === undefined) unrecorded.push([cell, origin]);
+      recordedInputs.set(cell.id, origin);
     }
-    this.#origins.assume(unnoted);
-    return seen;
+    this.#provenance.assume(unrecorded);
+    return recordedInputs;
   }
 
   /** Updates the provenance of the current outputs. This reads all cells, so the first run must not wait for it. */
-  #keep(): void {
+  #updateProvenance(): void {
     if (this.#analysis === null) return;
-    const loaded = this.#loaded === null ? [] : this.#originsIn(this.#loaded, new Map());
-    this.#loaded = null;
-    this.#seen.value = this.#originsIn(this.document.notebook.peek(), new Map([...loaded, ...this.#seen.peek()]));
+    const loaded = this.#loadedNotebook === null ? [] : this.#provenanceOf(this.#loadedNotebook, new Map());
+    this.#loadedNotebook = null;
+    this.#recordedInputs.value = this.#provenanceOf(
+      this.document.notebook.peek(),
+      new Map([...loaded, ...this.#recordedInputs.peek()]),
+    );
   }
 
   async #update(): Promise<void> {
     await this.load();
     batch(() => {
-      this.#keep();
-      this.#right.value = this.#snapshotsOf(this.#cells);
+      this.#updateProvenance();
+      this.#currentInputs.value = this.#snapshotsOf(this.#cells);
     });
   }
 
   /** The cells' snapshots, memoized because outputs change much more often than code. */
   #snapshotsOf(cells: readonly CellCode[]): ReadonlyMap<string, Snapshot> {
     const code = JSON.stringify(cells);
-    if (this.#analysed?.code !== code) this.#analysed = { code, snapshots: this.#analysis!.snapshots(cells) };
-    return this.#analysed.snapshots;
+    if (this.#snapshotCache?.code !== code) this.#snapshotCache = { code, snapshots: this.#analysis!.snapshots(cells) };
+    return this.#snapshotCache.snapshots;
   }
 
-  #noteResults(results: readonly (readonly [Cell, Seen])[]): void {
-    this.#origins.note(results);
-    this.#seen.value = new Map([...this.#seen.peek(), ...results.map(([{ id }, seen]) => [id, seen] as const)]);
+  #recordResults(results: readonly (readonly [Cell, Seen])[]): void {
+    this.#provenance.note(results);
+    this.#recordedInputs.value = new Map([
+      ...this.#recordedInputs.peek(),
+      ...results.map(([{ id }, recordedInputs]) => [id, recordedInputs] as const),
+    ]);
     this.#updateSoon();
   }
 
-  #marks(): ReadonlyMap<string, Reason> {
+  #computeMarks(): ReadonlyMap<string, Reason> {
     const marks = new Map<string, Reason>();
-    for (const [id, right] of this.#right.value) {
-      if (this.#redrawn.value.has(id)) continue;
-      const seen = this.#seen.value.get(id);
-      const reason = seen === undefined ? null : (this.#analysis?.outdated(seen, right) ?? null);
+    for (const [id, currentInputs] of this.#currentInputs.value) {
+      if (this.#rerunningIds.value.has(id)) continue;
+      const recordedInputs = this.#recordedInputs.value.get(id);
+      const reason =
+        recordedInputs === undefined ? null : (this.#analysis?.outdated(recordedInputs, currentInputs) ?? null);
       if (reason !== null) marks.set(id, reason);
     }
     return marks;
@@ -194,71 +204,75 @@ export class Freshness {
 
   /**
    * Plans the runs that bring these cells up to date. Call `load` first.
-   * @param before the cells that are already running or queued, in order
+   * @param pendingIds the cells that are already running or queued, in order
    */
-  plan(wanted: readonly string[], before: readonly string[]): Plan {
+  plan(targetIds: readonly string[], pendingIds: readonly string[]): Plan {
     const { planOf, run, runFailed } = this.#analysis!;
     const cells = this.#cells;
-    const held = this.#held;
-    const values = new Map(held.values);
+    const record = this.#kernelRecord;
+    const values = new Map(record.values);
     // A run that was in progress when its page closed counts as failed.
-    for (const cell of held.running) if (!before.includes(cell.id)) runFailed(values, cell);
-    for (const id of before) {
-      const cell = cells.find((one) => one.id === id);
+    for (const cell of record.running) if (!pendingIds.includes(cell.id)) runFailed(values, cell);
+    for (const id of pendingIds) {
+      const cell = cells.find((candidate) => candidate.id === id);
       if (cell !== undefined) run(values, cell);
     }
-    return planOf(cells, values, wanted);
+    return planOf(cells, values, targetIds);
   }
 
   /** The cells whose results are out of date, in page order; only those that depend on `cell`, if one is given. */
   async outdated(cell?: string): Promise<readonly string[]> {
     await this.#update();
     const { dependents } = await this.load();
-    const among = cell === undefined ? null : new Set(dependents(this.#cells, cell));
-    return [...this.marks.peek().keys()].filter((id) => this.hasResult(id) && among?.has(id) !== false);
+    const dependentIds = cell === undefined ? null : new Set(dependents(this.#cells, cell));
+    return [...this.marks.peek().keys()].filter((id) => this.hasResult(id) && dependentIds?.has(id) !== false);
   }
 
   /**
-   * The cells whose controls have changed, and the dependents that this makes out of date.
+   * Returns the cells to rerun after controls have changed: the controls' cells, and the dependents that are now out of
+   * date. Hides their out-of-date marks until `endRedraw`.
    * @param pending the running and queued cells, whose outputs will also be out of date
    */
-  async beginRedraw(moved: readonly string[], pending: readonly string[]): Promise<readonly string[]> {
+  async beginRedraw(changedIds: readonly string[], pending: readonly string[]): Promise<readonly string[]> {
     const { dependents, outdated } = await this.load();
-    this.#keep();
+    this.#updateProvenance();
     const cells = this.#cells;
-    const right = this.#snapshotsOf(cells);
-    const old = new Set(moved);
-    for (const id of moved.flatMap((one) => dependents(cells, one))) {
-      const seen = this.#seen.peek().get(id);
-      const isOld = seen !== undefined && this.hasResult(id) && outdated(seen, right.get(id)!) !== null;
-      if (isOld || pending.includes(id)) old.add(id);
+    const currentInputs = this.#snapshotsOf(cells);
+    const rerunIds = new Set(changedIds);
+    for (const id of changedIds.flatMap((changedId) => dependents(cells, changedId))) {
+      const recordedInputs = this.#recordedInputs.peek().get(id);
+      const isOutdated =
+        recordedInputs !== undefined && this.hasResult(id) && outdated(recordedInputs, currentInputs.get(id)!) !== null;
+      if (isOutdated || pending.includes(id)) rerunIds.add(id);
     }
-    this.#redrawn.value = old;
-    return [...old];
+    this.#rerunningIds.value = rerunIds;
+    return [...rerunIds];
   }
 
   /** The cells whose controls have moved, and all that depend on them. */
-  reachedBy(moved: readonly string[]): readonly string[] {
+  reachedBy(changedIds: readonly string[]): readonly string[] {
     const cells = this.#cells;
-    return [...moved, ...moved.flatMap((id) => this.#analysis?.dependents(cells, id) ?? [])];
+    return [...changedIds, ...changedIds.flatMap((id) => this.#analysis?.dependents(cells, id) ?? [])];
   }
 
   /** Shows the marks again once the control has stopped changing. */
   async endRedraw(): Promise<void> {
     await this.#update();
-    this.#redrawn.value = new Set();
+    this.#rerunningIds.value = new Set();
   }
 
   /**
    * Records that these cells' outputs were produced by the code of another notebook version.
-   * @param from the notebook that they come from
+   * @param from the notebook that the outputs come from
    */
   async noteBrought(ids: readonly string[], from: Notebook): Promise<void> {
     const cells = this.document.cells.filter(({ id }) => ids.includes(id));
     const { seenBy, snapshots } = await this.load();
-    const there = snapshots(codeOf(from));
-    this.#keep();
-    this.#noteResults(cells.filter(({ id }) => there.has(id)).map((cell) => [cell, seenBy(there.get(cell.id)!)]));
+    const sourceSnapshots = snapshots(codeOf(from));
+    this.#updateProvenance();
+    this.#recordResults(
+      cells.filter(({ id }) => sourceSnapshots.has(id)).map((cell) => [cell, seenBy(sourceSnapshots.get(cell.id)!)]),
+    );
     await this.#update();
   }
 
@@ -269,24 +283,24 @@ export class Freshness {
 
   /** Records that the kernel has run these imports. */
   noteImports(imports: string): void {
-    const { values, running } = this.#held;
+    const { values, running } = this.#kernelRecord;
     this.#analysis?.run(values, { id: "", source: imports });
-    this.#hold(values, running);
+    this.#storeKernelRecord(values, running);
   }
 
   /** Records that the kernel has undeclared these names. */
   noteForgotten(names: readonly string[]): void {
-    const { values, running } = this.#held;
+    const { values, running } = this.#kernelRecord;
     for (const name of names) values.delete(name);
-    this.#hold(values, running);
+    this.#storeKernelRecord(values, running);
   }
 
   /** Records the start of a cell's run, with its current code. */
   noteBegin(id: string): void {
     void this.load();
-    this.#begun = this.#cells.find((cell) => cell.id === id) ?? null;
-    const { values, running } = this.#held;
-    if (this.#begun !== null) this.#hold(values, [...running, this.#begun]);
+    this.#startedRun = this.#cells.find((cell) => cell.id === id) ?? null;
+    const { values, running } = this.#kernelRecord;
+    if (this.#startedRun !== null) this.#storeKernelRecord(values, [...running, this.#startedRun]);
   }
 
   /**
@@ -296,24 +310,28 @@ export class Freshness {
   async noteEnd(id: string, outcome: RunOutcome, outputs: readonly Output[]): Promise<void> {
     const cell = this.document.cell(id);
     const { run, runFailed, seenBy, stopped } = await this.load();
-    const { values, running: open } = this.#held;
-    const begun = this.#begun?.id === id ? this.#begun : open.at(-1);
-    if (begun === this.#begun) this.#begun = null;
-    if (begun?.id !== id) return;
-    const running = { ...begun, given: givenOf(outputs) };
-    const at = open.findIndex((one) => textOf([one]) === textOf([begun]));
+    const { values, running: unfinishedRuns } = this.#kernelRecord;
+    const startedRun = this.#startedRun?.id === id ? this.#startedRun : unfinishedRuns.at(-1);
+    if (startedRun === this.#startedRun) this.#startedRun = null;
+    if (startedRun?.id !== id) return;
+    const running = { ...startedRun, given: givenOf(outputs) };
+    const runIndex = unfinishedRuns.findIndex((candidate) => codeKeyOf([candidate]) === codeKeyOf([startedRun]));
     // Earlier runs from closed tabs have ended too. This run probably saw their values, but plans must not rely on it.
-    const probable = new Map(values);
-    for (const earlier of open.slice(0, Math.max(0, at))) run(probable, earlier);
-    for (const [name, old] of values) {
-      if (probable.get(name)?.fingerprint !== old.fingerprint) values.set(name, { ...old, fingerprint: "unfinished" });
+    const probableValues = new Map(values);
+    for (const earlierRun of unfinishedRuns.slice(0, Math.max(0, runIndex))) run(probableValues, earlierRun);
+    for (const [name, variable] of values) {
+      if (probableValues.get(name)?.fingerprint !== variable.fingerprint)
+        values.set(name, { ...variable, fingerprint: "unfinished" });
     }
-    const perform = outcome === "ok" ? run : runFailed;
-    const seen = seenBy(perform(probable, running));
+    const applyRun = outcome === "ok" ? run : runFailed;
+    const recordedInputs = seenBy(applyRun(probableValues, running));
     // A cell that failed to compile has not run.
-    if (outputs.find((output) => output.kind === "error")?.name !== "TypeScriptError") perform(values, running);
-    this.#hold(outcome === "lost" ? new Map() : values, outcome === "lost" ? [] : open.slice(at + 1));
-    const isWhole = outcome === "ok" || outcome === "error";
-    if (cell !== undefined) this.#noteResults([[cell, isWhole ? seen : stopped(seen)]]);
+    if (outputs.find((output) => output.kind === "error")?.name !== "TypeScriptError") applyRun(values, running);
+    this.#storeKernelRecord(
+      outcome === "lost" ? new Map() : values,
+      outcome === "lost" ? [] : unfinishedRuns.slice(runIndex + 1),
+    );
+    const ranToEnd = outcome === "ok" || outcome === "error";
+    if (cell !== undefined) this.#recordResults([[cell, ranToEnd ? recordedInputs : stopped(recordedInputs)]]);
   }
 }

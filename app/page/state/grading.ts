@@ -9,25 +9,25 @@ import { noteBest } from "./course";
 
 export type Phase =
   | { readonly kind: "idle" }
-  /** Only the checks of an exercise with stages take long enough to be watched and stopped. */
+  /** `stopper` cancels the check. Only a lab's check takes long enough to have one. */
   | { readonly kind: "checking"; readonly stopper?: AbortController }
-  /** `asked`: whether the reader requested the check, and so is waiting for the result. */
+  /** `isRequested`: whether the reader started the check, and so is waiting for the result. */
   | { readonly kind: "checked"; readonly result: course.ExerciseResult; readonly asked: boolean }
   | { readonly kind: "failed"; readonly reason: string };
 
-/** What a screen reader says when a check has ended. */
+/** The sentence that a screen reader announces when a check has ended. */
 export function verdict(result: course.ExerciseResult): string {
   const { passed, checks, problems } = result;
   if (passed) return `Passed: ${standing(result)}. ${predictionVerdict(result) ?? ""}`.trim();
-  const wrong = checks.find((check) => !check.passed);
-  const why = problems[0] ?? (wrong === undefined ? "" : `${wrong.name}: ${wrong.message}`);
-  return `${standing(result)}. ${why}`;
+  const failedCheck = checks.find((check) => !check.passed);
+  const reason = problems[0] ?? (failedCheck === undefined ? "" : `${failedCheck.name}: ${failedCheck.message}`);
+  return `${standing(result)}. ${reason}`;
 }
 
 /** Converts a type error's offset to an editor mark, with line and column counted from 1. */
 function markOf(text: string, { from, message }: course.TypeFault): Mark {
-  const before = text.slice(0, from).split("\n");
-  return { line: before.length, column: before.at(-1)!.length + 1, message };
+  const linesBefore = text.slice(0, from).split("\n");
+  return { line: linesBefore.length, column: linesBefore.at(-1)!.length + 1, message };
 }
 
 /** The exercises whose result is shown with their answer, so that their check cell's output can be hidden. */
@@ -40,7 +40,7 @@ export class ExerciseGrading {
   readonly phase = signal<Phase>({ kind: "idle" });
   /** The progress of the running check. */
   readonly progress = signal<course.CheckProgress | null>(null);
-  /** Null where the server has no grader. */
+  /** The exercise's points, opened hints and stage. Null if the server has no grader. */
   readonly state: Signal<course.ExerciseState | null>;
   readonly solution = signal<course.ShownSolution | null>(null);
   /** The type errors, and the text that was checked. */
@@ -53,20 +53,20 @@ export class ExerciseGrading {
   }
 
   async load(): Promise<void> {
-    this.#note(await course.exerciseState(this.id).catch(() => null));
+    this.#setState(await course.exerciseState(this.id).catch(() => null));
   }
 
   /** @returns null when there is no result, or when a check is under way already */
-  async check(asked = true, isThorough = false): Promise<course.ExerciseResult | "no grader" | null> {
+  async check(isRequested = true, isThorough = false): Promise<course.ExerciseResult | "no grader" | null> {
     if (this.phase.peek().kind === "checking") return null;
-    const stopper = this.state.peek()?.stage === undefined ? undefined : new AbortController();
+    const abortController = this.state.peek()?.stage === undefined ? undefined : new AbortController();
     this.progress.value = null;
-    this.phase.value = { kind: "checking", ...(stopper && { stopper }) };
+    this.phase.value = { kind: "checking", ...(abortController && { stopper: abortController }) };
     announce("Checking.");
     try {
       const result = await course.checkExercise(this.id, {
         isThorough,
-        ...(stopper && { signal: stopper.signal }),
+        ...(abortController && { signal: abortController.signal }),
         onProgress: (progress) => void (this.progress.value = progress),
       });
       if (result === null) {
@@ -74,7 +74,7 @@ export class ExerciseGrading {
         return "no grader";
       }
       await this.load();
-      this.phase.value = { kind: "checked", result, asked };
+      this.phase.value = { kind: "checked", result, asked: isRequested };
       announce(verdict(result), "assertive");
       return result;
     } catch (error) {
@@ -85,26 +85,26 @@ export class ExerciseGrading {
   }
 
   async openHint(): Promise<void> {
-    await this.#ask(async () => {
-      this.#note(await course.openHint(this.id));
+    await this.#runReportingErrors(async () => {
+      this.#setState(await course.openHint(this.id));
       const hints = this.state.peek()?.hints ?? [];
       announce(`Hint ${hints.length}: ${hints.at(-1) ?? ""}`);
     });
   }
 
   async showSolution(): Promise<void> {
-    await this.#ask(async () => {
+    await this.#runReportingErrors(async () => {
       this.solution.value = await course.showSolution(this.id);
       await this.load();
     });
   }
 
   async lookAtTypes(text: string): Promise<void> {
-    const found = await course.typeFaults(this.id, text).catch(() => null);
-    if (found !== null) this.faults.value = { text, marks: found.map((fault) => markOf(text, fault)) };
+    const errors = await course.typeFaults(this.id, text).catch(() => null);
+    if (errors !== null) this.faults.value = { text, marks: errors.map((error) => markOf(text, error)) };
   }
 
-  async #ask(task: () => Promise<void>): Promise<void> {
+  async #runReportingErrors(task: () => Promise<void>): Promise<void> {
     try {
       await task();
       this.trouble.value = null;
@@ -113,7 +113,7 @@ export class ExerciseGrading {
     }
   }
 
-  #note(state: course.ExerciseState | null): void {
+  #setState(state: course.ExerciseState | null): void {
     if (state === null) return;
     this.state.value = state;
     if (!gradedExercises.peek().has(this.id)) gradedExercises.value = new Set([...gradedExercises.peek(), this.id]);

@@ -10,13 +10,13 @@ import type { ChapterDocument, Mode } from "./document";
 import { isOpen, passOver, pauses } from "./predictions";
 
 export class HeldBackCells {
-  /** The hidden cells as JSON, so that `holders` does not change on every keystroke. */
-  readonly #text = computed(() =>
+  /** The hidden cells as JSON, so that `hiddenBy` does not change on every keystroke. */
+  readonly #hiddenJson = computed(() =>
     JSON.stringify(this.isCourse ? [...heldBack(this.document.notebook.value.cells, isOpen, pauses)] : []),
   );
-  /** Each cell that is held back, with the cell whose question holds it. */
+  /** Maps each hidden cell's id to the id of the cell whose question hides it. */
   readonly holders: ReadonlySignal<ReadonlyMap<string, string>> = computed(
-    () => new Map(JSON.parse(this.#text.value) as [string, string][]),
+    () => new Map(JSON.parse(this.#hiddenJson.value) as [string, string][]),
   );
 
   constructor(
@@ -25,15 +25,15 @@ export class HeldBackCells {
   ) {}
 
   /** Reveals the cells that this cell's question hides. */
-  letGo(holder: string): void {
-    const cell = this.document.cell(holder);
-    passOver((cell === undefined ? null : questionOf(cell))?.id ?? holder);
+  letGo(askingId: string): void {
+    const cell = this.document.cell(askingId);
+    passOver((cell === undefined ? null : questionOf(cell))?.id ?? askingId);
   }
 
   /** Skips all questions that hide a cell. */
   reveal(id: string): void {
-    for (let holder = this.holders.peek().get(id); holder !== undefined; holder = this.holders.peek().get(id)) {
-      this.letGo(holder);
+    for (let askingId = this.holders.peek().get(id); askingId !== undefined; askingId = this.holders.peek().get(id)) {
+      this.letGo(askingId);
     }
   }
 
@@ -45,14 +45,15 @@ export class HeldBackCells {
     });
   }
 
-  /** Selects the next cell above or below that is shown. False at the chapter's end. */
+  /** Selects the next visible cell above or below. Returns false at either end of the chapter. */
   walk(step: -1 | 1, mode: Mode = "command"): boolean {
     const { cells, selected } = this.document;
-    const at = cells.findIndex(({ id }) => id === selected.peek());
-    const ahead = step === 1 ? cells.slice(at + 1) : cells.slice(0, Math.max(0, at)).toReversed();
-    const next = ahead.find(({ id }) => !this.holders.peek().has(id));
-    if (next !== ahead[0]) announce("A result is held back here until you have predicted it.");
+    const selectedIndex = cells.findIndex(({ id }) => id === selected.peek());
+    const cellsAhead =
+      step === 1 ? cells.slice(selectedIndex + 1) : cells.slice(0, Math.max(0, selectedIndex)).toReversed();
+    const next = cellsAhead.find(({ id }) => !this.holders.peek().has(id));
+    if (next !== cellsAhead[0]) announce("A result is held back here until you have predicted it.");
     if (next !== undefined) this.document.enter(next, mode, step === 1 ? "start" : "end");
-    return ahead.length > 0;
+    return cellsAhead.length > 0;
   }
 }

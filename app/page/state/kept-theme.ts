@@ -2,21 +2,21 @@
 export type Theme = "light" | "dark";
 export type ThemeChoice = Theme | "system";
 
-const key = "distlab:theme";
+const storageKey = "distlab:theme";
 
 export function keptTheme(): ThemeChoice {
-  const value = localStorage.getItem(key);
+  const value = localStorage.getItem(storageKey);
   return value === "light" || value === "dark" ? value : "system";
 }
 
 export function keepTheme(choice: ThemeChoice): void {
-  if (choice === "system") localStorage.removeItem(key);
-  else localStorage.setItem(key, choice);
+  if (choice === "system") localStorage.removeItem(storageKey);
+  else localStorage.setItem(storageKey, choice);
 }
 
 export const systemIsDark = matchMedia("(prefers-color-scheme: dark)");
 
-/** Writes the theme where the style sheets look for it. */
+/** Sets the root element's `data-theme`, which the style sheets read, and the colour of the browser's toolbar. */
 export function showTheme(theme: Theme): void {
   document.documentElement.dataset["theme"] = theme;
   document.querySelector('meta[name="theme-color"]')?.setAttribute("content", theme === "dark" ? "#15171b" : "#fbfaf7");

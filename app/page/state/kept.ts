@@ -1,53 +1,53 @@
 /** A JSON value in localStorage, shared between tabs. It may contain maps and sets. */
 
-const pack = (_: string, value: unknown): unknown => {
+const replacer = (_: string, value: unknown): unknown => {
   if (value instanceof Map) return { $map: [...value] };
   return value instanceof Set ? { $set: [...value] } : value;
 };
 
-const unpack = (_: string, value: unknown): unknown => {
+const reviver = (_: string, value: unknown): unknown => {
   if (typeof value !== "object" || value === null) return value;
   if ("$map" in value) return new Map(value.$map as [string, unknown][]);
   return "$set" in value ? new Set(value.$set as string[]) : value;
 };
 
 export class Kept<Value> {
-  #text: string | null = null;
-  #value: Value | null = null;
+  #cachedJson: string | null = null;
+  #cachedValue: Value | null = null;
 
   constructor(readonly key: string) {}
 
   /** The value that was written last, by whichever tab; null where there is none. */
   get value(): Value | null {
     const text = localStorage.getItem(this.key);
-    if (text === this.#text) return this.#value;
-    this.#text = text;
+    if (text === this.#cachedJson) return this.#cachedValue;
+    this.#cachedJson = text;
     try {
-      this.#value = text === null ? null : (JSON.parse(text, unpack) as Value);
+      this.#cachedValue = text === null ? null : (JSON.parse(text, reviver) as Value);
     } catch {
-      this.#value = null;
+      this.#cachedValue = null;
     }
-    return this.#value;
+    return this.#cachedValue;
   }
 
   write(value: Value): void {
-    this.#value = value;
-    this.#text = JSON.stringify(value, pack);
+    this.#cachedValue = value;
+    this.#cachedJson = JSON.stringify(value, replacer);
     try {
-      localStorage.setItem(this.key, this.#text);
+      localStorage.setItem(this.key, this.#cachedJson);
     } catch {
       // Storage is full. Use the in-memory value, and remove the stale one so that it cannot come back.
       localStorage.removeItem(this.key);
-      this.#text = null;
+      this.#cachedJson = null;
     }
   }
 
   /** Calls back when another tab writes the value. Returns a function that unsubscribes. */
   onOthers(callback: () => void): () => void {
-    const listen = ({ key }: StorageEvent): void => {
+    const listener = ({ key }: StorageEvent): void => {
       if (key === this.key) callback();
     };
-    addEventListener("storage", listen);
-    return () => removeEventListener("storage", listen);
+    addEventListener("storage", listener);
+    return () => removeEventListener("storage", listener);
   }
 }

@@ -4,9 +4,9 @@ import { notePlaceLeft } from "./place";
 
 const tasks = new Set<() => Promise<void>>();
 /** The longest that saving may delay navigation. Unsaved text remains as a draft in the browser. */
-const waitAtMostMs = 1500;
+const saveTimeoutMs = 1500;
 
-/** @returns a function that unregisters the task */
+/** Registers a task to finish before the page is left. Returns a function that unregisters the task. */
 export function beforeLeaving(task: () => Promise<void>): () => void {
   tasks.add(task);
   return () => void tasks.delete(task);
@@ -14,13 +14,13 @@ export function beforeLeaving(task: () => Promise<void>): () => void {
 
 export async function leaveFor(address: string): Promise<void> {
   noteFollowed();
-  const late = new Promise((resolve) => setTimeout(resolve, waitAtMostMs));
-  await Promise.race([Promise.allSettled([...tasks].map((task) => task())), late]);
+  const timeout = new Promise((resolve) => setTimeout(resolve, saveTimeoutMs));
+  await Promise.race([Promise.allSettled([...tasks].map((task) => task())), timeout]);
   location.assign(address);
 }
 
 /** Records the scroll position before an in-page link is followed, so that Back returns to it. */
-function noteJump({ target, defaultPrevented }: MouseEvent): void {
+function recordInPageJump({ target, defaultPrevented }: MouseEvent): void {
   const link = target instanceof Element ? target.closest<HTMLAnchorElement>("a[href*='#']") : null;
   if (!defaultPrevented && link !== null && link.target === "" && isThisPage(link.href)) notePlaceLeft();
 }
@@ -29,7 +29,7 @@ function noteJump({ target, defaultPrevented }: MouseEvent): void {
 export function followLinks(): void {
   addEventListener("click", (event) => {
     const address = event.defaultPrevented ? null : leadsTo(event);
-    if (address === null) return noteJump(event);
+    if (address === null) return recordInPageJump(event);
     event.preventDefault();
     void leaveFor(address);
   });

@@ -30,7 +30,7 @@ export class LinkedCode {
   readonly fault = signal<string | null>(null);
   /** The id of the displayed cell in `document`. */
   readonly id: string;
-  /** The cell of the reader's chapter below which it is shown. */
+  /** The id of the cell in the reader's chapter below which the link's cell is shown. */
   below: string;
   /** Called when the reader wants to share a changed run. */
   onSend: (run: SentRun) => void = () => undefined;
@@ -64,19 +64,19 @@ export class LinkedCode {
 
   /** The payload for a new link to the same cells. */
   get sent(): Sent {
-    const { cells, isAlone, earlierForm, title } = this.linked;
+    const { cells, isAlone: isSelfContained, earlierForm: legacyVersion, title } = this.linked;
     return {
       cells: [...cells.slice(0, -1), { ...cells.at(-1)!, controls: movedControls(this.outputs) }],
-      isAlone,
-      earlierForm,
+      isAlone: isSelfContained,
+      earlierForm: legacyVersion,
       title,
     };
   }
 
   /** The cells to copy into the reader's notebook, with the dependencies needed to reproduce the result. */
   get toKeep(): Linked["cells"] {
-    const { cells, isWhole, earlierForm } = this.linked;
-    return (cells.length === 1 && !earlierForm) || !isWhole
+    const { cells, isWhole: appliesCleanly, earlierForm: legacyVersion } = this.linked;
+    return (cells.length === 1 && !legacyVersion) || !appliesCleanly
       ? cells
       : cellsAlone(this.document.notebook.peek(), this.id);
   }
@@ -87,10 +87,10 @@ export class LinkedCode {
 
   /** Runs the cell and its dependencies in a fresh kernel. */
   run(): Promise<void> {
-    const isAgain = this.#running !== null;
+    const isRerun = this.#running !== null;
     this.fault.value = null;
     this.#running = (async () => {
-      if (isAgain) await this.kernel.restart();
+      if (isRerun) await this.kernel.restart();
       const plan = planOf(codeOf(this.document.notebook.peek()), nothingRun, [this.id]);
       await this.runner.run(plan.cells, plan);
     })();
@@ -98,32 +98,34 @@ export class LinkedCode {
   }
 
   /** Sets the control in output `at`, and reruns the cell. */
-  move(at: number, value: Control["value"]): void {
-    const outputs = withValue(this.outputs, at, value);
+  move(outputIndex: number, value: Control["value"]): void {
+    const outputs = withValue(this.outputs, outputIndex, value);
     this.document.change((notebook) => change(notebook, this.id, { outputs }));
     this.#running = Promise.resolve(this.#running).then(() => this.runner.run([this.id], undefined, true));
   }
 
-  /** The name of the run in an output. */
-  playerAt(at: number, place = 0): string | undefined {
-    return runNamesIn(this.outputs[at])[place];
+  /** The name by which the kernel knows a simulated run in an output. A table of verdicts has several runs. */
+  playerAt(outputIndex: number, runIndex = 0): string | undefined {
+    return runNamesIn(this.outputs[outputIndex])[runIndex];
   }
 
-  /** Waits until the cells have run, which gives a saved run its present name. */
-  async #ask(at: number, request: WhatIfRequest): Promise<WhatIfAnswer> {
-    const place = runNamesIn(this.outputs[at]).indexOf(request.player);
+  /** Sends a what-if request once the cells have run, since running them may change the name of a saved run. */
+  async #requestWhatIf(outputIndex: number, request: WhatIfRequest): Promise<WhatIfAnswer> {
+    const runIndex = runNamesIn(this.outputs[outputIndex]).indexOf(request.player);
     await this.#running;
-    const player = this.playerAt(at, place) ?? request.player;
+    const player = this.playerAt(outputIndex, runIndex) ?? request.player;
     const answer = (await this.kernel.ask("distlab.what-if", { ...request, player })) as WhatIfAnswer | null;
     return answer ?? { kind: "unknown" };
   }
 
   /** The what-if state of the run in output `at`. */
-  whatIf(at: number): WhatIf {
-    const home = { copyLink: (whatIf: WhatIf) => this.onSend(runToSend(whatIf, this.outputs)) };
-    const known = this.#whatIfs.get(at) ?? new WhatIf((request) => this.#ask(at, request), home, undefined, at);
-    this.#whatIfs.set(at, known);
-    return known;
+  whatIf(outputIndex: number): WhatIf {
+    const host = { copyLink: (whatIf: WhatIf) => this.onSend(runToSend(whatIf, this.outputs)) };
+    const state =
+      this.#whatIfs.get(outputIndex) ??
+      new WhatIf((request) => this.#requestWhatIf(outputIndex, request), host, undefined, outputIndex);
+    this.#whatIfs.set(outputIndex, state);
+    return state;
   }
 
   /** Resolves when the cells have run. */
@@ -137,19 +139,22 @@ export class LinkedCode {
   }
 }
 
-/** @throws Error that says why the code cannot be shown */
+/**
+ * Decodes a shared link.
+ * @throws Error that says why the code cannot be shown
+ */
 export async function openLinked(chapter: string | null, address: LinkAddress): Promise<LinkedCode> {
   // A single-file export always has a chapter, even if it was made for the sender's own notebook.
-  const today = chapter === null ? null : readNotebook(await courseText(chapter));
-  const { linked, course } = await readLinkTo(chapter, today, address);
-  const code =
-    linked.title === undefined ? new LinkedCode(chapter, course, linked) : new LinkedCode(null, null, linked);
-  if (linked.earlierForm && chapter !== null && today !== null)
-    code.below = (await import("../model/earlier-chapters")).cellInPlaceOf(chapter, `cell-${code.below}`, today) ?? "";
+  const currentChapter = chapter === null ? null : readNotebook(await courseText(chapter));
+  const { linked: link, course } = await readLinkTo(chapter, currentChapter, address);
+  const code = link.title === undefined ? new LinkedCode(chapter, course, link) : new LinkedCode(null, null, link);
+  if (link.earlierForm && chapter !== null && currentChapter !== null)
+    code.below =
+      (await import("../model/earlier-chapters")).cellInPlaceOf(chapter, `cell-${code.below}`, currentChapter) ?? "";
   return code;
 }
 
-/** A cell as the course has it. */
+/** Wraps an unchanged cell of the course as if it came from a link. */
 export function courseCell(chapter: string, course: Notebook, cell: string): LinkedCode {
   const [source = ""] = textsOf(course, cell);
   return new LinkedCode(chapter, course, { cells: [{ cell, original: source, source, controls: [] }], isWhole: true });

@@ -3,22 +3,22 @@
  * closed.
  */
 
-type Items = { [key: string]: string };
+type StorageItems = { [key: string]: string };
 
 /** The `Storage` methods that the page uses. Items are the object's own properties. */
-const methods = {
-  getItem(this: Items, key: string): string | null {
+const storageMethods = {
+  getItem(this: StorageItems, key: string): string | null {
     return Object.hasOwn(this, key) ? this[key]! : null;
   },
-  setItem(this: Items, key: string, value: string): void {
+  setItem(this: StorageItems, key: string, value: string): void {
     this[key] = value;
   },
-  removeItem(this: Items, key: string): void {
+  removeItem(this: StorageItems, key: string): void {
     delete this[key];
   },
 };
 
-function isRefused(): boolean {
+function isStorageBlocked(): boolean {
   try {
     return globalThis.localStorage === null;
   } catch {
@@ -26,11 +26,11 @@ function isRefused(): boolean {
   }
 }
 
-/** To be called before anything asks for storage. */
+/** Call this before anything uses storage. */
 export function replaceRefusedStorage(): void {
-  if (!isRefused()) return;
+  if (!isStorageBlocked()) return;
   for (const name of ["localStorage", "sessionStorage"]) {
-    Object.defineProperty(globalThis, name, { value: Object.create(methods) as Items });
+    Object.defineProperty(globalThis, name, { value: Object.create(storageMethods) as StorageItems });
   }
   Object.defineProperty(document, "cookie", { value: "", writable: true });
   Object.defineProperty(navigator, "locks", { value: undefined });

@@ -1,4 +1,4 @@
-/** Notebooks that the reader makes. */
+/** Creates and deletes the reader's own notebooks. */
 import { kernelspec, languageInfo } from "../../notebook/canonical";
 import { create, load } from "../client/contents";
 import * as course from "../client/course";
@@ -9,17 +9,17 @@ import { unused, type Notebook } from "../../notebook/notebook";
 import { fileNameFor } from "../../notebook/outline";
 import { loadCourse, theCourse } from "./course";
 
-/** The code of a cell, and the controls that were moved. */
-type Code = Pick<SentCell, "source" | "controls">;
+/** A cell's code, and the sliders and choices that the reader has changed. */
+type CellContent = Pick<SentCell, "source" | "controls">;
 
 /** A new notebook with a title cell and these code cells. */
-function notebookWith(title: string, code: readonly Code[]): Notebook {
+function notebookWith(title: string, code: readonly CellContent[]): Notebook {
   const cell = { metadata: {}, outputs: [], executionCount: null };
   return {
     cells: [
       { ...cell, id: "title", kind: "markdown", source: `# ${title}` },
-      ...code.map(({ source, controls }, at) => {
-        const id = at === 0 ? "first" : `cell-${at + 1}`;
+      ...code.map(({ source, controls }, index) => {
+        const id = index === 0 ? "first" : `cell-${index + 1}`;
         return { ...cell, id, kind: "code" as const, source, outputs: asOutputs(controls) };
       }),
     ],
@@ -29,24 +29,24 @@ function notebookWith(title: string, code: readonly Code[]): Notebook {
 }
 
 /** Throws if a static site has no persistent storage, since the notebook opens in another page. */
-async function mustBeKept(): Promise<void> {
+async function assertPersistentStorage(): Promise<void> {
   if (!isSite) return;
   const { keptFor } = await import("../client/site/work");
   if ((await keptFor()) !== "tab") return;
   throw new Error("the browser does not let this page save anything here. Open the course in a new tab.");
 }
 
-/** Makes a notebook in notebooks/, under a file name that every system allows. @returns its id */
+/** Creates a notebook in notebooks/, under a file name that every system allows, and returns the notebook's id. */
 export async function makeNotebook(
   title: string,
-  code: readonly Code[] = [{ source: "", controls: [] }],
+  code: readonly CellContent[] = [{ source: "", controls: [] }],
 ): Promise<string> {
-  await mustBeKept();
-  const taken = new Set(theCourse.peek()?.map.chapters.map(({ id }) => id.toLowerCase()));
-  const id = unused(fileNameFor(title), taken);
+  await assertPersistentStorage();
+  const usedIds = new Set(theCourse.peek()?.map.chapters.map(({ id }) => id.toLowerCase()));
+  const id = unused(fileNameFor(title), usedIds);
   // Number duplicate titles like their files: "Notes", "Notes 2".
-  const number = id.slice(fileNameFor(title).length + 1);
-  await create(`notebooks/${id}.ipynb`, notebookWith(`${title} ${number}`.trim(), code));
+  const numberSuffix = id.slice(fileNameFor(title).length + 1);
+  await create(`notebooks/${id}.ipynb`, notebookWith(`${title} ${numberSuffix}`.trim(), code));
   await loadCourse();
   return id;
 }

@@ -11,40 +11,43 @@ import { Kept } from "./kept";
 import { ownKey } from "./own-key";
 
 /** Each cell has several records, because tabs that have not synchronized yet show different outputs. */
-const notesPerCell = 4;
+const maxRecordsPerCell = 4;
 /** How many code fingerprints to remember. The saved file lags the page by a few seconds of typing. */
-const textsMax = 100;
+const maxFingerprints = 100;
 
-function wordsOf(output: Output): string {
+function plainTextOf(output: Output): string {
   if (output.kind === "stream") return output.text;
-  const words = output.kind === "error" ? output.message : output.data["text/plain"];
-  return typeof words === "string" ? words : "";
+  const text = output.kind === "error" ? output.message : output.data["text/plain"];
+  return typeof text === "string" ? text : "";
 }
 
 /**
  * An output's key. It leaves out the execution count and the text of controls, which can differ after a reload or in
  * another tab. If two outputs share a key, the later record wins.
  */
-function keyOf({ id, outputs }: Cell): string {
-  const words = outputs.map((output) => (controlsIn([output]).length > 0 ? "" : wordsOf(output))).join("");
-  return `${id}\n${fingerprintOf(`${givenOf(outputs)}\n${words}`)}`;
+function outputKeyOf({ id, outputs }: Cell): string {
+  const text = outputs.map((output) => (controlsIn([output]).length > 0 ? "" : plainTextOf(output))).join("");
+  return `${id}\n${fingerprintOf(`${givenOf(outputs)}\n${text}`)}`;
 }
 
 /** A provenance record. `isAssumed` marks a guess for an output that had none. */
-type Note = Seen & { readonly isAssumed?: boolean };
+type ProvenanceRecord = Seen & { readonly isAssumed?: boolean };
 
 export class Origins {
-  /** The records, and the code's fingerprint at the last write. Legacy records are keyed by cell id. */
-  readonly #notes: Kept<{ readonly text: string; readonly seen: ReadonlyMap<string, Note> }>;
+  /**
+   * `seen` holds the records by output key, or by cell id in the legacy format. `text` is the code's fingerprint at the
+   * last write.
+   */
+  readonly #storedRecords: Kept<{ readonly text: string; readonly seen: ReadonlyMap<string, ProvenanceRecord> }>;
   /** Fingerprints of the code that this browser's tabs have had lately. */
-  readonly #texts: Kept<readonly string[]>;
+  readonly #recentFingerprints: Kept<readonly string[]>;
   /** The records of this tab's last runs, by cell, in case another tab overwrites them concurrently. */
-  readonly #own = new Map<string, { readonly key: string; readonly origin: Seen }>();
-  #text = "";
+  readonly #ownRecords = new Map<string, { readonly key: string; readonly origin: Seen }>();
+  #codeFingerprint = "";
 
   constructor(path: string) {
-    this.#notes = new Kept(ownKey(`seen:${path}`));
-    this.#texts = new Kept(ownKey(`texts:${path}`));
+    this.#storedRecords = new Kept(ownKey(`seen:${path}`));
+    this.#recentFingerprints = new Kept(ownKey(`texts:${path}`));
   }
 
   /**
@@ -52,35 +55,43 @@ export class Origins {
    * records are discarded.
    * @returns whether valid records exist
    */
-  open(text: string): boolean {
-    this.#text = fingerprintOf(text);
-    const notes = this.#notes.value;
-    if (notes === null || notes.seen.size === 0) return false;
-    if (notes.text === this.#text || this.#texts.value?.includes(this.#text) === true) return true;
-    this.#notes.write({ text: this.#text, seen: new Map() });
+  open(code: string): boolean {
+    this.#codeFingerprint = fingerprintOf(code);
+    const stored = this.#storedRecords.value;
+    if (stored === null || stored.seen.size === 0) return false;
+    if (
+      stored.text === this.#codeFingerprint ||
+      this.#recentFingerprints.value?.includes(this.#codeFingerprint) === true
+    )
+      return true;
+    this.#storedRecords.write({ text: this.#codeFingerprint, seen: new Map() });
     return false;
   }
 
   /** Records a change to the notebook's code. */
-  follow(text: string): void {
-    const both = [this.#text, fingerprintOf(text)] as const;
-    this.#text = both[1];
-    const others = (this.#texts.value ?? []).filter((one) => !both.includes(one));
-    this.#texts.write([...others, ...both].slice(-textsMax));
+  follow(code: string): void {
+    const oldAndNew = [this.#codeFingerprint, fingerprintOf(code)] as const;
+    this.#codeFingerprint = oldAndNew[1];
+    const others = (this.#recentFingerprints.value ?? []).filter((fingerprint) => !oldAndNew.includes(fingerprint));
+    this.#recentFingerprints.write([...others, ...oldAndNew].slice(-maxFingerprints));
   }
 
   /** The provenance of the cell's output, if recorded. */
   of(cell: Cell): Seen | undefined {
-    const [seen, key, own] = [this.#notes.value?.seen, keyOf(cell), this.#own.get(cell.id)];
-    const note = seen?.get(key) ?? seen?.get(cell.id);
-    if (own?.key !== key || (note !== undefined && note.isAssumed !== true)) return note;
-    this.#write([[cell, own.origin]]);
-    return own.origin;
+    const [records, key, ownRecord] = [
+      this.#storedRecords.value?.seen,
+      outputKeyOf(cell),
+      this.#ownRecords.get(cell.id),
+    ];
+    const record = records?.get(key) ?? records?.get(cell.id);
+    if (ownRecord?.key !== key || (record !== undefined && record.isAssumed !== true)) return record;
+    this.#write([[cell, ownRecord.origin]]);
+    return ownRecord.origin;
   }
 
   /** Records the provenance of these cells' outputs. */
   note(results: readonly (readonly [Cell, Seen])[]): void {
-    for (const [cell, origin] of results) this.#own.set(cell.id, { key: keyOf(cell), origin });
+    for (const [cell, origin] of results) this.#ownRecords.set(cell.id, { key: outputKeyOf(cell), origin });
     this.#write(results);
   }
 
@@ -89,20 +100,20 @@ export class Origins {
     this.#write(results.map(([cell, origin]) => [cell, { ...origin, isAssumed: true }]));
   }
 
-  #write(results: readonly (readonly [Cell, Note])[]): void {
+  #write(results: readonly (readonly [Cell, ProvenanceRecord])[]): void {
     if (results.length === 0) return;
-    const seen = new Map(this.#notes.value?.seen);
+    const records = new Map(this.#storedRecords.value?.seen);
     for (const [cell, origin] of results) {
-      const key = keyOf(cell);
-      const others = [...seen.keys()].filter((one) => one !== key && one.startsWith(`${cell.id}\n`));
-      for (const old of [cell.id, key, ...others.slice(0, 1 - notesPerCell)]) seen.delete(old);
-      seen.set(key, origin);
+      const key = outputKeyOf(cell);
+      const others = [...records.keys()].filter((otherKey) => otherKey !== key && otherKey.startsWith(`${cell.id}\n`));
+      for (const oldKey of [cell.id, key, ...others.slice(0, 1 - maxRecordsPerCell)]) records.delete(oldKey);
+      records.set(key, origin);
     }
-    this.#notes.write({ text: this.#text, seen });
+    this.#storedRecords.write({ text: this.#codeFingerprint, seen: records });
   }
 
   /** Calls back when another tab writes a record. Returns a function that unsubscribes. */
   onOthers(callback: () => void): () => void {
-    return this.#notes.onOthers(callback);
+    return this.#storedRecords.onOthers(callback);
   }
 }

@@ -7,22 +7,22 @@ export interface Place {
   readonly below?: number;
 }
 
-const key = (chapter: string): string => ownKey(`place:${chapter}`);
+const storageKey = (chapter: string): string => ownKey(`place:${chapter}`);
 /** At least this many pixels of a partly scrolled cell are visible when the position is restored. */
 export const leastInView = 80;
 
 export function keepPlace(chapter: string, { cell, below = 0 }: Place): void {
-  localStorage.setItem(key(chapter), `${cell}@${below}`);
+  localStorage.setItem(storageKey(chapter), `${cell}@${below}`);
 }
 
 /**
  * The reading position stored in this browser, or else the one on the server.
- * @param elsewhere the cell id that the server has
+ * @param serverCellId the cell id that the server has
  */
-export function placeIn(chapter: string, elsewhere: string | null): Place | null {
-  const kept = localStorage.getItem(key(chapter)) ?? elsewhere;
-  if (kept === null) return null;
-  const [, cell = kept, below] = /^(.*)@(-?\d+)$/.exec(kept) ?? [];
+export function placeIn(chapter: string, serverCellId: string | null): Place | null {
+  const stored = localStorage.getItem(storageKey(chapter)) ?? serverCellId;
+  if (stored === null) return null;
+  const [, cell = stored, below] = /^(.*)@(-?\d+)$/.exec(stored) ?? [];
   return below === undefined ? { cell } : { cell, below: Number(below) };
 }
 
@@ -39,47 +39,48 @@ export const sectionOf = (slug: string): HTMLElement | null =>
 
 /** The cell at the top of the window, and its offset below the toolbar. */
 export function topCell(): Required<Place> | null {
-  const head = headBottom();
+  const toolbarEdge = headBottom();
   for (const element of document.querySelectorAll<HTMLElement>("main [data-cell]")) {
     const { top, bottom } = element.getBoundingClientRect();
-    if (bottom >= head + leastInView) return { cell: element.dataset["cell"]!, below: Math.round(top - head) };
+    if (bottom >= toolbarEdge + leastInView)
+      return { cell: element.dataset["cell"]!, below: Math.round(top - toolbarEdge) };
   }
   return null;
 }
 
 /** Scrolls an element's top to `below` pixels below the toolbar. */
-export function putInView(element: HTMLElement, below = 12): void {
+export function putInView(element: HTMLElement, gap = 12): void {
   const { top, height } = element.getBoundingClientRect();
-  const offset = Math.max(below, leastInView - height);
-  const by = top - headBottom() - offset;
-  if (Math.abs(by) >= 1) scrollBy({ top: by, behavior: "instant" });
+  const offset = Math.max(gap, leastInView - height);
+  const distance = top - headBottom() - offset;
+  if (Math.abs(distance) >= 1) scrollBy({ top: distance, behavior: "instant" });
 }
 
-/** The `history.state` that holds the reading position from before a link was followed. */
-interface Left {
+/** A `history.state`. `left` is the reading position that the reader left by following a link. */
+interface HistoryState {
   readonly left?: Place | null;
 }
 
 /** Saves the reading position in the current history entry, before an in-page jump. */
-export const notePlaceLeft = (): void => history.replaceState({ left: topCell() } satisfies Left, "");
+export const notePlaceLeft = (): void => history.replaceState({ left: topCell() } satisfies HistoryState, "");
 
 /** Reads and clears the reading position of the current history entry. */
 export function takePlaceLeft(): Place | null {
-  const { left = null } = (history.state as Left | null) ?? {};
-  if (left !== null) history.replaceState(null, "");
-  return left;
+  const { left: position = null } = (history.state as HistoryState | null) ?? {};
+  if (position !== null) history.replaceState(null, "");
+  return position;
 }
 
 /**
- * Call it before an element changes its height. If the reader is past the element, the text below it then stays put.
+ * Call this before an element changes height. If the reader has scrolled past it, the text below then stays put.
  * Browsers do that by themselves only for an element that is wholly out of view, and Safari never does.
- * @returns what to call after the change
+ * @returns a function to call after the change
  */
 export function holdTextBelow(element: HTMLElement): () => void {
   const { top, bottom } = element.getBoundingClientRect();
-  const isPast = top < headBottom() && bottom <= innerHeight - leastInView;
+  const isScrolledPast = top < headBottom() && bottom <= innerHeight - leastInView;
   return () => {
-    const by = isPast ? element.getBoundingClientRect().bottom - bottom : 0;
-    if (Math.abs(by) >= 1) scrollBy({ top: by, behavior: "instant" });
+    const distance = isScrolledPast ? element.getBoundingClientRect().bottom - bottom : 0;
+    if (Math.abs(distance) >= 1) scrollBy({ top: distance, behavior: "instant" });
   };
 }

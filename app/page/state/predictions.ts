@@ -1,4 +1,6 @@
-/** The predictions that this reader has made, from the server, for every place that shows one. */
+/**
+ * The reader's predictions (answers to questions about what a cell will show), and which questions still hide results.
+ */
 import { signal, type ReadonlySignal } from "@preact/signals";
 import * as course from "../client/course";
 import type { Question } from "../../notebook/prediction";
@@ -12,36 +14,44 @@ export function notePrediction(prediction: course.Prediction): void {
 
 /** Loads the predictions. If that fails, the questions can be answered again. */
 export async function loadPredictions(): Promise<void> {
-  const made = await course.predictions().catch(() => []);
+  const loaded = await course.predictions().catch(() => []);
   // The reader may have answered meanwhile.
-  predictionsMade.value = new Map([...made.map((one) => [one.id, one] as const), ...predictionsMade.peek()]);
+  predictionsMade.value = new Map([
+    ...loaded.map((prediction) => [prediction.id, prediction] as const),
+    ...predictionsMade.peek(),
+  ]);
 }
 
 /** The questions that the reader has skipped since the page was loaded. */
-const passedOver = signal<ReadonlySet<string>>(new Set());
+const skippedQuestions = signal<ReadonlySet<string>>(new Set());
 
 const outcomesKey = "distlab:outcomes";
-const allShown = signal(localStorage.getItem(outcomesKey) === "shown");
+const showAllSetting = signal(localStorage.getItem(outcomesKey) === "shown");
 
 /** The setting that shows all results without predictions, for teaching or reference. It is stored in this browser. */
-export const outcomesShown: ReadonlySignal<boolean> = allShown;
+export const outcomesShown: ReadonlySignal<boolean> = showAllSetting;
 
-export function showOutcomes(shown: boolean): void {
-  allShown.value = shown;
-  if (shown) localStorage.setItem(outcomesKey, "shown");
+export function showOutcomes(isShown: boolean): void {
+  showAllSetting.value = isShown;
+  if (isShown) localStorage.setItem(outcomesKey, "shown");
   else localStorage.removeItem(outcomesKey);
 }
 
 export function passOver(question: string): void {
-  passedOver.value = new Set(passedOver.peek()).add(question);
+  skippedQuestions.value = new Set(skippedQuestions.peek()).add(question);
 }
 
-/** Whether what comes after the question is to be held back. */
-export function isOpen({ id, mine }: Question): boolean {
+/** Whether a question still awaits an answer, so that the cells after it stay hidden. */
+export function isOpen({ id, mine: answerInCell }: Question): boolean {
   // In presentation mode, ignore the teacher's own earlier answers.
-  if (presenting.value) return !passedOver.value.has(id);
-  return !allShown.value && mine === null && !predictionsMade.value.has(id) && !passedOver.value.has(id);
+  if (presenting.value) return !skippedQuestions.value.has(id);
+  return (
+    !showAllSetting.value && answerInCell === null && !predictionsMade.value.has(id) && !skippedQuestions.value.has(id)
+  );
 }
 
-/** In presentation mode, a text cell that ends with a question also hides what follows. It is skipped by cell id. */
-export const pauses = ({ id }: { readonly id: string }): boolean => presenting.value && !passedOver.value.has(id);
+/**
+ * Whether a text cell that ends with a question hides the cells after it. It does so only in presentation mode, until
+ * its cell id is passed to `skipQuestion`.
+ */
+export const pauses = ({ id }: { readonly id: string }): boolean => presenting.value && !skippedQuestions.value.has(id);

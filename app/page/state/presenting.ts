@@ -6,19 +6,19 @@ import { effect, signal } from "@preact/signals";
 import { addressOf, type PlaceIn } from "./address";
 
 /** The query parameter that turns on presentation mode. */
-const word = "present";
+const presentParameter = "present";
 
 /** Whether the chapter is being presented. */
-export const presenting = signal(new URLSearchParams(location.search).has(word));
+export const presenting = signal(new URLSearchParams(location.search).has(presentParameter));
 
 effect(() => void document.documentElement.toggleAttribute("data-presenting", presenting.value));
 
-export function present(on: boolean): void {
+export function present(isOn: boolean): void {
   const address = new URL(location.href);
-  if (on) address.searchParams.set(word, "");
-  else address.searchParams.delete(word);
-  history.replaceState(null, "", address.href.replace(`${word}=`, word));
-  presenting.value = on;
+  if (isOn) address.searchParams.set(presentParameter, "");
+  else address.searchParams.delete(presentParameter);
+  history.replaceState(null, "", address.href.replace(`${presentParameter}=`, presentParameter));
+  presenting.value = isOn;
 }
 
 /** The presentation's state, as sent to the notes window. */
@@ -39,16 +39,17 @@ export type Message =
   | { readonly kind: "shown"; readonly shown: Shown }
   /** A notes window has opened: the presenting tab sends its state, and other notes windows close. */
   | { readonly kind: "notes" }
+  /** Asks the presenting tab, whose id is `wall`, to show a section or cell. */
   | { readonly kind: "go"; readonly wall: string; readonly chapter: string; readonly place: PlaceIn };
 
 /** Opens the browser-wide channel between the presenting tab and the notes window. */
-export function openChannel(hear: (message: Message) => void): { send(message: Message): void; close(): void } {
+export function openChannel(onMessage: (message: Message) => void): { send(message: Message): void; close(): void } {
   const channel = new BroadcastChannel("distlab:presenting");
-  channel.addEventListener("message", ({ data }) => hear(data as Message));
+  channel.addEventListener("message", ({ data }) => onMessage(data as Message));
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel is no window
   return { send: (message) => channel.postMessage(message), close: () => channel.close() };
 }
 
 /** The URL that opens a section or cell in presentation mode. */
-export const onTheWall = (chapter: string, place: PlaceIn): string =>
-  addressOf(chapter, place).replace("#", `?${word}#`);
+export const onTheWall = (chapter: string, anchor: PlaceIn): string =>
+  addressOf(chapter, anchor).replace("#", `?${presentParameter}#`);

@@ -6,23 +6,24 @@ import * as course from "../client/course";
 import { chapterOf, noteBegun } from "./course";
 import { keepPlace, placeIn, type Place } from "./place";
 
-const sendAfterMs = 1500;
+const sendDelayMs = 1500;
 
 export class Progress {
-  #ran = new Set<string>();
-  #cell: string | null = null;
-  #changed = false;
+  #unsentRunIds = new Set<string>();
+  #topCellId: string | null = null;
+  #hasChanges = false;
   #timer: ReturnType<typeof setTimeout> | null = null;
 
   constructor(
     readonly chapter: string,
+    /** Whether the backend has the course's API. False on a plain Jupyter server. */
     readonly isCourse: boolean,
   ) {}
 
   /** Marks the chapter as opened. */
   begin(): void {
-    this.#changed = true;
-    this.#schedule();
+    this.#hasChanges = true;
+    this.#scheduleSend();
   }
 
   /** The reading position stored in this browser, or else the one on the server. */
@@ -31,40 +32,43 @@ export class Progress {
   }
 
   noteRun(cell: string): void {
-    this.#ran.add(cell);
-    this.#changed = true;
-    this.#schedule();
+    this.#unsentRunIds.add(cell);
+    this.#hasChanges = true;
+    this.#scheduleSend();
   }
 
   /** Records the reading position: the top cell, and its offset below the toolbar. */
   notePlace(cell: string, below: number): void {
     keepPlace(this.chapter, { cell, below });
-    if (this.#cell === cell) return;
-    this.#cell = cell;
-    this.#changed = true;
-    this.#schedule();
+    if (this.#topCellId === cell) return;
+    this.#topCellId = cell;
+    this.#hasChanges = true;
+    this.#scheduleSend();
   }
 
-  #schedule(): void {
+  #scheduleSend(): void {
     if (!this.isCourse) return;
-    this.#timer ??= setTimeout(() => void this.send(), sendAfterMs);
+    this.#timer ??= setTimeout(() => void this.send(), sendDelayMs);
   }
 
   /** Sends pending progress at once. Resolves even if the request fails. */
   async send(): Promise<void> {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
-    if (!this.#changed || !this.isCourse) return;
-    const ran = [...this.#ran];
-    this.#ran = new Set();
-    this.#changed = false;
-    const change = { ...(this.#cell === null ? {} : { cell: this.#cell }), ...(ran.length > 0 ? { ran } : {}) };
+    if (!this.#hasChanges || !this.isCourse) return;
+    const ran = [...this.#unsentRunIds];
+    this.#unsentRunIds = new Set();
+    this.#hasChanges = false;
+    const change = {
+      ...(this.#topCellId === null ? {} : { cell: this.#topCellId }),
+      ...(ran.length > 0 ? { ran } : {}),
+    };
     try {
       noteBegun(this.chapter, await course.changeProgress(this.chapter, change));
     } catch {
       // Retry with the next update: progress is not worth an error message.
-      for (const cell of ran) this.#ran.add(cell);
-      this.#changed = true;
+      for (const cell of ran) this.#unsentRunIds.add(cell);
+      this.#hasChanges = true;
     }
   }
 }

@@ -8,21 +8,21 @@ import type { ChapterDocument } from "./document";
 import type { Runner } from "./runner";
 import { isObject } from "../../notebook/json";
 
-interface Parsed {
+interface ParsedMessage {
   readonly id: string;
   readonly type: string;
   readonly content: unknown;
   readonly date: string;
 }
 
-function parse(message: unknown): Parsed | null {
+function parseMessage(message: unknown): ParsedMessage | null {
   if (!isObject(message) || !isObject(message["header"])) return null;
   const { msg_id: id, msg_type: type, date } = message["header"];
   return { id: String(id), type: String(type), content: message["content"], date: String(date ?? "") };
 }
 
 /** Whether this is a status message other than idle. Only idle matters, since it ends a run. */
-function saysBusy({ type, content }: Said): boolean {
+function isNonIdleStatus({ type, content }: Said): boolean {
   return type === "status" && !(isObject(content) && content["execution_state"] === "idle");
 }
 
@@ -36,27 +36,27 @@ export async function recoverRuns(
   const id = kernel.id;
   if (id === null) return;
   // Subscribe before fetching the history, or messages in between would be lost.
-  const heard: Said[] = [];
-  let hear = (said: Said): void => void heard.push(said);
-  await kernel.listen((said) => hear(said));
-  const known = await course.executions(id).catch(() => []);
-  const running = new Map<string, string>();
-  const told = new Set<string>();
-  for (const execution of known) {
+  const bufferedMessages: Said[] = [];
+  let onMessage = (message: Said): void => void bufferedMessages.push(message);
+  await kernel.listen((message) => onMessage(message));
+  const executions = await course.executions(id).catch(() => []);
+  const runningCellsByRequest = new Map<string, string>();
+  const handledIds = new Set<string>();
+  for (const execution of executions) {
     const { cellId } = execution;
     if (cellId === null || document.cell(cellId) === undefined) continue;
     if (runner.knows(cellId)) continue;
-    const messages = execution.messages.map((message) => parse(message)).filter((message) => message !== null);
-    const last = messages.at(-1)?.date ?? execution.startedAt;
-    if (execution.state === "done" && Date.parse(last) <= Date.parse(lastModified)) continue;
+    const messages = execution.messages.map((message) => parseMessage(message)).filter((message) => message !== null);
+    const lastMessageDate = messages.at(-1)?.date ?? execution.startedAt;
+    if (execution.state === "done" && Date.parse(lastMessageDate) <= Date.parse(lastModified)) continue;
     runner.adopt(cellId, messages, execution.state === "running");
-    if (execution.state === "running") running.set(execution.messageId, cellId);
-    for (const message of messages) told.add(message.id);
+    if (execution.state === "running") runningCellsByRequest.set(execution.messageId, cellId);
+    for (const message of messages) handledIds.add(message.id);
   }
-  hear = (said) => {
-    const cellId = running.get(said.request);
-    if (cellId === undefined || told.has(said.id) || saysBusy(said)) return;
-    runner.adopted(cellId, said);
+  onMessage = (message) => {
+    const cellId = runningCellsByRequest.get(message.request);
+    if (cellId === undefined || handledIds.has(message.id) || isNonIdleStatus(message)) return;
+    runner.adopted(cellId, message);
   };
-  for (const said of heard) hear(said);
+  for (const message of bufferedMessages) onMessage(message);
 }

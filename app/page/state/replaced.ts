@@ -5,15 +5,15 @@
 import type { Command } from "../keys";
 import type { Cell } from "../../notebook/notebook";
 
-const wordsMax = 40;
+const maxQuoteLength = 40;
 
 /** The quoted start of a cell, to identify it: “const leader = …”. */
-function beginningOf({ source }: Cell): string {
+function quoteFirstLine({ source }: Cell): string {
   const line = source.trim().split("\n", 1)[0]!;
-  return `“${line.length > wordsMax ? `${line.slice(0, wordsMax).replace(/\s+\S*$/, "")} …` : line}”`;
+  return `“${line.length > maxQuoteLength ? `${line.slice(0, maxQuoteLength).replace(/\s+\S*$/, "")} …` : line}”`;
 }
 
-const sentences: { readonly [Name in Command]?: (cell: string) => string } = {
+const noticesByCommand: { readonly [Name in Command]?: (cell: string) => string } = {
   delete: (cell) => `The cell ${cell} was deleted.`,
   cut: (cell) => `The cell ${cell} was cut. V pastes it.`,
   "clear-output": (cell) => `The output of ${cell} was cleared.`,
@@ -28,5 +28,5 @@ const sentences: { readonly [Name in Command]?: (cell: string) => string } = {
  */
 export function replacedBy(command: Command, cell: Cell): string | null {
   const isEmpty = cell.source.trim() === "" && cell.outputs.length === 0;
-  return isEmpty ? null : (sentences[command]?.(beginningOf(cell)) ?? null);
+  return isEmpty ? null : (noticesByCommand[command]?.(quoteFirstLine(cell)) ?? null);
 }

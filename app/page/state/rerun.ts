@@ -1,13 +1,13 @@
 /** The setting that reruns out-of-date cells automatically. It is stored in this browser. */
 import { signal, type ReadonlySignal } from "@preact/signals";
 
-const key = "distlab:rerun";
-const chosen = signal(localStorage.getItem(key) === "by itself");
+const storageKey = "distlab:rerun";
+const setting = signal(localStorage.getItem(storageKey) === "by itself");
 
-export const rerunsByItself: ReadonlySignal<boolean> = chosen;
+export const rerunsByItself: ReadonlySignal<boolean> = setting;
 
-export function rerunByItself(wanted: boolean): void {
-  chosen.value = wanted;
-  if (wanted) localStorage.setItem(key, "by itself");
-  else localStorage.removeItem(key);
+export function rerunByItself(isOn: boolean): void {
+  setting.value = isOn;
+  if (isOn) localStorage.setItem(storageKey, "by itself");
+  else localStorage.removeItem(storageKey);
 }

@@ -6,14 +6,14 @@ import { readNotebook, type Notebook } from "../../notebook/notebook";
 import { restored, type Extent } from "../model/restore";
 import type { ChapterParts } from "./chapter-parts";
 
-/** @param from the notebook whose code produced the incoming outputs */
-function put(chapter: ChapterParts, notebook: Notebook, from: Notebook): void {
+/** @param outputSource the notebook whose code produced the incoming outputs */
+function replaceNotebook(chapter: ChapterParts, notebook: Notebook, outputSource: Notebook): void {
   const before = new Map(chapter.document.cells.map((cell) => [cell.id, cell]));
   chapter.document.change(() => notebook);
   // The run status of a replaced cell no longer applies.
-  const changed = notebook.cells.filter((cell) => before.get(cell.id) !== cell).map(({ id }) => id);
-  chapter.runner.forget(changed);
-  void chapter.freshness.noteBrought(changed, from);
+  const changedIds = notebook.cells.filter((cell) => before.get(cell.id) !== cell).map(({ id }) => id);
+  chapter.runner.forget(changedIds);
+  void chapter.freshness.noteBrought(changedIds, outputSource);
 }
 
 /**
@@ -23,31 +23,34 @@ function put(chapter: ChapterParts, notebook: Notebook, from: Notebook): void {
 export function offerUndo(chapter: ChapterParts, text: string, before: Notebook): void {
   const { document } = chapter;
   const after = document.notebook.peek();
-  const act = (): void => {
-    const now = document.notebook.peek();
-    const { notebook } = merge(after.cells, now, before);
-    put(chapter, notebook, before);
-    const back = notebook.cells.find(({ id }) => !now.cells.some((cell) => cell.id === id));
-    if (back !== undefined) document.select(back.id);
+  const undo = (): void => {
+    const current = document.notebook.peek();
+    const { notebook } = merge(after.cells, current, before);
+    replaceNotebook(chapter, notebook, before);
+    const restoredCell = notebook.cells.find(({ id }) => !current.cells.some((cell) => cell.id === id));
+    if (restoredCell !== undefined) document.select(restoredCell.id);
   };
-  if (after !== before) chapter.notify(text, { label: "Undo", act });
+  if (after !== before) chapter.notify(text, { label: "Undo", act: undo });
 }
 
-/** @param id the cell, or one in the section */
+/**
+ * Restores a cell, a section or the whole chapter.
+ * @param id the id of the cell, or of any cell in the section
+ */
 export async function restore(chapter: ChapterParts, extent: Extent, id: string): Promise<void> {
   const { document } = chapter;
-  const what = `This ${extent}`;
+  const subject = `This ${extent}`;
   try {
     await chapter.saver.saveNow();
-    const { notebook, kept } = await course.originalChapter(chapter.id);
+    const { notebook, kept: backupLocation } = await course.originalChapter(chapter.id);
     const before = document.notebook.peek();
     const original = readNotebook(notebook);
     const after = restored(before, original, extent, id);
-    if (after === null) return chapter.notify(`${what} is as in the course.`);
-    put(chapter, after, original);
-    const place = kept === null ? "" : ` Your version is also in ${kept}.`;
-    offerUndo(chapter, `${what} is as in the course again.${place}`, before);
+    if (after === null) return chapter.notify(`${subject} is as in the course.`);
+    replaceNotebook(chapter, after, original);
+    const backupNote = backupLocation === null ? "" : ` Your version is also in ${backupLocation}.`;
+    offerUndo(chapter, `${subject} is as in the course again.${backupNote}`, before);
   } catch (error) {
-    chapter.notify(`${what} was not restored: ${reasonOf(error)}.`);
+    chapter.notify(`${subject} was not restored: ${reasonOf(error)}.`);
   }
 }

@@ -11,31 +11,31 @@ export { addressOf, homeAddress, predictionsAddress, questionsAddress } from "./
 export const route = signal<Route>(readRoute(hashOf()));
 
 addEventListener("hashchange", () => {
-  const other = otherPage(hashOf());
-  if (other === null) route.value = readRoute(hashOf());
-  else location.replace(other);
+  const redirectUrl = otherPage(hashOf());
+  if (redirectUrl === null) route.value = readRoute(hashOf());
+  else location.replace(redirectUrl);
 });
 
 /** Puts the section in the URL without adding a history entry. */
 export function noteSection(chapter: string, section: string | null): void {
   // Do not overwrite a shared link, whose code exists only in the URL, or a workbench URL.
   if (linkIn(hashOf()) === null && readRoute(hashOf()).workbench === undefined)
-    noteAddress(chapter, section === null ? null : { section });
+    replaceUrl(chapter, section === null ? null : { section });
 }
 
 /** Puts a section or cell in the URL as a new history entry, so that Back returns to the previous position. */
-export function stepTo(chapter: string, place: PlaceIn): void {
+export function stepTo(chapter: string, anchor: PlaceIn): void {
   if (linkIn(hashOf()) !== null) return;
   notePlaceLeft();
   history.pushState(null, "");
-  noteAddress(chapter, place);
+  replaceUrl(chapter, anchor);
 }
 
 /** Removes a shared link from the URL, so that a reload does not show it again. */
-export const forgetCode = (chapter: string): void => noteAddress(chapter, null);
+export const forgetCode = (chapter: string): void => replaceUrl(chapter, null);
 
-function noteAddress(chapter: string, place: PlaceIn | null): void {
-  const address = new URL(addressOf(chapter, place), location.href);
+function replaceUrl(chapter: string, anchor: PlaceIn | null): void {
+  const address = new URL(addressOf(chapter, anchor), location.href);
   // Preserve the `present` and `base` query parameters.
   address.search = location.search;
   history.replaceState(null, "", address);

@@ -25,18 +25,18 @@ export type Run =
 export interface Ended {
   readonly id: string;
   readonly run: Extract<Run, { kind: "done" }>;
-  /** It ran again because a control has moved. */
+  /** Whether the cell was rerun because a control (a slider or choice) changed. */
   readonly isRedraw: boolean;
-  /** The cells that waited, and do not run because it failed. */
+  /** The queued cells that were dropped because this run failed. */
   readonly notRun: readonly string[];
 }
 
-const queued: Run = { kind: "queued" };
+const queuedStatus: Run = { kind: "queued" };
 
 /** Messages are batched for this long, so that a cell that prints a lot does not freeze the page. */
-const gatherMs = 25;
+const flushDelayMs = 25;
 /** A rerun for a changed control is shown as running only after this delay, to avoid flicker. */
-const quietMs = 300;
+const runningStatusDelayMs = 300;
 
 /** One run of a cell. It is kept after its end, because a timer of the cell may print late. */
 class Execution {
@@ -48,7 +48,7 @@ class Execution {
   /** Buffered messages that are not shown yet. */
   readonly unshown: Message[] = [];
 
-  /** @param given what the cell showed when it began; null if another page has started it */
+  /** @param initialOutputs the cell's outputs when the run began; null if another page started the run */
   constructor(
     public state: OutputState,
     readonly given: readonly Output[] | null,
@@ -70,26 +70,30 @@ export class Runner {
   /** Each cell's status for display: its last run, or "queued" if the reader has requested another. */
   readonly runs: ReadonlySignal<ReadonlyMap<string, Run>> = computed(() => {
     const runs = this.#runs.value;
-    const asked = this.#queue.value.waiting.filter(({ id, isRedraw }) => !isRedraw && runs.get(id)?.kind !== "running");
-    return asked.length === 0 ? runs : new Map([...runs, ...asked.map(({ id }) => [id, queued] as const)]);
+    const requestedJobs = this.#queue.value.waiting.filter(
+      ({ id, isRedraw }) => !isRedraw && runs.get(id)?.kind !== "running",
+    );
+    return requestedJobs.length === 0
+      ? runs
+      : new Map([...runs, ...requestedJobs.map(({ id }) => [id, queuedStatus] as const)]);
   });
   /** The batch of runs that the reader has requested; null if there is none. */
   readonly batch: ReadonlySignal<Batch | null> = computed(() => batchOf(this.#queue.value));
-  #timer: ReturnType<typeof setTimeout> | null = null;
-  #working: Promise<void> | null = null;
+  #flushTimer: ReturnType<typeof setTimeout> | null = null;
+  #queuePromise: Promise<void> | null = null;
   /** Cells that this kernel has run for another page, or before a reload. */
-  readonly #adopted = new Set<string>();
+  readonly #adoptedIds = new Set<string>();
   #closed = false;
 
   /** @param freshness tracks the kernel's variables; omitted for code from a link, which starts afresh each time */
   constructor(
     readonly document: ChapterDocument,
     readonly kernel: ChapterKernel,
-    readonly onEnd: (ended: Ended) => Promise<void> | void,
+    readonly onEnd: (finishedRun: Ended) => Promise<void> | void,
     readonly freshness?: Freshness,
   ) {}
 
-  #apply(event: QueueEvent): void {
+  #dispatch(event: QueueEvent): void {
     this.#queue.value = queueAfter(this.#queue.peek(), event);
   }
 
@@ -116,150 +120,154 @@ export class Runner {
 
   /**
    * Queues code cells, and resolves when all have ended or an error has stopped them.
-   * @param beforehand the preamble to send before the first cell
+   * @param preamble the preamble to send before the first cell
    * @param isRedraw whether a changed control triggered the runs
    */
-  async run(ids: readonly string[], beforehand = nothing, isRedraw = false): Promise<void> {
-    this.#enqueue(ids, beforehand, isRedraw);
-    if (this.#queue.peek().waiting.length > 0) this.#working ??= this.#work();
-    await this.#working;
+  async run(ids: readonly string[], preamble = nothing, isRedraw = false): Promise<void> {
+    this.#enqueue(ids, preamble, isRedraw);
+    if (this.#queue.peek().waiting.length > 0) this.#queuePromise ??= this.#processQueue();
+    await this.#queuePromise;
   }
 
-  #enqueue(ids: readonly string[], beforehand: Beforehand, isRedraw: boolean): void {
+  #enqueue(ids: readonly string[], preamble: Beforehand, isRedraw: boolean): void {
     const cells = ids.flatMap((id) => this.document.cell(id) ?? []).filter(({ kind }) => kind === "code");
-    const blank = cells.filter(({ source }) => source.trim() === "");
-    for (const { id } of blank) {
+    const blankCells = cells.filter(({ source }) => source.trim() === "");
+    for (const { id } of blankCells) {
       this.document.change((notebook) => change(notebook, id, { outputs: [], executionCount: null }));
     }
-    const rest = cells.filter((cell) => !blank.includes(cell));
-    this.#apply({ kind: "add", ids: rest.map(({ id }) => id), isRedraw, beforehand });
+    const runnableCells = cells.filter((cell) => !blankCells.includes(cell));
+    this.#dispatch({ kind: "add", ids: runnableCells.map(({ id }) => id), isRedraw, beforehand: preamble });
   }
 
   /** Replans the waiting jobs, whose plan assumed that the previous run would succeed. */
-  #planAgain(): void {
+  #replan(): void {
     const jobs = this.#queue.peek().waiting;
     this.cancelQueued();
     // Requested runs go before redraws. An error stops only jobs of the same kind.
     for (const isRedraw of [false, true]) {
-      const wanted = jobs.filter((job) => job.isRedraw === isRedraw && !this.pending.includes(job.id));
-      const cells = [...new Set(wanted.map(({ id }) => id))];
+      const jobsToPlan = jobs.filter((job) => job.isRedraw === isRedraw && !this.pending.includes(job.id));
+      const cells = [...new Set(jobsToPlan.map(({ id }) => id))];
       if (cells.length === 0) continue;
       const plan = this.freshness?.plan(cells, this.pending) ?? { ...nothing, cells };
       this.#enqueue(plan.cells, plan, isRedraw);
     }
   }
 
-  async #work(): Promise<void> {
+  async #processQueue(): Promise<void> {
     try {
       for (;;) {
-        this.#apply({ kind: "next" });
+        this.#dispatch({ kind: "next" });
         const { running } = this.#queue.peek();
         if (running === null) return;
         // eslint-disable-next-line no-await-in-loop -- one cell after the other is the point
-        await this.#runOne(running);
+        await this.#runJob(running);
       }
     } finally {
-      this.#working = null;
+      this.#queuePromise = null;
       // After an exception, too, nothing is shown as running or waiting.
       this.#queue.value = emptyQueue;
     }
   }
 
-  async #runOne({ id, isRedraw, beforehand }: Job): Promise<void> {
+  async #runJob({ id, isRedraw, beforehand: preamble }: Job): Promise<void> {
     const cell = this.document.cell(id);
     if (cell === undefined) {
       this.#setRun(id, null);
-      // The cells behind a deleted cell still need its job's imports.
-      return this.#tell(beforehand);
+      // The cells queued after a deleted cell still need its job's imports.
+      return this.#sendPreamble(preamble);
     }
     const since = performance.now();
-    const before = this.#runs.peek().get(id);
-    const repeats = isRedraw && before?.kind === "done" ? cell.executionCount : null;
-    const given = { controls: controlsIn(cell.outputs), repeats };
+    const previousStatus = this.#runs.peek().get(id);
+    const repeatedCount = isRedraw && previousStatus?.kind === "done" ? cell.executionCount : null;
+    const inputs = { controls: controlsIn(cell.outputs), repeats: repeatedCount };
     // The old outputs stay until the first new one comes, so that the page does not jump.
     const execution = new Execution(
       isRedraw ? noOutputs : { outputs: cell.outputs, clearBeforeNext: true },
       cell.outputs,
     );
     this.#executions.set(id, execution);
-    const tell = (): void => this.#setRun(id, { kind: "running", since });
-    const quiet = isRedraw ? setTimeout(tell, quietMs) : undefined;
-    if (!isRedraw) tell();
-    await this.#tell(beforehand);
-    const { outcome, executionCount } = await this.#execute(id, execution, cell.source, given);
-    clearTimeout(quiet);
+    const markRunning = (): void => this.#setRun(id, { kind: "running", since });
+    const statusTimer = isRedraw ? setTimeout(markRunning, runningStatusDelayMs) : undefined;
+    if (!isRedraw) markRunning();
+    await this.#sendPreamble(preamble);
+    const { outcome, executionCount } = await this.#execute(id, execution, cell.source, inputs);
+    clearTimeout(statusTimer);
     if (this.#closed) return;
     this.#flush();
     if (execution.isSuperseded) {
       // A superseded run is not reported.
-      this.#setRun(id, before?.kind === "done" ? before : null);
-      await this.#noteEnd(id, outcome === "lost" ? outcome : "aborted");
-      return this.#planAgain();
+      this.#setRun(id, previousStatus?.kind === "done" ? previousStatus : null);
+      await this.#recordEnd(id, outcome === "lost" ? outcome : "aborted");
+      return this.#replan();
     }
     const { waiting } = this.#queue.peek();
-    this.#apply({ kind: "end", outcome });
-    const notRun = waiting.filter((job) => !this.#queue.peek().waiting.includes(job)).map((job) => job.id);
+    this.#dispatch({ kind: "end", outcome });
+    const skippedIds = waiting.filter((job) => !this.#queue.peek().waiting.includes(job)).map((job) => job.id);
     // A run that ends without any output takes the old outputs away; one that never began leaves them.
     if (execution.state.clearBeforeNext) execution.state = noOutputs;
-    if (outcome !== "aborted") this.#show(id, execution, executionCount);
+    if (outcome !== "aborted") this.#showOutputs(id, execution, executionCount);
     const done = { kind: "done", outcome, milliseconds: performance.now() - since } as const;
-    const now = this.#runs.peek().get(id);
-    if (!isRedraw || now?.kind !== "done" || now.outcome !== outcome) this.#setRun(id, done);
-    await Promise.all([this.#noteEnd(id, outcome), this.onEnd({ id, run: done, isRedraw, notRun })]);
-    if (outcome !== "ok") this.#planAgain();
+    const currentStatus = this.#runs.peek().get(id);
+    if (!isRedraw || currentStatus?.kind !== "done" || currentStatus.outcome !== outcome) this.#setRun(id, done);
+    await Promise.all([this.#recordEnd(id, outcome), this.onEnd({ id, run: done, isRedraw, notRun: skippedIds })]);
+    if (outcome !== "ok") this.#replan();
   }
 
   /**
    * Executes a cell. An interrupt is delayed until the run's first kernel message, since earlier it would be lost or
    * hit another tab's cell. The method awaits the interrupt, so that it cannot hit the next cell either.
    */
-  async #execute(id: string, execution: Execution, code: string, given: Given): ReturnType<ChapterKernel["execute"]> {
-    const stopped = execution.stop.signal;
-    if (stopped.aborted) return { outcome: "aborted", executionCount: null };
+  async #execute(id: string, execution: Execution, code: string, inputs: Given): ReturnType<ChapterKernel["execute"]> {
+    const abortSignal = execution.stop.signal;
+    if (abortSignal.aborted) return { outcome: "aborted", executionCount: null };
     let interrupting: Promise<void> | undefined;
-    let hasSpoken = false;
+    let hasStarted = false;
     const interrupt = (): void => {
       if (execution.isAtKernel) interrupting = this.kernel.interrupt().catch(() => undefined);
     };
-    const take = (message: Message): void => {
+    const onMessage = (message: Message): void => {
       if (!execution.isSuperseded) this.#receive(id, message);
-      if (hasSpoken) return;
-      hasSpoken = execution.isAtKernel = true;
-      if (stopped.aborted) interrupt();
+      if (hasStarted) return;
+      hasStarted = execution.isAtKernel = true;
+      if (abortSignal.aborted) interrupt();
     };
-    stopped.addEventListener("abort", interrupt);
+    abortSignal.addEventListener("abort", interrupt);
     this.freshness?.noteBegin(id);
-    const result = await this.kernel.execute(code, id, take, given);
+    const result = await this.kernel.execute(code, id, onMessage, inputs);
     execution.isAtKernel = false;
     await interrupting;
     return result;
   }
 
   /** Reports the run's own outputs to `freshness`, since the reader may have changed the cell's controls meanwhile. */
-  async #noteEnd(id: string, outcome: RunOutcome): Promise<void> {
+  async #recordEnd(id: string, outcome: RunOutcome): Promise<void> {
     await this.freshness?.noteEnd(id, outcome, this.#executions.get(id)?.state.outputs ?? []);
   }
 
   /** Records the end of a run that another page started. */
-  #noteAdopted(id: string): void {
+  #recordAdoptedEnd(id: string): void {
     const hasFailed = this.document.cell(id)?.outputs.some((output) => output.kind === "error") === true;
-    void this.#noteEnd(id, hasFailed ? "error" : "ok");
+    void this.#recordEnd(id, hasFailed ? "error" : "ok");
   }
 
-  async #tell({ imports, gone }: Beforehand): Promise<void> {
-    if (gone.length > 0) {
-      await this.kernel.ask(forgetTarget, { names: gone });
-      this.freshness?.noteForgotten(gone);
+  async #sendPreamble({ imports, gone: namesToUndeclare }: Beforehand): Promise<void> {
+    if (namesToUndeclare.length > 0) {
+      await this.kernel.ask(forgetTarget, { names: namesToUndeclare });
+      this.freshness?.noteForgotten(namesToUndeclare);
     }
     if (imports !== "" && (await this.kernel.prepare(imports))) this.freshness?.noteImports(imports);
   }
 
-  /** Shows what a run has put out so far. A control keeps the value that the reader has given it meanwhile. */
-  #show(id: string, { state: { outputs }, given }: Execution, executionCount?: number | null): void {
-    const shown = redrawn(this.document.cell(id)?.outputs ?? [], outputs, given ?? outputs);
+  /** Shows a run's outputs so far. A control keeps the value that the reader has given it meanwhile. */
+  #showOutputs(
+    id: string,
+    { state: { outputs }, given: initialOutputs }: Execution,
+    executionCount?: number | null,
+  ): void {
+    const mergedOutputs = redrawn(this.document.cell(id)?.outputs ?? [], outputs, initialOutputs ?? outputs);
     const { running } = this.#queue.peek();
-    const isWhole = running?.id !== id || !running.isRedraw || executionCount !== undefined;
-    const next = { outputs: isWhole ? shown.slice(0, outputs.length) : shown };
+    const dropsOldOutputs = running?.id !== id || !running.isRedraw || executionCount !== undefined;
+    const next = { outputs: dropsOldOutputs ? mergedOutputs.slice(0, outputs.length) : mergedOutputs };
     this.document.change((notebook) =>
       change(notebook, id, executionCount === undefined ? next : { ...next, executionCount }),
     );
@@ -280,17 +288,17 @@ export class Runner {
     }
     if (!this.#executions.has(id)) this.#executions.set(id, new Execution(noOutputs, null));
     this.#executions.get(id)!.unshown.push(message);
-    this.#timer ??= setTimeout(() => this.#flush(), gatherMs);
+    this.#flushTimer ??= setTimeout(() => this.#flush(), flushDelayMs);
   }
 
   #flush(): void {
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#timer = null;
+    if (this.#flushTimer !== null) clearTimeout(this.#flushTimer);
+    this.#flushTimer = null;
     if (this.#closed) return;
     for (const [id, execution] of this.#executions) {
       const before = execution.state;
       execution.state = execution.unshown.splice(0).reduce((state, message) => receive(state, message), before);
-      if (execution.state.outputs !== before.outputs) this.#show(id, execution);
+      if (execution.state.outputs !== before.outputs) this.#showOutputs(id, execution);
     }
   }
 
@@ -301,14 +309,14 @@ export class Runner {
   supersede(ids: readonly string[]): boolean {
     const { running } = this.#queue.peek();
     if (running === null || !ids.includes(running.id)) return false;
-    this.#apply({ kind: "supersede" });
+    this.#dispatch({ kind: "supersede" });
     this.#executions.get(running.id)?.supersede();
     return true;
   }
 
   /** Whether a cell's execution count comes from this kernel. Saved counts could duplicate current ones. */
   isNumbered(id: string): boolean {
-    return this.#runs.peek().has(id) || this.#adopted.has(id);
+    return this.#runs.peek().has(id) || this.#adoptedIds.has(id);
   }
 
   /** Whether this page has run a cell, or will. */
@@ -317,7 +325,7 @@ export class Runner {
   }
 
   cancelQueued(): void {
-    this.#apply({ kind: "cancel" });
+    this.#dispatch({ kind: "cancel" });
   }
 
   async interrupt(): Promise<void> {
@@ -330,10 +338,10 @@ export class Runner {
     if (!stopsKernel) await this.kernel.interrupt();
   }
 
-  /** Restarts the kernel; what was run before no longer counts as run. */
+  /** Restarts the kernel, and clears the status of finished runs. */
   async restart(): Promise<void> {
     this.cancelQueued();
-    this.#adopted.clear();
+    this.#adoptedIds.clear();
     await this.kernel.restart();
     this.#runs.value = new Map([...this.#runs.peek()].filter(([, run]) => run.kind === "running"));
   }
@@ -356,18 +364,18 @@ export class Runner {
     const state = messages.reduce((before, message) => receive(before, message), noOutputs);
     const execution = new Execution(state, null);
     this.#executions.set(id, execution);
-    this.#adopted.add(id);
-    this.#show(id, execution, numberOf(messages));
+    this.#adoptedIds.add(id);
+    this.#showOutputs(id, execution, executionCountOf(messages));
     if (running) this.#setRun(id, { kind: "running", since: performance.now() });
-    else this.#noteAdopted(id);
+    else this.#recordAdoptedEnd(id);
   }
 
-  /** A later message of an adopted run. */
+  /** Handles a later message of a run that was passed to `adopt`. */
   adopted(id: string, message: Message): void {
     if (message.type === "status") {
       this.#flush();
       this.#setRun(id, null);
-      this.#noteAdopted(id);
+      this.#recordAdoptedEnd(id);
       return;
     }
     this.#receive(id, message);
@@ -375,13 +383,13 @@ export class Runner {
 
   close(): void {
     this.#closed = true;
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    if (this.#flushTimer !== null) clearTimeout(this.#flushTimer);
   }
 }
 
 /** A run's execution count, from its `execute_input` message. */
-function numberOf(messages: readonly Message[]): number | null {
-  const begun = messages.find(({ type }) => type === "execute_input")?.content;
-  const number = isObject(begun) ? begun["execution_count"] : null;
-  return typeof number === "number" ? number : null;
+function executionCountOf(messages: readonly Message[]): number | null {
+  const inputContent = messages.find(({ type }) => type === "execute_input")?.content;
+  const count = isObject(inputContent) ? inputContent["execution_count"] : null;
+  return typeof count === "number" ? count : null;
 }

@@ -30,21 +30,21 @@ export class Saver {
         if (result.kind === "newer") return { isSaved: false, stored: result.stored };
         return { isSaved: true, stored: { ...base, notebook, version: result.version } };
       },
-      merge: (base, mine, theirs) => this.#merged(base.notebook, mine, theirs.notebook),
+      merge: (base, mine, theirs) => this.#merge(base.notebook, mine, theirs.notebook),
       draftOf: (base, notebook) => draftOf(base.notebook.cells, notebook),
       readDraft,
     });
     this.state = this.#file.state;
   }
 
-  /** Loads the chapter, and brings back unsaved text of an earlier visit. */
+  /** Loads the chapter, and restores unsaved text from an earlier visit. */
   async open(): Promise<void> {
     this.#file.watch();
     await this.#file.inTurn(async () => {
       const stored = await contents.load(this.path);
-      this.#file.accept(stored, this.#toldNews(stored.notebook));
+      this.#file.accept(stored, this.#showUpdateNotice(stored.notebook));
       this.openedAs = stored.version.lastModified;
-      await this.#bringBack("first");
+      await this.#adoptOrphanedDrafts("first");
     });
   }
 
@@ -56,34 +56,36 @@ export class Saver {
 
   /**
    * Merges in the drafts of closed tabs.
-   * @param place in a conflict, "first" prefers the draft's cell, and "beside" shows it below the current one
+   * @param conflictMode in a conflict, "first" prefers the draft's cell, and "beside" shows it below the current one
    */
-  async #bringBack(place: "first" | "beside"): Promise<void> {
-    for (const { draft, taken } of await this.#file.leftDrafts(() => void this.#bringBack("beside"))) {
-      const now = this.document.notebook.peek();
-      if (!isSpent(draft, now)) {
-        const found = applyDraft(draft, now);
-        const [mine, theirs] = place === "first" ? [found, now] : [now, found];
+  async #adoptOrphanedDrafts(conflictMode: "first" | "beside"): Promise<void> {
+    for (const { draft, taken: remove } of await this.#file.leftDrafts(
+      () => void this.#adoptOrphanedDrafts("beside"),
+    )) {
+      const current = this.document.notebook.peek();
+      if (!isSpent(draft, current)) {
+        const draftNotebook = applyDraft(draft, current);
+        const [mine, theirs] = conflictMode === "first" ? [draftNotebook, current] : [current, draftNotebook];
         this.document.notebook.value = merge(draft.base, mine, theirs).notebook;
-        const from = place === "first" ? "your last visit" : "another tab";
-        this.tell(`Unsaved text from ${from} has been restored.`);
+        const origin = conflictMode === "first" ? "your last visit" : "another tab";
+        this.tell(`Unsaved text from ${origin} has been restored.`);
         // Remove the orphaned draft only once this tab has stored its own.
         if (!this.#file.keepDraft()) continue;
       }
-      taken();
+      remove();
     }
   }
 
-  /** Shows the update notice stored in a notebook, and returns the notebook without it. */
-  #toldNews(from: Notebook): Notebook {
-    const { notebook, news } = takeNews(from);
+  /** Shows the notice that a course update left in a notebook, and returns the notebook without that notice. */
+  #showUpdateNotice(loaded: Notebook): Notebook {
+    const { notebook, news } = takeNews(loaded);
     if (news !== null) this.tell(news);
     return notebook;
   }
 
-  #merged(base: Notebook, mine: Notebook, theirs: Notebook): Notebook {
+  #merge(base: Notebook, mine: Notebook, theirs: Notebook): Notebook {
     const { notebook, conflicts, differsFromTheirs } = merge(base.cells, mine, theirs, withMovesOf);
-    const merged = this.#toldNews(differsFromTheirs ? notebook : theirs);
+    const merged = this.#showUpdateNotice(differsFromTheirs ? notebook : theirs);
     if (conflicts.length > 0) {
       this.tell(
         "This chapter was also changed in another place. Where a cell was changed in both, you see both versions.",

@@ -1,4 +1,4 @@
-/** The state of the stage, where one run fills the window: a famous failure, or a run from a link. */
+/** The state of the stage, a view in which one run fills the window: a famous failure, or a run from a shared link. */
 import { signal } from "@preact/signals";
 import { readModel } from "../../../lib/draw/player/model";
 import type { RunChange } from "../../../lib/what-if/intervention";
@@ -27,24 +27,25 @@ export class Stage {
   readonly failure: Failure | undefined;
 
   constructor(readonly code: LinkedCode) {
-    const { chapter, course, linked, foreign, id } = code;
-    const failures = chapter === galleryId && foreign.length === 0 ? failuresIn(course?.cells ?? []) : [];
+    const { chapter, course, linked: link, foreign: changedCells, id } = code;
+    const failures = chapter === galleryId && changedCells.length === 0 ? failuresIn(course?.cells ?? []) : [];
     this.failure = failures.find(({ cell }) => cell === id);
     code.onSend = (run) => void withClipboard((copy) => send(this, copy, chapter, course, { ...code.sent, run }));
-    if (linked.isWhole && foreign.length === 0) void this.start();
+    if (link.isWhole && changedCells.length === 0) void this.start();
   }
 
-  notify(text: string, action?: Notice["action"], forMs?: number): void {
+  notify(text: string, action?: Notice["action"], durationMs?: number): void {
     const notice = action === undefined ? { text } : { text, action };
     this.notice.value = notice;
     announce(text);
-    if (forMs !== undefined) setTimeout(() => this.notice.peek() === notice && (this.notice.value = null), forMs);
+    if (durationMs !== undefined)
+      setTimeout(() => this.notice.peek() === notice && (this.notice.value = null), durationMs);
   }
 
-  /** Which of the cell's outputs is the run. */
+  /** The index of the cell's output that shows the run. */
   get output(): number {
     const { code } = this;
-    return code.linked.run?.output ?? code.outputs.findLastIndex((_, at) => code.playerAt(at) !== undefined);
+    return code.linked.run?.output ?? code.outputs.findLastIndex((_, index) => code.playerAt(index) !== undefined);
   }
 
   /** The moment at which the run's player begins. */
@@ -64,27 +65,28 @@ export class Stage {
     // A failure's saved run can be played while the kernel is still loading.
     this.state.value = run === undefined && this.failure !== undefined ? "shown" : "running";
     await code.run();
-    if (run !== undefined && code.fault.peek() === null) await this.#showSent();
+    if (run !== undefined && code.fault.peek() === null) await this.#showSharedRun();
     this.state.value = "shown";
   }
 
-  async #showSent(): Promise<void> {
-    const { changes, at, checksum, place } = this.code.linked.run!;
-    const player = this.code.playerAt(this.output, place);
-    // A still diagram or a table has no player yet.
-    if (player !== undefined) await this.whatIf.wake(player);
-    const future = player === undefined ? null : await this.whatIf.show(player, changes, at);
-    const why = "The course may have changed since the link was made, or the code depends on more than a link holds.";
-    if (future === null) this.doubt.value = `The changes that were sent do not fit this run. ${why}`;
-    else if (checksumOf(future) !== checksum)
-      this.doubt.value = `This run does not go as it did for the sender. ${why}`;
+  async #showSharedRun(): Promise<void> {
+    const { changes, at, checksum, place: runIndex } = this.code.linked.run!;
+    const runName = this.code.playerAt(this.output, runIndex);
+    // A static diagram or a table has no player yet.
+    if (runName !== undefined) await this.whatIf.wake(runName);
+    const changedRun = runName === undefined ? null : await this.whatIf.show(runName, changes, at);
+    const explanation =
+      "The course may have changed since the link was made, or the code depends on more than a link holds.";
+    if (changedRun === null) this.doubt.value = `The changes that were sent do not fit this run. ${explanation}`;
+    else if (checksumOf(changedRun) !== checksum)
+      this.doubt.value = `This run does not go as it did for the sender. ${explanation}`;
   }
 
-  /** Makes the change that the failure's text names, which stands in its cell's metadata. */
+  /** Applies the change that would have prevented the failure. The cell's metadata holds it, as `distlab.rescue`. */
   async rescue(): Promise<void> {
     const { code } = this;
-    const about = code.document.cell(code.id)?.metadata["distlab"];
-    const changes = isObject(about) ? about["rescue"] : undefined;
+    const metadata = code.document.cell(code.id)?.metadata["distlab"];
+    const changes = isObject(metadata) ? metadata["rescue"] : undefined;
     if (!Array.isArray(changes)) return;
     await code.ready();
     await this.whatIf.show(code.playerAt(this.output) ?? "", changes as unknown as readonly RunChange[]);

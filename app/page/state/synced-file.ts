@@ -11,11 +11,14 @@ import { ownKey } from "./own-key";
 /** How files of one kind are read, written and merged. `Stored` is a file as the server has it, with its version. */
 export interface FileKind<Content, Stored, Draft> {
   readonly contentOf: (stored: Stored) => Content;
-  /** Loads the file if it has changed since `known`; otherwise returns null. */
-  readonly loadNewer: (known: Stored) => Promise<Stored | null>;
+  /** Loads the file if it has changed since `base`; otherwise returns null. */
+  readonly loadNewer: (base: Stored) => Promise<Stored | null>;
   /** Saves only if the file is still `base`. Otherwise returns the current file, with `isSaved` false. */
   readonly save: (content: Content, base: Stored) => Promise<{ readonly isSaved: boolean; readonly stored: Stored }>;
-  /** A three-way merge. Returns their content itself if mine adds nothing, and null if the reader must choose. */
+  /**
+   * A three-way merge. Returns the content of `theirs` itself if `mine` adds nothing, and null if the reader must
+   * choose.
+   */
   readonly merge: (base: Stored, mine: Content, theirs: Stored) => Content | null;
   readonly draftOf: (base: Stored, content: Content) => Draft;
   readonly readDraft: (text: string | null) => Draft | null;
@@ -27,18 +30,18 @@ export type SaveState<Stored = unknown> =
   /** The file was changed elsewhere, and cannot be merged with what is unsaved here. */
   | { readonly kind: "newer"; readonly theirs: Stored };
 
-const waitMs = 1000;
-const waitAtMostMs = 8000;
-const retryAtMostMs = 20_000;
-const draftEveryMs = 150;
+const saveDelayMs = 1000;
+const maxSaveDelayMs = 8000;
+const maxRetryDelayMs = 20_000;
+const draftIntervalMs = 150;
 /** After this many conflicts in a row, back off for a second. */
-const attemptsMax = 5;
-const noRoom = "this browser has no space left for unsaved text";
+const maxAttempts = 5;
+const storageFullReason = "this browser has no space left for unsaved text";
 
 export class SyncedFile<Content, Stored, Draft> {
   /** The stored version that the content is based on; null until the file is loaded. */
   readonly stored = signal<Stored | null>(null);
-  readonly #theirs = signal<Stored | null>(null);
+  readonly #conflictingVersion = signal<Stored | null>(null);
   readonly #isSaving = signal(false);
   readonly #failure = signal<{ readonly reason: string; readonly retryMs: number } | null>(null);
   readonly #isChanged = computed(() => {
@@ -46,21 +49,21 @@ export class SyncedFile<Content, Stored, Draft> {
     return stored !== null && this.content.value !== this.kind.contentOf(stored);
   });
   readonly state: ReadonlySignal<SaveState<Stored>> = computed(() => {
-    if (this.#theirs.value !== null) return { kind: "newer", theirs: this.#theirs.value };
+    if (this.#conflictingVersion.value !== null) return { kind: "newer", theirs: this.#conflictingVersion.value };
     if (this.#failure.value !== null) return { kind: "failed", reason: this.#failure.value.reason };
     if (this.#isSaving.value) return { kind: "saving" };
     return { kind: this.#isChanged.value ? "unsaved" : "saved" };
   });
   readonly #drafts: DraftStore<Draft>;
   #channel: BroadcastChannel | null = null;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #saveTimer: ReturnType<typeof setTimeout> | undefined;
   #draftTimer: ReturnType<typeof setTimeout> | undefined;
   /** The time of the oldest unsent change. */
   #changedAt: number | null = null;
-  #work: Promise<unknown> = Promise.resolve();
-  #stop: (() => void) | null = null;
+  #lastRequest: Promise<unknown> = Promise.resolve();
+  #stopWatching: (() => void) | null = null;
 
-  /** @param content what the reader sees and changes */
+  /** @param content the editable content, including unsaved changes */
   constructor(
     readonly path: string,
     readonly content: Signal<Content>,
@@ -72,34 +75,34 @@ export class SyncedFile<Content, Stored, Draft> {
   /** Begins to follow changes, here and elsewhere. Call it before the file is loaded, so that no save is missed. */
   watch(): void {
     const pull = (): void => void this.pull();
-    const keep = (): void => void this.keepDraft();
-    const onHide = (): void => {
+    const storeDraft = (): void => void this.keepDraft();
+    const onVisibilityChange = (): void => {
       if (document.visibilityState !== "hidden") return pull();
-      keep();
+      storeDraft();
       void this.save();
     };
     const unsubscribe = this.content.subscribe(() => {
-      if (this.#isChanged.peek()) this.#noteChange();
+      if (this.#isChanged.peek()) this.#onChange();
     });
     this.#channel = new BroadcastChannel(ownKey(this.path));
     this.#channel.addEventListener("message", pull);
-    document.addEventListener("visibilitychange", onHide);
-    window.addEventListener("pagehide", keep);
+    document.addEventListener("visibilitychange", onVisibilityChange);
+    window.addEventListener("pagehide", storeDraft);
     window.addEventListener("focus", pull);
-    this.#stop = () => {
+    this.#stopWatching = () => {
       unsubscribe();
       this.#channel?.close();
       this.#channel = null;
-      document.removeEventListener("visibilitychange", onHide);
-      window.removeEventListener("pagehide", keep);
+      document.removeEventListener("visibilitychange", onVisibilityChange);
+      window.removeEventListener("pagehide", storeDraft);
       window.removeEventListener("focus", pull);
     };
   }
 
-  /** One request about the file at a time: a slow reply must not arrive after a newer one. */
+  /** Runs the file's requests one at a time, so that a slow reply cannot arrive after a newer one. */
   inTurn(request: () => Promise<void>): Promise<void> {
-    const done = this.#work.then(request);
-    this.#work = done.catch(() => undefined);
+    const done = this.#lastRequest.then(request);
+    this.#lastRequest = done.catch(() => undefined);
     return done;
   }
 
@@ -109,66 +112,66 @@ export class SyncedFile<Content, Stored, Draft> {
     batch(() => {
       this.stored.value = stored;
       this.content.value = content;
-      this.#theirs.value = null;
+      this.#conflictingVersion.value = null;
       this.#failure.value = null;
     });
     if (wasChanged) this.keepDraft();
-    if (this.#isChanged.peek()) this.#noteChange();
+    if (this.#isChanged.peek()) this.#onChange();
   }
 
   /** Merges a version that was saved elsewhere. */
   mergeWith(theirs: Stored): void {
     const merged = this.kind.merge(this.stored.peek()!, this.content.peek(), theirs);
-    if (merged === null) this.#theirs.value = theirs;
+    if (merged === null) this.#conflictingVersion.value = theirs;
     else this.accept(theirs, merged);
   }
 
   /** Fetches and merges changes that another tab or program has saved. */
   pull(): Promise<void> {
     return this.inTurn(async () => {
-      const known = this.stored.peek();
+      const base = this.stored.peek();
       // Ignore errors: the next save will report them.
-      const theirs = known === null ? null : await this.kind.loadNewer(known).catch(() => null);
+      const theirs = base === null ? null : await this.kind.loadNewer(base).catch(() => null);
       if (theirs !== null) this.mergeWith(theirs);
     });
   }
 
-  #noteChange(): void {
+  #onChange(): void {
     this.#changedAt ??= performance.now();
-    this.#draftTimer ??= setTimeout(() => this.keepDraft(), draftEveryMs);
-    this.#saveIn(Math.min(waitMs, this.#changedAt + waitAtMostMs - performance.now()));
+    this.#draftTimer ??= setTimeout(() => this.keepDraft(), draftIntervalMs);
+    this.#scheduleSave(Math.min(saveDelayMs, this.#changedAt + maxSaveDelayMs - performance.now()));
   }
 
-  #saveIn(milliseconds: number): void {
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.save(), Math.max(0, milliseconds));
+  #scheduleSave(milliseconds: number): void {
+    clearTimeout(this.#saveTimer);
+    this.#saveTimer = setTimeout(() => void this.save(), Math.max(0, milliseconds));
   }
 
   /** Saves pending changes. Resolves when the save has succeeded or failed. */
   save(): Promise<void> {
     return this.inTurn(async () => {
       try {
-        for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
+        for (let attempt = 0; attempt < maxAttempts; attempt += 1) {
           // oxlint-disable-next-line no-await-in-loop -- each attempt builds on the answer to the one before
-          if (await this.#send()) break;
+          if (await this.#trySave()) break;
         }
         this.#failure.value = null;
       } catch (error) {
-        const retryMs = Math.min(retryAtMostMs, 2 * (this.#failure.peek()?.retryMs ?? 0) || waitMs);
+        const retryMs = Math.min(maxRetryDelayMs, 2 * (this.#failure.peek()?.retryMs ?? 0) || saveDelayMs);
         this.keepDraft();
         this.#failure.value = { reason: reasonOf(error), retryMs };
-        this.#saveIn(retryMs);
+        this.#scheduleSave(retryMs);
       } finally {
         this.#isSaving.value = false;
       }
     });
   }
 
-  /** @returns false when the file was newer */
-  async #send(): Promise<boolean> {
-    clearTimeout(this.#timer);
+  /** Makes one attempt to save. Returns false if the file had been changed elsewhere. */
+  async #trySave(): Promise<boolean> {
+    clearTimeout(this.#saveTimer);
     this.#changedAt = null;
-    if (!this.#isChanged.peek() || this.#theirs.peek() !== null) return true;
+    if (!this.#isChanged.peek() || this.#conflictingVersion.peek() !== null) return true;
     this.#isSaving.value = true;
     const { isSaved, stored } = await this.kind.save(this.content.peek(), this.stored.peek()!);
     if (isSaved) {
@@ -176,8 +179,8 @@ export class SyncedFile<Content, Stored, Draft> {
       // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel has none: it is this origin's
       this.#channel?.postMessage("saved");
       this.keepDraft();
-      // The reader may have gone back meanwhile to what the file had before.
-      if (this.#isChanged.peek()) this.#noteChange();
+      // During the save, the reader may have reverted the content to the previous version, which now needs saving.
+      if (this.#isChanged.peek()) this.#onChange();
     } else this.mergeWith(stored);
     return isSaved;
   }
@@ -188,7 +191,7 @@ export class SyncedFile<Content, Stored, Draft> {
     this.#draftTimer = undefined;
     if (!this.#isChanged.peek()) this.#drafts.clear();
     else if (!this.#drafts.write(this.kind.draftOf(this.stored.peek()!, this.content.peek()))) {
-      this.#failure.value = { retryMs: 0, ...this.#failure.peek(), reason: noRoom };
+      this.#failure.value = { retryMs: 0, ...this.#failure.peek(), reason: storageFullReason };
       return false;
     }
     return true;
@@ -196,18 +199,18 @@ export class SyncedFile<Content, Stored, Draft> {
 
   /**
    * The drafts of closed tabs.
-   * @param later called when another tab with a draft closes
+   * @param onTabClosed called when another tab with a draft closes
    */
-  leftDrafts(later: () => void): Promise<readonly Left<Draft>[]> {
-    return this.#drafts.left(later);
+  leftDrafts(onTabClosed: () => void): Promise<readonly Left<Draft>[]> {
+    return this.#drafts.left(onTabClosed);
   }
 
-  /** Saves what is left and stops watching. */
+  /** Saves pending changes and stops watching. */
   async close(): Promise<void> {
     this.keepDraft();
     await this.save();
-    this.#stop?.();
-    clearTimeout(this.#timer);
+    this.#stopWatching?.();
+    clearTimeout(this.#saveTimer);
     this.keepDraft();
     this.#drafts.release();
   }

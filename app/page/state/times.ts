@@ -1,27 +1,27 @@
-/** How long the cells of a chapter took in this browser, and how long others will therefore take. */
+/** Stores how long a chapter's cells took to run in this browser, and estimates the duration of later runs. */
 import { Kept } from "./kept";
 import { ownKey } from "./own-key";
 
 /** The minimum number of timed cells for an estimate. */
-const knownMin = 3;
+const minTimedCells = 3;
 
 export class Times {
-  readonly #kept: Kept<Readonly<Record<string, number>>>;
+  readonly #storedTimes: Kept<Readonly<Record<string, number>>>;
 
   constructor(path: string) {
-    this.#kept = new Kept(ownKey(`times:${path}`));
+    this.#storedTimes = new Kept(ownKey(`times:${path}`));
   }
 
   note(id: string, milliseconds: number): void {
-    this.#kept.write({ ...this.#kept.value, [id]: Math.round(milliseconds) });
+    this.#storedTimes.write({ ...this.#storedTimes.value, [id]: Math.round(milliseconds) });
   }
 
-  /** About how many milliseconds the cells `ids` take; null where too few cells of `among` have run here. */
-  of(ids: readonly string[], among: readonly string[]): number | null {
-    const times = this.#kept.value ?? {};
-    const known = among.flatMap((id) => times[id] ?? []);
-    if (known.length < Math.min(knownMin, among.length)) return null;
-    const mean = known.reduce((sum, one) => sum + one, 0) / known.length;
+  /** Estimates the milliseconds that the cells `ids` take. Returns null if too few of `sampleIds` have been timed. */
+  of(ids: readonly string[], sampleIds: readonly string[]): number | null {
+    const times = this.#storedTimes.value ?? {};
+    const samples = sampleIds.flatMap((id) => times[id] ?? []);
+    if (samples.length < Math.min(minTimedCells, sampleIds.length)) return null;
+    const mean = samples.reduce((sum, time) => sum + time, 0) / samples.length;
     return ids.reduce((sum, id) => sum + (times[id] ?? mean), 0);
   }
 }

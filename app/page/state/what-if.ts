@@ -41,18 +41,18 @@ export interface Place {
   readonly untouched: boolean;
   readonly plays: boolean;
   readonly speed: number;
-  /** Which of the player's parts has the focus, or -1. */
+  /** The index of the player's element that has the focus, or -1. */
   readonly focused: number;
-  /** Times within the bands that the reader has opened. */
+  /** A time within each band (a collapsed stretch of the diagram) that the reader has expanded. */
   readonly opened: ReadonlySet<number>;
   readonly showsMachines: boolean;
-  /** Whether most of its controls are still hidden. */
+  /** Whether most of the player's controls are still hidden. */
   readonly isQuiet: boolean;
   readonly isMenuOpen: boolean;
 }
 
-/** Asks the kernel; runs the cell first where the kernel does not know its run, unless it only `peeks`. */
-export type Ask = (request: WhatIfRequest, peeks?: boolean) => Promise<WhatIfAnswer>;
+/** Sends a request to the kernel. If the kernel does not know the run, runs the cell first, unless `skipsRun`. */
+export type Ask = (request: WhatIfRequest, skipsRun?: boolean) => Promise<WhatIfAnswer>;
 
 /** The cell that shows a run, with the actions that export a changed run as a new cell or a link. */
 export interface Home {
@@ -61,7 +61,7 @@ export interface Home {
   readonly copyLink: (whatIf: WhatIf) => void;
 }
 
-/** A moment of a run or of a future of it. */
+/** A point in a run: the run's name (`player`), the changes applied to it, and the index of an event. */
 export type Moment = Required<Pick<WhatIfRequest, "player" | "changes" | "event">>;
 
 /** The choices available at the player's current time. */
@@ -89,17 +89,17 @@ export type Errand =
   | { readonly kind: "answer" | "offer"; readonly playsOn?: boolean }
   | { readonly kind: "go"; readonly to: Destination }
   | ({ readonly kind: "scaled" } & Scaled)
-  /** A click on the still picture, in its own pixels. */
+  /** A click on the static diagram, in the diagram's own pixels. */
   | { readonly kind: "touch"; readonly x: number; readonly y: number; readonly byFinger: boolean };
 
 /** A request that was sent before its answer is needed. */
-interface Asked {
+interface PrefetchedRequest {
   readonly request: string;
   readonly answer: Promise<WhatIfAnswer>;
 }
 
 /** How long the pointer must hover over a choice before its result is prefetched. */
-const restsMs = 40;
+const hoverDelayMs = 40;
 
 export class WhatIf {
   readonly #offer = signal<Offer | null>(null);
@@ -112,32 +112,33 @@ export class WhatIf {
   readonly side = signal<Side>("before");
   readonly #problem = signal<string | null>(null);
   readonly problem: ReadonlySignal<string | null> = this.#problem;
-  readonly #waiting = signal(0);
+  readonly #pendingCount = signal(0);
   readonly errands = signal<readonly Errand[]>([]);
   /** The player's model for a static diagram or verdict that the reader has clicked. */
   readonly woken = signal<{ readonly player: string; readonly model: PlayerModel } | null>(null);
   /** Whether the code panel is open. */
   readonly showsCode = signal(false);
   /** The player's current run, event and time. */
-  #shown = { player: "", event: 0, at: 0 };
-  #asked = 0;
+  #position = { player: "", event: 0, at: 0 };
+  #lastRequestId = 0;
   /** The prefetched result of the last hovered change. */
-  #prepared: Asked | undefined;
-  #firstLines: Asked | undefined;
-  #scaling = Promise.resolve();
-  #preparing: ReturnType<typeof setTimeout> | undefined;
+  #prefetchedChange: PrefetchedRequest | undefined;
+  #prefetchedLines: PrefetchedRequest | undefined;
+  #scaleQueue = Promise.resolve();
+  #prefetchTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
     readonly ask: Ask,
     readonly home?: Home,
     /** Saved player states by run name, for when the cell is re-rendered. The latest is also under "". */
     readonly places = new Map<string, Place>(),
+    /** The index of the cell's output that shows the run. */
     readonly output = 0,
   ) {}
 
   /** Whether the reader waits for the kernel. */
   get isBusy(): boolean {
-    return this.#waiting.value > 0;
+    return this.#pendingCount.value > 0;
   }
 
   /** How many times `undo` can go back. */
@@ -147,55 +148,56 @@ export class WhatIf {
 
   /** The time that the player shows, in the unit of its run. */
   get at(): number {
-    return this.#shown.at;
+    return this.#position.at;
   }
 
   /** The moment at an event of the displayed run. Default: the player's current event. */
-  momentAt(event = this.#shown.event, side = this.side.peek()): Moment {
+  momentAt(event = this.#position.event, side = this.side.peek()): Moment {
     const changes = side === "after" ? (this.#future.peek()?.changes ?? []) : [];
-    return { player: this.#shown.player, changes, event };
+    return { player: this.#position.player, changes, event };
   }
 
   /** Records which run the cell shows, and discards changes made to another run. */
   noteRun(player: string): void {
-    const [before, future] = [this.#shown.player, this.#future.peek()];
-    this.#shown = { ...this.#shown, player };
+    const [previousName, future] = [this.#position.player, this.#future.peek()];
+    this.#position = { ...this.#position, player };
     // Always drop the prefetched result: code that differs only after a fault gives a run of the same name.
-    clearTimeout(this.#preparing);
-    this.#prepared = undefined;
-    if (before !== "" && before !== player && future !== null && future.original !== player) this.#become([null]);
+    clearTimeout(this.#prefetchTimer);
+    this.#prefetchedChange = undefined;
+    if (previousName !== "" && previousName !== player && future !== null && future.original !== player)
+      this.#setHistory([null]);
   }
 
   /** Records the player's position, and updates the open choices for it. */
   noteMoment(event: number, at: number): void {
-    this.#shown = { ...this.#shown, event, at };
-    const [offered, moment] = [this.#offer.peek()?.moment, this.momentAt()];
-    if (offered && (offered.event !== event || offered.changes.length !== moment.changes.length))
-      void this.#open(moment);
+    this.#position = { ...this.#position, event, at };
+    const [offeredMoment, moment] = [this.#offer.peek()?.moment, this.momentAt()];
+    if (offeredMoment && (offeredMoment.event !== event || offeredMoment.changes.length !== moment.changes.length))
+      void this.#openChoices(moment);
   }
 
   /** Moves the player. */
   goTo(to: Destination): void {
-    this.#send({ kind: "go", to });
+    this.#sendCommand({ kind: "go", to });
   }
 
   /**
    * Turns a static diagram into a player.
-   * @param errand the player's first command
+   * @param command the player's first command
    */
-  async wake(player: string, errand?: Errand): Promise<void> {
+  async wake(player: string, command?: Errand): Promise<void> {
     const answer = await this.#request({ player, event: 0, show: true });
     if (answer?.kind !== "part") return;
     batch(() => {
       this.woken.value = { player, model: answer.model };
-      if (errand) this.#send(errand);
+      if (command) this.#sendCommand(command);
     });
   }
 
   /** Begins with a run that the reader plays by hand. */
   begin(run: ChangedRun): void {
-    this.#shown = { ...this.#shown, player: run.original };
-    this.#become([run], true);
+    this.#position = { ...this.#position, player: run.original };
+    this.#setHistory([run], true);
     this.#problem.value = run.stopped ?? null;
   }
 
@@ -207,7 +209,7 @@ export class WhatIf {
     const answer = await this.#request({ player, changes, event: 0, show: true }, true);
     if (answer?.kind !== "changed") return null;
     batch(() => {
-      this.#become([...this.#history.peek(), answer]);
+      this.#setHistory([...this.#history.peek(), answer]);
       if (at !== undefined) this.goTo(at);
     });
     return answer;
@@ -215,30 +217,33 @@ export class WhatIf {
 
   /**
    * Fetches the choices at a moment, without opening their panel.
-   * @param peeks true to avoid running the cell
+   * @param skipsRun true to avoid running the cell
    */
-  async possible(moment: Moment, peeks: boolean): Promise<Possibilities | NextStep | null> {
-    const answer = await (peeks ? this.ask(moment, true) : this.#request(moment));
+  async possible(moment: Moment, skipsRun: boolean): Promise<Possibilities | NextStep | null> {
+    const answer = await (skipsRun ? this.ask(moment, true) : this.#request(moment));
     return answer?.kind === "possible" || answer?.kind === "next" ? answer : null;
   }
 
-  /** Offers what can be done at the moment that the player shows. */
+  /** Opens the panel of choices at the player's current moment. */
   async offerNow(link?: Offer["link"]): Promise<void> {
-    if (await this.#open(this.momentAt(), link)) this.#send({ kind: "offer" });
+    if (await this.#openChoices(this.momentAt(), link)) this.#sendCommand({ kind: "offer" });
   }
 
   /** Opens the choices at a moment. The latest request wins. */
-  async #open(moment: Moment, link?: Offer["link"]): Promise<boolean> {
+  async #openChoices(moment: Moment, link?: Offer["link"]): Promise<boolean> {
     const possible = await this.possible(moment, false);
     // The cell may have been run for this, and its player may have another name now.
     if (possible)
-      this.#offer.value = { moment: { ...moment, player: this.#shown.player }, possible, ...(link ? { link } : {}) };
+      this.#offer.value = { moment: { ...moment, player: this.#position.player }, possible, ...(link ? { link } : {}) };
     return possible !== null;
   }
 
-  /** The part of a long run in which an event is. @param peeks does not run the cell */
-  async part(side: Side, event: number, peeks = false): Promise<OtherPart | null> {
-    const answer = await this.ask({ ...this.momentAt(event, "after"), part: side === "after" || side }, peeks);
+  /**
+   * Fetches the part of a long run that contains an event.
+   * @param skipsRun true to avoid running the cell
+   */
+  async part(side: Side, event: number, skipsRun = false): Promise<OtherPart | null> {
+    const answer = await this.ask({ ...this.momentAt(event, "after"), part: side === "after" || side }, skipsRun);
     return answer.kind === "part" ? answer : null;
   }
 
@@ -250,12 +255,12 @@ export class WhatIf {
 
   /** Shows the code beside the run, or hides it. The kernel finds the lines while the page makes room for them. */
   showCode(isShown: boolean): void {
-    this.#firstLines = undefined;
+    this.#prefetchedLines = undefined;
     if (isShown) {
       const request = { ...this.momentAt(), lines: true } as const;
-      this.#waiting.value += 1;
-      const answer = this.ask(request).finally(() => (this.#waiting.value -= 1));
-      this.#firstLines = { request: JSON.stringify(request), answer };
+      this.#pendingCount.value += 1;
+      const answer = this.ask(request).finally(() => (this.#pendingCount.value -= 1));
+      this.#prefetchedLines = { request: JSON.stringify(request), answer };
     }
     this.showsCode.value = isShown;
   }
@@ -264,13 +269,13 @@ export class WhatIf {
    * The displayed run's executed lines; in a long run, those around `event`. Unlike `showCode`, never runs the cell.
    */
   async lines(event: number): Promise<WhatIfAnswer> {
-    const [request, first] = [{ ...this.momentAt(event), lines: true } as const, this.#firstLines];
-    const answer = await first?.answer;
-    if (this.#firstLines === first) this.#firstLines = undefined;
-    return answer && first?.request === JSON.stringify(request) ? answer : this.ask(request, true);
+    const [request, prefetched] = [{ ...this.momentAt(event), lines: true } as const, this.#prefetchedLines];
+    const answer = await prefetched?.answer;
+    if (this.#prefetchedLines === prefetched) this.#prefetchedLines = undefined;
+    return answer && prefetched?.request === JSON.stringify(request) ? answer : this.ask(request, true);
   }
 
-  /** Asks whether the run can still go wrong from the moment that is offered. */
+  /** Asks the kernel whether the run can still go wrong from the moment of the open choices. */
   async look(): Promise<void> {
     const offer = this.#offer.peek();
     if (offer === null) return;
@@ -283,9 +288,10 @@ export class WhatIf {
     this.#problem.value = reason;
   }
 
+  /** Closes the panel of choices, and clears the error message. */
   close(): void {
     // Invalidate pending replies, which would reopen the choices.
-    this.#asked += 1;
+    this.#lastRequestId += 1;
     this.#offer.value = null;
     this.#problem.value = null;
   }
@@ -293,21 +299,23 @@ export class WhatIf {
   /** Prefetches the result of a hovered change, so that it is ready for the click. */
   prepare(change: Intervention, moment = this.#offer.peek()?.moment): void {
     if (moment === undefined) return;
-    const wanted = { ...moment, player: this.#shown.player, change };
-    const request = JSON.stringify(wanted);
-    clearTimeout(this.#preparing);
-    if (request === this.#prepared?.request) return;
-    this.#preparing = setTimeout(() => {
-      const answer = this.ask({ ...wanted, tentative: true }, true).catch((): WhatIfAnswer => ({ kind: "unknown" }));
-      this.#prepared = { request, answer };
-    }, restsMs);
+    const changeRequest = { ...moment, player: this.#position.player, change };
+    const request = JSON.stringify(changeRequest);
+    clearTimeout(this.#prefetchTimer);
+    if (request === this.#prefetchedChange?.request) return;
+    this.#prefetchTimer = setTimeout(() => {
+      const answer = this.ask({ ...changeRequest, tentative: true }, true).catch((): WhatIfAnswer => ({
+        kind: "unknown",
+      }));
+      this.#prefetchedChange = { request, answer };
+    }, hoverDelayMs);
   }
 
   async #answerTo(request: WhatIfRequest): Promise<WhatIfAnswer> {
-    clearTimeout(this.#preparing);
-    const prepared = this.#prepared;
-    this.#prepared = undefined;
-    const answer = prepared?.request === JSON.stringify(request) ? await prepared.answer : undefined;
+    clearTimeout(this.#prefetchTimer);
+    const prefetched = this.#prefetchedChange;
+    this.#prefetchedChange = undefined;
+    const answer = prefetched?.request === JSON.stringify(request) ? await prefetched.answer : undefined;
     return answer?.kind === "changed" ? answer : this.ask(request);
   }
 
@@ -317,38 +325,41 @@ export class WhatIf {
    */
   async change(change: Intervention | HandMove | GuardRemoval, moment = this.#offer.peek()?.moment): Promise<void> {
     if (moment === undefined) return;
-    const answer = await this.#request({ ...moment, player: this.#shown.player, change }, true);
-    if (answer?.kind === "changed") this.#become([...this.#history.peek(), answer], true);
+    const answer = await this.#request({ ...moment, player: this.#position.player, change }, true);
+    if (answer?.kind === "changed") this.#setHistory([...this.#history.peek(), answer], true);
   }
 
   /** Changes the load or latency, and resumes playback at the same time. */
-  scale(scaled: Scaled): Promise<void> {
-    // A slider that is moved while the kernel works on the other's change builds on that change.
-    const apply = (): Promise<void> => this.#scale(scaled);
-    return (this.#scaling = this.#scaling.then(apply, apply));
+  scale(scaleChange: Scaled): Promise<void> {
+    // Changes are applied in order, so that moving one slider builds on the other slider's pending change.
+    const apply = (): Promise<void> => this.#scale(scaleChange);
+    return (this.#scaleQueue = this.#scaleQueue.then(apply, apply));
   }
 
-  async #scale(scaled: Scaled): Promise<void> {
-    const answer = await this.#request({ ...this.momentAt(scaled.event), change: scaled.change }, true);
+  async #scale(scaleChange: Scaled): Promise<void> {
+    const answer = await this.#request({ ...this.momentAt(scaleChange.event), change: scaleChange.change }, true);
     if (answer?.kind !== "changed") return;
     batch(() => {
-      this.#become([...this.#history.peek(), answer]);
-      this.#send({ kind: "scaled", ...scaled });
+      this.#setHistory([...this.#history.peek(), answer]);
+      this.#sendCommand({ kind: "scaled", ...scaleChange });
     });
   }
 
   /** Undoes the last change. */
   undo(): void {
-    if (this.undoable > 0) this.#become(this.#history.peek().slice(0, -1), true);
+    if (this.undoable > 0) this.#setHistory(this.#history.peek().slice(0, -1), true);
   }
 
   /** Undoes all changes. */
   reset(): void {
-    this.#become([null], true);
+    this.#setHistory([null], true);
   }
 
-  /** @param isAsked whether the reader triggered this, so that the result should get the focus */
-  #become(history: readonly (Future | null)[], isAsked = false): void {
+  /**
+   * Replaces the undo stack and shows its newest run.
+   * @param isUserAction whether the reader triggered this, so that the result should get the focus
+   */
+  #setHistory(history: readonly (Future | null)[], isUserAction = false): void {
     const future = history.at(-1) ?? null;
     const playsOn = history.length > this.#history.peek().length;
     batch(() => {
@@ -356,25 +367,25 @@ export class WhatIf {
       this.#history.value = history;
       this.#future.value = future;
       this.side.value = future === null ? "before" : "after";
-      if (!isAsked) return;
+      if (!isUserAction) return;
       const event = future?.model.steps.at(-1)!.event;
       if (future?.next) this.#offer.value = { moment: this.momentAt(event), possible: future.next };
-      this.#send(future?.next ? { kind: "offer" } : { kind: "answer", playsOn });
+      this.#sendCommand(future?.next ? { kind: "offer" } : { kind: "answer", playsOn });
     });
   }
 
-  #send(errand: Errand): void {
-    this.errands.value = [...this.errands.peek(), errand];
+  #sendCommand(command: Errand): void {
+    this.errands.value = [...this.errands.peek(), command];
   }
 
-  /** @param isWanted whether to use the reply even if a newer request has been made */
-  async #request(request: WhatIfRequest, isWanted = false): Promise<WhatIfAnswer | null> {
-    this.#asked += 1;
-    const number = this.#asked;
-    this.#waiting.value += 1;
+  /** @param acceptsStale whether to use the reply even if a newer request has been made */
+  async #request(request: WhatIfRequest, acceptsStale = false): Promise<WhatIfAnswer | null> {
+    this.#lastRequestId += 1;
+    const requestId = this.#lastRequestId;
+    this.#pendingCount.value += 1;
     this.#problem.value = null;
-    const answer = await this.#answerTo(request).finally(() => (this.#waiting.value -= 1));
-    if (number !== this.#asked && !isWanted) return null;
+    const answer = await this.#answerTo(request).finally(() => (this.#pendingCount.value -= 1));
+    if (requestId !== this.#lastRequestId && !acceptsStale) return null;
     if (answer.kind === "refused") this.#problem.value = answer.reason;
     if (answer.kind === "unknown") this.#problem.value = "This run is no longer in memory. Run the cell again.";
     return answer;
@@ -382,24 +393,25 @@ export class WhatIf {
 }
 
 /** Saved player states by cell and output index. Module state, so that they survive when the chapter is reopened. */
-const allPlaces = new Map<string, Map<string, Place>>();
+const savedStatesByOutput = new Map<string, Map<string, Place>>();
 
 /** The what-if states of a chapter's runs, by cell and output index. */
 export class WhatIfs {
-  readonly #known = new Map<string, WhatIf>();
+  readonly #byOutput = new Map<string, WhatIf>();
 
   constructor(
-    readonly ask: (cell: string, at: number, ...asked: Parameters<Ask>) => Promise<WhatIfAnswer>,
+    readonly ask: (cell: string, outputIndex: number, ...args: Parameters<Ask>) => Promise<WhatIfAnswer>,
     readonly homeOf: (cell: string) => Home,
   ) {}
 
-  of(cell: string, at: number): WhatIf {
-    const key = `${at} ${cell}`;
-    const places = allPlaces.get(key) ?? new Map<string, Place>();
-    allPlaces.set(key, places);
-    const known =
-      this.#known.get(key) ?? new WhatIf((...asked) => this.ask(cell, at, ...asked), this.homeOf(cell), places, at);
-    this.#known.set(key, known);
-    return known;
+  of(cell: string, outputIndex: number): WhatIf {
+    const key = `${outputIndex} ${cell}`;
+    const savedStates = savedStatesByOutput.get(key) ?? new Map<string, Place>();
+    savedStatesByOutput.set(key, savedStates);
+    const whatIf =
+      this.#byOutput.get(key) ??
+      new WhatIf((...args) => this.ask(cell, outputIndex, ...args), this.homeOf(cell), savedStates, outputIndex);
+    this.#byOutput.set(key, whatIf);
+    return whatIf;
   }
 }

@@ -4,15 +4,15 @@ import { announce } from "../announcer";
 import { reasonOf } from "../model/errors";
 import { download } from "./download";
 
-const work = () => import("../client/site/work");
+const loadWorkModule = () => import("../client/site/work");
 
-type KeptFor = Awaited<ReturnType<Awaited<ReturnType<typeof work>>["keptFor"]>>;
+type StorageLifetime = Awaited<ReturnType<Awaited<ReturnType<typeof loadWorkModule>>["keptFor"]>>;
 
 /** How long storage lasts, and whether there is work since the last export. Null until loaded. */
-export const workState = signal<{ readonly keptFor: KeptFor; readonly isUnsaved: boolean } | null>(null);
+export const workState = signal<{ readonly keptFor: StorageLifetime; readonly isUnsaved: boolean } | null>(null);
 
 export async function loadWorkState(): Promise<void> {
-  const { isUnsaved, keptFor } = await work();
+  const { isUnsaved, keptFor } = await loadWorkModule();
   workState.value = { keptFor: await keptFor(), isUnsaved: await isUnsaved() };
 }
 
@@ -21,8 +21,8 @@ const sharedFile = (content: BlobPart): File => new File([content], "distlab-wor
 
 /** Whether to offer the share sheet, which only touch devices get. */
 export function canShare(): boolean {
-  const isTouched = matchMedia("(pointer: coarse)").matches;
-  return isTouched && "canShare" in navigator && navigator.canShare({ files: [sharedFile("")] });
+  const isTouchDevice = matchMedia("(pointer: coarse)").matches;
+  return isTouchDevice && "canShare" in navigator && navigator.canShare({ files: [sharedFile("")] });
 }
 
 /** The status message of the last export or import. */
@@ -33,24 +33,27 @@ export function tell(text: string): void {
   announce(text);
 }
 
-/** @param how a file that cannot be shared is downloaded */
-export async function saveWork(how: "download" | "share"): Promise<void> {
+/** Exports the reader's work as a file. If sharing fails, the file is downloaded instead. */
+export async function saveWork(method: "download" | "share"): Promise<void> {
   try {
-    const [{ saveWork: make, noteSaved, unsavedAnswers }, at] = [await work(), new Date().toISOString()];
-    if (!(await handOver(await make(), how))) return;
-    await noteSaved(at);
+    const [{ saveWork: createWorkFile, noteSaved, unsavedAnswers }, exportedAt] = [
+      await loadWorkModule(),
+      new Date().toISOString(),
+    ];
+    if (!(await shareOrDownload(await createWorkFile(), method))) return;
+    await noteSaved(exportedAt);
     await loadWorkState();
-    const drafts = " One of your answers has unsaved text; the file has it under “Earlier versions”.";
-    tell(`Your work was saved as a file.${unsavedAnswers().length > 0 ? drafts : ""}`);
+    const draftsNote = " One of your answers has unsaved text; the file has it under “Earlier versions”.";
+    tell(`Your work was saved as a file.${unsavedAnswers().length > 0 ? draftsNote : ""}`);
   } catch (error) {
     tell(`Your work was not saved as a file: ${reasonOf(error)}.`);
   }
 }
 
 /** @returns false if the reader cancelled sharing */
-async function handOver(content: Blob, how: "download" | "share"): Promise<boolean> {
+async function shareOrDownload(content: Blob, method: "download" | "share"): Promise<boolean> {
   try {
-    if (how === "share") {
+    if (method === "share") {
       await navigator.share({ files: [sharedFile(content)] });
       return true;
     }

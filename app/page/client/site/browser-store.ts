@@ -6,14 +6,14 @@ import { MemoryStore, TextStore, type TextFile } from "../../../work/text-store"
 
 const storeName = "files";
 
-const opened = (request: IDBOpenDBRequest): Promise<IDBDatabase> =>
+const waitForOpen = (request: IDBOpenDBRequest): Promise<IDBDatabase> =>
   new Promise((resolve, reject) => {
     request.addEventListener("success", () => resolve(request.result));
     request.addEventListener("error", () => reject(request.error ?? new Error("the browser's storage failed")));
   });
 
 /** The error for an aborted transaction, with the matching file system error code. */
-function refusal(error: DOMException | null): Error {
+function toStorageError(error: DOMException | null): Error {
   const isFull = error === null || error.name === "QuotaExceededError";
   const reason = isFull
     ? "this browser has no space left; delete files that you do not need, or data of other websites"
@@ -27,12 +27,15 @@ class BrowserStore extends TextStore {
   }
 
   /** Resolves when the transaction commits. Until then the browser may abort it, for example for lack of space. */
-  private done<Value>(mode: IDBTransactionMode, ask: (files: IDBObjectStore) => IDBRequest<Value>): Promise<Value> {
+  private done<Value>(
+    mode: IDBTransactionMode,
+    makeRequest: (files: IDBObjectStore) => IDBRequest<Value>,
+  ): Promise<Value> {
     return new Promise((resolve, reject) => {
       const transaction = this.database.transaction(storeName, mode);
-      const request = ask(transaction.objectStore(storeName));
+      const request = makeRequest(transaction.objectStore(storeName));
       transaction.addEventListener("complete", () => resolve(request.result));
-      transaction.addEventListener("abort", () => reject(refusal(transaction.error)));
+      transaction.addEventListener("abort", () => reject(toStorageError(transaction.error)));
     });
   }
 
@@ -40,9 +43,9 @@ class BrowserStore extends TextStore {
     return this.done("readonly", (files) => files.get(path) as IDBRequest<TextFile | undefined>);
   }
 
-  async writeAll(written: ReadonlyMap<string, TextFile>): Promise<void> {
-    if (written.size === 0) return;
-    await this.done("readwrite", (files) => [...written].map(([path, file]) => files.put(file, path)).at(-1)!);
+  async writeAll(newFiles: ReadonlyMap<string, TextFile>): Promise<void> {
+    if (newFiles.size === 0) return;
+    await this.done("readwrite", (files) => [...newFiles].map(([path, file]) => files.put(file, path)).at(-1)!);
   }
 
   protected async paths(): Promise<readonly string[]> {
@@ -66,9 +69,9 @@ class BrowserStore extends TextStore {
  */
 export async function openStore(id: string): Promise<TextStore> {
   try {
-    const opening = indexedDB.open(`distlab:${id}`, 1);
-    opening.addEventListener("upgradeneeded", () => opening.result.createObjectStore(storeName));
-    const database = await opened(opening);
+    const openRequest = indexedDB.open(`distlab:${id}`, 1);
+    openRequest.addEventListener("upgradeneeded", () => openRequest.result.createObjectStore(storeName));
+    const database = await waitForOpen(openRequest);
     // A newer version of the page in another tab wants to upgrade the database.
     database.addEventListener("versionchange", () => database.close());
     return new BrowserStore(database);

@@ -23,12 +23,12 @@ export function notebookIn(text: string): Notebook | null {
   }
 }
 
-const aboutOf = ({ metadata }: Notebook) => (isObject(metadata["distlab"]) ? metadata["distlab"] : {});
+const courseMetadataOf = ({ metadata }: Notebook) => (isObject(metadata["distlab"]) ? metadata["distlab"] : {});
 
 /** The title that the notebook's metadata names, or its first heading. */
 export function titleOf(id: string, text: string): string {
   const notebook = notebookIn(text);
-  const title = notebook === null ? undefined : aboutOf(notebook)["title"];
+  const title = notebook === null ? undefined : courseMetadataOf(notebook)["title"];
   const heading = notebook?.cells.flatMap(({ kind, source }) =>
     kind === "markdown" ? (/^#+ (.+)/m.exec(source)?.[1] ?? []) : [],
   )[0];
@@ -37,32 +37,32 @@ export function titleOf(id: string, text: string): string {
 
 const sourcesOf = (notebook: Notebook | null): readonly string[] => notebook?.cells.map(({ source }) => source) ?? [];
 
-/** The reader's own notebooks, by their paths. */
+/** Lists the notebooks that the reader has created, including backups. */
 export async function ownNotebooks(): Promise<readonly { path: string; id: string; text: string }[]> {
   const store = await readersStore();
-  const found = (await store.list("notebooks")).map(async (path) => {
+  const entries = (await store.list("notebooks")).map(async (path) => {
     const id = /^notebooks\/([^/]+)\.ipynb$/.exec(path)?.[1];
     return id === undefined ? [] : [{ path, id, text: (await store.read(path))?.text ?? "" }];
   });
-  return (await Promise.all(found)).flat();
+  return (await Promise.all(entries)).flat();
 }
 
-/** Records from another browser may be damaged. */
-const isBase = (value: unknown): value is ChapterBase =>
+/** Validates a merge base, since one that was imported from another browser may be damaged. */
+const isMergeBase = (value: unknown): value is ChapterBase =>
   isFields(value) &&
   isFields(value["cells"]) &&
-  Object.values(value["cells"]).every((mark) => typeof mark === "string");
+  Object.values(value["cells"]).every((fingerprint) => typeof fingerprint === "string");
 
 /**
  * The sources of the non-empty cells that the reader has added or edited since the copy was made.
  * @param base the copy's merge base, if known
  */
-function writtenIn(notebook: Notebook, text: string, base: unknown): readonly string[] {
-  const began = isBase(base) ? base : { file: "", cells: {} };
-  const marks = { file: "", cells: cellMarks(JSON.parse(text) as SavedNotebook, fingerprintOf) };
-  const { edited } = changesSince(began, marks);
-  const isAsItBegan = (id: string): boolean => Object.hasOwn(began.cells, id) && !edited.includes(id);
-  return notebook.cells.flatMap(({ id, source }) => (source.trim() === "" || isAsItBegan(id) ? [] : [source]));
+function editedSourcesOf(notebook: Notebook, text: string, base: unknown): readonly string[] {
+  const mergeBase = isMergeBase(base) ? base : { file: "", cells: {} };
+  const fingerprints = { file: "", cells: cellMarks(JSON.parse(text) as SavedNotebook, fingerprintOf) };
+  const { edited } = changesSince(mergeBase, fingerprints);
+  const isUnchanged = (id: string): boolean => Object.hasOwn(mergeBase.cells, id) && !edited.includes(id);
+  return notebook.cells.flatMap(({ id, source }) => (source.trim() === "" || isUnchanged(id) ? [] : [source]));
 }
 
 /**
@@ -74,22 +74,22 @@ function writtenIn(notebook: Notebook, text: string, base: unknown): readonly st
 export async function keepNotebook(path: string, { text, at }: TextFile, bases?: Fields): Promise<string | null> {
   const notebook = notebookIn(text);
   if (notebook === null) return keepText(await readersStore(), path, text, at);
-  const published = new Set(sourcesOf(notebookIn(await siteText(path).catch(() => ""))));
+  const publishedSources = new Set(sourcesOf(notebookIn(await siteText(path).catch(() => ""))));
   const base = (bases ?? (await readFields(basesPath)))[path];
-  const mine = writtenIn(notebook, text, base).filter((source) => !published.has(source));
-  if (mine.length === 0) return null;
+  const readerSources = editedSourcesOf(notebook, text, base).filter((source) => !publishedSources.has(source));
+  if (readerSources.length === 0) return null;
   const others = (await ownNotebooks()).filter((other) => other.path !== path);
-  const inWords = (title: string): string => `your notebook "${title}", which the home page lists`;
-  const known = others.find((other) => {
-    const there = new Set(sourcesOf(notebookIn(other.text)));
-    return mine.every((source) => there.has(source));
+  const describeBackup = (title: string): string => `your notebook "${title}", which the home page lists`;
+  const existingBackup = others.find((other) => {
+    const otherSources = new Set(sourcesOf(notebookIn(other.text)));
+    return readerSources.every((source) => otherSources.has(source));
   });
-  if (known !== undefined) return inWords(titleOf(known.id, known.text));
+  if (existingBackup !== undefined) return describeBackup(titleOf(existingBackup.id, existingBackup.text));
   const name = path.replace(/^notebooks\/(?:\d+-)?|\.ipynb$/g, "");
   const id = unused(`${name}-${at.replaceAll(/[:.]/g, "-")}`, new Set(others.map((other) => other.id)));
   const title = `${titleOf(name, text)} (your version of ${when(at)})`;
   const copy = JSON.parse(text) as object;
-  const metadata = { ...notebook.metadata, distlab: { ...aboutOf(notebook), title } };
+  const metadata = { ...notebook.metadata, distlab: { ...courseMetadataOf(notebook), title } };
   await (await readersStore()).write(`notebooks/${id}.ipynb`, JSON.stringify({ ...copy, metadata }), at);
-  return inWords(title);
+  return describeBackup(title);
 }

@@ -2,26 +2,36 @@
 import type { SiteList } from "../../../site/contents";
 import { listAddress, siteCourse, siteList } from "./site";
 
-/** Large files that few cells need, or only a server. They are cached on first use. */
-const rarelyNeeded = /pglite|initdb|own-vega|one-file/;
+/** Large files that only a few cells, or only a page on a server, need. They are cached on first use. */
+const rarelyNeededPattern = /pglite|initdb|own-vega|one-file/;
 
 /** All files of the site, starting with those that the open chapter needs offline. */
 async function filesInOrder(): Promise<readonly string[]> {
   const { files, page } = await siteList();
   const chapters = (await siteCourse()).map.chapters.map(({ id }) => `${id}.html`);
-  const open = document.documentElement.dataset["chapter"] ?? null;
-  const isElsewhere = (name: string): boolean => name.startsWith("notebooks/") && !name.includes(`/${open}.`);
-  const [here, elsewhere] = [false, true].map((wanted) =>
-    Object.keys(files).flatMap((name) => (isElsewhere(name) === wanted ? [files[name]!] : [])),
+  const openChapter = document.documentElement.dataset["chapter"] ?? null;
+  const isOfOtherChapter = (name: string): boolean =>
+    name.startsWith("notebooks/") && !name.includes(`/${openChapter}.`);
+  const [currentFiles, otherChapterFiles] = [false, true].map((isOther) =>
+    Object.keys(files).flatMap((name) => (isOfOtherChapter(name) === isOther ? [files[name]!] : [])),
   );
   // The home page has two URLs, and links use index.html.
   return [
-    ...new Set([".", "index.html", listAddress ?? ".", "frame.html", ...here!, ...page, ...chapters, ...elsewhere!]),
+    ...new Set([
+      ".",
+      "index.html",
+      listAddress ?? ".",
+      "frame.html",
+      ...currentFiles!,
+      ...page,
+      ...chapters,
+      ...otherChapterFiles!,
+    ]),
   ];
 }
 
 /** Resolves when the service worker controls this page. */
-async function controlled(container: ServiceWorkerContainer): Promise<void> {
+async function waitForController(container: ServiceWorkerContainer): Promise<void> {
   if (container.controller !== null) return;
   await new Promise((resolve) => {
     container.addEventListener("controllerchange", resolve, { once: true });
@@ -33,15 +43,17 @@ const lockPrefix = "distlab:version:";
 const pathOf = (address: string): string => new URL(address, document.baseURI).pathname;
 
 /** The files of the site versions that open tabs still use. */
-async function neededElsewhere(cache: Cache): Promise<readonly string[]> {
-  const { held = [] } = (await (navigator.locks as LockManager | undefined)?.query()) ?? {};
-  const lists = held.flatMap(({ name = "" }) => (name.startsWith(lockPrefix) ? [name.slice(lockPrefix.length)] : []));
-  const parts = lists.map(async (list) => {
-    const found = await cache.match(list);
-    const { files, page } = found === undefined ? { files: {}, page: [] } : ((await found.json()) as SiteList);
+async function filesUsedByOpenTabs(cache: Cache): Promise<readonly string[]> {
+  const { held: heldLocks = [] } = (await (navigator.locks as LockManager | undefined)?.query()) ?? {};
+  const lists = heldLocks.flatMap(({ name = "" }) =>
+    name.startsWith(lockPrefix) ? [name.slice(lockPrefix.length)] : [],
+  );
+  const filesPerVersion = lists.map(async (list) => {
+    const response = await cache.match(list);
+    const { files, page } = response === undefined ? { files: {}, page: [] } : ((await response.json()) as SiteList);
     return [list, ...page, ...Object.values(files)];
   });
-  return (await Promise.all(parts)).flat();
+  return (await Promise.all(filesPerVersion)).flat();
 }
 
 export async function workOffline(): Promise<void> {
@@ -51,11 +63,11 @@ export async function workOffline(): Promise<void> {
   const container = "serviceWorker" in navigator ? navigator.serviceWorker : null;
   if (container === null) return;
   const { scope } = await container.register(new URL("sw.js", document.baseURI), { updateViaCache: "none" });
-  await controlled(container);
-  const wanted = await filesInOrder();
+  await waitForController(container);
+  const addresses = await filesInOrder();
   const cache = await caches.open(`distlab:${new URL(scope).pathname}`);
-  for (const address of wanted) {
-    if (rarelyNeeded.test(address)) continue;
+  for (const address of addresses) {
+    if (rarelyNeededPattern.test(address)) continue;
     const url = new URL(address, document.baseURI);
     const response = await fetch(url, { priority: "low" });
     // Rate limited. A class shares one IP address, so leave the quota to its readers; the next visit resumes.
@@ -63,17 +75,17 @@ export async function workOffline(): Promise<void> {
     // Preloaded files that have not been used yet bypass the service worker.
     if (response.status === 200 && (await cache.match(url)) === undefined) await cache.put(url, response);
   }
-  await forgetOthers(cache, wanted);
+  await evictUnusedFiles(cache, addresses);
 }
 
 /** Evicts the cached files of versions that no tab uses, to free space for the reader's work. */
-async function forgetOthers(cache: Cache, wanted: readonly string[]): Promise<void> {
+async function evictUnusedFiles(cache: Cache, addresses: readonly string[]): Promise<void> {
   const index = await (await cache.match(new URL(".", document.baseURI)))?.text();
-  // A newer version came out while this page was open: its parts are needed, and the next page tidies up.
+  // A newer version was published while this page was open. Its files are needed, so leave eviction to the next page.
   if (listAddress === null || index?.includes(listAddress) !== true) return;
-  const known = new Set([...wanted, ...(await neededElsewhere(cache))].map((address) => pathOf(address)));
+  const usedPaths = new Set([...addresses, ...(await filesUsedByOpenTabs(cache))].map((address) => pathOf(address)));
   for (const request of await cache.keys()) {
     const { pathname } = new URL(request.url);
-    if (pathname.includes("/parts/") && !known.has(pathname)) await cache.delete(request);
+    if (pathname.includes("/parts/") && !usedPaths.has(pathname)) await cache.delete(request);
   }
 }

@@ -3,29 +3,33 @@ import type { CompiledChapter, PublishedCells } from "../../../site/contents";
 
 /** @param load reads the chapter's compiled cells; it is called once */
 export function publishedCells(load: () => Promise<CompiledChapter>): PublishedCells {
-  const prepared = async () => {
+  const buildIndex = async () => {
     const { cells } = await load();
     /** The declarations after each cell. Index 0 is the empty state before the first. */
-    const declared = [""];
+    const declarationsAfter = [""];
     for (const { declarations } of cells) {
-      const before = declared.at(-1)!;
+      const previous = declarationsAfter.at(-1)!;
       const { head, text, tail } = declarations;
-      declared.push(before.slice(0, head) + text + before.slice(before.length - tail));
+      declarationsAfter.push(previous.slice(0, head) + text + previous.slice(previous.length - tail));
     }
-    return { cells, declared, places: new Map(declared.map((text, at) => [text, at])) };
+    return {
+      cells,
+      declared: declarationsAfter,
+      places: new Map(declarationsAfter.map((text, index) => [text, index])),
+    };
   };
-  let known: ReturnType<typeof prepared> | null = null;
+  let cachedIndex: ReturnType<typeof buildIndex> | null = null;
   return {
     async find(code, declarations) {
-      known ??= prepared();
-      const { cells, declared, places } = await known;
+      cachedIndex ??= buildIndex();
+      const { cells, declared: declarationsAfter, places: indexByDeclarations } = await cachedIndex;
       // If an edited cell has changed the declarations, the cell must be compiled again.
-      const before = places.get(declarations);
-      const at = cells.findIndex((one) => one.code === code);
-      if (before === undefined || at < 0) return undefined;
-      const { cell, recorded } = cells[at]!;
+      const stateIndex = indexByDeclarations.get(declarations);
+      const index = cells.findIndex((candidate) => candidate.code === code);
+      if (stateIndex === undefined || index < 0) return undefined;
+      const { cell, recorded } = cells[index]!;
       if (cell.kind !== "code") return { cell };
-      return { cell: { ...cell, declarations: declared[Math.max(before, at + 1)]! }, recorded };
+      return { cell: { ...cell, declarations: declarationsAfter[Math.max(stateIndex, index + 1)]! }, recorded };
     },
   };
 }

@@ -24,24 +24,24 @@ export const listAddress = document.querySelector<HTMLMetaElement>('meta[name="d
 
 export const isSite: boolean = listAddress !== null;
 
-function notConnected(): never {
+function throwOffline(): never {
   throw new Error("there is no connection to the course's website; try again when you are online");
 }
 
-/** Browsers say "Failed to fetch", "Load failed" or "NetworkError", whatever the reason is. */
-async function notLoaded(address: string): Promise<never> {
-  if (!(await isConnected())) return notConnected();
+/** Explains a failed fetch. The browser's own message, such as "Failed to fetch", is the same whatever the cause. */
+async function throwFetchError(address: string): Promise<never> {
+  if (!(await isConnected())) return throwOffline();
   throw new Error(
     `the browser did not load ${address}. An extension, such as an ad blocker, may stop it: turn it off for this site, and reload the page`,
   );
 }
 
 /** Reads a file that is embedded in a single-file export; null if there is none. */
-function carried(name: string): Response | null {
-  const letters = document.querySelector(`script[data-file="${name}"]`)?.textContent;
-  if (letters === undefined || letters === null) return null;
-  const packed = new Blob([Uint8Array.from(atob(letters), (letter) => letter.codePointAt(0)!)]);
-  return new Response(packed.stream().pipeThrough(new DecompressionStream("gzip")));
+function readEmbeddedFile(name: string): Response | null {
+  const base64 = document.querySelector(`script[data-file="${name}"]`)?.textContent;
+  if (base64 === undefined || base64 === null) return null;
+  const compressed = new Blob([Uint8Array.from(atob(base64), (character) => character.codePointAt(0)!)]);
+  return new Response(compressed.stream().pipeThrough(new DecompressionStream("gzip")));
 }
 
 /**
@@ -49,15 +49,16 @@ function carried(name: string): Response | null {
  * @param read reads the response's body
  * @param priority "low" for files that the reader is not waiting for
  */
-async function get<Content>(
+async function fetchFile<Content>(
   address: string,
   read: (response: Response) => Promise<Content>,
   priority: RequestPriority = "auto",
 ): Promise<Content> {
   const response =
-    carried(address) ?? (await fetch(new URL(address, document.baseURI), { priority }).catch(() => notLoaded(address)));
+    readEmbeddedFile(address) ??
+    (await fetch(new URL(address, document.baseURI), { priority }).catch(() => throwFetchError(address)));
   if (!response.ok) throw new Error(`${address} could not be loaded (status ${response.status}); reload the page`);
-  return read(response).catch(notConnected);
+  return read(response).catch(throwOffline);
 }
 
 /** Loads something once. After a failure, for instance without a connection, the next call tries again. */
@@ -74,41 +75,41 @@ export function once<Value>(load: () => Promise<Value>): () => Promise<Value> {
 
 const asText = (response: Response): Promise<string> => response.text();
 
-export const siteList = once(async () => JSON.parse(await get(listAddress!, asText)) as SiteList);
+export const siteList = once(async () => JSON.parse(await fetchFile(listAddress!, asText)) as SiteList);
 
-async function fileOf<Content>(name: string, read: (response: Response) => Promise<Content>): Promise<Content> {
+async function loadSiteFile<Content>(name: string, read: (response: Response) => Promise<Content>): Promise<Content> {
   const address = (await siteList()).files[name];
   if (address === undefined) throw new Error(`this site has no ${name}`);
-  return get(address, read, name.endsWith(".js") ? "low" : "auto");
+  return fetchFile(address, read, name.endsWith(".js") ? "low" : "auto");
 }
 
-const texts = new Map<string, Promise<string>>();
+const textCache = new Map<string, Promise<string>>();
 
 /** Loads a text file once, and caches it for later workers. */
-function textOf(name: string): Promise<string> {
-  const known = texts.get(name) ?? fileOf(name, asText);
-  texts.set(name, known);
-  known.catch(() => texts.delete(name));
-  return known;
+function loadText(name: string): Promise<string> {
+  const text = textCache.get(name) ?? loadSiteFile(name, asText);
+  textCache.set(name, text);
+  text.catch(() => textCache.delete(name));
+  return text;
 }
 
 export const siteFiles: KernelFiles = {
-  text: textOf,
-  bytes: (name) => fileOf(name, (response) => response.arrayBuffer()),
+  text: loadText,
+  bytes: (name) => loadSiteFile(name, (response) => response.arrayBuffer()),
   startJudge: startApart,
 };
 
-export const siteText = textOf;
+export const siteText = loadText;
 
-export const siteCourse = once(async () => JSON.parse(await textOf("course.json")) as SiteCourse);
+export const siteCourse = once(async () => JSON.parse(await loadText("course.json")) as SiteCourse);
 
-export const siteFindables = async (): Promise<SiteFindables> => JSON.parse(await textOf("findables.json"));
+export const siteFindables = async (): Promise<SiteFindables> => JSON.parse(await loadText("findables.json"));
 
 /** Undefined for an exercise that this site does not have. */
 export async function siteExercise(id: string): Promise<SiteExercise | undefined> {
   const name = exercisesFile(id.replace(/\/.*/, ""));
   if ((await siteList()).files[name] === undefined) return undefined;
-  return (JSON.parse(await textOf(name)) as SiteExercises)[id];
+  return (JSON.parse(await loadText(name)) as SiteExercises)[id];
 }
 
 export const readersStore = once(async (): Promise<TextStore> => {
@@ -123,15 +124,18 @@ export const askToKeep = once(async (): Promise<void> => {
   if (isKept(await readersStore())) await (navigator.storage as StorageManager | undefined)?.persist();
 });
 
-/** A JSON object among the reader's files; an empty one where there is none. */
+/** Reads a JSON object from one of the reader's files; an empty object if the file is missing or damaged. */
 export const readFields = async (path: string): Promise<Fields> =>
   fieldsIn((await (await readersStore()).read(path))?.text) ?? {};
 
 export const writeFields = async (path: string, fields: object): Promise<void> =>
   (await readersStore()).write(path, `${JSON.stringify(fields, null, 2)}\n`);
 
-/** The chapter's compiled cells. @param path "notebooks/05-two-generals.ipynb" */
+/**
+ * A chapter's precompiled cells.
+ * @param path "notebooks/05-two-generals.ipynb"
+ */
 export function compiledCells(path: string): PublishedCells {
   const name = path.replace(/\.ipynb$/, ".cells.json");
-  return publishedCells(async () => JSON.parse(await textOf(name).catch(() => '{"cells":[]}')) as CompiledChapter);
+  return publishedCells(async () => JSON.parse(await loadText(name).catch(() => '{"cells":[]}')) as CompiledChapter);
 }

@@ -15,15 +15,18 @@ import { writeCopies } from "./chapters";
 import { basesPath, keepNotebook } from "./kept-notebooks";
 import { askToKeep, readersStore, readFields, siteExercise, writeFields } from "./site";
 
-/** When the reader last saved the work as a file. */
-const savedPath = ".distlab/saved-file.json";
+/** The file that records when the reader last exported their work. */
+const lastExportPath = ".distlab/saved-file.json";
 /** Whether a file is only bookkeeping, with nothing that the reader wrote. */
-const isNoWork = (path: string): boolean => [savedPath, progressPath, basesPath].includes(path);
+const isBookkeeping = (path: string): boolean => [lastExportPath, progressPath, basesPath].includes(path);
 
-/** Answers that are still drafts, because of a conflict or a full disk, as earlier versions of their files. */
+/**
+ * The answers that exist only as drafts, because of a conflict or a full disk. Each gets the path of a backup, so that
+ * an export includes it as an earlier version of the answer.
+ */
 export function unsavedAnswers(): readonly (readonly [path: string, file: TextFile])[] {
   return allDrafts().flatMap(({ path, stored }, index) => {
-    const text = exerciseAt(path) === null ? undefined : readDraft(stored)?.text;
+    const text = exerciseIdOf(path) === null ? undefined : readDraft(stored)?.text;
     const at = new Date(Date.now() + index).toISOString();
     return text === undefined ? [] : [[keptPlace(path, at), { text, at }] as const];
   });
@@ -46,15 +49,15 @@ export async function saveWork(): Promise<Blob> {
  * Records an export. Call it once the reader has the file.
  * @param at when the file was made
  */
-export const noteSaved = async (at = new Date().toISOString()): Promise<void> => writeFields(savedPath, { at });
+export const noteSaved = async (at = new Date().toISOString()): Promise<void> => writeFields(lastExportPath, { at });
 
 /** Whether the reader has written something since the work was last saved as a file. */
 export async function isUnsaved(): Promise<boolean> {
   const store = await readersStore();
-  const { at: saved = "" } = await readFields(savedPath);
-  const paths = (await store.list("")).filter((path) => !isNoWork(path));
+  const { at: exportedAt = "" } = await readFields(lastExportPath);
+  const paths = (await store.list("")).filter((path) => !isBookkeeping(path));
   const times = await Promise.all(paths.map(async (path) => (await store.read(path))?.at ?? ""));
-  return times.some((at) => at > String(saved));
+  return times.some((at) => at > String(exportedAt));
 }
 
 /** The result of an import. */
@@ -70,42 +73,42 @@ export interface BroughtIn {
  * among the exercise's earlier versions, a notebook among the reader's own.
  */
 export async function bringIn(text: string): Promise<BroughtIn> {
-  const from = new MemoryStore(readWork(text).files);
-  await moveKeptAnswers(from);
+  const source = new MemoryStore(readWork(text).files);
+  await moveKeptAnswers(source);
   void askToKeep().catch(() => undefined);
-  const [store, wasSaved] = [await readersStore(), !(await isUnsaved())];
-  const bases = fieldsIn((await from.read(basesPath))?.text) ?? {};
-  const taken = await store.inTurn(() => takeFiles(from, store, bases));
-  const { damaged } = await mergeRecords(from, store, taken);
-  if (wasSaved) await noteSaved();
-  return { count: [...taken].filter((path) => !path.startsWith(".distlab/kept/")).length, damaged };
+  const [store, wasExported] = [await readersStore(), !(await isUnsaved())];
+  const bases = fieldsIn((await source.read(basesPath))?.text) ?? {};
+  const importedPaths = await store.inTurn(() => importFiles(source, store, bases));
+  const { damaged } = await mergeRecords(source, store, importedPaths);
+  if (wasExported) await noteSaved();
+  return { count: [...importedPaths].filter((path) => !path.startsWith(".distlab/kept/")).length, damaged };
 }
 
 /** The exercise whose answer is at this path; null for other files. */
-const exerciseAt = (path: string): string | null => /^exercises\/(.+)\.ts$/.exec(path)?.[1] ?? null;
+const exerciseIdOf = (path: string): string | null => /^exercises\/(.+)\.ts$/.exec(path)?.[1] ?? null;
 
 /**
  * @param bases the merge bases of the imported chapter copies
  * @returns the paths of the files that were imported
  */
-async function takeFiles(from: Store, store: Store, bases: Fields): Promise<ReadonlySet<string>> {
-  const taken = new Set<string>();
+async function importFiles(source: Store, store: Store, bases: Fields): Promise<ReadonlySet<string>> {
+  const importedPaths = new Set<string>();
   const copies = new Map<string, TextFile>();
-  for (const path of await from.list("")) {
+  for (const path of await source.list("")) {
     if (/^\.distlab\/[^/]+$/.test(path)) continue;
-    const file = (await from.read(path))!;
-    const id = exerciseAt(path);
+    const file = (await source.read(path))!;
+    const id = exerciseIdOf(path);
     const stub = id === null ? undefined : (await siteExercise(id))?.stub;
-    const present = await store.read(path);
-    if (present !== null && path.startsWith(".distlab/kept/")) {
-      if (present.text !== file.text) await keepText(store, keptFrom(path), file.text, file.at);
+    const existing = await store.read(path);
+    if (existing !== null && path.startsWith(".distlab/kept/")) {
+      if (existing.text !== file.text) await keepText(store, keptFrom(path), file.text, file.at);
       continue;
     }
     // An unchanged stub does not count as an answer.
-    const mine = present?.text === stub ? null : present;
-    if (file.text === stub || mine?.text === file.text) continue;
-    const isNewer = mine === null || file.at > mine.at;
-    const older = isNewer ? mine : file;
+    const localFile = existing?.text === stub ? null : existing;
+    if (file.text === stub || localFile?.text === file.text) continue;
+    const isNewer = localFile === null || file.at > localFile.at;
+    const older = isNewer ? localFile : file;
     if (older !== null) {
       if (id === null) await keepNotebook(path.replace(/^\.distlab\//, ""), older, isNewer ? undefined : bases);
       else await keepText(store, path, older.text, older.at);
@@ -113,10 +116,10 @@ async function takeFiles(from: Store, store: Store, bases: Fields): Promise<Read
     if (!isNewer) continue;
     if (path.startsWith(".distlab/notebooks/")) copies.set(path, { text: file.text, at: file.at });
     else await store.write(path, file.text, file.at);
-    taken.add(path);
+    importedPaths.add(path);
   }
   await writeCopies(copies, bases);
-  return taken;
+  return importedPaths;
 }
 
 /**

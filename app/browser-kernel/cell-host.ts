@@ -1,4 +1,4 @@
-/** Runs cells one at a time in this worker, and publishes their output as Jupyter messages. */
+/** Runs cells one at a time in a web worker, and posts their output to the page as Jupyter messages. */
 import { Cell } from "../kernel/cell";
 import { CellRunner } from "../kernel/cell-runner";
 import type { Outcome } from "../kernel/cell-runner";
@@ -12,71 +12,79 @@ import { evaluate } from "./evaluate";
 import { CellModules } from "./modules";
 import { courseRoot, scope } from "./scope";
 
-const printedBytesMax = 1_000_000;
+const maxPrintedBytes = 1_000_000;
 // The native `setTimeout`, saved before the timers are wrapped for cells.
-const later = setTimeout;
+const nativeSetTimeout = setTimeout;
 
 function headerOf(run: string): Header {
   return { msg_id: run, msg_type: "execute_request", session: "", username: "", date: "", version: "" };
 }
 
 export class CellHost {
-  readonly #tell: (message: FromCells) => void;
+  readonly #post: (message: FromCells) => void;
   readonly #runner: CellRunner;
   /** The latest cell. It receives output that belongs to no other cell. */
-  #newest: Cell | undefined;
-  /** Runs by execution count, which a rerun for a changed control reuses. Weak, so that ended runs can be collected. */
+  #newestCell: Cell | undefined;
+  /** Runs by execution count, which a rerun reuses. The references are weak, so that ended runs can be collected. */
   readonly #runs = new Map<number, WeakRef<Cell>>();
   #running: { readonly cell: Cell; settle(outcome: () => Outcome): void } | undefined;
 
-  constructor(tell: (message: FromCells) => void) {
-    this.#tell = tell;
-    const cell = (): Cell | undefined => currentCell() ?? this.#newest;
+  constructor(post: (message: FromCells) => void) {
+    this.#post = post;
+    const outputCell = (): Cell | undefined => currentCell() ?? this.#newestCell;
     this.#runner = new CellRunner({
       root: courseRoot,
       kernelFolder: `${courseRoot}/app/dist`,
       guard: { user: (work) => work() },
       evaluate,
       linesBefore: 1,
-      modules: new CellModules((content, update) => cell()?.display(content, update)),
-      textBytesMax: printedBytesMax,
+      modules: new CellModules((content, update) => outputCell()?.display(content, update)),
+      textBytesMax: maxPrintedBytes,
     });
     answerControls();
     carryCells();
-    printTo({ print: (name, text) => cell()?.print(name, text), clear: () => cell()?.clear() });
-    scope.addEventListener("error", (event) => this.#uncaught(event.error, "exception", event));
-    scope.addEventListener("unhandledrejection", (event) => this.#uncaught(event.reason, "rejection", event));
+    printTo({ print: (name, text) => outputCell()?.print(name, text), clear: () => outputCell()?.clear() });
+    scope.addEventListener("error", (event) => this.#onUncaught(event.error, "exception", event));
+    scope.addEventListener("unhandledrejection", (event) => this.#onUncaught(event.reason, "rejection", event));
   }
 
-  run({ run, code, executionCount, cell: prepared, silent, controls }: RunMessage): void {
+  run({ run, code, executionCount, cell: preparedCell, silent, controls }: RunMessage): void {
     const publish = (_: Header, type: string, content: object): void =>
-      this.#tell({ kind: "said", run, type, content: JSON.stringify(content) });
+      this.#post({ kind: "said", run, type, content: JSON.stringify(content) });
     const print = (parent: Header, name: string, text: string): void => publish(parent, "stream", { name, text });
-    const { held } = readControls({ controls });
-    const cell = new Cell({ parent: headerOf(run), executionCount, silent, printedBytesMax, held, publish, print });
-    this.#newest = cell;
-    if (!silent) this.#replace(executionCount, cell);
+    const { held: controlValues } = readControls({ controls });
+    const cell = new Cell({
+      parent: headerOf(run),
+      executionCount,
+      silent,
+      printedBytesMax: maxPrintedBytes,
+      held: controlValues,
+      publish,
+      print,
+    });
+    this.#newestCell = cell;
+    if (!silent) this.#recordRun(executionCount, cell);
     let settled = false;
     const settle = (outcome: () => Outcome): void => {
       if (settled) return;
       settled = true;
-      const ended = outcome();
+      const result = outcome();
       // Wait one turn of the event loop, so that an unhandled rejection is reported before the cell ends.
-      later(() => this.#finish(run, cell, ended), 0);
+      nativeSetTimeout(() => this.#finish(run, cell, result), 0);
     };
     this.#running = { cell, settle };
     runAs(cell, () => {
-      const progress = this.#runner.run(code, executionCount, prepared);
-      if (progress.kind !== "waiting") return settle(() => progress);
-      progress.promise.then(
-        () => settle(progress.succeed),
-        (error: unknown) => settle(() => progress.fail(error)),
+      const state = this.#runner.run(code, executionCount, preparedCell);
+      if (state.kind !== "waiting") return settle(() => state);
+      state.promise.then(
+        () => settle(state.succeed),
+        (error: unknown) => settle(() => state.fail(error)),
       );
     });
   }
 
-  /** Stops the previous run's timers when a changed control reruns a cell. */
-  #replace(executionCount: number, cell: Cell): void {
+  /** Records a run, and stops the previous run's timers when a changed slider or choice reruns the cell. */
+  #recordRun(executionCount: number, cell: Cell): void {
     this.#runs.get(executionCount)?.deref()?.stop();
     this.#runs.set(executionCount, new WeakRef(cell));
   }
@@ -88,13 +96,13 @@ export class CellHost {
       cell.publish("execute_result", { execution_count: cell.executionCount, ...outcome.value });
     }
     if (this.#running?.cell === cell) this.#running = undefined;
-    this.#tell({ kind: "ended", run, ok: outcome.kind === "done" });
+    this.#post({ kind: "ended", run, ok: outcome.kind === "done" });
   }
 
   /** An uncaught exception fails its cell if that is still running. Other uncaught errors are printed to stderr. */
-  #uncaught(error: unknown, kind: "exception" | "rejection", event: { preventDefault(): void }): void {
+  #onUncaught(error: unknown, kind: "exception" | "rejection", event: { preventDefault(): void }): void {
     event.preventDefault();
-    const cell = currentCell() ?? this.#newest;
+    const cell = currentCell() ?? this.#newestCell;
     leaveCell();
     if (cell === undefined) return;
     const running = this.#running;

@@ -1,4 +1,4 @@
-/** The worker that cells run in, with the course's library. */
+/** The entry point of the web worker that runs cells: sets up the library, and dispatches the page's messages. */
 import seedrandom from "seedrandom";
 import { answerTo } from "../kernel/asked";
 import { CellHost } from "./cell-host";
@@ -14,16 +14,16 @@ import { postgresInMemory, type PGliteModule } from "./postgres";
 import { hasWebAssembly, hear, tell } from "./scope";
 
 /** Some browsers disable WebAssembly in their high-security mode. */
-function refusePostgres(): never {
-  const words = "This browser does not allow WebAssembly, which PostgreSQL needs.";
-  throw Object.assign(new Error(words), { code: "NO_WEBASSEMBLY" });
+function throwNoWebAssembly(): never {
+  const message = "This browser does not allow WebAssembly, which PostgreSQL needs.";
+  throw Object.assign(new Error(message), { code: "NO_WEBASSEMBLY" });
 }
 
 /** Installs a part that is loaded on demand: Vega, PostgreSQL, the exercises, or a part of the library. */
 function addPart({ name, script, files }: PartMessage): void {
   if (name === "exercises") return addExercises(JSON.parse(script) as PublishedExercises);
   if (name !== "pglite" && name !== "vega") return addLibraryPart(name, script);
-  if (name === "pglite" && !hasWebAssembly()) return provide("@electric-sql/pglite", refusePostgres);
+  if (name === "pglite" && !hasWebAssembly()) return provide("@electric-sql/pglite", throwNoWebAssembly);
   const part = evaluate(`${script};part`, `${name}.js`);
   if (name === "vega") {
     const { vega, vegaLite } = part as { readonly vega: unknown; readonly vegaLite: unknown };
@@ -41,7 +41,7 @@ provide("seedrandom", () => seedrandom);
 provideLibrary();
 const host = new CellHost(tell);
 
-function answered({ number, target, question }: AskMessage): FromCells {
+function handleLibraryRequest({ number, target, question }: AskMessage): FromCells {
   let answer: unknown = null;
   try {
     loadLibrary();
@@ -60,7 +60,7 @@ hear((data) => {
     case "part":
       return addPart(message);
     case "ask":
-      return tell(answered(message));
+      return tell(handleLibraryRequest(message));
     case "file":
       return writeAnswer(message.path, message.content);
     case "judge":

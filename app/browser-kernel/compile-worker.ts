@@ -12,32 +12,32 @@ import type { FromCompiler, Question, ToCompiler } from "./messages";
 import { courseRoot, hear, tell } from "./scope";
 import { partsInTab } from "./tslab";
 
-let loaded: Compiler | undefined;
-let asked = false;
+let compilerInstance: Compiler | undefined;
+let hasReceivedRequest = false;
 
 /**
- * Matches type errors about unions, null or unknown. They are dropped, because the newer compiler in editors narrows
- * types better than this one.
+ * Matches type errors about unions, null or unknown. Such errors may be false and are dropped, because tslab's old
+ * TypeScript narrows types less well than the version in editors.
  */
-const alternatives = /\||\b(?:null|undefined|unknown)\b/;
+const narrowingErrorPattern = /\||\b(?:null|undefined|unknown)\b/;
 
-function answerTo(compiler: Compiler, question: Question): unknown {
-  if (question.kind === "answer") return compiled(compiler, question.answer, question.library);
-  if (question.kind === "types") {
-    const faults = faultsBy(compiler.tslab.typescript, courseRoot, question.path, question.content);
-    return faults.filter(({ message }) => !alternatives.test(message));
+function handleRequest(compiler: Compiler, request: Question): unknown {
+  if (request.kind === "answer") return compileExerciseAnswer(compiler, request.answer, request.library);
+  if (request.kind === "types") {
+    const errors = faultsBy(compiler.tslab.typescript, courseRoot, request.path, request.content);
+    return errors.filter(({ message }) => !narrowingErrorPattern.test(message));
   }
-  if (question.kind === "objections") return compiler.objections(question.draft, question.declarations);
-  if (question.kind === "forget") return compiler.without(question.names, question.declarations);
-  const { code, declarations } = question;
-  if (question.kind === "prepare") return compiler.prepare(code, declarations, question.repeats);
-  const content = { code, cursor_pos: question.position };
-  const reply = question.kind === "complete" ? completeReply : inspectReply;
+  if (request.kind === "objections") return compiler.objections(request.draft, request.declarations);
+  if (request.kind === "forget") return compiler.without(request.names, request.declarations);
+  const { code, declarations } = request;
+  if (request.kind === "prepare") return compiler.prepare(code, declarations, request.repeats);
+  const content = { code, cursor_pos: request.position };
+  const reply = request.kind === "complete" ? completeReply : inspectReply;
   return reply(compiler, declarations, content);
 }
 
 /** Compiles an exercise's answer to a script that counts its steps. */
-function compiled(compiler: Compiler, answer: BundleOptions, library: string | null): Bundled {
+function compileExerciseAnswer(compiler: Compiler, answer: BundleOptions, library: string | null): Bundled {
   const source = answerText(answer);
   if (typeof source !== "string") return source;
   const { name, exports = [], imports = [], lines = false } = answer;
@@ -47,25 +47,25 @@ function compiled(compiler: Compiler, answer: BundleOptions, library: string | n
 
 /** Loads the library's types ahead of the first request. */
 function warmUp(): void {
-  if (!asked) loaded?.prepare('import * as distlab from "distlab";\ndistlab;', "");
+  if (!hasReceivedRequest) compilerInstance?.prepare('import * as distlab from "distlab";\ndistlab;', "");
 }
 
-function take({ number, question }: ToCompiler): void {
-  asked = true;
-  let told: FromCompiler;
+function onMessage({ number, question: request }: ToCompiler): void {
+  hasReceivedRequest = true;
+  let reply: FromCompiler;
   try {
-    told = { number, answer: answerTo(loaded!, question) };
+    reply = { number, answer: handleRequest(compilerInstance!, request) };
   } catch (error) {
-    told = { number, failure: error instanceof Error ? error.message : String(error) };
+    reply = { number, failure: error instanceof Error ? error.message : String(error) };
   }
-  tell(told);
+  tell(reply);
 }
 
 prepareGlobals();
 hear((data) => {
-  if (loaded === undefined) {
+  if (compilerInstance === undefined) {
     setCompilerFiles(JSON.parse(data as string) as { [path: string]: string });
-    loaded = new Compiler(courseRoot, partsInTab);
+    compilerInstance = new Compiler(courseRoot, partsInTab);
     setTimeout(warmUp);
-  } else take(data as ToCompiler);
+  } else onMessage(data as ToCompiler);
 });

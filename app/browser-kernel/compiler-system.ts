@@ -1,20 +1,21 @@
-/** TypeScript's `System` interface, implemented over in-memory files. */
+/** TypeScript's `System` interface over in-memory files, for the compiler in a browser. */
 import { fingerprintOf } from "../notebook/needs/fingerprint";
 
 let files: ReadonlyMap<string, string> = new Map();
 let folders: ReadonlySet<string> = new Set();
 
 /** Sets the files that the compiler finds, by absolute path. */
-export function setCompilerFiles(given: { readonly [path: string]: string }): void {
-  files = new Map(Object.entries(given));
-  const above = new Set(["/", "/course", "/course/node_modules"]);
+export function setCompilerFiles(contents: { readonly [path: string]: string }): void {
+  files = new Map(Object.entries(contents));
+  const ancestors = new Set(["/", "/course", "/course/node_modules"]);
   for (const path of files.keys()) {
-    for (let end = path.lastIndexOf("/"); end > 0; end = path.lastIndexOf("/", end - 1)) above.add(path.slice(0, end));
+    for (let end = path.lastIndexOf("/"); end > 0; end = path.lastIndexOf("/", end - 1))
+      ancestors.add(path.slice(0, end));
   }
-  folders = above;
+  folders = ancestors;
 }
 
-const closed = { close: () => undefined };
+const noopWatcher = { close: () => undefined };
 
 export function compilerSystem(): object {
   return {
@@ -28,19 +29,19 @@ export function compilerSystem(): object {
     directoryExists: (path: string) => folders.has(path.replace(/(.)\/$/, "$1")),
     getDirectories: (path: string) =>
       [...folders].flatMap((folder) => {
-        const inside = folder.startsWith(`${path}/`) ? folder.slice(path.length + 1) : "";
-        return inside === "" || inside.includes("/") ? [] : [inside];
+        const relativePath = folder.startsWith(`${path}/`) ? folder.slice(path.length + 1) : "";
+        return relativePath === "" || relativePath.includes("/") ? [] : [relativePath];
       }),
     readDirectory: () => [],
     resolvePath: (path: string) => path,
     realpath: (path: string) => path,
-    watchFile: () => closed,
-    watchDirectory: () => closed,
+    watchFile: () => noopWatcher,
+    watchDirectory: () => noopWatcher,
     write: () => undefined,
     exit: () => undefined,
     createHash: fingerprintOf,
     getEnvironmentVariable: () => "",
-    setTimeout: (work: () => void, milliseconds: number) => setTimeout(work, milliseconds),
+    setTimeout: (callback: () => void, milliseconds: number) => setTimeout(callback, milliseconds),
     clearTimeout: (timer: number) => clearTimeout(timer),
   };
 }

@@ -6,20 +6,20 @@ export interface Printer {
   clear(): void;
 }
 
-const started = new Map<string, number>();
+const timerStarts = new Map<string, number>();
 const counts = new Map<string, number>();
 
 export function printTo({ print, clear }: Printer): void {
   let indent = "";
-  const line =
+  const createLogger =
     (name: "stdout" | "stderr") =>
-    (...words: unknown[]): void =>
-      print(name, `${indent}${format(...words).replaceAll("\n", `\n${indent}`)}\n`);
-  const [log, error] = [line("stdout"), line("stderr")];
-  const elapsed = (label: string): string =>
-    `${label}: ${(performance.now() - (started.get(label) ?? 0)).toFixed(3)}ms`;
-  const group = (...words: unknown[]): void => {
-    if (words.length > 0) log(...words);
+    (...args: unknown[]): void =>
+      print(name, `${indent}${format(...args).replaceAll("\n", `\n${indent}`)}\n`);
+  const [log, error] = [createLogger("stdout"), createLogger("stderr")];
+  const formatElapsed = (label: string): string =>
+    `${label}: ${(performance.now() - (timerStarts.get(label) ?? 0)).toFixed(3)}ms`;
+  const group = (...args: unknown[]): void => {
+    if (args.length > 0) log(...args);
     indent += "  ";
   };
   Object.assign(console, {
@@ -32,12 +32,12 @@ export function printTo({ print, clear }: Printer): void {
     clear,
     table: (value: unknown) => log(value),
     dir: (value: unknown, options?: object) => log(inspect(value, options)),
-    assert: (holds: unknown, ...words: unknown[]) => {
-      if (!holds) error("Assertion failed", ...words);
+    assert: (condition: unknown, ...args: unknown[]) => {
+      if (!condition) error("Assertion failed", ...args);
     },
-    time: (label = "default") => void started.set(label, performance.now()),
-    timeEnd: (label = "default") => log(elapsed(label)),
-    timeLog: (label = "default", ...words: unknown[]) => log(elapsed(label), ...words),
+    time: (label = "default") => void timerStarts.set(label, performance.now()),
+    timeEnd: (label = "default") => log(formatElapsed(label)),
+    timeLog: (label = "default", ...args: unknown[]) => log(formatElapsed(label), ...args),
     count: (label = "default") => {
       counts.set(label, (counts.get(label) ?? 0) + 1);
       log(`${label}: ${counts.get(label)}`);

@@ -19,7 +19,7 @@ interface Reply {
 type Send = (method: string, params: object) => Promise<NonNullable<Reply["result"]>>;
 
 /** Reads the WebDriver URL from Firefox's stderr. */
-async function addressOf(firefox: ChildProcess): Promise<string> {
+async function readWebDriverUrl(firefox: ChildProcess): Promise<string> {
   for await (const line of createInterface({ input: firefox.stderr! })) {
     const address = /WebDriver BiDi listening on (ws:\S+)/.exec(line)?.[1];
     if (address !== undefined) return `${address}/session`;
@@ -30,31 +30,31 @@ async function addressOf(firefox: ChildProcess): Promise<string> {
 async function connect(address: string): Promise<Send> {
   const socket = new WebSocket(address);
   await once(socket, "open");
-  const waiting = new Map<number, (reply: Reply) => void>();
+  const pendingRequests = new Map<number, (reply: Reply) => void>();
   socket.on("message", (data: Buffer) => {
     const reply = JSON.parse(data.toString()) as Reply;
-    waiting.get(reply.id ?? -1)?.(reply);
+    pendingRequests.get(reply.id ?? -1)?.(reply);
   });
-  let count = 0;
+  let lastId = 0;
   return (method, params) =>
     new Promise((resolve, reject) => {
-      count += 1;
-      waiting.set(count, ({ result, message }) =>
+      lastId += 1;
+      pendingRequests.set(lastId, ({ result, message }) =>
         result === undefined ? reject(new Error(`Firefox refused ${method}: ${message}`)) : resolve(result),
       );
-      socket.send(JSON.stringify({ id: count, method, params }));
+      socket.send(JSON.stringify({ id: lastId, method, params }));
     });
 }
 
 /** Serves the built kernel to the tab. */
-async function serve(files: string): Promise<Server> {
+async function serve(kernelFolder: string): Promise<Server> {
   const server = createServer((request, response) => {
     const name = request.url?.slice(1) ?? "";
     const page = '<!doctype html><script src="tab.js"></script>';
     if (name === "") return void response.setHeader("content-type", "text/html").end(page);
     if (!/^[\w-]+\.\w+$/.test(name)) return void response.writeHead(404).end();
     response.setHeader("content-type", name.endsWith(".js") ? "text/javascript" : "application/octet-stream");
-    readFile(join(files, name)).then(
+    readFile(join(kernelFolder, name)).then(
       (content) => response.end(content),
       () => response.writeHead(404).end(),
     );
@@ -64,12 +64,12 @@ async function serve(files: string): Promise<Server> {
   return server;
 }
 
-/** @param program Firefox's path  @param files the folder of the built kernel */
-export async function openFirefox(program: string, files: string): Promise<Tab> {
+/** @param executablePath Firefox's path  @param kernelFolder the folder of the built kernel */
+export async function openFirefox(executablePath: string, kernelFolder: string): Promise<Tab> {
   const profile = await mkdtemp(join(tmpdir(), "distlab-firefox-"));
   const args = ["--headless", "--no-remote", "--profile", profile, "--remote-debugging-port=0"];
-  const firefox = spawn(program, args, { stdio: ["ignore", "ignore", "pipe"] });
-  const server = await serve(files);
+  const firefox = spawn(executablePath, args, { stdio: ["ignore", "ignore", "pipe"] });
+  const server = await serve(kernelFolder);
   const close = async (): Promise<void> => {
     server.closeAllConnections();
     server.close();
@@ -77,7 +77,7 @@ export async function openFirefox(program: string, files: string): Promise<Tab> 
     await rm(profile, { recursive: true, force: true, maxRetries: 5 });
   };
   try {
-    const send = await connect(await addressOf(firefox));
+    const send = await connect(await readWebDriverUrl(firefox));
     await send("session.new", { capabilities: {} });
     const { contexts } = await send("browsingContext.getTree", {});
     const [{ context }] = contexts as [{ readonly context: string }];

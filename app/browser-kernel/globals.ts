@@ -2,11 +2,11 @@
 import { Buffer } from "node:buffer";
 import { requireModule } from "./node/require";
 
-const began = performance.now();
+const startTime = performance.now();
 
-const silent = { isTTY: false, write: () => true };
+const nullStream = { isTTY: false, write: () => true };
 
-const standIn = {
+const processPolyfill = {
   browser: true,
   // Makes Emscripten programs detect a browser although `process` exists.
   type: "renderer",
@@ -17,11 +17,11 @@ const standIn = {
   env: {},
   argv: [],
   execArgv: [],
-  stdout: silent,
-  stderr: silent,
+  stdout: nullStream,
+  stderr: nullStream,
   cwd: () => "/course",
-  uptime: () => (performance.now() - began) / 1000,
-  nextTick: (work: (...given: unknown[]) => void, ...given: unknown[]) => queueMicrotask(() => work(...given)),
+  uptime: () => (performance.now() - startTime) / 1000,
+  nextTick: (callback: (...args: unknown[]) => void, ...args: unknown[]) => queueMicrotask(() => callback(...args)),
   hrtime: Object.assign(
     () => {
       const now = performance.now();
@@ -31,9 +31,9 @@ const standIn = {
   ),
   // A tab cannot measure its memory use.
   memoryUsage: () => ({ heapUsed: 0, heapTotal: 0, rss: 0, external: 0, arrayBuffers: 0 }),
-  on: () => standIn,
-  once: () => standIn,
-  off: () => standIn,
+  on: () => processPolyfill,
+  once: () => processPolyfill,
+  off: () => processPolyfill,
   exit: () => {
     throw new Error("process.exit() was called. It does not work in a cell; your variables are kept.");
   },
@@ -41,11 +41,11 @@ const standIn = {
 
 export function prepareGlobals(): void {
   Object.assign(globalThis, {
-    process: standIn,
+    process: processPolyfill,
     Buffer,
     global: globalThis,
     require: requireModule,
-    setImmediate: (work: (...given: unknown[]) => void, ...given: unknown[]) => setTimeout(work, 0, ...given),
+    setImmediate: (callback: (...args: unknown[]) => void, ...args: unknown[]) => setTimeout(callback, 0, ...args),
     clearImmediate: (timer: ReturnType<typeof setTimeout>) => clearTimeout(timer),
   });
 }

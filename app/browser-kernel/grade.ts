@@ -1,4 +1,7 @@
-/** The grader's platform functions in a tab, which has no threads, realms or bundler: the page compiles and judges. */
+/**
+ * Implements the grader's platform-specific functions for a web worker. The worker has no compiler and cannot isolate
+ * an answer, so it asks the page to compile answers and to run their checks in another worker.
+ */
 import type { TypeFault } from "../../lib/grade/check-answer";
 import type { Bundled, Program } from "../../lib/grade/compiler/compile";
 import type { Confinement } from "../../lib/grade/processes/judge";
@@ -11,33 +14,39 @@ import { askPage } from "./page";
 import { tell } from "./scope";
 import type { FromCells, PublishedExercises } from "./messages";
 
-/** The library that cells use: an import would bring a second one into this worker. */
-const library = requireFrom("/course/lib/dist/grade/check.js");
-const loader = () => library("./loader") as typeof import("../../lib/grade/loader");
+/** Loads grader files from the cells' copy of the library. An `import` would bundle a second copy into this worker. */
+const requireGrader = requireFrom("/course/lib/dist/grade/check.js");
+const loader = () => requireGrader("./loader") as typeof import("../../lib/grade/loader");
 
 /** The bundled source of each checks module, by path. */
 const checks = new Map<string, string>();
 
-const textOf = (path: string): string => String(readFileSync(path, "utf8"));
+const readText = (path: string): string => String(readFileSync(path, "utf8"));
 
-const partsInTab: GraderParts = {
+const browserGraderParts: GraderParts = {
   compile: (answer) => askPage({ compile: answer }) as Promise<Bundled>,
-  typeFaults: ({ root, path, content = textOf(path) }) =>
+  typeFaults: ({ root, path, content = readText(path) }) =>
     askPage({ types: { root, path, content } }) as Promise<readonly TypeFault[]>,
   judge: (task, limits) => askPage({ judge: task, limits }) as Promise<Found>,
   checksText: (_root, path) => checks.get(path) ?? "",
 
   async answerModule(root, path, id) {
     const { imports = [], exports } = loader().loadExercise(root, id);
-    const made = await partsInTab.compile({ root, source: textOf(path), name: `${id}.ts`, exports, imports });
-    if (made.kind === "refused") throw new Error(made.problems.join("\n"));
-    const program = evaluate(`(${made.script}\n)`, path) as Program;
+    const bundle = await browserGraderParts.compile({
+      root,
+      source: readText(path),
+      name: `${id}.ts`,
+      exports,
+      imports,
+    });
+    if (bundle.kind === "refused") throw new Error(bundle.problems.join("\n"));
+    const program = evaluate(`(${bundle.script}\n)`, path) as Program;
     // No step budget: an infinite loop is stopped by an interrupt, as in a cell.
     program.grant(Infinity);
     return program.run();
   },
 
-  /** The page ends a worker that takes too long. */
+  /** Reports the time limit to the page, which terminates this worker if it is exceeded. */
   withTimeLimit(limitMs, run) {
     tell({ kind: "limit", limitMs } satisfies FromCells);
     try {
@@ -49,14 +58,14 @@ const partsInTab: GraderParts = {
 };
 
 /** Makes `check(id)` in a cell count as progress: see lib/grade/check.ts. */
-const recordedCheck = (_root: string, id: string, _path: string, isQuick: boolean): Promise<unknown> =>
+const checkAndRecord = (_root: string, id: string, _path: string, isQuick: boolean): Promise<unknown> =>
   askPage({ recordedCheck: id, isQuick });
 
 /** Call this as soon as the grader's files are loaded. */
 export function prepareGrader(): void {
   for (const path of ["/course/notebooks", "/course/test/exercises"]) mkdirSync(path, { recursive: true });
-  (library("./parts") as typeof import("../../lib/grade/parts")).setGraderParts(partsInTab);
-  Reflect.set(globalThis, Symbol.for("distlab.recordedCheck"), recordedCheck);
+  (requireGrader("./parts") as typeof import("../../lib/grade/parts")).setGraderParts(browserGraderParts);
+  Reflect.set(globalThis, Symbol.for("distlab.recordedCheck"), checkAndRecord);
 }
 
 /** Registers exercises for `check`, `hint` and `replay`. */
@@ -70,7 +79,7 @@ export function addExercises(exercises: PublishedExercises): void {
   }
 }
 
-/** Writes a file of the reader's where `check` looks for it. @param path relative to the course */
+/** Writes the reader's answer to the in-memory file that `check` reads. @param path relative to the course */
 export function writeAnswer(path: string, content: string): void {
   const name = `/course/${path}`;
   mkdirSync(name.slice(0, name.lastIndexOf("/")), { recursive: true });
@@ -79,12 +88,12 @@ export function writeAnswer(path: string, content: string): void {
 
 /** Judges an answer in a dedicated worker, which the page terminates on timeout. */
 export function judge({ checks: module, judgement }: Task): void {
-  const { judgeScript } = library("./processes/judge") as typeof import("../../lib/grade/processes/judge");
-  const { compiledAnswer } = library("./realm/direct") as typeof import("../../lib/grade/realm/direct");
-  const inThisWorker: Confinement = {
+  const { judgeScript } = requireGrader("./processes/judge") as typeof import("../../lib/grade/processes/judge");
+  const { compiledAnswer } = requireGrader("./realm/direct") as typeof import("../../lib/grade/realm/direct");
+  const confinement: Confinement = {
     load: (script) => compiledAnswer(evaluate(`(${script}\n)`, "answer.js") as Program),
     withTimeLimit: (_limitMs, run) => run(),
   };
   const exercise = loader().exerciseOf(module);
-  judgeScript(exercise, judgement, (told) => tell({ kind: "told", told } satisfies FromCells), inThisWorker);
+  judgeScript(exercise, judgement, (report) => tell({ kind: "told", told: report } satisfies FromCells), confinement);
 }

@@ -1,4 +1,6 @@
-/** Runs cells in a headless browser, from Node. */
+/**
+ * Runs cells in the browser kernel from Node, through headless Chromium or Firefox. Used by `distlab run` and tests.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -11,9 +13,9 @@ import { openFirefox } from "./firefox";
 import type { Tab } from "./tab";
 
 /** A fake origin: requests are intercepted and served from the build folder. Web Crypto requires HTTPS. */
-const address = "https://course.invalid/";
+const origin = "https://course.invalid/";
 
-const flags = [
+const chromiumFlags = [
   "--disable-gpu",
   "--disable-quic",
   "--no-first-run",
@@ -22,7 +24,7 @@ const flags = [
   "--disable-sync",
 ];
 
-interface Said {
+interface OutputMessage {
   readonly type: string;
   readonly content: Message["content"];
 }
@@ -39,14 +41,14 @@ export interface HeadlessOptions {
   readonly files: string;
 }
 
-async function openChromium(executablePath: string, files: string): Promise<Tab> {
+async function openChromium(executablePath: string, kernelFolder: string): Promise<Tab> {
   const { chromium } = await import("playwright-core");
   // Chromium's own sandbox does not work for root.
-  const args = process.getuid?.() === 0 ? [...flags, "--no-sandbox"] : flags;
+  const args = process.getuid?.() === 0 ? [...chromiumFlags, "--no-sandbox"] : chromiumFlags;
   const browser = await chromium.launch({ executablePath, args });
   const page = await browser.newPage();
-  await page.route("**/*", (route) => answer(route, files));
-  await page.goto(address);
+  await page.route("**/*", (route) => serveRequest(route, kernelFolder));
+  await page.goto(origin);
   // Use DevTools directly: Playwright abandons a page when one of its frames crashes, as an answer's frame may.
   const devTools = await page.context().newCDPSession(page);
   return {
@@ -62,40 +64,46 @@ async function openChromium(executablePath: string, files: string): Promise<Tab>
 
 export class HeadlessKernel implements CellRunner {
   readonly #tab: Tab;
-  readonly #listeners = new Map<string, ExecuteLimits["onLate"]>();
-  #count = 0;
+  readonly #lateOutputListeners = new Map<string, ExecuteLimits["onLate"]>();
+  #runCount = 0;
 
   private constructor(tab: Tab) {
     this.#tab = tab;
   }
 
-  static async start({ browser, isFirefox = false, files }: HeadlessOptions): Promise<HeadlessKernel> {
-    return new HeadlessKernel(await (isFirefox ? openFirefox : openChromium)(browser, files));
+  static async start({ browser, isFirefox = false, files: kernelFolder }: HeadlessOptions): Promise<HeadlessKernel> {
+    return new HeadlessKernel(await (isFirefox ? openFirefox : openChromium)(browser, kernelFolder));
   }
 
   async execute(code: string, { timeoutMs, onLate }: ExecuteLimits = {}): Promise<CellResult> {
-    const started = performance.now();
-    this.#count += 1;
-    const id = String(this.#count);
+    const startTime = performance.now();
+    this.#runCount += 1;
+    const id = String(this.#runCount);
     const call = `distlabKernel.run(${JSON.stringify(id)}, ${JSON.stringify(code)}, ${timeoutMs ?? null})`;
-    const { outcome, messages } = (await this.#tab.evaluate(call)) as { outcome: string; messages: readonly Said[] };
-    this.#listeners.set(id, onLate);
+    const { outcome, messages } = (await this.#tab.evaluate(call)) as {
+      outcome: string;
+      messages: readonly OutputMessage[];
+    };
+    this.#lateOutputListeners.set(id, onLate);
     const collector = new OutputCollector();
     for (const message of messages) collector.add(messageOf(message));
-    const milliseconds = performance.now() - started;
+    const milliseconds = performance.now() - startTime;
     if (outcome !== "late")
       return { status: outcome === "ok" ? "ok" : "error", outputs: collector.outputs, milliseconds };
     const evalue = `the cell ran longer than ${timeoutMs} ms and was interrupted`;
-    const late: NotebookOutput = { output_type: "error", ename: "TimeoutError", evalue, traceback: [evalue] };
+    const timeoutError: NotebookOutput = { output_type: "error", ename: "TimeoutError", evalue, traceback: [evalue] };
     const outputs = collector.outputs.filter((output) => output.output_type !== "error");
-    return { status: "error", outputs: [...outputs, late], milliseconds };
+    return { status: "error", outputs: [...outputs, timeoutError], milliseconds };
   }
 
   async settle(): Promise<void> {
     await sleep(settleMs);
-    for (const [id, tell] of this.#listeners) {
-      const said = (await this.#tab.evaluate(`distlabKernel.late(${JSON.stringify(id)})`)) as readonly Said[];
-      for (const output of said.map((one) => outputOf(messageOf(one)))) if (output !== undefined) tell?.(output);
+    for (const [id, listener] of this.#lateOutputListeners) {
+      const messages = (await this.#tab.evaluate(
+        `distlabKernel.late(${JSON.stringify(id)})`,
+      )) as readonly OutputMessage[];
+      for (const output of messages.map((message) => outputOf(messageOf(message))))
+        if (output !== undefined) listener?.(output);
     }
   }
 
@@ -104,18 +112,18 @@ export class HeadlessKernel implements CellRunner {
   }
 }
 
-function messageOf({ type, content }: Said): Message {
+function messageOf({ type, content }: OutputMessage): Message {
   const header = { msg_id: "", msg_type: type, session: "", username: "", date: "", version: "" };
   return { header, parent_header: {}, metadata: {}, content, buffers: [] };
 }
 
-async function answer(route: Route, files: string): Promise<void> {
+async function serveRequest(route: Route, kernelFolder: string): Promise<void> {
   const url = route.request().url();
-  if (url === address) {
+  if (url === origin) {
     return route.fulfill({ contentType: "text/html", body: '<!doctype html><script src="tab.js"></script>' });
   }
-  const name = url.startsWith(address) ? url.slice(address.length) : "";
+  const name = url.startsWith(origin) ? url.slice(origin.length) : "";
   if (!/^[\w-]+\.\w+$/.test(name)) return route.abort();
   const contentType = name.endsWith(".js") ? "text/javascript" : "application/octet-stream";
-  return route.fulfill({ contentType, body: readFileSync(join(files, name)) });
+  return route.fulfill({ contentType, body: readFileSync(join(kernelFolder, name)) });
 }

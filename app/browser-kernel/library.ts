@@ -1,6 +1,6 @@
 /**
- * The course's library in a worker. The files that most cells use come with the worker's program. The page sends the
- * others before a cell that names their exports (../page/client/library-parts.ts).
+ * Loads the course's library in a web worker. The files that most cells use are bundled with the worker. The page sends
+ * the others before a cell that uses their exports (../page/client/library-parts.ts).
  */
 import { evaluate } from "./evaluate";
 import { prepareGrader } from "./grade";
@@ -9,17 +9,17 @@ import { provide, provideFiles, requireFrom, type ProvidedFiles } from "./node/r
 
 /** The library's core files, which the build prepends to the worker's script. */
 declare const distlabLibrary: ProvidedFiles;
-/** The player's view as one script. */
+/** The bundled script of the player, the interactive view that steps through a run. The build defines it. */
 declare const PLAYER_VIEW: string;
 /** The remaining files. Defined only if the part "library" was prepended to the worker's script. */
 declare const distlabLaterFiles: ProvidedFiles | undefined;
 
-const load = requireFrom("/course/lib/dist/index.js");
+const requireLibrary = requireFrom("/course/lib/dist/index.js");
 
 export function provideLibrary(): void {
   provideFiles(distlabLibrary);
-  for (const entry of ["distlab", "distlab/core", "distlab/protocols"]) provide(entry, () => load("./index"));
-  (load("./draw/player/html") as { setViewScript(script: string): void }).setViewScript(PLAYER_VIEW);
+  for (const entry of ["distlab", "distlab/core", "distlab/protocols"]) provide(entry, () => requireLibrary("./index"));
+  (requireLibrary("./draw/player/html") as { setViewScript(script: string): void }).setViewScript(PLAYER_VIEW);
   if (typeof distlabLaterFiles === "undefined") return;
   provideFiles(distlabLaterFiles);
   prepareGrader();
@@ -32,5 +32,5 @@ export function addLibraryPart(name: LibraryPart, script: string): void {
 
 /** Loads every file of the library, since some register global handlers for requests made outside cells. */
 export function loadLibrary(): void {
-  load("./whole");
+  requireLibrary("./whole");
 }

@@ -10,10 +10,10 @@ import type { PreparedCell } from "../kernel/prepared";
 /** A lazily loaded part of the library: all of it, the figures, or the protocols of one subject. */
 export type LibraryPart = "library" | "figures" | `protocols-${string}`;
 
-/** A part that is large and rarely needed, and therefore sent when a cell asks for it. */
+/** The name of a large, rarely needed bundle, which the page sends only when a cell needs it. */
 export type PartName = LibraryPart | "vega" | "pglite" | "exercises";
 
-/** A run of a cell. */
+/** A request to run a compiled cell. */
 export interface RunMessage {
   readonly kind: "run";
   /** The run's id, which the worker's replies carry. */
@@ -23,24 +23,28 @@ export interface RunMessage {
   readonly cell: PreparedCell;
   /** A silent run publishes nothing. */
   readonly silent: boolean;
-  /** The cell's controls, with the values that the reader has chosen. */
+  /** The cell's sliders and choices, with the values that the reader has chosen. */
   readonly controls: readonly unknown[];
 }
 
+/** Delivers a lazily loaded bundle to the worker. */
 export interface PartMessage {
   readonly kind: "part";
   readonly name: PartName;
   /** A script that evaluates to the part's exports; for the exercises, their JSON. */
   readonly script: string;
-  /** The part's other files. */
+  /** The bundle's binary files, such as WebAssembly modules. */
   readonly files: { readonly [name: string]: ArrayBuffer };
 }
 
 /** A request to the library, made outside any cell. */
 export interface AskMessage {
   readonly kind: "ask";
+  /** The request's id, which the reply repeats. */
   readonly number: number;
+  /** The name of the library's handler, such as "distlab.what-if". */
   readonly target: string;
+  /** The handler's argument. */
   readonly question: object;
 }
 
@@ -48,9 +52,10 @@ export interface AskMessage {
 export interface PublishedExercise {
   /** The checks module, bundled with all its imports except the library. */
   readonly checks: string;
+  /** The starter code of the answer. */
   readonly stub: string;
   readonly outline: Outline;
-  /** An expression that makes an object of the values that an answer may import. */
+  /** A JavaScript expression for an object with the library values that an answer may import. */
   readonly values: string | null;
 }
 
@@ -63,6 +68,7 @@ export type ToCells =
   | AskMessage
   /** Writes a file where cells find it, such as the reader's answer to an exercise. */
   | { readonly kind: "file"; readonly path: string; readonly content: string }
+  /** Runs an exercise's checks on a compiled answer. */
   | { readonly kind: "judge"; readonly task: Task }
   | { readonly kind: "reply"; readonly number: number; readonly reply: PageReply }
   /** The page failed to handle the request. */
@@ -71,17 +77,20 @@ export type ToCells =
 /** A worker's request to the page, which owns the compiler and starts workers. */
 export type PageRequest =
   | { readonly compile: BundleOptions }
+  /** Type-checks an answer. */
   | { readonly types: TypedFile }
+  /** Checks the answer to the exercise with this id, and saves its points. */
   | { readonly recordedCheck: string; readonly isQuick: boolean }
   | { readonly judge: Task; readonly limits: JudgeLimits };
 
 export type PageReply = Bundled | readonly TypeFault[] | Found | ExerciseResult | null;
 
 export type FromCells =
-  /** A message as Jupyter's kernels publish it; the content is JSON. */
+  /** An output of a run, as a Jupyter message whose content is JSON text. */
   | { readonly kind: "said"; readonly run: string; readonly type: string; readonly content: string }
   | { readonly kind: "ended"; readonly run: string; readonly ok: boolean }
   | ({ readonly kind: "request"; readonly number: number } & PageRequest)
+  /** A progress report or result from the checks that a `judge` message started. */
   | { readonly kind: "told"; readonly told: Told }
   /** Starts the time limit of a running answer; null cancels it. */
   | { readonly kind: "limit"; readonly limitMs: number | null }
@@ -90,10 +99,15 @@ export type FromCells =
 
 /** A request to the compiler. `ToCompiler` adds a number, which the reply repeats. */
 export type Question =
+  /** Compiles an exercise's answer. */
   | { readonly kind: "answer"; readonly answer: BundleOptions; readonly library: string | null }
+  /** Type-checks an answer. */
   | ({ readonly kind: "types" } & Omit<TypedFile, "root">)
+  /** Compiles a cell. `declarations` is the .d.ts text of earlier cells; `repeats` marks a rerun of the same code. */
   | { readonly kind: "prepare"; readonly code: string; readonly declarations: string; readonly repeats: boolean }
+  /** Lists the compiler's errors in a cell that is being edited. */
   | { readonly kind: "objections"; readonly draft: Draft; readonly declarations: string }
+  /** Removes names from the declarations. */
   | { readonly kind: "forget"; readonly names: readonly string[]; readonly declarations: string }
   | {
       readonly kind: "complete" | "inspect";

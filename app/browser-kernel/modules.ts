@@ -1,6 +1,4 @@
-/**
- * What `require` gives a cell in a browser: the library, tslab's display, a small part of Node, and cells' own files.
- */
+/** The `require` of cells in a browser: the library, tslab's display, a small part of Node, and `@module` cells. */
 import type { Modules } from "../kernel/cell-runner";
 import type { DisplayContent, SideOutput } from "../kernel/tslab";
 import { evaluate } from "./evaluate";
@@ -11,44 +9,44 @@ type ModuleFunction = (exports: object, require: (id: string) => unknown, module
 export class CellModules implements Modules {
   readonly require: (id: string) => unknown;
   readonly #sources = new Map<string, string>();
-  readonly #loaded = new Map<string, { exports: object }>();
+  readonly #moduleCache = new Map<string, { exports: object }>();
 
-  constructor(write: (content: DisplayContent, update: boolean) => void) {
-    displayThrough(write);
+  constructor(write: (content: DisplayContent, isUpdate: boolean) => void) {
+    connectDisplay(write);
     this.require = (id) => (id.startsWith(".") ? this.#load(id) : requireModule(id));
   }
 
   update(outputs: readonly SideOutput[]): void {
     for (const { path, data } of outputs) {
-      this.#loaded.delete(path);
+      this.#moduleCache.delete(path);
       this.#sources.set(path, data);
     }
   }
 
-  /** A file that a cell made with `@module`. */
+  /** Loads the module that a cell marked `@module` has defined. */
   #load(id: string): unknown {
     const name = id.replace(/^\.\//, "").replace(/\.[jt]s$/, "");
-    const path = [...this.#sources.keys()].find((one) => one.endsWith(`/${name}.js`));
+    const path = [...this.#sources.keys()].find((candidate) => candidate.endsWith(`/${name}.js`));
     if (path === undefined)
       throw new Error(
         `there is no file ${id}: in a browser, cells can import only files that other cells have written`,
       );
-    const known = this.#loaded.get(path);
-    if (known !== undefined) return known.exports;
+    const cached = this.#moduleCache.get(path);
+    if (cached !== undefined) return cached.exports;
     const module = { exports: {} };
     // Cache the module before running it, to allow circular imports.
-    this.#loaded.set(path, module);
-    const make = evaluate(`(function (exports, require, module) {${this.#sources.get(path)!}\n})`, path);
-    (make as ModuleFunction)(module.exports, this.require, module);
+    this.#moduleCache.set(path, module);
+    const moduleFunction = evaluate(`(function (exports, require, module) {${this.#sources.get(path)!}\n})`, path);
+    (moduleFunction as ModuleFunction)(module.exports, this.require, module);
     return module.exports;
   }
 }
 
-type Write = (content: DisplayContent, update: boolean) => void;
+type DisplayWriter = (content: DisplayContent, isUpdate: boolean) => void;
 
 /** Connects tslab's `display` and the library's `show` to the cell's output. */
-function displayThrough(write: Write): void {
-  const jupyter = require("tslab/dist/jupyter.js") as { lastWriteDisplayData: Write };
+function connectDisplay(write: DisplayWriter): void {
+  const jupyter = require("tslab/dist/jupyter.js") as { lastWriteDisplayData: DisplayWriter };
   jupyter.lastWriteDisplayData = write;
   // The library looks for its kernel under this path in the module cache.
   loaded["/tslab/dist/jupyter.js"] = { exports: jupyter };

@@ -1,4 +1,4 @@
-/** PGlite in a tab. Its databases are in memory; one that is closed keeps its files, so that it can be opened again. */
+/** Runs PGlite (PostgreSQL in WebAssembly) in memory in a browser. A database is dumped on close, so it can reopen. */
 
 import { compileWebAssembly } from "./scope";
 
@@ -27,16 +27,16 @@ export function postgresInMemory(
   const modules = Promise.all(["pglite.wasm", "initdb.wasm"].map((name) => compileWebAssembly(files[name]!)));
   const create = async (options: Options = {}): Promise<Database> => {
     const [pgliteWasmModule, initdbWasmModule] = await modules;
-    const { dataDir = "memory://", ...others } = options;
+    const { dataDir = "memory://", ...otherOptions } = options;
     const isFolder = !dataDir.startsWith("memory://");
-    const kept = isFolder ? closedDatabases.get(dataDir) : undefined;
+    const dump = isFolder ? closedDatabases.get(dataDir) : undefined;
     const database = await PGlite.create({
-      ...others,
+      ...otherOptions,
       pgliteWasmModule,
       initdbWasmModule,
-      // Not a Blob: WebKit cannot read one in a worker with an opaque origin.
+      // This only imitates a Blob, because WebKit cannot read a real one in a worker with an opaque origin.
       fsBundle: { arrayBuffer: async () => files["pglite.data"] },
-      ...(kept === undefined ? {} : { loadDataDir: kept }),
+      ...(dump === undefined ? {} : { loadDataDir: dump }),
     });
     if (!isFolder) return database;
     const close = database.close.bind(database);

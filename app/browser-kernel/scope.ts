@@ -1,4 +1,4 @@
-/** The global scope of a worker, as far as it is used here. */
+/** Typed access to the globals of a web worker, including its messages to and from the page. */
 
 interface WorkerScope {
   postMessage(message: unknown, transfer: readonly never[]): void;
@@ -18,13 +18,13 @@ export const scope = globalThis as unknown as WorkerScope;
 export const tell = (message: unknown): void => scope.postMessage(message, []);
 
 /** Sets the handler for the page's messages. It replaces the bootstrap handler, which would evaluate them as code. */
-export function hear(take: (message: unknown) => void): void {
-  Reflect.set(globalThis, "onmessage", ({ data }: { readonly data: unknown }) => take(data));
+export function hear(listener: (message: unknown) => void): void {
+  Reflect.set(globalThis, "onmessage", ({ data }: { readonly data: unknown }) => listener(data));
 }
 
 export const hasWebAssembly = (): boolean => "WebAssembly" in globalThis;
 
-/** Node's types have WebAssembly only as a namespace of types. */
+/** Calls `WebAssembly.compile`, which Node's type declarations lack. */
 export const compileWebAssembly = (bytes: ArrayBuffer): Promise<object> =>
   (globalThis as unknown as { WebAssembly: { compile(bytes: ArrayBuffer): Promise<object> } }).WebAssembly.compile(
     bytes,

@@ -1,2 +1,2 @@
-// The compiler as tslab sees it: `tslab.ts` fills it in before tslab is loaded.
+// The module that tslab gets when it imports TypeScript in a browser. `tslab.ts` fills it with the patched compiler.
 module.exports = {};

@@ -1,8 +1,8 @@
 /** The common interface of headless Chromium and Firefox tabs. */
 
-/** A page with the kernel in it. */
+/** A browser tab that has loaded the browser kernel. */
 export interface Tab {
-  /** Evaluates an expression and awaits its value, which must be serializable as JSON. */
+  /** Evaluates an expression and awaits its value, which must be serialisable as JSON. */
   evaluate(expression: string): Promise<unknown>;
   close(): Promise<void>;
 }

@@ -11,9 +11,9 @@ export const partsInTab: CompilerParts = { loadTslab, libraryFolder: `${courseRo
 function loadTslab(overrides: Overrides): Tslab {
   const typescript = require("@tslab/typescript-for-tslab") as TypeScript & { setSys(system: unknown): void };
   typescript.setSys(compilerSystem());
-  const seen = require("./seen-compiler.cjs") as object;
+  const patchedCompiler = require("./seen-compiler.cjs") as object;
   // tslab copies the compiler's exports when it is loaded, so set them first.
-  Object.defineProperties(seen, Object.getOwnPropertyDescriptors(withOverrides(typescript, overrides)));
+  Object.defineProperties(patchedCompiler, Object.getOwnPropertyDescriptors(withOverrides(typescript, overrides)));
   const converter = require("tslab/dist/converter.js") as Pick<Tslab, "createConverter" | "isCompleteCode">;
   const metadata = require("tslab/dist/metadata.js") as Pick<Tslab, "getCodeMetadata">;
   const inspect = require("tslab/dist/inspect.js") as Pick<Tslab, "printQuickInfo">;

@@ -6,11 +6,14 @@ import { statementsOf } from "../notebook/needs/cell";
 
 /** @param inputs the code of the cells that have run, oldest first, including those that did not compile */
 export function answerSource(id: string, exports: readonly string[], inputs: readonly string[]): string {
-  const saved = savedCells(id);
-  return fileOfCells(saved.some(({ isAnswer }) => isAnswer) ? saved : executedCells(exports, inputs), exports);
+  const cellsOnDisk = savedCells(id);
+  return fileOfCells(
+    cellsOnDisk.some(({ isAnswer }) => isAnswer) ? cellsOnDisk : executedCells(exports, inputs),
+    exports,
+  );
 }
 
-/** nbgrader runs a saved notebook in its own folder. These are the cells and tags that `distlab grade` reads. */
+/** Under nbgrader, the code cells of the chapter's saved file, in which a tag marks the answer. Otherwise empty. */
 function savedCells(id: string): readonly AnswerCell[] {
   const path = `${id.split("/")[0]}.ipynb`;
   if (process.env["NBGRADER_EXECUTION"] === undefined || !existsSync(path)) return [];
@@ -22,13 +25,18 @@ function savedCells(id: string): readonly AnswerCell[] {
     }));
 }
 
-/** While a learner works, the file is out of date, and a kernel gets no tags: the newest declaration is the answer. */
+/**
+ * The cells that have run. In a live session the saved file may be stale, and a kernel receives no cell tags, so the
+ * newest cell that declares one of `exports` counts as the answer.
+ */
 function executedCells(exports: readonly string[], inputs: readonly string[]): readonly AnswerCell[] {
   const declaresAnswer = (source: string): boolean =>
     statementsOf(source).some(({ declares }) => exports.some((name) => declares.has(name)));
-  const newest = inputs.findLast(declaresAnswer);
+  const newestAnswer = inputs.findLast(declaresAnswer);
   // A cell that ran twice, or an earlier version of the answer, must not set up a variable twice.
   return inputs
-    .filter((source, at) => inputs.lastIndexOf(source) === at && (source === newest || !declaresAnswer(source)))
-    .map((source) => ({ source, isAnswer: source === newest }));
+    .filter(
+      (source, index) => inputs.lastIndexOf(source) === index && (source === newestAnswer || !declaresAnswer(source)),
+    )
+    .map((source) => ({ source, isAnswer: source === newestAnswer }));
 }

@@ -4,25 +4,25 @@
  */
 
 /** The global symbol of the handler for each comm target. */
-const answerers: { readonly [target: string]: symbol } = {
+const handlerSymbols: { readonly [target: string]: symbol } = {
   "distlab.what-if": Symbol.for("distlab.whatIf"),
   "distlab.begin-exercise": Symbol.for("distlab.beginExercise"),
 };
 
 /** Calls the target's handler. Returns undefined if it has none. */
-export function answerTo(target: unknown, question: unknown): unknown {
-  const name = typeof target === "string" ? answerers[target] : undefined;
-  const answer = name && (globalThis as { readonly [name: symbol]: unknown })[name];
-  return typeof answer === "function" ? (answer as (question: unknown) => unknown)(question) : undefined;
+export function answerTo(target: unknown, request: unknown): unknown {
+  const name = typeof target === "string" ? handlerSymbols[target] : undefined;
+  const handler = name && (globalThis as { readonly [name: symbol]: unknown })[name];
+  return typeof handler === "function" ? (handler as (request: unknown) => unknown)(request) : undefined;
 }
 
 /** The page asks the kernel itself to forget names whose declarations the reader has deleted. */
 export const forgetTarget = "distlab.forget";
 
 /** The names in a `distlab.forget` request; null for any other target. */
-export function namesToForget(target: unknown, question: unknown): readonly string[] | null {
+export function namesToForget(target: unknown, request: unknown): readonly string[] | null {
   if (target !== forgetTarget) return null;
-  const { names } = question as { readonly names?: unknown };
+  const { names } = request as { readonly names?: unknown };
   return Array.isArray(names)
     ? names.filter((name) => typeof name === "string" && /^[\p{L}\p{N}_$]+$/u.test(name))
     : [];
@@ -31,18 +31,20 @@ export function namesToForget(target: unknown, question: unknown): readonly stri
 /** The comm target for the compiler's diagnostics on a cell that is being edited. */
 export const objectionsTarget = "distlab.objections";
 
+/** The code of a cell that is being edited, to be checked without running it. */
 export interface Draft {
   readonly code: string;
-  /** Imports of other cells that the code needs, and the kernel has not had yet. */
+  /** The import statements of other cells that the code needs and the kernel has not run yet. */
   readonly imports: string;
 }
 
+/** A compiler error in a cell that is being edited. */
 export interface Objection {
-  /** From 1. */
+  /** The line, counted from 1. */
   readonly line: number;
-  /** From 1. */
+  /** The column, counted from 1. */
   readonly column: number;
   readonly message: string;
-  /** The code is wrong whatever other cells declare. */
+  /** Whether this is a syntax error, and so independent of what other cells declare. */
   readonly isSyntax: boolean;
 }

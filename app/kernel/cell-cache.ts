@@ -8,9 +8,9 @@ import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import type { PreparedCell } from "./prepared";
 
-const entryName = /^[0-9a-f]{64}\.cell$/;
+const entryNamePattern = /^[0-9a-f]{64}\.cell$/;
 
-/** One hash of several texts, which also depends on where each of them ends. */
+/** Hashes several texts together. Their lengths are included, so ["ab", "c"] and ["a", "bc"] differ. */
 export function hashOf(parts: readonly (string | Buffer)[]): string {
   const hash = createHash("sha256");
   for (const part of parts) hash.update(`${Buffer.byteLength(part)}:`).update(part);
@@ -19,12 +19,12 @@ export function hashOf(parts: readonly (string | Buffer)[]): string {
 
 /** The folder that `DISTLAB_CACHE` names, or else one in the user's cache folder. Undefined for `DISTLAB_CACHE=off`. */
 export function cacheFolder(environment: NodeJS.ProcessEnv = process.env): string | undefined {
-  const named = environment["DISTLAB_CACHE"];
-  if (named) return named === "off" ? undefined : resolve(named, "cells");
-  const caches = environment[process.platform === "win32" ? "LOCALAPPDATA" : "XDG_CACHE_HOME"];
-  const inHome = process.platform === "darwin" ? "Library/Caches" : ".cache";
+  const configuredFolder = environment["DISTLAB_CACHE"];
+  if (configuredFolder) return configuredFolder === "off" ? undefined : resolve(configuredFolder, "cells");
+  const cacheRoot = environment[process.platform === "win32" ? "LOCALAPPDATA" : "XDG_CACHE_HOME"];
+  const defaultCacheRoot = process.platform === "darwin" ? "Library/Caches" : ".cache";
   // In a container, a user may have no home folder.
-  return attempt(() => resolve(caches || join(homedir(), inHome), "distlab/cells"));
+  return attempt(() => resolve(cacheRoot || join(homedir(), defaultCacheRoot), "distlab/cells"));
 }
 
 /** The result of a file operation, or undefined if it fails. */
@@ -36,7 +36,7 @@ export function attempt<Result>(operation: () => Result): Result | undefined {
   }
 }
 
-/** Entries are code that will run, so no other user may be able to write them. Windows has no such modes. */
+/** Whether only this user can write to the folder, whose entries are code that will run. Always true on Windows. */
 function isPrivate(folder: string): boolean {
   const { uid, mode } = statSync(folder);
   return process.geteuid === undefined || (uid === process.geteuid() && (mode & 0o022) === 0);
@@ -44,7 +44,7 @@ function isPrivate(folder: string): boolean {
 
 export interface Compilation {
   readonly cell: PreparedCell;
-  /** False if the result depends on more than the code, the earlier declarations and the fingerprint. */
+  /** False if the result depends on more than the cache key: code, earlier declarations, compiler and library. */
   readonly isCacheable: boolean;
 }
 
@@ -66,7 +66,7 @@ export class CellCache {
 
   /** The cached cell, or else the result of `compile`. @param declarations what the earlier cells have declared */
   prepare(code: string, declarations: string, compile: () => Compilation): PreparedCell {
-    // A module cell stays in the compiler, and can change the meaning of every later cell.
+    // A cell marked `@module` is remembered by the compiler and can affect every later cell, so caching stops here.
     if (code.includes("@module")) this.#folder = undefined;
     const folder = this.#folder;
     if (folder === undefined) return compile().cell;
@@ -98,15 +98,15 @@ function readEntry(folder: string, name: string): PreparedCell | undefined {
 }
 
 /** Removes the least recently used entries until the others fit. */
-function prune(folder: string, bytesMax: number): void {
+function prune(folder: string, maxBytes: number): void {
   const entries = readdirSync(folder).flatMap((name) => {
-    const stat = entryName.test(name) ? statSync(join(folder, name), { throwIfNoEntry: false }) : undefined;
+    const stat = entryNamePattern.test(name) ? statSync(join(folder, name), { throwIfNoEntry: false }) : undefined;
     return stat === undefined ? [] : [{ name, size: stat.size, usedMs: stat.mtimeMs }];
   });
   let bytes = 0;
   for (const { name, size } of entries.toSorted((a, b) => b.usedMs - a.usedMs)) {
     // A small file still takes a block of the disk.
     bytes += Math.max(size, 4096);
-    if (bytes > bytesMax) rmSync(join(folder, name), { force: true });
+    if (bytes > maxBytes) rmSync(join(folder, name), { force: true });
   }
 }

@@ -37,9 +37,9 @@ export interface WaitingCell {
 export type Progress = Outcome | WaitingCell;
 
 type Exports = { [name: string]: unknown };
-type CellFunction = (exports: Exports, require: unknown, written: CompiledCell["written"]) => unknown;
+type CellFunction = (exports: Exports, require: unknown, instrumentedSource: CompiledCell["written"]) => unknown;
 
-/** The module loader behind a cell's `require`. */
+/** The module loader that implements a cell's `require`. */
 export interface Modules {
   readonly require: unknown;
   /** Registers newly compiled files, which are reloaded at their next import. */
@@ -47,24 +47,25 @@ export interface Modules {
 }
 
 export interface RunnerOptions {
-  /** Where cells run, and where the kernel's own code is, which stack traces leave out. */
+  /** The cells' working directory. */
   readonly root: string;
+  /** The folder of the kernel's own code, which stack traces leave out. */
   readonly kernelFolder: string;
-  /** Runs a cell's synchronous code, and may cut it off. */
+  /** Runs a cell's synchronous code in such a way that an interrupt can terminate it. */
   readonly guard: { user<X>(work: () => X): X };
   /** Evaluates a cell's JavaScript. @param name the file name in stack traces */
   readonly evaluate: (code: string, name: string) => unknown;
-  /** How many lines of that code come before the cell's first line, as errors count them. */
+  /** The number of wrapper lines that stack traces count before the cell's first line. */
   readonly linesBefore: number;
   readonly modules: Modules;
   /** Creates a shell for `!` commands. Undefined in a browser. */
   readonly newShell?: () => { run(commands: readonly string[]): Promise<void>; stop(): void };
-  /** The longest text that a value is shown as, in bytes. */
+  /** The size at which the text of a cell's last value is truncated. */
   readonly textBytesMax: number;
 }
 
 export class CellRunner {
-  /** The declarations of all cells so far. */
+  /** The type declarations of all cells so far, as the text of a .d.ts file. */
   declarations = "";
   readonly reporter: ErrorReporter;
   readonly #options: RunnerOptions;
@@ -84,7 +85,7 @@ export class CellRunner {
     return { kind: "failed", error: this.reporter.thrown(error), interrupted: error instanceof Interrupted };
   }
 
-  /** Runs a cell's synchronous part. @param cell what the compiler has made of the code */
+  /** Runs a cell's synchronous part. @param cell the result of compiling `code` */
   run(code: string, executionCount: number, cell: PreparedCell): Progress {
     const name = cellName(executionCount);
     this.reporter.addCell(name, code);
@@ -125,70 +126,70 @@ export class CellRunner {
       name,
       new CellMap(compiled.emitted, this.#options.linesBefore, compiled.written && compiled.output),
     );
-    const before = this.#values(compiled.declared);
+    const previousValues = this.#currentValues(compiled.declared);
     try {
-      const cell = this.#options.evaluate(asFunction(compiled.output, compiled.isAsync), name) as CellFunction;
-      const returned = guard.user(() => cell(this.#exports, modules.require, compiled.written));
-      if (!compiled.isAsync) return this.#finish(compiled, before);
+      const cell = this.#options.evaluate(wrapInFunction(compiled.output, compiled.isAsync), name) as CellFunction;
+      const result = guard.user(() => cell(this.#exports, modules.require, compiled.written));
+      if (!compiled.isAsync) return this.#finish(compiled, previousValues);
       return {
         kind: "waiting",
-        promise: returned as Promise<unknown>,
-        succeed: () => this.#finish(compiled, before),
-        fail: (error) => this.#fail(error, before),
+        promise: result as Promise<unknown>,
+        succeed: () => this.#finish(compiled, previousValues),
+        fail: (error) => this.#fail(error, previousValues),
       };
     } catch (error) {
-      return this.#fail(error, before);
+      return this.#fail(error, previousValues);
     }
   }
 
   /** Commits the cell's declarations and formats its last value. */
-  #finish(compiled: CompiledCell, before: Exports): Outcome {
+  #finish(compiled: CompiledCell, previousValues: Exports): Outcome {
     const { resultName, declarations } = compiled;
     try {
       const value = resultName === undefined ? undefined : this.#exports[resultName];
-      // Not deleted: a property that comes and goes makes every access to this object slow.
+      // The property is not deleted, because deleting properties makes V8 slow down every access to the object.
       if (resultName !== undefined) this.#exports[resultName] = undefined;
-      const shown =
-        value === undefined || value === null ? undefined : this.#options.guard.user(() => this.#show(value));
+      const displayValue =
+        value === undefined || value === null ? undefined : this.#options.guard.user(() => this.#formatValue(value));
       this.declarations = declarations;
-      return { kind: "done", value: shown };
+      return { kind: "done", value: displayValue };
     } catch (error) {
-      return this.#fail(error, before);
+      return this.#fail(error, previousValues);
     }
   }
 
   /** Restores the previous values of the names that a failed cell declares. */
-  #fail(error: unknown, before: Exports): Outcome {
-    Object.assign(this.#exports, before);
+  #fail(error: unknown, previousValues: Exports): Outcome {
+    Object.assign(this.#exports, previousValues);
     return this.failed(error);
   }
 
-  #values(names: readonly string[]): Exports {
+  #currentValues(names: readonly string[]): Exports {
     return Object.fromEntries(names.map((name) => [name, this.#exports[name]]));
   }
 
-  #show(value: unknown): ShownValue {
-    const bundle = mimeBundle(value);
+  #formatValue(value: unknown): ShownValue {
+    const bundle = mimeBundleOf(value);
     if (bundle !== undefined) return bundle;
-    // As stock tslab shows it, so that a notebook reads the same under both.
+    // Unmodified tslab formats values in the same way, so a notebook reads the same under both kernels.
     const text = typeof value === "string" ? value : inspect(value);
-    return { data: { "text/plain": this.#bounded(text) }, metadata: {} };
+    return { data: { "text/plain": this.#truncate(text) }, metadata: {} };
   }
 
-  #bounded(text: string): string {
-    const kept = cut(text, this.#options.textBytesMax);
-    if (kept.length === text.length) return text;
-    return `${kept}\n[This value's text is ${megabytes(byteLength(text))} long; the rest is left out.]`;
+  #truncate(text: string): string {
+    const prefix = cut(text, this.#options.textBytesMax);
+    if (prefix.length === text.length) return text;
+    return `${prefix}\n[This value's text is ${megabytes(byteLength(text))} long; the rest is left out.]`;
   }
 }
 
-function asFunction(output: string, isAsync: boolean): string {
-  // The first line is ours, so the cell's own begin at the second.
+function wrapInFunction(output: string, isAsync: boolean): string {
+  // The wrapper takes exactly one line, so the cell's code begins on line 2.
   return `"use strict"; (${isAsync ? "async " : ""}function ${cellFunction}(exports, require, __code) {\n${output}\n})`;
 }
 
 /** The result of a value's `toMimeBundle()`, which may include metadata. Undefined if it has no such method. */
-function mimeBundle(value: unknown): ShownValue | undefined {
+function mimeBundleOf(value: unknown): ShownValue | undefined {
   if ((typeof value !== "object" && typeof value !== "function") || value === null) return undefined;
   const { toMimeBundle } = value as { readonly toMimeBundle?: unknown };
   if (typeof toMimeBundle !== "function") return undefined;

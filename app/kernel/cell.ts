@@ -13,14 +13,14 @@ export interface CellOptions {
   readonly silent: boolean;
   /** The limit on printed output. */
   readonly printedBytesMax: number;
-  /** The current values of the cell's controls. */
+  /** The current values of the cell's controls (sliders and choices). */
   readonly held: ControlRequest["held"];
   readonly publish: (parent: Header, type: string, content: { readonly [field: string]: unknown }) => void;
   readonly print: (parent: Header, name: "stdout" | "stderr", text: string) => void;
 }
 
 /** The limit on display data (charts, diagrams, their updates), as a multiple of the limit on printed output. */
-const displayFactor = 50;
+const displayLimitFactor = 50;
 
 export class Cell {
   readonly parent: Header;
@@ -67,7 +67,7 @@ export class Cell {
     if (!this.#stopped) this.printed.write(name, chunk);
   }
 
-  /** Publishes something other than printed text, after what was printed before it. */
+  /** Flushes the printed text, then publishes a message, so that outputs stay in order. */
   publish(type: string, content: { readonly [field: string]: unknown }): void {
     this.printed.flush();
     this.#publish(type, content);
@@ -78,16 +78,16 @@ export class Cell {
     if (!this.#stopped) this.publish("clear_output", { wait: false });
   }
 
-  display(content: DisplayContent, update: boolean): void {
+  display(content: DisplayContent, isUpdate: boolean): void {
     if (this.#stopped) return;
-    const max = this.#options.printedBytesMax * displayFactor;
-    const before = this.#displayedBytes;
+    const maxBytes = this.#options.printedBytesMax * displayLimitFactor;
+    const previousBytes = this.#displayedBytes;
     this.#displayedBytes += byteLength(JSON.stringify(content.data));
-    if (this.#displayedBytes <= max) {
+    if (this.#displayedBytes <= maxBytes) {
       const { data, metadata = {}, transient = {} } = content;
-      this.publish(update ? "update_display_data" : "display_data", { data, metadata, transient });
-    } else if (before <= max) {
-      const text = `This cell displayed more than ${megabytes(max)}; the rest is left out (${outputVariable} raises the bound).\n`;
+      this.publish(isUpdate ? "update_display_data" : "display_data", { data, metadata, transient });
+    } else if (previousBytes <= maxBytes) {
+      const text = `This cell displayed more than ${megabytes(maxBytes)}; the rest is left out (${outputVariable} raises the bound).\n`;
       this.publish("stream", { name: "stderr", text });
     }
   }

@@ -8,13 +8,13 @@ import { BadMessage, createMessage, decodeMessage, encodeMessage } from "./messa
 import type { Channel, Message, NewMessage } from "./messages";
 
 interface ChannelEvents {
-  /** A message with a valid signature has come. */
+  /** Emitted for each message with a valid signature. */
   message: [channel: Channel, message: Message];
   /** A message was dropped, because it could not be read or its signature was wrong. */
   bad: [channel: Channel, reason: BadMessage];
 }
 
-/** How soon a socket tries again while the kernel does not listen yet. */
+/** The interval between connection attempts while the kernel is not listening yet. */
 const reconnectMs = 10;
 
 export class KernelChannels extends EventEmitter<ChannelEvents> {
@@ -23,20 +23,21 @@ export class KernelChannels extends EventEmitter<ChannelEvents> {
   readonly #connection: Connection;
   readonly #dealers: { readonly shell: Dealer; readonly control: Dealer; readonly stdin: Dealer };
   readonly #iopub: Subscriber;
-  readonly #queues = new Map<Dealer, Promise<void>>();
+  readonly #lastSends = new Map<Dealer, Promise<void>>();
   #closed = false;
 
-  /** Connects at once; what is sent before the kernel listens waits for it. */
+  /** Starts connecting. Messages that are sent before the kernel listens are queued. */
   constructor(connection: Connection, session: string = randomUUID()) {
     super();
     this.session = session;
     this.#connection = connection;
     const encryption = clientEncryption(connection);
-    const dealer = () => new Dealer({ routingId: session, linger: 0, reconnectInterval: reconnectMs, ...encryption });
-    this.#dealers = { shell: dealer(), control: dealer(), stdin: dealer() };
-    // No limit: a message that is dropped here would be an output that the reader never sees.
-    const waiting = { linger: 0, reconnectInterval: reconnectMs, receiveHighWaterMark: 0 };
-    this.#iopub = new Subscriber({ ...waiting, ...encryption });
+    const createDealer = () =>
+      new Dealer({ routingId: session, linger: 0, reconnectInterval: reconnectMs, ...encryption });
+    this.#dealers = { shell: createDealer(), control: createDealer(), stdin: createDealer() };
+    // The receive queue is unlimited, because a dropped message would be an output that the reader never sees.
+    const subscriberOptions = { linger: 0, reconnectInterval: reconnectMs, receiveHighWaterMark: 0 };
+    this.#iopub = new Subscriber({ ...subscriberOptions, ...encryption });
     this.#iopub.subscribe();
     for (const channel of ["shell", "control", "stdin"] as const) {
       this.#dealers[channel].connect(endpoint(connection, channel));
@@ -68,16 +69,16 @@ export class KernelChannels extends EventEmitter<ChannelEvents> {
     return message;
   }
 
-  /** Sends a message as it is, such as one that a browser made; in the order of the calls. */
+  /** Sends an existing message unchanged, such as one from a browser. Each channel sends in the order of the calls. */
   send(channel: "shell" | "control" | "stdin", message: Message): void {
     if (this.#closed) throw new Error("the kernel's channels are closed");
     const socket = this.#dealers[channel];
     const frames = encodeMessage(message, this.#connection.key);
-    const before = this.#queues.get(socket) ?? Promise.resolve();
-    const sent = before.then(() => (this.#closed ? undefined : socket.send(frames as Buffer[])));
-    // A send fails only when the socket was closed under it; then nobody waits for an answer any more.
+    const previousSend = this.#lastSends.get(socket) ?? Promise.resolve();
+    const sent = previousSend.then(() => (this.#closed ? undefined : socket.send(frames as Buffer[])));
+    // A send fails only if the socket was closed meanwhile, and then no caller is waiting for a reply.
     const settled = sent.catch(() => undefined);
-    this.#queues.set(socket, settled);
+    this.#lastSends.set(socket, settled);
   }
 
   /** Pings the heartbeat socket. @returns true if it replied within `timeoutMs` */

@@ -16,18 +16,18 @@ export type { Ending, KernelKind } from "./process";
 export type { MimeBundle, NotebookOutput } from "./outputs";
 
 export interface StartOptions {
-  /** Default `course`. */
+  /** The kernel to start: the course's own (`course`, the default) or unmodified tslab (`stock`). */
   readonly kernel?: KernelKind;
   /** The folder from which cells import and in which they run. Default: the course's root. */
   readonly cwd?: string;
-  /** Added to this process's environment. */
+  /** Environment variables for the kernel, in addition to this process's. */
   readonly env?: { readonly [name: string]: string };
   /** How long the kernel may take to answer for the first time. Default 60,000. */
   readonly timeoutMs?: number;
 }
 
 export interface ExecuteOptions {
-  /** Called with each output as it comes: of a stream, the new text only; of an updated display, its new state. */
+  /** Called with each output on arrival. For a stream it gets only the new text; for a display, the latest state. */
   readonly onOutput?: (output: NotebookOutput) => void;
   /** Called with each output that comes after the cell has ended. */
   readonly onLate?: (output: NotebookOutput) => void;
@@ -42,11 +42,11 @@ export interface ExecuteOptions {
 export interface ExecuteResult {
   /** `aborted`: the cell did not run, because an earlier cell with `stopOnError` failed. */
   readonly status: "ok" | "error" | "aborted";
-  /** As nbformat 4.5 stores them; a failed cell's last output is of the kind `error`. */
+  /** The outputs in nbformat 4.5. A failed cell's last output has the type `error`. */
   readonly outputs: readonly NotebookOutput[];
   /** Null when the cell did not run. */
   readonly executionCount: number | null;
-  /** From the request to the reply and the last output. */
+  /** The time from the request until the reply and the last output have arrived. */
   readonly milliseconds: number;
 }
 
@@ -60,16 +60,16 @@ export interface Completion {
 interface ClientEvents {
   /** The kernel's process has ended without being asked to. */
   died: [ending: Ending];
-  /** A cell put something out after its request had been answered, such as an error in a timer. */
+  /** A cell produced output after its request had been answered, such as an error in a timer. */
   late: [output: NotebookOutput];
 }
 
-const bootAttempts = 5;
+const maxBootAttempts = 5;
 /** How long stock tslab skips cells after an error. */
-const stockSkipsMs = 200;
+const stockAbortWindowMs = 200;
 
 /** A cell that waits, for at most a second, until no timer is pending. Its own timers are unref'd and do not count. */
-const untilQuiet = `await new Promise<void>((done) => {
+const waitForTimersCode = `await new Promise<void>((done) => {
   const end = Date.now() + 1000;
   const isPending = () => process.getActiveResourcesInfo().includes("Timeout");
   const look = (): void => (isPending() && Date.now() < end ? void setTimeout(look, 10).unref() : done());
@@ -86,12 +86,12 @@ export class KernelClient extends EventEmitter<ClientEvents> {
 
   readonly #options: Required<Omit<StartOptions, "env">> & Pick<StartOptions, "env">;
   #kernel: RunningKernel | undefined;
-  #ending: Ending | undefined;
-  #leaving = false;
+  #exitStatus: Ending | undefined;
+  #isShuttingDown = false;
   /** Pending requests, by message id. */
-  readonly #waiting = new Map<string, Waiting>();
+  readonly #pendingRequests = new Map<string, PendingRequest>();
   /** Listeners for output that arrives after the reply, by the request's message id. */
-  readonly #late = new Map<string, (output: NotebookOutput) => void>();
+  readonly #lateOutputListeners = new Map<string, (output: NotebookOutput) => void>();
 
   private constructor(options: StartOptions) {
     super();
@@ -114,63 +114,66 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     return this.#kernel;
   }
 
-  /** Between choosing a port and listening on it, another program may take it; then others are tried. */
+  /** Starts the kernel, and retries with new ports if another program took one before the kernel could bind it. */
   async #bootOnFreePorts(): Promise<void> {
     for (let attempt = 1; ; attempt += 1) {
       try {
         return await this.#boot();
       } catch (error) {
-        const taken = error instanceof KernelDied && error.ending.lastWords.includes("Address already in use");
-        if (!taken || attempt === bootAttempts) throw error;
+        const isPortTaken = error instanceof KernelDied && error.ending.lastWords.includes("Address already in use");
+        if (!isPortTaken || attempt === maxBootAttempts) throw error;
       }
     }
   }
 
   async #boot(): Promise<void> {
     const { kernel, cwd, env, timeoutMs } = this.#options;
-    const started = await RunningKernel.start(
+    const runningKernel = await RunningKernel.start(
       { kernel, root: cwd, warmUp: false, ...(env === undefined ? {} : { env }) },
       timeoutMs,
     );
-    await started.ready;
-    this.#kernel = started;
-    this.#ending = undefined;
-    this.#leaving = false;
-    started.on("message", (channel, message) => this.#receive(channel, message));
-    void started.ended.then((ending) => this.#end(ending));
+    await runningKernel.ready;
+    this.#kernel = runningKernel;
+    this.#exitStatus = undefined;
+    this.#isShuttingDown = false;
+    runningKernel.on("message", (channel, message) => this.#receive(channel, message));
+    void runningKernel.ended.then((exitStatus) => this.#onExit(exitStatus));
   }
 
   #receive(channel: string, message: Message): void {
     const id = message.parent_header.msg_id;
-    const waiting = id === undefined ? undefined : this.#waiting.get(id);
-    if (waiting !== undefined) return waiting.take(channel, message);
-    const late = channel === "iopub" ? outputOf(message) : undefined;
-    if (late === undefined) return;
-    this.#late.get(id ?? "")?.(late);
-    this.emit("late", late);
+    const request = id === undefined ? undefined : this.#pendingRequests.get(id);
+    if (request !== undefined) return request.take(channel, message);
+    const lateOutput = channel === "iopub" ? outputOf(message) : undefined;
+    if (lateOutput === undefined) return;
+    this.#lateOutputListeners.get(id ?? "")?.(lateOutput);
+    this.emit("late", lateOutput);
   }
 
-  #end(ending: Ending): void {
-    this.#ending = ending;
-    const waiting = [...this.#waiting.values()];
-    this.#waiting.clear();
-    for (const one of waiting) one.died(ending);
-    if (!this.#leaving) this.emit("died", ending);
+  #onExit(exitStatus: Ending): void {
+    this.#exitStatus = exitStatus;
+    const requests = [...this.#pendingRequests.values()];
+    this.#pendingRequests.clear();
+    for (const request of requests) request.died(exitStatus);
+    if (!this.#isShuttingDown) this.emit("died", exitStatus);
   }
 
-  /** Sends a request and waits for its reply and for the end of what it publishes. */
-  #ask(channel: "shell" | "control", type: string, content: Message["content"], more: Asking = {}) {
-    if (this.#ending !== undefined) return Promise.reject(new KernelDied(this.#ending));
-    const { taker, onLate, metadata = {} } = more;
+  /** Sends a request, and waits for its reply and all its outputs. */
+  #request(channel: "shell" | "control", type: string, content: Message["content"], options: RequestOptions = {}) {
+    if (this.#exitStatus !== undefined) return Promise.reject(new KernelDied(this.#exitStatus));
+    const { taker: onMessage, onLate, metadata = {} } = options;
     return new Promise<Message>((resolve, reject) => {
       const request = this.channels.request(channel, { type, content, metadata });
       const id = request.header.msg_id;
-      const done = (reply: Message) => {
-        this.#waiting.delete(id);
-        if (onLate !== undefined) this.#late.set(id, onLate);
+      const onDone = (reply: Message) => {
+        this.#pendingRequests.delete(id);
+        if (onLate !== undefined) this.#lateOutputListeners.set(id, onLate);
         resolve(reply);
       };
-      this.#waiting.set(id, new Waiting(done, (ending) => reject(new KernelDied(ending)), taker));
+      this.#pendingRequests.set(
+        id,
+        new PendingRequest(onDone, (exitStatus) => reject(new KernelDied(exitStatus)), onMessage),
+      );
     });
   }
 
@@ -179,61 +182,70 @@ export class KernelClient extends EventEmitter<ClientEvents> {
    */
   async execute(code: string, options: ExecuteOptions = {}): Promise<ExecuteResult> {
     const { onOutput, onLate, timeoutMs, stopOnError = false, metadata = {} } = options;
-    const started = performance.now();
+    const startTime = performance.now();
     const collector = new OutputCollector();
-    const taker = (message: Message) => {
+    const onMessage = (message: Message) => {
       const output = collector.add(message);
       if (output !== undefined) onOutput?.(output);
     };
     const content = { code, silent: false, store_history: true, allow_stdin: false, stop_on_error: stopOnError };
-    const limit = timeoutMs === undefined ? undefined : this.#limit(timeoutMs);
-    const since = () => performance.now() - started;
+    const timeout = timeoutMs === undefined ? undefined : this.#startTimeout(timeoutMs);
+    const elapsedMs = () => performance.now() - startTime;
     try {
-      const reply = await this.#executeRequest({ ...content, user_expressions: {} }, { taker, onLate, metadata });
-      return resultOf(reply, collector.outputs, since(), limit?.passed() === true ? timeoutMs : undefined);
+      const reply = await this.#executeRequest(
+        { ...content, user_expressions: {} },
+        { taker: onMessage, onLate, metadata },
+      );
+      return resultOf(reply, collector.outputs, elapsedMs(), timeout?.passed() === true ? timeoutMs : undefined);
     } catch (error) {
       if (!(error instanceof KernelDied)) throw error;
       const outputs = [...collector.outputs, errorOutput(error.name, describeEnding(error.ending, code))];
-      return { status: "error", outputs, executionCount: null, milliseconds: since() };
+      return { status: "error", outputs, executionCount: null, milliseconds: elapsedMs() };
     } finally {
-      limit?.cancel();
+      timeout?.cancel();
     }
   }
 
   /** Retries a skipped request: stock tslab skips all requests for 200 ms after an error. */
-  async #executeRequest(content: Message["content"], more: Asking): Promise<Message> {
+  async #executeRequest(content: Message["content"], options: RequestOptions): Promise<Message> {
     for (;;) {
-      const reply = await this.#ask("shell", "execute_request", content, more);
+      const reply = await this.#request("shell", "execute_request", content, options);
       if (reply.content["status"] !== "abort") return reply;
-      await sleep(stockSkipsMs);
+      await sleep(stockAbortWindowMs);
     }
   }
 
   /** Waits at most a second for the cells' pending timers, so that their output can be reported. */
   async settle(): Promise<void> {
-    const content = { code: untilQuiet, silent: true, store_history: false, allow_stdin: false, stop_on_error: false };
-    await this.#ask("shell", "execute_request", content).catch(() => undefined);
+    const content = {
+      code: waitForTimersCode,
+      silent: true,
+      store_history: false,
+      allow_stdin: false,
+      stop_on_error: false,
+    };
+    await this.#request("shell", "execute_request", content).catch(() => undefined);
   }
 
-  /** Interrupts after the time has passed; a kernel that does not obey for another five seconds is ended. */
-  #limit(timeoutMs: number): { passed(): boolean; cancel(): void } {
-    let passed = false;
-    let patience: NodeJS.Timeout | undefined;
+  /** Interrupts the cell after `timeoutMs`, and kills the kernel if the cell is still running five seconds later. */
+  #startTimeout(timeoutMs: number): { passed(): boolean; cancel(): void } {
+    let hasExpired = false;
+    let killTimer: NodeJS.Timeout | undefined;
     const timer = setTimeout(() => {
-      passed = true;
+      hasExpired = true;
       this.interrupt().catch(() => undefined);
-      patience = setTimeout(() => this.#kernel?.kill(), 5000);
+      killTimer = setTimeout(() => this.#kernel?.kill(), 5000);
     }, timeoutMs);
     const cancel = () => {
       clearTimeout(timer);
-      clearTimeout(patience);
+      clearTimeout(killTimer);
     };
-    return { passed: () => passed, cancel };
+    return { passed: () => hasExpired, cancel };
   }
 
   /** Completions at the cursor. `cursor` counts Unicode characters. */
   async complete(code: string, cursor: number): Promise<Completion> {
-    const { content } = await this.#ask("shell", "complete_request", { code, cursor_pos: cursor });
+    const { content } = await this.#request("shell", "complete_request", { code, cursor_pos: cursor });
     const { matches, cursor_start: start, cursor_end: end } = content;
     return { matches: matches as string[], start: start as number, end: end as number };
   }
@@ -241,14 +253,14 @@ export class KernelClient extends EventEmitter<ClientEvents> {
   /** The type and documentation of the name at the cursor, if any. `cursor` counts Unicode characters. */
   async inspect(code: string, cursor: number): Promise<MimeBundle | undefined> {
     const request = { code, cursor_pos: cursor, detail_level: 0 };
-    const { content } = await this.#ask("shell", "inspect_request", request);
+    const { content } = await this.#request("shell", "inspect_request", request);
     return content["found"] === true ? (content["data"] as MimeBundle) : undefined;
   }
 
   /** Interrupts the running cell, which then fails with an error; does nothing when none runs. */
   async interrupt(): Promise<void> {
     if (this.#options.kernel === "stock") this.#kernel?.signal();
-    else await this.#ask("control", "interrupt_request", {});
+    else await this.#request("control", "interrupt_request", {});
   }
 
   /** Ends the kernel and starts a new one; all variables are lost. Running cells end with KernelDied. */
@@ -257,41 +269,45 @@ export class KernelClient extends EventEmitter<ClientEvents> {
     await this.#bootOnFreePorts();
   }
 
-  /** Asks the kernel to end, and ends it together with all that its cells started when it has not within 2 s. */
+  /** Requests a shutdown. Kills the kernel and its child processes if it has not exited within 2 s. */
   async shutdown(): Promise<void> {
-    this.#leaving = true;
+    this.#isShuttingDown = true;
     await this.#kernel?.stop(2000);
   }
 }
 
-type OutputTaker = (message: Message) => void;
+type MessageListener = (message: Message) => void;
 
 /** A request's metadata and output listeners. */
-interface Asking {
-  readonly taker?: OutputTaker;
+interface RequestOptions {
+  readonly taker?: MessageListener;
   readonly onLate?: ExecuteOptions["onLate"];
   readonly metadata?: Message["metadata"];
 }
 
-/** One request that is under way: done when its reply and the kernel's `idle` for it have both come. */
-class Waiting {
-  readonly #done: (reply: Message) => void;
-  readonly #taker: OutputTaker | undefined;
-  readonly died: (ending: Ending) => void;
+/** A request in flight. It is complete once both its reply and the kernel's `idle` status have arrived. */
+class PendingRequest {
+  readonly #onDone: (reply: Message) => void;
+  readonly #onMessage: MessageListener | undefined;
+  readonly died: (exitStatus: Ending) => void;
   #reply: Message | undefined;
   #idle = false;
 
-  constructor(done: (reply: Message) => void, died: (ending: Ending) => void, taker: OutputTaker | undefined) {
-    this.#done = done;
-    this.died = died;
-    this.#taker = taker;
+  constructor(
+    onDone: (reply: Message) => void,
+    onKernelExit: (exitStatus: Ending) => void,
+    onMessage: MessageListener | undefined,
+  ) {
+    this.#onDone = onDone;
+    this.died = onKernelExit;
+    this.#onMessage = onMessage;
   }
 
   take(channel: string, message: Message): void {
     if (channel === "shell" || channel === "control") this.#reply = message;
-    else if (message.header.msg_type !== "status") this.#taker?.(message);
+    else if (message.header.msg_type !== "status") this.#onMessage?.(message);
     else if (message.content["execution_state"] === "idle") this.#idle = true;
-    if (this.#reply !== undefined && this.#idle) this.#done(this.#reply);
+    if (this.#reply !== undefined && this.#idle) this.#onDone(this.#reply);
   }
 }
 
@@ -305,17 +321,17 @@ function resultOf(
   milliseconds: number,
   timedOutMs: number | undefined,
 ): ExecuteResult {
-  const { status: said, execution_count: count } = reply.content;
+  const { status: replyStatus, execution_count: count } = reply.content;
   // Stock tslab sends an `error` reply without an `error` output.
-  const status = said === "ok" ? "ok" : said === "error" ? "error" : "aborted";
+  const status = replyStatus === "ok" ? "ok" : replyStatus === "error" ? "error" : "aborted";
   const executionCount = typeof count === "number" && status !== "aborted" ? count : null;
   if (status !== "error") return { status, outputs, executionCount, milliseconds };
-  const rest = outputs.filter((output) => output.output_type !== "error");
+  const nonErrors = outputs.filter((output) => output.output_type !== "error");
   if (timedOutMs !== undefined) {
     const error = errorOutput("TimeoutError", `the cell ran longer than ${timedOutMs} ms and was interrupted`);
-    return { status, outputs: [...rest, error], executionCount, milliseconds };
+    return { status, outputs: [...nonErrors, error], executionCount, milliseconds };
   }
-  if (rest.length < outputs.length) return { status, outputs, executionCount, milliseconds };
+  if (nonErrors.length < outputs.length) return { status, outputs, executionCount, milliseconds };
   const error = errorOutput("Error", "the kernel reported a failure; its text is in the stderr stream above");
   return { status, outputs: [...outputs, error], executionCount, milliseconds };
 }

@@ -1,4 +1,4 @@
-/** Shell commands in a cell, such as `! npm install ms`. */
+/** Recognises cells that consist of shell commands, such as `! npm install ms`. */
 
 /** The commands of a cell in which every line begins with `!`; undefined for every other cell. */
 export function commandsIn(code: string): readonly string[] | undefined {

@@ -1,7 +1,4 @@
-/**
- * The compiler as the kernel's main thread sees it: the cache of compiled cells, and blocking calls to
- * compiler-thread.ts.
- */
+/** The main thread's interface to the compiler: tries the disk cache, then makes a blocking call to its thread. */
 import { receiveMessageOnPort } from "node:worker_threads";
 import type { MessagePort } from "node:worker_threads";
 import { attempt, cacheFolder, CellCache } from "./cell-cache";
@@ -16,15 +13,15 @@ export class CompilerClient {
   readonly #inputs = attempt(readCompilerInputs);
   readonly #cache = new CellCache(this.#inputs && cacheFolder(), this.#inputs?.fingerprint ?? "");
 
-  constructor(port: MessagePort, shared: SharedArrayBuffer) {
+  constructor(port: MessagePort, sharedMemory: SharedArrayBuffer) {
     this.#port = port;
-    this.#flags = new Int32Array(shared);
+    this.#flags = new Int32Array(sharedMemory);
   }
 
-  /** As `Compiler.prepare`. A cached cell does not wait for the compiler. */
-  prepare(code: string, declarations: string, repeats: boolean): PreparedCell {
+  /** Compiles a cell with `Compiler.prepare`, unless it is in the cache. */
+  prepare(code: string, declarations: string, isRerun: boolean): PreparedCell {
     return this.#cache.prepare(code, declarations, () => {
-      const { cell, isCacheable } = this.call("prepare", code, declarations, repeats);
+      const { cell, isCacheable } = this.call("prepare", code, declarations, isRerun);
       return { cell, isCacheable: isCacheable && this.#inputs?.isUnchanged() === true };
     });
   }

@@ -1,4 +1,4 @@
-/** What a compiled cell depends on besides its code and the earlier declarations: this decides what may be cached. */
+/** For the cell cache: hashes the files that every compiled cell depends on, and detects imports of other files. */
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { join } from "node:path";
@@ -7,20 +7,20 @@ import { courseRoot, libraryFolder } from "../course/paths";
 import { attempt, hashOf } from "./cell-cache";
 import type { TypeScript } from "./overrides";
 
-/** The built program of the compiler's thread. It names its chunks by their hashes, so its text stands for them too. */
+/** The bundle that the compiler's thread runs. It imports its chunks by content hash, so hashing it covers them too. */
 export const compilerThreadPath = (): string => join(courseRoot(), "app/dist/kernel/compiler-thread.js");
 
 export interface CompilerInputs {
   /** A hash of the compiler and the library's declarations. It is the same for every copy of the course. */
   readonly fingerprint: string;
-  /** False once a build has touched one of those files: the compiler may then have read other types. */
+  /** False once a build has modified a hashed file, since the compiler may then have read different types. */
   isUnchanged(): boolean;
 }
 
 export function readCompilerInputs(): CompilerInputs {
   const library = libraryFolder();
-  const built = readdirSync(join(library, "dist"), { recursive: true, encoding: "utf8" });
-  const declarations = built.filter((name) => name.endsWith(".d.ts")).toSorted();
+  const builtFiles = readdirSync(join(library, "dist"), { recursive: true, encoding: "utf8" });
+  const declarations = builtFiles.filter((name) => name.endsWith(".d.ts")).toSorted();
   const { resolve } = createRequire(import.meta.url);
   const tslab = resolve("tslab/package.json");
   const paths = [
@@ -32,19 +32,20 @@ export function readCompilerInputs(): CompilerInputs {
     ...declarations.map((name) => join(library, "dist", name)),
   ];
   const timestamps = (): string => paths.map((path) => statSync(path).mtimeMs).join();
-  const before = timestamps();
+  const initialTimestamps = timestamps();
   return {
     fingerprint: hashOf([process.platform, ...declarations, ...paths.map((path) => readFileSync(path))]),
-    isUnchanged: () => attempt(timestamps) === before,
+    isUnchanged: () => attempt(timestamps) === initialTimestamps,
   };
 }
 
-/** These internal files of the library use the compiler's own types, which only some notebooks' folders can resolve. */
-const needsPackage = /^distlab\/dist\/(?:lines\/counters|grade\/compiler)/;
+/** Matches library files that import TypeScript's own types. Whether those resolve depends on the notebook's folder. */
+const typescriptImporterPattern = /^distlab\/dist\/(?:lines\/counters|grade\/compiler)/;
 
 const isInFingerprint = (module: string): boolean =>
   isBuiltin(module) ||
-  (!needsPackage.test(module) && /^(?:tslab|distlab(?:\/core|\/protocols|\/dist(?:\/[\w-]+)*)?)$/.test(module));
+  (!typescriptImporterPattern.test(module) &&
+    /^(?:tslab|distlab(?:\/core|\/protocols|\/dist(?:\/[\w-]+)*)?)$/.test(module));
 
 /** Whether code or declarations refer to a file or a package that the fingerprint does not cover. */
 export function importsOtherFiles(typescript: TypeScript, text: string): boolean {
@@ -57,7 +58,7 @@ export function importsOtherFiles(typescript: TypeScript, text: string): boolean
     return isImport ? node.arguments[0] : undefined;
   };
   const file = typescript.createSourceFile("cell.ts", `${text}\nexport {};`, typescript.ScriptTarget.Latest);
-  // Without recursion, because an expression may be nested very deeply.
+  // The traversal is iterative, because a deeply nested expression would overflow the stack.
   const nodes: ts.Node[] = [file];
   for (const node of nodes) {
     const name = moduleName(node);

@@ -1,5 +1,5 @@
 /**
- * What we change in the compiler that tslab drives: strict checks, source maps, its timers and its watchers.
+ * Customises the TypeScript compiler that tslab uses: strict checks, source maps, timers and file watchers.
  *
  * tslab has no options for these; it builds its compiler in one call of `createWatchCompilerHost` and its CommonJS in
  * one call of `transpileModule`, and sees files through `sys`. These three are replaced.
@@ -12,14 +12,14 @@ import { leanPrograms } from "./programs";
 import { spellOutShorthands } from "./shorthand";
 import type { CompilerParts, Overrides, TypeScript } from "./tslab";
 
-const inlineMap = /\n?\/\/# sourceMappingURL=data:application\/json;(?:charset=utf-8;)?base64,([\w+/=]+)\s*$/i;
+const inlineMapPattern = /\n?\/\/# sourceMappingURL=data:application\/json;(?:charset=utf-8;)?base64,([\w+/=]+)\s*$/i;
 
 /**
- * `Object.defineProperty(exports, "name", { enumerable: true, get: function () { return value; } })`, which TypeScript
- * emits for a re-exported import, as the assignment `exports.name = value`. tslab does the same at run time with a
- * proxy, through which every use of a cell's variable then goes; with assignments a plain object does.
+ * Rewrites `Object.defineProperty(exports, "name", { get: function () { return value; } })`, which TypeScript emits for
+ * a re-exported import, to `exports.name = value`. Returns undefined for other statements. This lets `exports` be a
+ * plain object, whereas tslab wraps it in a proxy that every use of a cell's variable must go through.
  */
-function assignmentOf(typescript: TypeScript, statement: ts.Statement): ts.Statement | undefined {
+function reexportToAssignment(typescript: TypeScript, statement: ts.Statement): ts.Statement | undefined {
   if (!typescript.isExpressionStatement(statement)) return undefined;
   const call = statement.expression;
   if (!typescript.isCallExpression(call) || call.arguments.length !== 3) return undefined;
@@ -29,24 +29,29 @@ function assignmentOf(typescript: TypeScript, statement: ts.Statement): ts.State
   if (!typescript.isIdentifier(target!) || target.text !== "exports") return undefined;
   if (!typescript.isStringLiteral(name!) || !typescript.isObjectLiteralExpression(descriptor!)) return undefined;
   if (name.text === "__esModule") return typescript.factory.createEmptyStatement();
-  const getter = descriptor.properties.find((property) => property.name !== undefined && isGet(typescript, property));
-  const value = getter === undefined ? undefined : returned(typescript, getter);
+  const getter = descriptor.properties.find(
+    (property) => property.name !== undefined && isGetProperty(typescript, property),
+  );
+  const value = getter === undefined ? undefined : returnedExpressionOf(typescript, getter);
   if (value === undefined) return undefined;
   const { factory } = typescript;
   const left = factory.createPropertyAccessExpression(factory.createIdentifier("exports"), name.text);
   return factory.createExpressionStatement(factory.createAssignment(left, value));
 }
 
-function isGet(typescript: TypeScript, property: ts.ObjectLiteralElementLike): property is ts.PropertyAssignment {
+function isGetProperty(
+  typescript: TypeScript,
+  property: ts.ObjectLiteralElementLike,
+): property is ts.PropertyAssignment {
   if (!typescript.isPropertyAssignment(property)) return false;
   return typescript.isIdentifier(property.name) && property.name.text === "get";
 }
 
-function returned(typescript: TypeScript, getter: ts.ObjectLiteralElementLike): ts.Expression | undefined {
+function returnedExpressionOf(typescript: TypeScript, getter: ts.ObjectLiteralElementLike): ts.Expression | undefined {
   if (!typescript.isPropertyAssignment(getter) || !typescript.isFunctionExpression(getter.initializer))
     return undefined;
-  const only = getter.initializer.body.statements[0];
-  return only !== undefined && typescript.isReturnStatement(only) ? only.expression : undefined;
+  const statement = getter.initializer.body.statements[0];
+  return statement !== undefined && typescript.isReturnStatement(statement) ? statement.expression : undefined;
 }
 
 /** The names in a module's `export { … }`. */
@@ -60,144 +65,151 @@ function exportedNames(typescript: TypeScript, file: ts.SourceFile): string[] {
   return names;
 }
 
-/** A timer of the compiler that tslab must not see. */
+/** A timer of the compiler that is hidden from tslab, and fired by `refresh` instead. */
 interface Timer {
   readonly callback: () => void;
 }
 
 /** Overrides the two compiler functions and `sys`, and records the source maps and exports of each transpilation. */
 export class CompilerOverrides implements Overrides {
-  readonly #emitted = new Map<string, Emitted>();
+  readonly #emitInfos = new Map<string, Emitted>();
   readonly #files = new PolledFiles();
-  readonly #others = new Set<Timer>();
-  #failure: Error | undefined;
+  readonly #queuedTimers = new Set<Timer>();
+  #rebuildError: Error | undefined;
 
   constructor(private readonly parts: CompilerParts) {}
 
   /** The source maps and exported names of emitted JavaScript. */
   emitted(output: string): Emitted | undefined {
-    return this.#emitted.get(output);
+    return this.#emitInfos.get(output);
   }
 
-  /** Forgets what has been emitted so far; to be called before each cell. */
+  /** Clears the recorded source maps and exports. Call it before each cell. */
   forget(): void {
-    this.#emitted.clear();
+    this.#emitInfos.clear();
   }
 
   /** Returns and clears the error of the last failed rebuild. */
   takeFailure(): Error | undefined {
-    const failure = this.#failure;
-    this.#failure = undefined;
+    const failure = this.#rebuildError;
+    this.#rebuildError = undefined;
     return failure;
   }
 
-  transpileModule(real: TypeScript, input: string, options: ts.TranspileOptions): ts.TranspileOutput {
-    const found = inlineMap.exec(input);
-    const code = found === null ? input : input.slice(0, found.index + 1);
-    const replace: ts.TransformerFactory<ts.SourceFile> = () => (file) => {
-      const statements = file.statements.map((statement) => assignmentOf(real, statement) ?? statement);
-      return real.factory.updateSourceFile(file, statements);
+  transpileModule(typescript: TypeScript, input: string, options: ts.TranspileOptions): ts.TranspileOutput {
+    const mapMatch = inlineMapPattern.exec(input);
+    const code = mapMatch === null ? input : input.slice(0, mapMatch.index + 1);
+    const rewriteReexports: ts.TransformerFactory<ts.SourceFile> = () => (file) => {
+      const statements = file.statements.map((statement) => reexportToAssignment(typescript, statement) ?? statement);
+      return typescript.factory.updateSourceFile(file, statements);
     };
     let exported: readonly string[] = [];
-    const note: ts.TransformerFactory<ts.SourceFile> = () => (file) => {
-      exported = exportedNames(real, file);
+    const recordExports: ts.TransformerFactory<ts.SourceFile> = () => (file) => {
+      exported = exportedNames(typescript, file);
       return file;
     };
     const compilerOptions = { ...options.compilerOptions, sourceMap: true };
-    const transformers = { before: [note], after: [replace] };
-    const result = real.transpileModule(code, { ...options, compilerOptions, transformers });
+    const transformers = { before: [recordExports], after: [rewriteReexports] };
+    const result = typescript.transpileModule(code, { ...options, compilerOptions, transformers });
     const outputText = result.outputText.replace(/\/\/# sourceMappingURL=\S+\s*$/, "");
-    this.#emitted.set(outputText, {
+    this.#emitInfos.set(outputText, {
       toModule: result.sourceMapText!,
-      toSource: found?.[1],
+      toSource: mapMatch?.[1],
       exported,
     });
     return { ...result, outputText };
   }
 
-  createWatchCompilerHost(real: TypeScript, args: unknown[]): unknown {
+  createWatchCompilerHost(typescript: TypeScript, args: unknown[]): unknown {
     const [rootFiles, options, system, , ...rest] = args as [string[], ts.CompilerOptions, ts.System, ...never[]];
-    this.#tame(system);
+    this.#patchTimers(system);
     // Cells are strict as the exercises are. `alwaysStrict` stays off, because it contradicts tslab's
     // `noImplicitUseStrict`; the kernel itself runs cells in strict mode.
     const strict = { ...options, strict: true, alwaysStrict: false, inlineSourceMap: true };
-    // A notebook in `notebooks/` also imports the files that lie there.
+    // Relative imports also resolve from `notebooks/`, where the chapters are.
     const root = system.getCurrentDirectory().replaceAll("\\", "/");
     const folders = { rootDirs: [root, besideChapters(root).replaceAll("\\", "/")] };
-    // Only Node's types are global: those of every other package below @types would only be read for nothing.
+    // Only Node's types are global, since loading every other package in @types would waste time.
     const types = { types: ["node"], typeRoots: [this.parts.nodeTypesFolder] };
-    const all = { ...strict, ...folders, ...types };
-    const host = real.createWatchCompilerHost(rootFiles, all, system, leanPrograms(real), ...rest);
-    spellOutShorthands(real, host);
+    const compilerOptions = { ...strict, ...folders, ...types };
+    const host = typescript.createWatchCompilerHost(
+      rootFiles,
+      compilerOptions,
+      system,
+      leanPrograms(typescript),
+      ...rest,
+    );
+    spellOutShorthands(typescript, host);
     return host;
   }
 
   /**
-   * tslab allows one pending timer, and keeps it for ever when its callback throws: "Unexpected pending rebuildTimer"
-   * is then the answer to every cell. Both causes are removed: the compiler's second kind of timer (a package.json has
-   * changed) waits in a list of its own, and a failed rebuild is remembered instead of thrown.
+   * Prevents tslab's error "Unexpected pending rebuildTimer", after which every cell fails. tslab allows only one
+   * pending timer, and never clears a timer whose callback throws. So timers other than the rebuild timer (such as for
+   * a changed package.json) are queued here, and a rebuild's error is stored instead of thrown.
    */
-  #tame(system: ts.System): void {
-    const { setTimeout: setOwn, clearTimeout: clearOwn } = system;
+  #patchTimers(system: ts.System): void {
+    const { setTimeout: tslabSetTimeout, clearTimeout: tslabClearTimeout } = system;
     system.setTimeout = (callback: () => void, milliseconds: number) => {
-      if (callback.name === "updateProgramWithWatchStatus") return setOwn!(() => this.#rebuild(callback), milliseconds);
+      if (callback.name === "updateProgramWithWatchStatus")
+        return tslabSetTimeout!(() => this.#rebuild(callback), milliseconds);
       const timer = { callback };
-      this.#others.add(timer);
+      this.#queuedTimers.add(timer);
       return timer;
     };
     system.clearTimeout = (timer: Timer) => {
-      if (!this.#others.delete(timer)) clearOwn!(timer);
+      if (!this.#queuedTimers.delete(timer)) tslabClearTimeout!(timer);
     };
   }
 
-  /** The system as tslab sees it: nothing is watched, and changed files are noticed by `refresh`. */
-  sys(real: TypeScript): ts.System {
-    // tslab sets this where the compiler would see it (its issue 82); through a copy it would not.
-    real.sys.useCaseSensitiveFileNames = true;
+  /** Creates the `ts.System` for tslab. It uses no file watchers: `refresh` polls for changes. */
+  sys(typescript: TypeScript): ts.System {
+    // tslab sets this flag itself (tslab issue 82), but on our copy of `sys`, which the compiler does not read.
+    typescript.sys.useCaseSensitiveFileNames = true;
     const watchDirectory = () => ({ close: () => undefined });
     const watchFile: ts.System["watchFile"] = (path, callback) => this.#files.watch(path, callback);
-    const system = Object.assign(Object.create(real.sys) as ts.System, { watchFile, watchDirectory });
-    showLibrary(system, this.parts.libraryFolder);
+    const system = Object.assign(Object.create(typescript.sys) as ts.System, { watchFile, watchDirectory });
+    mountLibrary(system, this.parts.libraryFolder);
     return system;
   }
 
   /** Notifies the compiler of changed files. Call it before each compiler request. */
   refresh(): void {
     this.#files.poll();
-    const waiting = [...this.#others];
-    this.#others.clear();
-    for (const { callback } of waiting) this.#rebuild(callback);
+    const timers = [...this.#queuedTimers];
+    this.#queuedTimers.clear();
+    for (const { callback } of timers) this.#rebuild(callback);
   }
 
   #rebuild(callback: () => void): void {
     try {
       callback();
     } catch (error) {
-      this.#failure = error instanceof Error ? error : new Error(String(error));
+      this.#rebuildError = error instanceof Error ? error : new Error(String(error));
     }
   }
 }
 
 /** The methods of `ts.System` that take a path. */
-const reading = ["fileExists", "directoryExists", "readFile", "readDirectory", "getDirectories"] as const;
+const pathMethods = ["fileExists", "directoryExists", "readFile", "readDirectory", "getDirectories"] as const;
 
 /**
- * Shows the compiler the library as if it were installed beside the notebook, whose folder may have no packages. The
- * package's name cannot be derived from its real path: pnpm, for one, keeps packages in folders of its own. tslab does
- * the same for its own types.
- * @param system what the compiler reads files through; it is changed
+ * Makes the library appear to the compiler at `node_modules/distlab` in the notebook's folder, which may have no
+ * packages. Its real path would not reveal the package's name, for example under pnpm. tslab does the same for its own
+ * types.
+ * @param system the compiler's file system, which is patched in place
  */
-function showLibrary(system: ts.System, libraryFolder: string): void {
-  const slashes = (path: string): string => path.replaceAll(sep, "/");
-  const shown = slashes(join(system.getCurrentDirectory(), "node_modules/distlab"));
-  const real = slashes(libraryFolder);
-  const isShown = (path: string): boolean => path === shown || path.startsWith(`${shown}/`);
-  for (const name of reading) {
+function mountLibrary(system: ts.System, libraryFolder: string): void {
+  const toForwardSlashes = (path: string): string => path.replaceAll(sep, "/");
+  const mountPoint = toForwardSlashes(join(system.getCurrentDirectory(), "node_modules/distlab"));
+  const realFolder = toForwardSlashes(libraryFolder);
+  const isMounted = (path: string): boolean => path === mountPoint || path.startsWith(`${mountPoint}/`);
+  for (const name of pathMethods) {
     const read = system[name] as (path: string, ...rest: unknown[]) => unknown;
     const forward = (path: string, ...rest: unknown[]): unknown =>
-      read(isShown(path) ? real + path.slice(shown.length) : path, ...rest);
+      read(isMounted(path) ? realFolder + path.slice(mountPoint.length) : path, ...rest);
     Reflect.set(system, name, forward);
   }
   const { realpath } = system;
-  system.realpath = (path) => (isShown(path) ? path : (realpath?.(path) ?? path));
+  system.realpath = (path) => (isMounted(path) ? path : (realpath?.(path) ?? path));
 }

@@ -15,21 +15,24 @@ type Content = { readonly [field: string]: unknown };
 
 const { root, cwd, port, shared, warmUp } = workerData as CompilerThreadOptions;
 const flags = new Int32Array(shared);
-// Imports start from the folder in which the kernel began, even if a cell has left it before the compiler loads.
+// Imports resolve from the kernel's initial folder, even if a cell calls `process.chdir` before the compiler loads.
 process.cwd = () => cwd;
 
-let loaded: Compiler | undefined;
-const compiler = (): Compiler => (loaded ??= new Compiler(root, installedParts()));
+let instance: Compiler | undefined;
+const compiler = (): Compiler => (instance ??= new Compiler(root, installedParts()));
 
+/** The operations that the main thread calls by name. `declarations` is the .d.ts text of the earlier cells. */
 const methods = {
-  prepare(code: string, declarations: string, repeats: boolean): Compilation {
-    const cell = compiler().prepare(code, declarations, repeats);
-    // An error message may contain the path of the notebook's folder.
+  prepare(code: string, declarations: string, isRerun: boolean): Compilation {
+    const cell = compiler().prepare(code, declarations, isRerun);
+    // Diagnostics are not cached, because they may contain the path of the notebook's folder.
     if (cell.kind !== "code") return { cell, isCacheable: false };
     const texts = [code, declarations, cell.declarations];
     return { cell, isCacheable: !texts.some((text) => importsOtherFiles(compiler().tslab.typescript, text)) };
   },
+  /** Returns the compiler's errors for a cell that is being edited. */
   objections: (draft: Draft, declarations: string) => compiler().objections(draft, declarations),
+  /** Returns the declarations with `names` removed. */
   without: (names: readonly string[], declarations: string) => compiler().without(names, declarations),
   complete: (declarations: string, content: Content) => completeReply(compiler(), declarations, content),
   inspect: (declarations: string, content: Content) => inspectReply(compiler(), declarations, content),

@@ -11,8 +11,8 @@ import { withoutExports } from "./exports";
 import { MissingFiles } from "./polled-files";
 import type { CodeMetadata, CompilerParts, ConvertResult, Converter, Diagnostic, Tslab } from "./tslab";
 
-/** A cell that is a file for other cells to import. */
-interface Module {
+/** A cell marked `@module`, which other cells import like a file. */
+interface ModuleCell {
   readonly code: string;
   readonly meta: CodeMetadata;
 }
@@ -29,44 +29,44 @@ export class CompilerCrash extends Error {
   }
 }
 
-const repeatedMax = 100;
-/** TypeScript gives lower numbers to errors of syntax. */
-const firstTypeError = 2000;
+const maxRerunCacheSize = 100;
+/** TypeScript's diagnostic codes below this number are syntax errors. */
+const firstTypeErrorCode = 2000;
 
 export class Compiler {
   readonly tslab: Tslab;
   readonly #overrides: CompilerOverrides;
   #converter: Converter;
-  /** LRU cache of compiled cells that controls rerun. */
-  readonly #repeated = new Map<string, CompiledCell>();
+  /** An LRU cache of the compiled cells that are rerun when a slider or a choice changes. */
+  readonly #rerunCache = new Map<string, CompiledCell>();
   /** Module cells, saved so that they can be added to a new converter. */
-  readonly #modules = new Map<string, Module>();
-  readonly #missing: MissingFiles;
+  readonly #modules = new Map<string, ModuleCell>();
+  readonly #missingImports: MissingFiles;
 
   /** Loads the compiler and the types of everything that cells see; takes about a second. */
-  constructor(root: string, parts: CompilerParts) {
-    this.#overrides = new CompilerOverrides(parts);
-    this.tslab = parts.loadTslab(this.#overrides);
-    this.#missing = new MissingFiles(root);
-    this.#converter = this.#create();
+  constructor(root: string, dependencies: CompilerParts) {
+    this.#overrides = new CompilerOverrides(dependencies);
+    this.tslab = dependencies.loadTslab(this.#overrides);
+    this.#missingImports = new MissingFiles(root);
+    this.#converter = this.#createConverter();
   }
 
   /**
    * Classifies and compiles a cell: code to run, a module, shell commands, or nothing.
    * @param declarations what the cells before it have declared
-   * @param repeats true when the same code ran before: it need not be compiled again
+   * @param isRerun true when the same code ran before: it need not be compiled again
    * @throws CompilerCrash
    */
-  prepare(code: string, declarations: string, repeats = false): PreparedCell {
+  prepare(code: string, declarations: string, isRerun = false): PreparedCell {
     const meta = this.tslab.getCodeMetadata(code);
     // A cell that begins with `/** @module name *\/` is a file of that name, not code to run.
     if (meta.module !== undefined) {
       const diagnostics = this.#addModule(meta.module, { code, meta });
       return diagnostics.length === 0 ? { kind: "nothing" } : { kind: "diagnostics", diagnostics };
     }
-    // tslab takes cells for the browser and does nothing with them.
+    // Like tslab, ignore cells that are marked for its browser mode.
     if (meta.mode === "browser") return { kind: "nothing" };
-    const compiled = repeats ? this.#compiledOnce(code, declarations) : this.compile(code, declarations);
+    const compiled = isRerun ? this.#compileCached(code, declarations) : this.compile(code, declarations);
     if (compiled.kind === "code") return compiled;
     // `!ready` is valid TypeScript, so only code that does not compile is treated as shell commands.
     const commands = commandsIn(code);
@@ -75,11 +75,11 @@ export class Compiler {
 
   /** Removes names from the declarations by redeclaring each as a value and a type: the compiler drops the old ones. */
   without(names: readonly string[], declarations: string): string {
-    const anew = names.flatMap((name) => [`const ${name} = 0;`, `type ${name} = 0;`]);
-    const compiled = this.compile(anew.join("\n"), declarations);
+    const dummyDeclarations = names.flatMap((name) => [`const ${name} = 0;`, `type ${name} = 0;`]);
+    const compiled = this.compile(dummyDeclarations.join("\n"), declarations);
     if (compiled.kind !== "code") return declarations;
     // The dummy declarations come first, one per line.
-    return compiled.declarations.split("\n").slice(anew.length).join("\n");
+    return compiled.declarations.split("\n").slice(dummyDeclarations.length).join("\n");
   }
 
   /** The diagnostics for a draft of a cell. Nothing is emitted, because tslab emits each imported file only once. */
@@ -90,47 +90,47 @@ export class Compiler {
     const compiled = this.compile(`${imports.replaceAll("\n", " ")}; (0).nothing;\n${code}`, declarations);
     return (compiled.kind === "diagnostics" ? compiled.diagnostics : [])
       .filter(({ fileName, start }) => fileName === undefined && start.line > 0)
-      .map(({ start, messageText, code: number }) => ({
+      .map(({ start, messageText, code: errorCode }) => ({
         line: start.line,
         column: start.character + 1,
         message: messageText,
-        isSyntax: number < firstTypeError,
+        isSyntax: errorCode < firstTypeErrorCode,
       }));
   }
 
-  /** Compiles with a cache: a moving control reruns the same few cells after the same declarations. */
-  #compiledOnce(code: string, declarations: string): CompiledCell | RejectedCell {
+  /** Compiles with a cache, since dragging a slider reruns the same few cells after the same declarations. */
+  #compileCached(code: string, declarations: string): CompiledCell | RejectedCell {
     const key = `${code}\0${declarations}`;
-    const known = this.#repeated.get(key) ?? this.compile(code, declarations);
-    this.#repeated.delete(key);
-    // Files that a cell imports may change meanwhile.
-    if (known.kind === "code" && known.sideOutputs.length === 0) this.#repeated.set(key, known);
-    if (this.#repeated.size > repeatedMax) this.#repeated.delete(this.#repeated.keys().next().value!);
-    return known;
+    const cell = this.#rerunCache.get(key) ?? this.compile(code, declarations);
+    this.#rerunCache.delete(key);
+    // A cell that imports local files is not cached, because those files may change.
+    if (cell.kind === "code" && cell.sideOutputs.length === 0) this.#rerunCache.set(key, cell);
+    if (this.#rerunCache.size > maxRerunCacheSize) this.#rerunCache.delete(this.#rerunCache.keys().next().value!);
+    return cell;
   }
 
-  #create(): Converter {
+  #createConverter(): Converter {
     const converter = this.tslab.createConverter({ isJS: false, isBrowser: false });
     for (const [name, { code, meta }] of this.#modules) converter.addModule(name, code, meta);
     return converter;
   }
 
-  #renew(): void {
+  #recreateConverter(): void {
     this.#converter.close();
-    this.#converter = this.#create();
+    this.#converter = this.#createConverter();
   }
 
   /** Calls the converter, and retries once with a new one if it crashes. @throws CompilerCrash if both crash */
-  #ask<Answer>(question: (converter: Converter) => Answer): Answer {
+  #withConverter<Result>(operation: (converter: Converter) => Result): Result {
     for (let attempt = 1; ; attempt += 1) {
       try {
         this.#overrides.refresh();
-        const answer = question(this.#converter);
-        const hidden = this.#overrides.takeFailure();
-        if (hidden === undefined) return answer;
-        throw hidden;
+        const result = operation(this.#converter);
+        const rebuildError = this.#overrides.takeFailure();
+        if (rebuildError === undefined) return result;
+        throw rebuildError;
       } catch (error) {
-        this.#renew();
+        this.#recreateConverter();
         if (attempt === 2) throw new CompilerCrash(error instanceof Error ? error : new Error(String(error)));
       }
     }
@@ -139,16 +139,16 @@ export class Compiler {
   /** Compiles a cell after the declarations of those before it. @throws CompilerCrash */
   compile(code: string, declarations: string): CompiledCell | RejectedCell {
     this.#overrides.forget();
-    if (this.#missing.hasAppeared(this.#modules.keys())) this.#renew();
+    if (this.#missingImports.hasAppeared(this.#modules.keys())) this.#recreateConverter();
     const cell = withoutExports(this.tslab.typescript, code);
-    const converted = this.#ask((converter) => converter.convert(declarations, cell));
+    const converted = this.#withConverter((converter) => converter.convert(declarations, cell));
     if (converted.diagnostics.length === 0)
-      return withIdleCounters(this.tslab.typescript, code, this.#compiled(converted));
-    this.#missing.note(converted.diagnostics);
+      return withIdleCounters(this.tslab.typescript, code, this.#toCompiledCell(converted));
+    this.#missingImports.note(converted.diagnostics);
     return { kind: "diagnostics", diagnostics: converted.diagnostics };
   }
 
-  #compiled(converted: ConvertResult): CompiledCell {
+  #toCompiledCell(converted: ConvertResult): CompiledCell {
     const output = converted.output === "" ? undefined : converted.output;
     const emitted = output === undefined ? undefined : this.#overrides.emitted(output);
     return {
@@ -165,20 +165,20 @@ export class Compiler {
   }
 
   /** Registers the code as the module `./name`. @throws CompilerCrash */
-  #addModule(name: string, module: Module): readonly Diagnostic[] {
-    const diagnostics = this.#ask((converter) => converter.addModule(name, module.code, module.meta));
+  #addModule(name: string, module: ModuleCell): readonly Diagnostic[] {
+    const diagnostics = this.#withConverter((converter) => converter.addModule(name, module.code, module.meta));
     this.#modules.set(name, module);
     return diagnostics;
   }
 
   complete(code: string, declarations: string, cursor: number): ReturnType<Converter["complete"]> {
     const cell = withoutExports(this.tslab.typescript, code);
-    return this.#ask((converter) => converter.complete(declarations, cell, cursor));
+    return this.#withConverter((converter) => converter.complete(declarations, cell, cursor));
   }
 
   inspect(code: string, declarations: string, cursor: number): ReturnType<Converter["inspect"]> | undefined {
     const cell = withoutExports(this.tslab.typescript, code);
-    return this.#ask((converter) => converter.inspect(declarations, cell, cursor));
+    return this.#withConverter((converter) => converter.inspect(declarations, cell, cursor));
   }
 
   close(): void {

@@ -12,7 +12,7 @@ import type { AddressInfo, Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** What a connection file holds. Field names are Jupyter's own. */
+/** The content of a connection file. Field names are Jupyter's own. */
 export interface Connection {
   readonly transport: "tcp" | "ipc";
   /** The address that the kernel binds; ours is always 127.0.0.1. */
@@ -39,7 +39,7 @@ export interface ConnectionFile {
   remove(): Promise<void>;
 }
 
-function listen(): Promise<Server> {
+function listenOnFreePort(): Promise<Server> {
   return new Promise((resolve, reject) => {
     const server = createServer();
     server.once("error", reject);
@@ -47,9 +47,9 @@ function listen(): Promise<Server> {
   });
 }
 
-/** Ports of the loopback interface that were free a moment ago; all are held until all are known, so they differ. */
+/** Finds free ports on the loopback interface. All are bound at the same time before release, so they are distinct. */
 export async function freePorts(count: number): Promise<number[]> {
-  const servers = await Promise.all(Array.from({ length: count }, listen));
+  const servers = await Promise.all(Array.from({ length: count }, listenOnFreePort));
   const ports = servers.map((server) => (server.address() as AddressInfo).port);
   await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
   return ports;
@@ -80,7 +80,7 @@ export async function writeConnectionFile(connection: Connection): Promise<Conne
   return { path, connection, remove: () => rm(folder, { recursive: true, force: true, maxRetries: 5 }) };
 }
 
-/** Reads a connection file. @throws Error when a field is missing or of another kind */
+/** Reads a connection file. @throws Error when a field is missing or invalid */
 export function readConnectionFile(path: string): Connection {
   const value = JSON.parse(readFileSync(path, "utf8")) as { readonly [field: string]: unknown };
   for (const field of ["shell_port", "iopub_port", "stdin_port", "control_port", "hb_port"]) {

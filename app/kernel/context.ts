@@ -3,9 +3,9 @@
  * stop when it is interrupted.
  *
  * Node's AsyncLocalStorage does this too, but before Node 24 it keeps a stack that must be empty between two turns of
- * the event loop; code that an interrupt ends from outside leaves an entry behind, and Node aborts. Here, V8's promise
- * hooks carry the cell through promises, and wrapped functions through timers. What starts elsewhere (a socket's event)
- * belongs to no cell, and its output goes to the newest one.
+ * the event loop. Code that an interrupt terminates leaves an entry on that stack, and Node aborts. Here, V8's promise
+ * hooks propagate the cell through promises, and wrapper functions through timers. Other callbacks, such as a socket's
+ * events, belong to no cell, and their output goes to the newest cell.
  */
 import { createRequire } from "node:module";
 import { promisify } from "node:util";
@@ -21,7 +21,7 @@ export function currentCell(): Cell | undefined {
   return current;
 }
 
-/** Runs a cell's code. */
+/** Runs a function with `cell` as the current cell. */
 export function runAs<X>(cell: Cell, work: () => X): X {
   current = cell;
   try {
@@ -36,13 +36,13 @@ export function leaveCell(): void {
   current = undefined;
 }
 
-/** A constructor that gives back its argument, so that the class below adds its private field to that. */
-const Same = function (object: object): object {
+/** A base class whose constructor returns its argument, so that a subclass adds its private field to that object. */
+const IdentityBase = function (object: object): object {
   return object;
 } as unknown as new (object: object) => object;
 
-/** Marks promises with their cell, invisibly; four times as fast as a WeakMap. */
-class Marked extends Same {
+/** Tags a promise with its cell in a private field, which is four times as fast as a WeakMap. */
+class PromiseTag extends IdentityBase {
   readonly #cell: Cell;
 
   constructor(promise: object, cell: Cell) {
@@ -57,16 +57,16 @@ class Marked extends Same {
 
 /** The cell that made a promise. */
 export function cellOfPromise(promise: object): Cell | undefined {
-  return Marked.cellOf(promise);
+  return PromiseTag.cellOf(promise);
 }
 
-function carryThroughPromises(): void {
+function installPromiseHooks(): void {
   promiseHooks.createHook({
     init: (promise) => {
-      if (current !== undefined) void new Marked(promise, current);
+      if (current !== undefined) void new PromiseTag(promise, current);
     },
     before: (promise) => {
-      current = Marked.cellOf(promise);
+      current = PromiseTag.cellOf(promise);
     },
     after: leaveCell,
   });
@@ -76,18 +76,18 @@ function carryThroughPromises(): void {
  * Wraps a scheduling function so that the callback runs in the calling cell's context, and not at all after that cell
  * is interrupted. Promises cannot be cancelled, but nearly everything that goes on for ever goes through a timer.
  */
-function carried(real: AnyFunction, clear?: AnyFunction): AnyFunction {
+function withCellContext(original: AnyFunction, clear?: AnyFunction): AnyFunction {
   return function (callback, ...rest) {
     const cell = current;
-    if (cell === undefined || typeof callback !== "function") return real(callback, ...rest);
-    const call: AnyFunction = function (...args) {
+    if (cell === undefined || typeof callback !== "function") return original(callback, ...rest);
+    const wrappedCallback: AnyFunction = function (...args) {
       if (cell.stopped) return clear?.(this);
       current = cell;
-      // Not reset on a throw: the handler of uncaught exceptions needs the cell.
+      // There is no `finally`, because the handler of uncaught exceptions needs to know which cell threw.
       Reflect.apply(callback, this, args);
       current = undefined;
     };
-    return real(call, ...rest);
+    return original(wrappedCallback, ...rest);
   };
 }
 
@@ -95,47 +95,51 @@ function carried(real: AnyFunction, clear?: AnyFunction): AnyFunction {
  * Wraps `setImmediate` to defer the callback to the next tick. Node processes due immediates in one loop; one that is
  * terminated inside that loop would stay at the head of Node's list and make every later turn throw.
  */
-function afterItsTurn(real: AnyFunction, nextTick: AnyFunction): AnyFunction {
+function deferToNextTick(original: AnyFunction, nextTick: AnyFunction): AnyFunction {
   return (callback, ...rest) => {
-    if (typeof callback !== "function") return real(callback, ...rest);
-    const call: AnyFunction = function (...args) {
+    if (typeof callback !== "function") return original(callback, ...rest);
+    const wrappedCallback: AnyFunction = function (...args) {
       nextTick(() => Reflect.apply(callback, this, args));
     };
-    return real(call, ...rest);
+    return original(wrappedCallback, ...rest);
   };
 }
 
-/** A function whose promise never settles once the cell that waits for it was interrupted. */
-function stoppable(real: AnyFunction): AnyFunction {
+/** Wraps an async function so that its promise never resolves if the calling cell has been interrupted. */
+function withCancellation(original: AnyFunction): AnyFunction {
   return async (...args) => {
     const cell = current;
-    const value = await real(...args);
+    const value = await original(...args);
     return cell?.stopped === true ? new Promise(() => undefined) : value;
   };
 }
 
-/** Replaces the timers that cells see, as globals and as modules. The kernel keeps the real ones in `timers.ts`. */
-function carryThroughTimers(): void {
-  const load = createRequire(import.meta.url);
-  const timers = load("node:timers") as { [name: string]: AnyFunction };
-  const promises = load("node:timers/promises") as { [name: string]: AnyFunction };
+/** Wraps the global timers and those of Node's modules. The kernel itself uses the originals in native-timers.ts. */
+function patchTimers(): void {
+  const nodeRequire = createRequire(import.meta.url);
+  const timers = nodeRequire("node:timers") as { [name: string]: AnyFunction };
+  const promises = nodeRequire("node:timers/promises") as { [name: string]: AnyFunction };
   const nextTick = process.nextTick.bind(process) as AnyFunction;
-  const clearOf = { setTimeout: "clearTimeout", setInterval: "clearInterval", setImmediate: "clearImmediate" };
-  for (const [name, clear] of Object.entries(clearOf)) {
-    const real = name === "setImmediate" ? afterItsTurn(timers[name]!, nextTick) : timers[name]!;
-    const wrapped = carried(real, timers[clear]!);
-    const promised = (timers[name] as { [promisify.custom]?: AnyFunction })[promisify.custom];
-    if (promised !== undefined) Object.assign(wrapped, { [promisify.custom]: stoppable(promised) });
+  const clearFunctionNames = {
+    setTimeout: "clearTimeout",
+    setInterval: "clearInterval",
+    setImmediate: "clearImmediate",
+  };
+  for (const [name, clear] of Object.entries(clearFunctionNames)) {
+    const original = name === "setImmediate" ? deferToNextTick(timers[name]!, nextTick) : timers[name]!;
+    const wrapped = withCellContext(original, timers[clear]!);
+    const promisified = (timers[name] as { [promisify.custom]?: AnyFunction })[promisify.custom];
+    if (promisified !== undefined) Object.assign(wrapped, { [promisify.custom]: withCancellation(promisified) });
     timers[name] = wrapped;
     Reflect.set(globalThis, name, wrapped);
   }
-  for (const name of ["setTimeout", "setImmediate"]) promises[name] = stoppable(promises[name]!);
-  process.nextTick = carried(nextTick) as typeof process.nextTick;
-  globalThis.queueMicrotask = carried(queueMicrotask as AnyFunction) as typeof queueMicrotask;
+  for (const name of ["setTimeout", "setImmediate"]) promises[name] = withCancellation(promises[name]!);
+  process.nextTick = withCellContext(nextTick) as typeof process.nextTick;
+  globalThis.queueMicrotask = withCellContext(queueMicrotask as AnyFunction) as typeof queueMicrotask;
 }
 
 /** Installs the context tracking. Call it once, before the first cell runs. */
 export function carryCells(): void {
-  carryThroughPromises();
-  carryThroughTimers();
+  installPromiseHooks();
+  patchTimers();
 }

@@ -5,20 +5,20 @@
 import { currentCell } from "./context";
 import type { HeldControl, ControlRequest } from "./held-values";
 
-function isHeld(one: unknown): one is HeldControl {
-  return typeof one === "object" && one !== null && "control" in one && "initial" in one && "value" in one;
+function isControlValue(item: unknown): item is HeldControl {
+  return typeof item === "object" && item !== null && "control" in item && "initial" in item && "value" in item;
 }
 
 export function readControls(metadata: { readonly [field: string]: unknown }): ControlRequest {
   const { controls, repeats } = metadata;
   return {
-    held: Array.isArray(controls) ? controls.filter(isHeld) : [],
+    held: Array.isArray(controls) ? controls.filter(isControlValue) : [],
     repeats: typeof repeats === "number" && Number.isInteger(repeats) ? repeats : undefined,
   };
 }
 
 /** Registers the global hook from which the library reads control values. Call it once, before the first cell runs. */
 export function answerControls(): void {
-  const answer = (asked: Omit<HeldControl, "value">): unknown => currentCell()?.heldValues.take(asked);
-  Reflect.set(globalThis, Symbol.for("distlab.heldValue"), answer);
+  const takeValue = (control: Omit<HeldControl, "value">): unknown => currentCell()?.heldValues.take(control);
+  Reflect.set(globalThis, Symbol.for("distlab.heldValue"), takeValue);
 }

@@ -1,15 +1,17 @@
-/** Instruments cells that may define protocol handlers with line counters, idle until a reader asks which lines ran. */
+/**
+ * Adds line counters to cells that may define protocol handlers. They count only when a reader asks which lines ran.
+ */
 import { withCounters } from "../../lib/lines/counters";
 import { CellMap } from "./positions";
 import type { CompiledCell } from "./prepared";
 import type { TypeScript } from "./tslab";
 
-/** Only cells that match are instrumented. */
-const mentionsRules = /\bon(?:Message|Timer)\b|\b_?out\s*[.,:)]|\wWith\(\s*\{|\(state\b/;
+/** Matches code that looks like a protocol's handlers or rules. Only such cells are instrumented. */
+const handlerCodePattern = /\bon(?:Message|Timer)\b|\b_?out\s*[.,:)]|\wWith\(\s*\{|\(state\b/;
 
-/** @param text the cell as it was written */
+/** Returns the cell with counters in its JavaScript, or unchanged if it needs none. @param text the cell's source */
 export function withIdleCounters(typescript: TypeScript, text: string, cell: CompiledCell): CompiledCell {
-  if (cell.output === undefined || !mentionsRules.test(text)) return cell;
+  if (cell.output === undefined || !handlerCodePattern.test(text)) return cell;
   const map = new CellMap(cell.emitted);
   const compiled = { code: cell.output, source: map.source.bind(map) };
   const { file, code } = withCounters(typescript, { name: "a cell", text }, "__code", compiled);

@@ -24,35 +24,36 @@ export function withoutExports(typescript: TypeScript, code: string): string {
 
 function editsOf(typescript: TypeScript, statement: ts.Statement, file: ts.SourceFile): Edit[] {
   const start = statement.getStart(file);
-  const blank = (from: number, end: number): Edit => ({
+  const blankOut = (from: number, end: number): Edit => ({
     start: from,
     end,
     text: file.text.slice(from, end).replaceAll(/[^\r\n]/g, " "),
   });
-  if (typescript.isExportAssignment(statement)) return asExpression(start, statement.expression, file);
+  if (typescript.isExportAssignment(statement)) return wrapInParentheses(start, statement.expression, file);
   if (typescript.isExportDeclaration(statement)) {
-    if (statement.moduleSpecifier === undefined) return [blank(start, statement.end)];
+    if (statement.moduleSpecifier === undefined) return [blankOut(start, statement.end)];
     // `export { a } from "b"` becomes an import. `export *` is left for the compiler to report.
     return statement.exportClause === undefined ? [] : [{ start, end: start + "export".length, text: "import" }];
   }
   const modifiers = typescript.canHaveModifiers(statement) ? (typescript.getModifiers(statement) ?? []) : [];
   const { ExportKeyword, DefaultKeyword } = typescript.SyntaxKind;
-  const words = modifiers.filter(({ kind }) => kind === ExportKeyword || kind === DefaultKeyword);
+  const keywords = modifiers.filter(({ kind }) => kind === ExportKeyword || kind === DefaultKeyword);
   const hasName = (statement as { readonly name?: ts.Node }).name !== undefined;
-  if (words.length === 2 && !hasName) return asExpression(start, { pos: words[1]!.end, end: statement.end }, file);
-  return words.map((word) => blank(word.getStart(file), word.end));
+  if (keywords.length === 2 && !hasName)
+    return wrapInParentheses(start, { pos: keywords[1]!.end, end: statement.end }, file);
+  return keywords.map((keyword) => blankOut(keyword.getStart(file), keyword.end));
 }
 
-/** `export default` before something without a name: a value, which the cell shows if it comes last. */
-function asExpression(
+/** Turns an anonymous `export default` into an expression in parentheses, which the cell shows if it comes last. */
+function wrapInParentheses(
   start: number,
   value: { readonly pos: number; readonly end: number },
   file: ts.SourceFile,
 ): Edit[] {
-  const before = file.text.slice(start, value.pos).replaceAll(/[^\r\n]/g, " ");
+  const padding = file.text.slice(start, value.pos).replaceAll(/[^\r\n]/g, " ");
   // The semicolon stops the parentheses from being parsed as a call of the previous line.
   return [
-    { start, end: value.pos, text: `;(${before.slice(2)}` },
+    { start, end: value.pos, text: `;(${padding.slice(2)}` },
     { start: value.end, end: value.end, text: ")" },
   ];
 }

@@ -1,11 +1,11 @@
 /**
- * Runs a cell's code so that it can be cut off from outside, and keeps the kernel's own code from being cut off.
+ * Lets an interrupt terminate a cell's code on the main thread, while protecting the kernel's own code.
  *
- * A synchronous loop blocks the main thread, so that only another thread or a signal can end it. V8 can end running
- * JavaScript from outside; where it does, no `catch` and no `finally` runs. The boundary that `user` sets up (Node's
- * `breakOnSigint`) turns that into an ordinary exception at a known place. Code that runs outside of any boundary
- * (after an `await`, in a timer) is ended by the wire thread through the inspector, and the kernel is notified
- * afterwards.
+ * A synchronous loop blocks the main thread, so only another thread or a signal can stop it. When V8 terminates
+ * JavaScript, no `catch` or `finally` runs. `runUserCode` therefore runs a cell inside a boundary (a script with Node's
+ * `breakOnSigint`), which turns termination into an ordinary exception. Code outside the boundary (after an `await`, in
+ * a timer) is terminated through the inspector by the thread that owns the sockets. A "phase" in shared memory shows
+ * that thread which kind of code is running.
  */
 import { Script } from "node:vm";
 import { Interrupted } from "./interrupted";
@@ -13,85 +13,88 @@ import { phase, slot } from "./threads";
 
 const hook: unique symbol = Symbol.for("distlab.kernel.guarded");
 type WithHook = typeof globalThis & { [hook]?: () => void };
-const boundary = new Script(`globalThis[Symbol.for("distlab.kernel.guarded")]()`, { filename: "distlab:boundary" });
+const boundaryScript = new Script(`globalThis[Symbol.for("distlab.kernel.guarded")]()`, {
+  filename: "distlab:boundary",
+});
 
 export class Guard {
-  readonly #shared: Int32Array;
-  readonly #afterCutOff: () => void;
+  readonly #sharedState: Int32Array;
+  readonly #onTerminated: () => void;
 
-  /** @param afterCutOff cleans up after code that was terminated at the boundary */
-  constructor(shared: SharedArrayBuffer, afterCutOff: () => void) {
-    this.#shared = new Int32Array(shared);
-    this.#afterCutOff = afterCutOff;
+  /** @param onTerminated cleans up after code that was terminated at the boundary */
+  constructor(shared: SharedArrayBuffer, onTerminated: () => void) {
+    this.#sharedState = new Int32Array(shared);
+    this.#onTerminated = onTerminated;
   }
 
-  /** Changes the phase, unless the wire thread has decided to cut us off: then waits here until it does. */
-  #enter(from: number, to: number): void {
-    while (Atomics.compareExchange(this.#shared, slot.phase, from, to) === phase.ending);
+  /** Changes the phase. If the socket thread is about to terminate the running code, spins until it has done so. */
+  #changePhase(from: number, to: number): void {
+    while (Atomics.compareExchange(this.#sharedState, slot.phase, from, to) === phase.ending);
   }
 
   /** Whether an interrupt request is pending. */
   get isRequested(): boolean {
-    return Atomics.load(this.#shared, slot.requested) === 1;
+    return Atomics.load(this.#sharedState, slot.requested) === 1;
   }
 
   /** Clears the pending interrupt request, and returns whether there was one. */
   takeRequest(): boolean {
-    return Atomics.compareExchange(this.#shared, slot.requested, 1, 0) === 1;
+    return Atomics.compareExchange(this.#sharedState, slot.requested, 1, 0) === 1;
   }
 
   /** Enters the idle phase after start-up. */
   ready(): void {
-    Atomics.store(this.#shared, slot.phase, phase.idle);
+    Atomics.store(this.#sharedState, slot.phase, phase.idle);
   }
 
-  /** Accepts only the next sequence number: not a duplicate, nor a message after a gap, which will be resent. */
-  take(number: number): boolean {
-    return Atomics.compareExchange(this.#shared, slot.taken, number - 1, number) === number - 1;
+  /** Acknowledges a message from the socket thread. False for a duplicate, or after a gap (it will be resent). */
+  take(sequenceNumber: number): boolean {
+    return (
+      Atomics.compareExchange(this.#sharedState, slot.taken, sequenceNumber - 1, sequenceNumber) === sequenceNumber - 1
+    );
   }
 
-  /** Runs our own code, which is never cut off. */
+  /** Runs the kernel's own code, which an interrupt never terminates. */
   kernel<X>(work: () => X): X {
-    if (Atomics.load(this.#shared, slot.phase) !== phase.idle) return work();
-    this.#enter(phase.idle, phase.kernel);
+    if (Atomics.load(this.#sharedState, slot.phase) !== phase.idle) return work();
+    this.#changePhase(phase.idle, phase.kernel);
     try {
       return work();
     } finally {
-      Atomics.store(this.#shared, slot.phase, phase.idle);
+      Atomics.store(this.#sharedState, slot.phase, phase.idle);
     }
   }
 
   /**
-   * Runs a cell's synchronous code; to be called from `kernel`.
-   * @throws Interrupted when it was cut off, or when an interrupt is pending, even if the code caught it;
-   *   otherwise what the code throws
+   * Runs a cell's synchronous code, and rethrows its errors. Call it from within `runKernelCode`.
+   * @throws Interrupted if the code was terminated or an interrupt is pending, even if the code caught the exception
    */
   user<X>(work: () => X): X {
     if (this.takeRequest()) throw new Interrupted();
     let result: { readonly value: X } | undefined;
     (globalThis as WithHook)[hook] = () => {
-      this.#enter(phase.kernel, phase.user);
+      this.#changePhase(phase.kernel, phase.user);
       try {
         result = { value: work() };
       } finally {
-        this.#enter(phase.user, phase.kernel);
+        this.#changePhase(phase.user, phase.kernel);
       }
     };
     try {
-      boundary.runInThisContext({ breakOnSigint: true });
+      boundaryScript.runInThisContext({ breakOnSigint: true });
     } catch (error) {
-      if (wasCutOff(error)) this.#afterCutOff();
+      if (isTerminationError(error)) this.#onTerminated();
       else if (!this.isRequested) throw error;
       throw new Interrupted();
     } finally {
-      Atomics.store(this.#shared, slot.phase, phase.kernel);
+      Atomics.store(this.#sharedState, slot.phase, phase.kernel);
     }
-    // The request stays until the event loop turns again: the code may have left an endless chain of promises.
+    // The interrupt stays pending until the event loop turns, since the code may have left an endless promise chain.
     if (this.isRequested) throw new Interrupted();
     return result!.value;
   }
 }
 
-function wasCutOff(error: unknown): boolean {
+function isTerminationError(error: unknown): boolean {
   return error instanceof Error && (error as NodeJS.ErrnoException).code === "ERR_SCRIPT_EXECUTION_INTERRUPTED";
 }

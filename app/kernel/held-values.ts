@@ -1,7 +1,8 @@
-/** The values that a page holds for the controls of a cell, and hands to the cell when it runs. */
+/** The current values of a cell's controls (sliders and choices), which the page sends with each run of the cell. */
 
-/** A control as the page knows it from an earlier run: which one it is, and its value now. */
+/** A control's current value. `control`, `label` and `initial` together identify the control between runs. */
 export interface HeldControl {
+  /** The kind of control: "slider" or "choice". */
   readonly control: unknown;
   readonly label?: unknown;
   /** The initial value in the cell's code. */
@@ -9,27 +10,27 @@ export interface HeldControl {
   readonly value: unknown;
 }
 
-/** What an execute request's metadata says about controls. */
+/** The controls' part of an execute request's metadata. */
 export interface ControlRequest {
   readonly held: readonly HeldControl[];
-  /** The execution count of the run that a moved control repeats; undefined for a normal run. */
+  /** If a changed control caused this rerun, the execution count of the original run. Otherwise undefined. */
   readonly repeats: number | undefined;
 }
 
-/** The values of one run's controls, each given out once, so that a loop may make several that are alike. */
+/** The control values for one run. Each is consumed once, so that a loop can create several identical controls. */
 export class HeldValues {
-  readonly #left: HeldControl[];
+  readonly #remaining: HeldControl[];
 
-  constructor(held: readonly HeldControl[]) {
-    this.#left = [...held];
+  constructor(controls: readonly HeldControl[]) {
+    this.#remaining = [...controls];
   }
 
   /** Consumes the value of a matching control. Undefined if its code has changed: the initial value then applies. */
-  take(asked: Omit<HeldControl, "value">): unknown {
-    const at = this.#left.findIndex(
+  take(target: Omit<HeldControl, "value">): unknown {
+    const index = this.#remaining.findIndex(
       ({ control, label, initial }) =>
-        control === asked.control && label === asked.label && Object.is(initial, asked.initial),
+        control === target.control && label === target.label && Object.is(initial, target.initial),
     );
-    return at < 0 ? undefined : this.#left.splice(at, 1)[0]!.value;
+    return index < 0 ? undefined : this.#remaining.splice(index, 1)[0]!.value;
   }
 }

@@ -1,6 +1,7 @@
 /** The kernel's recent inputs, for Jupyter's `history_request`. Stored in memory only. */
 
 export interface Entry {
+  /** The cell's execution count, which Jupyter calls its line number. */
   readonly line: number;
   readonly input: string;
   /** The text of the cell's last value. */
@@ -9,8 +10,8 @@ export interface Entry {
 
 type Content = { readonly [field: string]: unknown };
 
-const entriesMax = 1000;
-/** There is one session, since a kernel remembers nothing of the one before it. Clients also call the present one 0. */
+const maxEntries = 1000;
+/** The number of the only session, since history does not survive a restart. In a request, 0 also means this one. */
 const session = 1;
 
 export class History {
@@ -18,7 +19,7 @@ export class History {
 
   add(entry: Entry): void {
     this.#entries.push(entry);
-    if (this.#entries.length > entriesMax) this.#entries.shift();
+    if (this.#entries.length > maxEntries) this.#entries.shift();
   }
 
   /** The code of each entry, oldest first. */
@@ -29,7 +30,7 @@ export class History {
   /** The answer to a `history_request`. */
   reply(content: Content): Content {
     const withOutput = content["output"] === true;
-    const rows = this.#chosen(content).map(({ line, input, output }) => [
+    const rows = this.#selectEntries(content).map(({ line, input, output }) => [
       session,
       line,
       withOutput ? [input, output] : input,
@@ -37,33 +38,33 @@ export class History {
     return { status: "ok", history: rows };
   }
 
-  #chosen(content: Content): readonly Entry[] {
+  #selectEntries(content: Content): readonly Entry[] {
     const { hist_access_type: access = "tail", n } = content;
-    const count = typeof n === "number" ? n : entriesMax;
+    const count = typeof n === "number" ? n : maxEntries;
     if (access === "range") return this.#range(content);
-    if (access === "tail") return last(this.#entries, count);
-    const pattern = globOf(String(content["pattern"] ?? "*"));
-    const found = this.#entries.filter(({ input }) => pattern.test(input));
-    // Of equal inputs the newest counts.
-    const newest = new Map(found.map((entry) => [entry.input, entry]));
-    const wanted = content["unique"] === true ? found.filter((entry) => newest.get(entry.input) === entry) : found;
-    return last(wanted, count);
+    if (access === "tail") return takeLast(this.#entries, count);
+    const pattern = globToRegExp(String(content["pattern"] ?? "*"));
+    const matches = this.#entries.filter(({ input }) => pattern.test(input));
+    // With `unique`, only the newest of equal inputs is returned.
+    const newest = new Map(matches.map((entry) => [entry.input, entry]));
+    const entries = content["unique"] === true ? matches.filter((entry) => newest.get(entry.input) === entry) : matches;
+    return takeLast(entries, count);
   }
 
-  #range({ session: wanted = 0, start = 0, stop }: Content): readonly Entry[] {
-    if (wanted !== 0 && wanted !== session) return [];
+  #range({ session: requestedSession = 0, start = 0, stop }: Content): readonly Entry[] {
+    if (requestedSession !== 0 && requestedSession !== session) return [];
     const end = typeof stop === "number" ? stop : Infinity;
     return this.#entries.filter(({ line }) => line >= Number(start) && line < end);
   }
 }
 
-const last = <X>(items: readonly X[], count: number): readonly X[] => (count > 0 ? items.slice(-count) : []);
+const takeLast = <X>(items: readonly X[], count: number): readonly X[] => (count > 0 ? items.slice(-count) : []);
 
-/** `*` stands for any text and `?` for one character, as in the protocol. */
-function globOf(pattern: string): RegExp {
-  const parts = pattern
+/** Converts a glob to a regular expression: `*` matches any text and `?` one character. */
+function globToRegExp(pattern: string): RegExp {
+  const source = pattern
     .replaceAll(/[\\^$.|+()[\]{}]/g, String.raw`\$&`)
     .replaceAll("*", ".*")
     .replaceAll("?", ".");
-  return new RegExp(`^${parts}$`, "s");
+  return new RegExp(`^${source}$`, "s");
 }

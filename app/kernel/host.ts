@@ -1,6 +1,6 @@
 /**
  * The kernel's main thread: handles Jupyter requests in order, runs cells one at a time, and answers editor requests in
- * between.
+ * between. All messages arrive and leave through a second thread, which owns the sockets (socket-thread.ts).
  */
 import { randomUUID } from "node:crypto";
 import { writeSync } from "node:fs";
@@ -34,18 +34,18 @@ import { answerInterrupts, cleanUpTo } from "../../lib/step/interrupt";
 
 type Content = { readonly [field: string]: unknown };
 
-/** An execute request, and the socket that its answer goes to: none if a widget has asked for the run. */
+/** A request and the channel for its reply. The channel is null for a rerun that a widget has triggered. */
 interface Request {
   readonly channel: Channel | null;
   readonly message: RoutedMessage;
 }
 
 /** The running cell. Only the first call of `settle` takes effect. */
-interface Running {
+interface RunningCell {
   readonly request: Request;
   readonly cell: Cell;
   readonly settle: (outcome: () => Outcome) => void;
-  /** How the cell ends when it is interrupted while it waits. */
+  /** Produces the cell's outcome if it is interrupted while awaiting a promise. */
   interrupted: () => Outcome;
 }
 
@@ -69,35 +69,35 @@ export class Host {
   readonly #compiler: CompilerClient;
   readonly #modules: CellModules;
   readonly #runner: CellRunner;
-  readonly #printedBytesMax: number;
+  readonly #maxPrintedBytes: number;
   readonly #history = new History();
   readonly #sessionId = randomUUID();
   readonly #widgets = new Widgets((parent, type, content, metadata) =>
     this.#send("iopub", type, content, parent, { metadata }),
   );
   readonly #queue: Request[] = [];
-  #running: Running | undefined;
+  #running: RunningCell | undefined;
   /** The newest cell, which receives output that belongs to no cell. */
-  #newest: Cell | undefined;
+  #newestCell: Cell | undefined;
   /** The last run of each cell of a notebook, by the cell's id. */
   readonly #lastRuns = new Map<unknown, Cell>();
   #executionCount = 0;
-  /** Callbacks that wait until the wire thread has forwarded all received requests. */
-  readonly #afterSweep: (() => void)[] = [];
+  /** Callbacks that wait until the socket thread has forwarded all received requests. */
+  readonly #drainCallbacks: (() => void)[] = [];
   /** Tasks for the next turn of the event loop. */
   readonly #tasks: (() => void)[] = [];
   /**
    * Completes a request whose reply is computed by user code. Needed because an interrupt may terminate that code
    * without running `finally`, as it always does on Windows.
    */
-  #tellEnd: (() => void) | undefined;
+  #completePendingReply: (() => void) | undefined;
 
-  constructor({ root, port, compiler, shared, printedBytesMax }: HostOptions) {
+  constructor({ root, port, compiler, shared, printedBytesMax: maxPrintedBytes }: HostOptions) {
     this.#port = port;
-    this.#printedBytesMax = printedBytesMax;
-    this.#guard = new Guard(shared, () => this.#afterCutOff());
+    this.#maxPrintedBytes = maxPrintedBytes;
+    this.#guard = new Guard(shared, () => this.#cleanUpAfterTermination());
     this.#compiler = compiler;
-    const tslab = loadTslabDisplay((content, update) => (currentCell() ?? this.#newest)?.display(content, update));
+    const tslab = loadTslabDisplay((content, update) => (currentCell() ?? this.#newestCell)?.display(content, update));
     this.#modules = new CellModules(root, tslab);
     this.#runner = new CellRunner({
       root,
@@ -107,63 +107,63 @@ export class Host {
       linesBefore: 0,
       modules: this.#modules,
       newShell: () => new Shell(root),
-      textBytesMax: printedBytesMax,
+      textBytesMax: maxPrintedBytes,
     });
     answerControls();
     recordChecks();
-    answerInterrupts(() => this.#noticeInterrupt());
+    answerInterrupts(() => this.#throwIfInterrupted());
     Reflect.set(globalThis, Symbol.for("distlab.answerSource"), async (id: string, exports: readonly string[]) =>
       (await import("./answer-source")).answerSource(id, exports, this.#history.inputs()),
     );
     prepareSurroundings({
-      newest: () => this.#newest,
+      newest: () => this.#newestCell,
       onInterrupt: () => this.#guard.kernel(() => this.#interrupt()),
-      onUncaught: (error, kind, cell) => this.#guard.kernel(() => this.#uncaught(error, kind, cell)),
+      onUncaught: (error, kind, cell) => this.#guard.kernel(() => this.#onUncaught(error, kind, cell)),
     });
   }
 
-  /** Starts handling messages from the wire thread. */
+  /** Starts handling messages from the socket thread. */
   start(): void {
     this.#port.on("message", ({ number, message }: Numbered) => {
-      this.#guard.kernel(() => this.#guard.take(number) && this.#take(message));
+      this.#guard.kernel(() => this.#guard.take(number) && this.#onMessage(message));
     });
     this.#guard.ready();
-    this.#later(() => this.#warmUp());
+    this.#defer(() => this.#preloadLibrary());
   }
 
-  /** Loads the course's library, before a cell asks for it; nearly every chapter's first cell does. */
-  #warmUp(): void {
+  /** Preloads the course's library, which nearly every chapter's first cell imports. */
+  #preloadLibrary(): void {
     if (this.#executionCount > 0) return;
     try {
       this.#modules.require("distlab");
     } catch {
-      // Where cells run without the library, or it does not load, the cell that imports it will say so.
+      // If the library is missing or broken, the cell that imports it reports the error.
     }
   }
 
-  #take(message: ToMain): void {
+  #onMessage(message: ToMain): void {
     switch (message.kind) {
       case "request":
-        return this.#request(message);
+        return this.#onRequest(message);
       case "interrupt":
         return this.#guard.takeRequest() ? this.#interrupt() : undefined;
       case "terminated":
         leaveCell();
-        this.#afterCutOff();
-        this.#tellEnd?.();
+        this.#cleanUpAfterTermination();
+        this.#completePendingReply?.();
         this.#interrupt();
-        return this.#doTasks();
+        return this.#runDeferredTasks();
       case "swept":
-        return this.#afterSweep.shift()?.();
+        return this.#drainCallbacks.shift()?.();
       case "answered":
-        return this.#stillBusy();
+        return this.#republishBusy();
       case "shutdown":
         this.#widgets.shutDown();
-        return this.#tell({ kind: "exit" });
+        return this.#post({ kind: "exit" });
     }
   }
 
-  #tell(message: ToWire): void {
+  #post(message: ToWire): void {
     this.#port.postMessage(message, []);
   }
 
@@ -183,14 +183,14 @@ export class Host {
     });
     const parts = [message.header, message.parent_header, message.metadata, message.content];
     const identities = to?.identities ?? [Buffer.from(type)];
-    this.#tell({ kind: "send", channel, identities, parts: parts.map((part) => JSON.stringify(part)), buffers: [] });
+    this.#post({ kind: "send", channel, identities, parts: parts.map((part) => JSON.stringify(part)), buffers: [] });
   }
 
   #publish(parent: Header | undefined, type: string, content: Content): void {
     this.#send("iopub", type, content, parent);
   }
 
-  #status(parent: Header, state: "busy" | "idle"): void {
+  #publishStatus(parent: Header, state: "busy" | "idle"): void {
     this.#publish(parent, "status", { execution_state: state });
   }
 
@@ -199,63 +199,63 @@ export class Host {
     if (channel !== null) this.#send(channel, type, content, message.header, { to: message });
   }
 
-  #request(request: Request): void {
+  #onRequest(request: Request): void {
     if (request.message.header.msg_type === "execute_request") {
       this.#queue.push(request);
-      this.#next();
+      this.#executeNext();
     } else {
-      this.#answer(request);
+      this.#handleNonExecuteRequest(request);
     }
   }
 
   /** Answers a request that runs no cell, even while a cell is waiting. */
-  #answer(request: Request): void {
+  #handleNonExecuteRequest(request: Request): void {
     const { header, content } = request.message;
-    this.#status(header, "busy");
-    if (this.#widgets.receive(request.message)) this.#later(() => this.#next());
-    else if (header.msg_type === "comm_open") return this.#comm(header, content);
+    this.#publishStatus(header, "busy");
+    if (this.#widgets.receive(request.message)) this.#defer(() => this.#executeNext());
+    else if (header.msg_type === "comm_open") return this.#handleCommOpen(header, content);
     try {
-      const reply = this.#answerTo(header.msg_type, content);
+      const reply = this.#replyContentFor(header.msg_type, content);
       if (reply !== undefined) this.#reply(request, reply);
     } catch (error) {
       this.#reply(request, { status: "error", ...this.#runner.reporter.thrown(error) });
     }
-    this.#status(header, "idle");
-    this.#stillBusy();
+    this.#publishStatus(header, "idle");
+    this.#republishBusy();
   }
 
   /** Answers a comm request from the page. A comm with an unknown target is closed too, so the client does not wait. */
-  #comm(parent: Header, { comm_id: id, target_name: target, data }: Content): void {
+  #handleCommOpen(parent: Header, { comm_id: id, target_name: target, data }: Content): void {
     const end = (answer: unknown): void => {
       if (typeof id === "string") this.#publish(parent, "comm_close", { comm_id: id, data: answer ?? {} });
-      this.#tellEnd = undefined;
-      this.#status(parent, "idle");
-      this.#stillBusy();
+      this.#completePendingReply = undefined;
+      this.#publishStatus(parent, "idle");
+      this.#republishBusy();
     };
-    this.#tellEnd = () => end({});
+    this.#completePendingReply = () => end({});
     try {
-      end(typeof id === "string" ? this.#asked(target, data) : {});
+      end(typeof id === "string" ? this.#commReplyTo(target, data) : {});
     } catch {
       // Comms have no error reply, so failure is an empty `comm_close`.
       end({});
     }
   }
 
-  #asked(target: unknown, question: unknown): unknown {
+  #commReplyTo(target: unknown, data: unknown): unknown {
     if (target === objectionsTarget)
-      return { found: this.#compiler.call("objections", question as Draft, this.#runner.declarations) };
-    const forgotten = namesToForget(target, question);
-    if (forgotten === null) return this.#guard.user(() => answerTo(target, question));
-    this.#runner.declarations = this.#compiler.call("without", forgotten, this.#runner.declarations);
+      return { found: this.#compiler.call("objections", data as Draft, this.#runner.declarations) };
+    const names = namesToForget(target, data);
+    if (names === null) return this.#guard.user(() => answerTo(target, data));
+    this.#runner.declarations = this.#compiler.call("without", names, this.#runner.declarations);
     return undefined;
   }
 
   /** Publishes `busy` again after another request's `idle`, if a cell is still running. */
-  #stillBusy(): void {
-    if (this.#running !== undefined) this.#status(this.#running.request.message.header, "busy");
+  #republishBusy(): void {
+    if (this.#running !== undefined) this.#publishStatus(this.#running.request.message.header, "busy");
   }
 
-  #answerTo(type: string, content: Content): Content | undefined {
+  #replyContentFor(type: string, content: Content): Content | undefined {
     switch (type) {
       case "complete_request":
         return this.#compiler.call("complete", this.#runner.declarations, content);
@@ -274,7 +274,7 @@ export class Host {
     }
   }
 
-  #next(): void {
+  #executeNext(): void {
     if (this.#running !== undefined) return;
     const request = this.#queue.shift();
     if (request !== undefined) return this.#execute(request);
@@ -285,57 +285,65 @@ export class Host {
   #execute(request: Request): void {
     const { header, content, metadata } = request.message;
     const silent = content["silent"] === true;
-    const { held, repeats } = readControls(metadata);
-    const counts = !silent && content["store_history"] !== false && repeats === undefined;
-    if (counts) this.#executionCount += 1;
-    const count = repeats ?? this.#executionCount;
+    const { held: controlValues, repeats: rerunOf } = readControls(metadata);
+    const incrementsCount = !silent && content["store_history"] !== false && rerunOf === undefined;
+    if (incrementsCount) this.#executionCount += 1;
+    const count = rerunOf ?? this.#executionCount;
     const code = String(content["code"] ?? "");
-    this.#status(header, "busy");
+    this.#publishStatus(header, "busy");
     if (!silent) this.#publish(header, "execute_input", { code, execution_count: count });
     const widgets = this.#widgets.outputsOf(request.message, count);
-    const publish: CellOptions["publish"] = (parent, type, more) => {
-      if (!widgets?.take(type, more)) this.#publish(parent, type, more);
+    const publish: CellOptions["publish"] = (parent, type, outputContent) => {
+      if (!widgets?.take(type, outputContent)) this.#publish(parent, type, outputContent);
     };
     const print: CellOptions["print"] = (parent, name, text) => {
-      if (!widgets?.take("stream", { name, text })) this.#tell({ kind: "print", parent, name, text });
+      if (!widgets?.take("stream", { name, text })) this.#post({ kind: "print", parent, name, text });
     };
-    const printedBytesMax = this.#printedBytesMax;
-    const cell = new Cell({ parent: header, executionCount: count, silent, printedBytesMax, held, publish, print });
-    this.#newest = cell;
-    this.#replace(metadata["cellId"], cell, repeats !== undefined);
+    const maxPrintedBytes = this.#maxPrintedBytes;
+    const cell = new Cell({
+      parent: header,
+      executionCount: count,
+      silent,
+      printedBytesMax: maxPrintedBytes,
+      held: controlValues,
+      publish,
+      print,
+    });
+    this.#newestCell = cell;
+    this.#recordRun(metadata["cellId"], cell, rerunOf !== undefined);
     const running = this.#start(request, cell);
-    runAs(cell, () => this.#follow(running, this.#run(code, count, repeats !== undefined)));
+    runAs(cell, () => this.#settleWhenDone(running, this.#run(code, count, rerunOf !== undefined)));
   }
 
   /** Compiles a cell and runs its synchronous part. */
-  #run(code: string, count: number, repeats = false): Progress {
+  #run(code: string, count: number, isRerun = false): Progress {
     try {
-      return this.#runner.run(code, count, this.#compiler.prepare(code, this.#runner.declarations, repeats));
+      return this.#runner.run(code, count, this.#compiler.prepare(code, this.#runner.declarations, isRerun));
     } catch (error) {
       return this.#runner.failed(error);
     }
   }
 
-  /** Notes a cell's newest run. A control that moves starts many: each ends the timers that the one before it left. */
-  #replace(id: unknown, cell: Cell, repeats: boolean): void {
+  /** Records a cell's latest run. A rerun for a changed slider or choice stops the timers of the previous run. */
+  #recordRun(id: unknown, cell: Cell, isRerun: boolean): void {
     if (id === undefined) return;
-    if (repeats) this.#lastRuns.get(id)?.stop();
+    if (isRerun) this.#lastRuns.get(id)?.stop();
     this.#lastRuns.set(id, cell);
   }
 
-  #start(request: Request, cell: Cell): Running {
+  #start(request: Request, cell: Cell): RunningCell {
     let settled = false;
-    const running: Running = {
+    const running: RunningCell = {
       request,
       cell,
       settle: (outcome) => {
         this.#guard.kernel(() => {
-          // Only the first counts: an interrupted cell's promise may still settle one day.
+          // Later calls are ignored: an interrupted cell's promise may still settle.
           if (settled) return;
           // Formatting the value can be interrupted, so `settled` is set only afterwards.
-          const drawn = outcome();
+          const result = outcome();
           settled = true;
-          this.#settled(running, drawn);
+          this.#onSettled(running, result);
         });
       },
       interrupted: () => this.#runner.failed(new Interrupted()),
@@ -344,9 +352,9 @@ export class Host {
     return running;
   }
 
-  #follow(running: Running, progress: Progress): void {
-    if (progress.kind !== "waiting") return running.settle(() => progress);
-    const { promise, succeed, fail } = progress;
+  #settleWhenDone(running: RunningCell, state: Progress): void {
+    if (state.kind !== "waiting") return running.settle(() => state);
+    const { promise, succeed, fail } = state;
     running.interrupted = () => fail(new Interrupted());
     const end = (outcome: () => Outcome): void =>
       running.settle(this.#guard.isRequested ? running.interrupted : outcome);
@@ -360,31 +368,31 @@ export class Host {
    * With `stop_on_error`, a failure aborts the requests received so far. They are collected before the failure is
    * reported, so a request that a client sends after seeing the failure is never aborted.
    */
-  #settled(running: Running, outcome: Outcome): void {
-    const stops = outcome.kind === "failed" && running.request.message.content["stop_on_error"] !== false;
-    // One turn later, so that an unhandled rejection is reported before the cell ends.
-    if (!stops) return this.#later(() => this.#finish(running, outcome));
-    this.#afterSweep.push(() => {
+  #onSettled(running: RunningCell, outcome: Outcome): void {
+    const abortsQueue = outcome.kind === "failed" && running.request.message.content["stop_on_error"] !== false;
+    // Finish one turn of the event loop later, so that an unhandled rejection is reported before the cell ends.
+    if (!abortsQueue) return this.#defer(() => this.#finish(running, outcome));
+    this.#drainCallbacks.push(() => {
       const aborted = this.#queue.splice(0);
       this.#finish(running, outcome);
       for (const request of aborted) this.#abort(request);
     });
-    this.#tell({ kind: "sweep" });
+    this.#post({ kind: "sweep" });
   }
 
-  #finish(running: Running, outcome: Outcome): void {
+  #finish(running: RunningCell, outcome: Outcome): void {
     const { cell, request } = running;
     const count = { execution_count: cell.executionCount };
     const end = (content: Content): void => {
-      this.#tellEnd = undefined;
+      this.#completePendingReply = undefined;
       this.#reply(request, { ...count, ...content });
-      this.#status(request.message.header, "idle");
+      this.#publishStatus(request.message.header, "idle");
       this.#running = undefined;
-      // In a turn of its own, so that interrupts and timers get theirs between two cells.
-      this.#later(() => this.#next());
+      // Yield to the event loop, so that interrupts and timers are handled between two cells.
+      this.#defer(() => this.#executeNext());
     };
     cell.end();
-    this.#remember(running, outcome);
+    this.#addToHistory(running, outcome);
     if (outcome.kind === "failed") {
       if (outcome.interrupted) {
         cell.stop();
@@ -395,25 +403,25 @@ export class Host {
       return end({ status: "error", ...outcome.error });
     }
     if (outcome.value !== undefined) cell.publish("execute_result", { ...count, ...outcome.value });
-    const done = { status: "ok", payload: [], user_expressions: {} };
-    this.#tellEnd = () => end(done);
-    end({ ...done, user_expressions: this.#evaluate(request.message.content["user_expressions"]) });
+    const okReply = { status: "ok", payload: [], user_expressions: {} };
+    this.#completePendingReply = () => end(okReply);
+    end({ ...okReply, user_expressions: this.#evaluateUserExpressions(request.message.content["user_expressions"]) });
   }
 
-  #remember({ request, cell }: Running, outcome: Outcome): void {
+  #addToHistory({ request, cell }: RunningCell, outcome: Outcome): void {
     const { content, metadata } = request.message;
-    const { code, silent, store_history: kept } = content;
-    if (silent === true || kept === false || readControls(metadata).repeats !== undefined) return;
+    const { code, silent, store_history: storeHistory } = content;
+    if (silent === true || storeHistory === false || readControls(metadata).repeats !== undefined) return;
     const value = outcome.kind === "done" ? outcome.value?.data["text/plain"] : undefined;
     const output = typeof value === "string" ? value : null;
     this.#history.add({ line: cell.executionCount, input: String(code ?? ""), output });
   }
 
   /** Evaluates a request's `user_expressions`. */
-  #evaluate(expressions: unknown): Content {
+  #evaluateUserExpressions(expressions: unknown): Content {
     if (typeof expressions !== "object" || expressions === null) return {};
     const answers = Object.entries(expressions).map(([name, expression]) => {
-      const outcome = this.#valueOf(String(expression));
+      const outcome = this.#evaluateExpression(String(expression));
       if (outcome.kind === "failed") return [name, { status: "error", ...outcome.error }];
       return [name, { status: "ok", ...(outcome.value ?? { data: { "text/plain": "undefined" }, metadata: {} }) }];
     });
@@ -421,7 +429,7 @@ export class Host {
   }
 
   /** Runs an expression as a cell that declares nothing. */
-  #valueOf(expression: string): Outcome {
+  #evaluateExpression(expression: string): Outcome {
     const { declarations } = this.#runner;
     const outcome = this.#run(expression, 0);
     this.#runner.declarations = declarations;
@@ -430,31 +438,34 @@ export class Host {
     return outcome.fail(new Error("an expression beside a cell cannot wait for a promise"));
   }
 
-  /** Does something in a turn of its own, even if that turn is cut off. */
-  #later(task: () => void): void {
+  /** Runs a task in the next turn of the event loop. The queue preserves it if an interrupt terminates that turn. */
+  #defer(task: () => void): void {
     this.#tasks.push(task);
-    setImmediate(() => this.#guard.kernel(() => this.#doTasks()));
+    setImmediate(() => this.#guard.kernel(() => this.#runDeferredTasks()));
   }
 
-  #doTasks(): void {
+  #runDeferredTasks(): void {
     for (let task = this.#tasks.shift(); task !== undefined; task = this.#tasks.shift()) task();
   }
 
   #abort(request: Request): void {
-    this.#status(request.message.header, "busy");
+    this.#publishStatus(request.message.header, "busy");
     this.#reply(request, { status: "aborted", execution_count: this.#executionCount });
-    this.#status(request.message.header, "idle");
+    this.#publishStatus(request.message.header, "idle");
   }
 
-  /** Polled by the library's loops. Also mutes the cell: its output after catching the exception would be wrong. */
-  #noticeInterrupt(): void {
+  /**
+   * Called regularly by the library's long loops. On an interrupt it also mutes the cell, because a cell that catches
+   * the exception would go on to print wrong results.
+   */
+  #throwIfInterrupted(): void {
     if (!this.#guard.isRequested) return;
     this.#running?.cell.stop();
     throw new Interrupted();
   }
 
   /** Cleans up after terminated code, whose `finally` blocks have not run. */
-  #afterCutOff(): void {
+  #cleanUpAfterTermination(): void {
     cleanUpTo(0);
     this.#modules.forgetUnfinished();
   }
@@ -467,7 +478,7 @@ export class Host {
   }
 
   /** An uncaught exception fails its cell if that is still running. Other errors are printed below their cell. */
-  #uncaught(error: unknown, kind: "exception" | "rejection", cell: Cell | undefined): void {
+  #onUncaught(error: unknown, kind: "exception" | "rejection", cell: Cell | undefined): void {
     const { traceback } = this.#runner.reporter.thrown(error);
     // Before the first cell, this is a bug in the kernel, and stderr is the only output.
     if (cell === undefined) return void writeSync(2, `distlab kernel: ${traceback.join("\n")}\n`);

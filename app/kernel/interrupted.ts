@@ -1,4 +1,4 @@
-/** The cell was interrupted. */
+/** The error with which a cell fails when the reader interrupts it. */
 export class Interrupted extends Error {
   override readonly name = "Interrupted";
   constructor() {

@@ -2,9 +2,9 @@
  * Installs and removes the course's Jupyter kernelspec. Needs no Python: a kernelspec is a folder with a `kernel.json`
  * in Jupyter's data folder.
  *
- * The notebooks name the kernel `tslab`, so that they also open where only stock tslab is installed. Ours goes under
- * the same name into the user's own data folder, which comes before the system's; one that is there already is set
- * aside, and comes back when ours is removed.
+ * The notebooks name the kernel `tslab`, so that they also open where only stock tslab is installed. The course's
+ * kernelspec is installed under that name in the user's data folder, which takes priority over the system's. An
+ * existing kernelspec there is backed up, and restored on removal.
  *
  * Source: https://jupyter-client.readthedocs.io/en/stable/kernels.html#kernel-specs and, for the folders,
  * https://docs.jupyter.org/en/stable/use/jupyter-directories.html#data-files.
@@ -46,14 +46,14 @@ interface KernelJson {
   readonly metadata?: { readonly distlab?: { readonly root?: string } };
 }
 
-function here(): Surroundings {
+function currentSystem(): Surroundings {
   return { platform: process.platform, env: process.env, home: homedir() };
 }
 
 /** The user's Jupyter data folder. */
-export function jupyterDataFolder({ platform, env, home }: Surroundings = here()): string {
-  const said = env["JUPYTER_DATA_DIR"];
-  if (said !== undefined && said !== "") return said;
+export function jupyterDataFolder({ platform, env, home }: Surroundings = currentSystem()): string {
+  const configuredFolder = env["JUPYTER_DATA_DIR"];
+  if (configuredFolder !== undefined && configuredFolder !== "") return configuredFolder;
   const platformDirs = /^(1|true|yes|on|y)$/i.test(env["JUPYTER_PLATFORM_DIRS"] ?? "");
   if (platform === "darwin")
     return join(home, platformDirs ? "Library/Application Support/Jupyter" : "Library/Jupyter");
@@ -66,14 +66,14 @@ export function jupyterDataFolder({ platform, env, home }: Surroundings = here()
   return join(data === undefined || data === "" ? join(home, ".local", "share") : data, "jupyter");
 }
 
-interface Places {
+interface KernelspecPaths {
   readonly name: string;
   readonly folder: string;
   /** The backup of a replaced kernelspec; outside `kernels`, where Jupyter would list it. */
   readonly aside: string;
 }
 
-function placesOf({ dir = jupyterDataFolder(), name = "tslab" }: KernelspecOptions): Places {
+function pathsOf({ dir = jupyterDataFolder(), name = "tslab" }: KernelspecOptions): KernelspecPaths {
   if (!/^[a-z0-9._-]+$/i.test(name)) {
     throw new Error(
       `the kernel's name is ${JSON.stringify(name)}; it may only contain letters, digits, ".", "_" and "-"`,
@@ -94,25 +94,25 @@ function readSpec(folder: string): KernelJson | undefined {
   }
 }
 
-function isOurs(spec: KernelJson | undefined): boolean {
+function isCourseSpec(spec: KernelJson | undefined): boolean {
   return spec?.metadata?.distlab !== undefined;
 }
 
 /** A path that survives updates: through the learner's node_modules, since pnpm's real paths include the version. */
-function lastingPath(path: string): string {
+function stablePath(path: string): string {
   const { course, learner } = findPlaces();
-  const installed = installedCourse(learner);
-  const isThis = installed !== undefined && isSamePlace(installed, course);
-  return isThis ? join(installed, relative(course, path)) : path;
+  const installedFolder = installedCourse(learner);
+  const isThisCourse = installedFolder !== undefined && isSamePlace(installedFolder, course);
+  return isThisCourse ? join(installedFolder, relative(course, path)) : path;
 }
 
 /** The content of `kernel.json`. */
 export function kernelJson(): object {
   return {
-    argv: [process.execPath, ...kernelNodeOptions, lastingPath(launcherPath()), "--config-path", "{connection_file}"],
+    argv: [process.execPath, ...kernelNodeOptions, stablePath(launcherPath()), "--config-path", "{connection_file}"],
     display_name: "TypeScript",
     language: "typescript",
-    // A message reaches the kernel whatever a cell does; a signal does not get through a loop after an `await`.
+    // An interrupt message always reaches the kernel, whereas a signal cannot stop a loop that follows an `await`.
     interrupt_mode: "message",
     env: {},
     metadata: { debugger: false, supported_encryption: "curve", distlab: { root: courseRoot() } },
@@ -124,65 +124,69 @@ export function kernelJson(): object {
  * @throws Error when the name is not allowed, the course is not built, or the folder cannot be written
  */
 export function installKernelspec(options: KernelspecOptions = {}): KernelspecResult {
-  const { name, folder, aside } = placesOf(options);
+  const { name, folder, aside: backupFolder } = pathsOf(options);
   const json = `${JSON.stringify(kernelJson(), undefined, 2)}\n`;
   const messages: string[] = [];
-  const before = readSpec(folder);
+  const existingSpec = readSpec(folder);
   try {
-    if (before !== undefined && !isOurs(before)) messages.push(setAside(before, folder, aside));
+    if (existingSpec !== undefined && !isCourseSpec(existingSpec))
+      messages.push(backUpSpec(existingSpec, folder, backupFolder));
     mkdirSync(folder, { recursive: true });
     const path = join(folder, "kernel.json");
-    const same = existsSync(path) && readFileSync(path, "utf8") === json;
-    if (same) return { folder, changed: false, messages: [`The kernel "${name}" is installed already in ${folder}.`] };
+    const isUpToDate = existsSync(path) && readFileSync(path, "utf8") === json;
+    if (isUpToDate)
+      return { folder, changed: false, messages: [`The kernel "${name}" is installed already in ${folder}.`] };
     // An atomic write, so that Jupyter never reads half a file.
     writeFileSync(`${path}.new`, json);
     renameSync(`${path}.new`, path);
   } catch (error) {
-    throw new Error(`the kernel cannot be installed in ${folder}: ${reasonOf(error)}`, { cause: error });
+    throw new Error(`the kernel cannot be installed in ${folder}: ${messageOf(error)}`, { cause: error });
   }
-  const other = before?.metadata?.distlab?.root;
-  if (other !== undefined && other !== courseRoot()) messages.push(`It belonged to the course in ${other} before.`);
+  const previousRoot = existingSpec?.metadata?.distlab?.root;
+  if (previousRoot !== undefined && previousRoot !== courseRoot())
+    messages.push(`It belonged to the course in ${previousRoot} before.`);
   messages.unshift(`Installed the kernel "${name}" ("TypeScript") in ${folder}.`);
   return { folder, changed: true, messages };
 }
 
-function setAside(spec: KernelJson, folder: string, aside: string): string {
-  // The newest foreign kernelspec is the one that the user had.
-  rmSync(aside, { recursive: true, force: true, maxRetries: 5 });
-  mkdirSync(dirname(aside), { recursive: true });
-  renameSync(folder, aside);
-  const shown = spec.display_name === undefined ? "A kernelspec" : `The kernel "${spec.display_name}"`;
-  return `${shown} that was there is kept in ${aside}; removing ours brings it back.`;
+function backUpSpec(spec: KernelJson, folder: string, backupFolder: string): string {
+  // An older backup is overwritten, so that removal restores the kernelspec that the user had last.
+  rmSync(backupFolder, { recursive: true, force: true, maxRetries: 5 });
+  mkdirSync(dirname(backupFolder), { recursive: true });
+  renameSync(folder, backupFolder);
+  const subject = spec.display_name === undefined ? "A kernelspec" : `The kernel "${spec.display_name}"`;
+  return `${subject} that was there is kept in ${backupFolder}; removing ours brings it back.`;
 }
 
 /**
- * Removes the course's kernel, and brings back what was there before it. Touches nothing that is not ours.
+ * Removes the course's kernelspec, and restores the backup if there is one. Never removes another kernelspec.
  * @throws Error when the name is not allowed or the folder cannot be written
  */
 export function removeKernelspec(options: KernelspecOptions = {}): KernelspecResult {
-  const { name, folder, aside } = placesOf(options);
-  const present = readSpec(folder);
-  if (present !== undefined && !isOurs(present)) {
+  const { name, folder, aside: backupFolder } = pathsOf(options);
+  const existingSpec = readSpec(folder);
+  if (existingSpec !== undefined && !isCourseSpec(existingSpec)) {
     return { folder, changed: false, messages: [`The kernel "${name}" in ${folder} is not ours, so it stays.`] };
   }
   try {
-    const back = existsSync(aside);
-    if (present !== undefined) rmSync(folder, { recursive: true, maxRetries: 5 });
-    if (back) {
+    const hasBackup = existsSync(backupFolder);
+    if (existingSpec !== undefined) rmSync(folder, { recursive: true, maxRetries: 5 });
+    if (hasBackup) {
       mkdirSync(dirname(folder), { recursive: true });
-      renameSync(aside, folder);
+      renameSync(backupFolder, folder);
     }
-    if (present === undefined && !back) {
+    if (existingSpec === undefined && !hasBackup) {
       return { folder, changed: false, messages: [`No kernel "${name}" of ours is installed in ${folder}.`] };
     }
-    const messages = present === undefined ? [] : [`Removed the kernel "${name}" from ${folder}.`];
-    if (back) messages.push(`The kernel "${readSpec(folder)?.display_name ?? name}" that was there before is back.`);
+    const messages = existingSpec === undefined ? [] : [`Removed the kernel "${name}" from ${folder}.`];
+    if (hasBackup)
+      messages.push(`The kernel "${readSpec(folder)?.display_name ?? name}" that was there before is back.`);
     return { folder, changed: true, messages };
   } catch (error) {
-    throw new Error(`the kernel cannot be removed from ${folder}: ${reasonOf(error)}`, { cause: error });
+    throw new Error(`the kernel cannot be removed from ${folder}: ${messageOf(error)}`, { cause: error });
   }
 }
 
-function reasonOf(error: unknown): string {
+function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

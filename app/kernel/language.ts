@@ -12,10 +12,10 @@ type Content = { readonly [field: string]: unknown };
 /** The UTF-16 position of a position in Unicode characters. */
 export function toUnits(code: string, characters: number): number {
   let units = 0;
-  let counted = 0;
+  let characterCount = 0;
   for (const character of code) {
-    if (counted === characters) break;
-    counted += 1;
+    if (characterCount === characters) break;
+    characterCount += 1;
     units += character.length;
   }
   return units;
@@ -37,7 +37,7 @@ export function completeReply(compiler: Compiler, declarations: string, content:
   const { start, end, candidates, original } = compiler.complete(code, declarations, cursor);
   const [from, until] = [toCharacters(code, start), toCharacters(code, end)];
   const kinds = new Map((original?.entries ?? []).map((entry) => [entry.name, entry.kind]));
-  // JupyterLab's way to say what a match is, not yet in the protocol.
+  // JupyterLab reads the kind of each completion from this metadata, which is not yet part of the protocol.
   const types = candidates.map((text) => ({ text, start: from, end: until, type: String(kinds.get(text) ?? "") }));
   const metadata = { _jupyter_types_experimental: types };
   return { status: "ok", matches: candidates, cursor_start: from, cursor_end: until, metadata };
@@ -45,8 +45,9 @@ export function completeReply(compiler: Compiler, declarations: string, content:
 
 export function inspectReply(compiler: Compiler, declarations: string, content: Content): Content {
   const { code, cursor } = cursorOf(content);
-  const inspect = (at: number | undefined) => (at === undefined ? undefined : compiler.inspect(code, declarations, at));
-  const info = inspect(cursor) ?? inspect(calledBefore(compiler.tslab.typescript, code, cursor));
+  const inspect = (offset: number | undefined) =>
+    offset === undefined ? undefined : compiler.inspect(code, declarations, offset);
+  const info = inspect(cursor) ?? inspect(findEnclosingCallee(compiler.tslab.typescript, code, cursor));
   if (info === undefined) return { status: "ok", found: false, data: {}, metadata: {} };
   const text = compiler.tslab.printQuickInfo(info);
   const signature = (info.displayParts ?? []).map((part) => part.text).join("");
@@ -55,42 +56,42 @@ export function inspectReply(compiler: Compiler, declarations: string, content: 
   return { status: "ok", found: true, data: { "text/plain": text, "text/markdown": markdown }, metadata: {} };
 }
 
-/** The end of the name of the innermost function between whose brackets the cursor is: `simulate({ seed: 1, |`. */
-function calledBefore(typescript: TypeScript, code: string, cursor: number): number | undefined {
-  let found: number | undefined;
-  const last = code.slice(0, cursor).trimEnd().length;
+/** The offset at which the callee's name ends, for the innermost call around the cursor: `simulate({ seed: 1, |`. */
+function findEnclosingCallee(typescript: TypeScript, code: string, cursor: number): number | undefined {
+  let calleeEnd: number | undefined;
+  const lastTokenEnd = code.slice(0, cursor).trimEnd().length;
   const visit = (node: ts.Node): void => {
-    if (node.pos > last || node.end < last) return;
+    if (node.pos > lastTokenEnd || node.end < lastTokenEnd) return;
     const isCall = typescript.isCallExpression(node) || typescript.isNewExpression(node);
-    if (isCall && node.expression.end < last) {
+    if (isCall && node.expression.end < lastTokenEnd) {
       const isClosed = code.slice(node.arguments?.end ?? node.end, node.end).includes(")");
-      if (node.end > last || !isClosed) found = node.expression.end;
+      if (node.end > lastTokenEnd || !isClosed) calleeEnd = node.expression.end;
     }
     typescript.forEachChild(node, visit);
   };
   visit(typescript.createSourceFile("cell.ts", code, typescript.ScriptTarget.Latest));
-  return found;
+  return calleeEnd;
 }
 
 /** Diagnostic codes that a further line can fix: an unterminated template literal or comment. */
-const mayGoOn = new Set([1160, 1010]);
+const incompleteCodes = new Set([1160, 1010]);
 /** Diagnostic codes that no further line can fix: an unterminated string or regular expression. */
-const hasEnded = new Set([1002, 1161]);
+const invalidCodes = new Set([1002, 1161]);
 
 /** Whether the code can run, needs another line, or is wrong whatever follows. */
 export function isCompleteReply(compiler: Compiler, content: Content): Content {
   const code = String(content["code"] ?? "");
   const { typescript, isCompleteCode } = compiler.tslab;
   // This prefix makes the code a module, which allows top-level `await`.
-  const start = "export {};";
-  const file = typescript.createSourceFile("cell.ts", start + code, typescript.ScriptTarget.Latest);
-  const { parseDiagnostics: faults = [] } = file as {
+  const prefix = "export {};";
+  const file = typescript.createSourceFile("cell.ts", prefix + code, typescript.ScriptTarget.Latest);
+  const { parseDiagnostics: errors = [] } = file as {
     readonly parseDiagnostics?: readonly ts.DiagnosticWithLocation[];
   };
-  if (faults.length === 0 || commandsIn(code) !== undefined) return { status: "complete" };
-  const end = start.length + code.trimEnd().length;
-  const goesOn = faults.some((fault) => mayGoOn.has(fault.code) || fault.start >= end);
-  if (!goesOn || faults.some((fault) => hasEnded.has(fault.code))) return { status: "invalid" };
+  if (errors.length === 0 || commandsIn(code) !== undefined) return { status: "complete" };
+  const end = prefix.length + code.trimEnd().length;
+  const isIncomplete = errors.some((error) => incompleteCodes.has(error.code) || error.start >= end);
+  if (!isIncomplete || errors.some((error) => invalidCodes.has(error.code))) return { status: "invalid" };
   // Two trailing empty lines end the input.
   const { completed, indent = "" } = isCompleteCode(code);
   return completed && /\n\s*\n\s*$/.test(code) ? { status: "complete" } : { status: "incomplete", indent };
@@ -110,7 +111,7 @@ export function kernelInfo(versions: { readonly kernel: string; readonly typescr
       version: "3.7.2",
       mimetype: "text/typescript",
       file_extension: ".ts",
-      // Which of these an editor reads depends on its age; tslab sends the same three.
+      // Different versions of the editor read different fields. tslab sends the same three.
       codemirror_mode: { mode: "typescript", name: "javascript", typescript: true },
     },
     banner: `distlab: TypeScript ${versions.typescript} (tslab) on Node ${process.versions.node}`,

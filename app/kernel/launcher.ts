@@ -4,7 +4,7 @@
  * `--root <folder>` says where cells run (default: as for a notebook in the current folder, where Jupyter starts us),
  * `--parent-pipe <fd>` names a pipe that ends when the parent dies, `--stock` runs unchanged tslab instead.
  * With `--no-warm-up`, the compiler is loaded only when a cell is not in the cache.
- * The same file is the program of the kernel's second thread.
+ * This file is also the entry point of the kernel's second thread, which owns the sockets.
  */
 import { writeSync } from "node:fs";
 import { resolve } from "node:path";
@@ -60,7 +60,7 @@ function chooseRoot(stock: boolean): string {
   return cellsFolder(places, process.cwd());
 }
 
-/** Starts the second thread. Its own output must not reach the cells' through this thread's streams. */
+/** Starts the second thread. It gets separate stdout and stderr, since the main thread's go to the cells' output. */
 function startThread(options: WireOptions | WatchOptions, transfer: Transferable[]): Worker {
   const worker = new Worker(new URL(import.meta.url), {
     workerData: options,
@@ -74,38 +74,39 @@ function startThread(options: WireOptions | WatchOptions, transfer: Transferable
   return worker;
 }
 
-/**
- * Runs in the wire thread: the main thread, blocked in a call, would never notice that the compiler's thread has died.
- */
+/** Called in the socket thread, since a main thread that is blocked on the compiler could not notice its crash. */
 function startCompilerThread(options: CompilerThreadOptions): void {
-  const how = { workerData: options, transferList: [options.port], stdout: true, stderr: true };
-  new Worker(compilerThreadPath(), how).on("error", (error) => {
+  const workerOptions = { workerData: options, transferList: [options.port], stdout: true, stderr: true };
+  new Worker(compilerThreadPath(), workerOptions).on("error", (error) => {
     writeSync(2, `distlab kernel: the compiler's thread has failed: ${error.message}\n`);
     process.kill(process.pid, "SIGKILL");
   });
 }
 
 async function runKernel({ connectionFile, root, parentPipe, warmUp }: LauncherOptions): Promise<void> {
-  // Validates the output limit before the wire thread starts to answer.
+  // Validates the output limit before the socket thread starts to answer.
   const { outputBytesMax } = await import("./printed");
-  const printedBytesMax = outputBytesMax(process.env);
+  const maxPrintedBytes = outputBytesMax(process.env);
   const { port1, port2 } = new MessageChannel();
   const shared = new SharedArrayBuffer(sharedBytes);
-  // Until the host takes requests, everything here is the kernel's own code.
+  // Protect the start-up from interrupts, until the host is ready for requests.
   Atomics.store(new Int32Array(shared), slot.phase, phase.kernel);
-  const calls = new MessageChannel();
-  // Takes its fingerprint before the compiler reads any file.
-  const compiler = new CompilerClient(calls.port1, shared);
+  const compilerChannel = new MessageChannel();
+  // Created first, so that the cache hashes the compiler's input files before the compiler reads them.
+  const compiler = new CompilerClient(compilerChannel.port1, shared);
   process.chdir(root);
-  const compilerThread = { root, cwd: process.cwd(), port: calls.port2, shared, warmUp };
-  startThread({ kind: "wire", connectionFile, port: port2, shared, parentPipe, compilerThread }, [port2, calls.port2]);
+  const compilerThread = { root, cwd: process.cwd(), port: compilerChannel.port2, shared, warmUp };
+  startThread({ kind: "wire", connectionFile, port: port2, shared, parentPipe, compilerThread }, [
+    port2,
+    compilerChannel.port2,
+  ]);
   const { Host } = await import("./host");
-  const host = new Host({ root, port: port1, compiler, shared, printedBytesMax });
+  const host = new Host({ root, port: port1, compiler, shared, printedBytesMax: maxPrintedBytes });
   host.start();
 }
 
-async function runStock({ connectionFile, root, parentPipe }: LauncherOptions): Promise<void> {
-  // The thread must not keep alive a process that tslab has brought to its end.
+async function runStockTslab({ connectionFile, root, parentPipe }: LauncherOptions): Promise<void> {
+  // The watcher thread must not keep the process alive after tslab has shut down.
   if (parentPipe !== undefined) startThread({ kind: "watch", parentPipe }, []).unref();
   process.chdir(root);
   const { startStock } = await import("./stock");
@@ -114,7 +115,7 @@ async function runStock({ connectionFile, root, parentPipe }: LauncherOptions): 
 
 if (isMainThread) {
   const options = readArguments();
-  if (options.stock) await runStock(options);
+  if (options.stock) await runStockTslab(options);
   else await runKernel(options);
 } else {
   const options = workerData as WireOptions | WatchOptions;

@@ -117,15 +117,15 @@ export class BadMessage extends Error {
  * @throws BadMessage when the delimiter or a part is missing, a part is no JSON object, or the signature is wrong
  */
 export function decodeMessage(frames: readonly Uint8Array[], key: string): RoutedMessage {
-  const at = frames.findIndex((frame) => delimiter.equals(frame));
-  if (at < 0) throw new BadMessage("a message without the delimiter <IDS|MSG>");
-  const [signature, ...rest] = frames.slice(at + 1);
+  const delimiterIndex = frames.findIndex((frame) => delimiter.equals(frame));
+  if (delimiterIndex < 0) throw new BadMessage("a message without the delimiter <IDS|MSG>");
+  const [signature, ...rest] = frames.slice(delimiterIndex + 1);
   const parts = rest.slice(0, 4);
   if (signature === undefined || parts.length < 4) throw new BadMessage("a message with fewer than four parts");
   if (!hasValidSignature(parts, key, signature)) throw new BadMessage("a message with a wrong signature");
   const [header, parent, metadata, content] = parts.map(readObject);
   return {
-    identities: frames.slice(0, at),
+    identities: frames.slice(0, delimiterIndex),
     header: header as unknown as Header,
     parent_header: parent as unknown as Header,
     metadata: metadata!,

@@ -7,7 +7,7 @@ import { besideChapters } from "./polled-files";
 import type { SideOutput } from "./tslab";
 
 /** A compiled file that has been loaded, or is being loaded. */
-interface Loaded {
+interface LoadedModule {
   readonly exports: unknown;
   readonly loaded: boolean;
 }
@@ -16,25 +16,26 @@ export class CellModules {
   readonly require: NodeJS.Require;
   readonly #tslab: unknown;
   readonly #sources = new Map<string, string>();
-  readonly #loaded = new Map<string, Loaded>();
+  readonly #moduleCache = new Map<string, LoadedModule>();
   #library: unknown;
 
   constructor(root: string, tslab: unknown) {
     this.#tslab = tslab;
-    const beside = besideChapters(root);
-    const fromChapters = this.#wrap(createRequire(join(beside, "cell.js")), beside);
-    const own = this.#wrap(createRequire(join(root, "cell.js")), root);
-    this.require = new Proxy(own, {
+    const chaptersFolder = besideChapters(root);
+    const chaptersRequire = this.#wrapRequire(createRequire(join(chaptersFolder, "cell.js")), chaptersFolder);
+    const rootRequire = this.#wrapRequire(createRequire(join(root, "cell.js")), root);
+    this.require = new Proxy(rootRequire, {
       apply: (target, self, args: [string]) => {
-        const isBeside = args[0].startsWith(".") && !this.#isThere(args[0], root) && this.#isThere(args[0], beside);
-        return Reflect.apply(isBeside ? fromChapters : target, self, args);
+        const isOnlyInChapters =
+          args[0].startsWith(".") && !this.#canResolve(args[0], root) && this.#canResolve(args[0], chaptersFolder);
+        return Reflect.apply(isOnlyInChapters ? chaptersRequire : target, self, args);
       },
     });
   }
 
-  /** Whether a relative import finds something from a folder. */
-  #isThere(id: string, folder: string): boolean {
-    if (this.#sourceOf(id, folder) !== undefined) return true;
+  /** Whether a relative import resolves from a folder. */
+  #canResolve(id: string, folder: string): boolean {
+    if (this.#resolveCompiledFile(id, folder) !== undefined) return true;
     try {
       createRequire(join(folder, "cell.js")).resolve(id);
       return true;
@@ -46,7 +47,7 @@ export class CellModules {
   /** Registers newly compiled files, which are reloaded at their next import. */
   update(outputs: readonly SideOutput[]): void {
     for (const { path, data } of outputs) {
-      this.#loaded.delete(path);
+      this.#moduleCache.delete(path);
       this.#sources.set(path, data);
     }
   }
@@ -56,56 +57,57 @@ export class CellModules {
    * reloaded the next time, and so are the files that have imported it meanwhile.
    */
   forgetUnfinished(): void {
-    for (const [path] of sinceUnfinished([...this.#loaded])) this.#loaded.delete(path);
+    for (const [path] of fromFirstUnfinished([...this.#moduleCache])) this.#moduleCache.delete(path);
     const { cache } = this.require;
-    const since = sinceUnfinished(Object.entries(cache) as [string, NodeJS.Module][]);
-    const spoiled = new Set(since.map(([, module]) => module).filter(({ loaded }) => !loaded));
-    // The loop also visits what it adds.
-    for (const one of spoiled) for (const [, module] of since) if (module.children.includes(one)) spoiled.add(module);
-    for (const [path, module] of since) if (spoiled.has(module)) delete cache[path];
+    const candidates = fromFirstUnfinished(Object.entries(cache) as [string, NodeJS.Module][]);
+    const staleModules = new Set(candidates.map(([, module]) => module).filter(({ loaded }) => !loaded));
+    // Add the importers transitively: iterating over a Set also visits the elements that are added meanwhile.
+    for (const staleModule of staleModules)
+      for (const [, module] of candidates) if (module.children.includes(staleModule)) staleModules.add(module);
+    for (const [path, module] of candidates) if (staleModules.has(module)) delete cache[path];
   }
 
-  #wrap(real: NodeJS.Require, folder: string): NodeJS.Require {
-    return new Proxy(real, {
+  #wrapRequire(nodeRequire: NodeJS.Require, folder: string): NodeJS.Require {
+    return new Proxy(nodeRequire, {
       apply: (target, self, args: [string]) => {
         const [id] = args;
         if (id === "tslab") return this.#tslab;
-        // The narrow entries are parts of the whole library, and the compiler lets a cell see only their names.
+        // `distlab/core` and `distlab/protocols` load the whole library too. Only their types are narrower.
         if (/^distlab(?:\/core|\/protocols)?$/.test(id))
-          return (this.#library ??= withCountedProtocols(() => target(libraryFolder())));
-        const own = this.#load(id, folder);
-        return own === undefined ? Reflect.apply(target, self, args) : own.exports;
+          return (this.#library ??= withInstrumentedProtocols(() => target(libraryFolder())));
+        const localModule = this.#load(id, folder);
+        return localModule === undefined ? Reflect.apply(target, self, args) : localModule.exports;
       },
     });
   }
 
-  /** The compiled file that an import means. */
-  #sourceOf(id: string, folder: string): string | undefined {
+  /** The path of the compiled file that an import refers to, if there is one. */
+  #resolveCompiledFile(id: string, folder: string): string | undefined {
     if (!id.startsWith(".") && !id.startsWith("/")) return undefined;
-    const joined = join(folder, id).replaceAll("\\", "/");
-    return [joined, `${joined}.js`, joined.replace(/\.[jt]sx?$/, ".js")].find((one) => this.#sources.has(one));
+    const basePath = join(folder, id).replaceAll("\\", "/");
+    return [basePath, `${basePath}.js`, basePath.replace(/\.[jt]sx?$/, ".js")].find((path) => this.#sources.has(path));
   }
 
-  #load(id: string, folder: string): Loaded | undefined {
-    const path = this.#sourceOf(id, folder);
+  #load(id: string, folder: string): LoadedModule | undefined {
+    const path = this.#resolveCompiledFile(id, folder);
     if (path === undefined) return undefined;
-    const known = this.#loaded.get(path);
-    if (known !== undefined) return known;
+    const cached = this.#moduleCache.get(path);
+    if (cached !== undefined) return cached;
     const module = new Module(path);
     module.filename = path;
     module.paths = nodeModulesAbove(path);
-    module.require = this.#wrap(createRequire(path), dirname(path));
+    module.require = this.#wrapRequire(createRequire(path), dirname(path));
     // Cached before it has loaded, to allow circular imports.
-    this.#loaded.set(path, module);
+    this.#moduleCache.set(path, module);
     try {
       // Node's own compile step of a CommonJS module has no public name.
       Reflect.apply(Reflect.get(module, "_compile") as () => void, module, [this.#sources.get(path)!, path]);
     } catch (error) {
-      this.#loaded.delete(path);
+      this.#moduleCache.delete(path);
       throw error;
     }
     module.loaded = true;
-    // The compiler leaves this mark out, as for cells. Without it, a default import would be the whole module.
+    // Our compiler strips the `__esModule` flag. Without it, a default import would be the whole module.
     if (Object.hasOwn(Object(module.exports), "default"))
       Reflect.defineProperty(module.exports, "__esModule", { value: true });
     return module;
@@ -113,24 +115,26 @@ export class CellModules {
 }
 
 /** The first file that has not finished loading, and all that started after it. */
-function sinceUnfinished<File extends Loaded>(files: readonly [string, File][]): readonly [string, File][] {
+function fromFirstUnfinished<File extends LoadedModule>(files: readonly [string, File][]): readonly [string, File][] {
   const first = files.findIndex(([, { loaded }]) => !loaded);
   return first < 0 ? [] : files.slice(first);
 }
 
-/** Loads the library with the protocols that have counters (app/bin/count-protocols.mjs) in place of the plain ones. */
-function withCountedProtocols(load: () => unknown): unknown {
-  const built = JSON.parse(readFileSync(join(courseRoot(), "app/dist/counted-protocols.json"), "utf8")) as object;
+/** Loads the library with protocols that count the lines that run (built by app/bin/count-protocols.mjs). */
+function withInstrumentedProtocols(load: () => unknown): unknown {
+  const codeByName = JSON.parse(readFileSync(join(courseRoot(), "app/dist/counted-protocols.json"), "utf8")) as object;
   const folder = join(libraryFolder(), "dist/protocols");
-  const counted = new Map(Object.entries(built).map(([name, code]) => [join(folder, `${name}.js`), code as string]));
-  const plain = Reflect.get(Module.prototype, "_compile") as (code: string, path: string) => unknown;
+  const codeByPath = new Map(
+    Object.entries(codeByName).map(([name, code]) => [join(folder, `${name}.js`), code as string]),
+  );
+  const originalCompile = Reflect.get(Module.prototype, "_compile") as (code: string, path: string) => unknown;
   Reflect.set(Module.prototype, "_compile", function (this: Module, code: string, path: string, ...rest: unknown[]) {
-    return Reflect.apply(plain, this, [counted.get(path) ?? code, path, ...rest]) as unknown;
+    return Reflect.apply(originalCompile, this, [codeByPath.get(path) ?? code, path, ...rest]) as unknown;
   });
   try {
     return load();
   } finally {
-    Reflect.set(Module.prototype, "_compile", plain);
+    Reflect.set(Module.prototype, "_compile", originalCompile);
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * A cell's outputs, as a notebook stores it: Jupyter's messages gathered into nbformat 4.5 output objects.
+ * Collects the Jupyter messages of a cell into output objects, as a notebook stores them (nbformat 4.5).
  *
  * Source: https://nbformat.readthedocs.io/en/latest/format_description.html#code-cell-outputs.
  */
@@ -31,7 +31,7 @@ export interface ErrorOutput {
   readonly output_type: "error";
   readonly ename: string;
   readonly evalue: string;
-  /** Lines, with ANSI colours. */
+  /** The lines of the traceback, with ANSI colours. */
   readonly traceback: readonly string[];
 }
 
@@ -44,12 +44,12 @@ export function outputOf(message: Message): NotebookOutput | undefined {
     case "stream":
       return { output_type: "stream", name: content["name"] as "stdout" | "stderr", text: String(content["text"]) };
     case "display_data":
-      return { output_type: "display_data", data: bundle(content["data"]), metadata: bundle(content["metadata"]) };
+      return { output_type: "display_data", data: asBundle(content["data"]), metadata: asBundle(content["metadata"]) };
     case "execute_result":
       return {
         output_type: "execute_result",
-        data: bundle(content["data"]),
-        metadata: bundle(content["metadata"]),
+        data: asBundle(content["data"]),
+        metadata: asBundle(content["metadata"]),
         execution_count: (content["execution_count"] as number | undefined) ?? null,
       };
     case "error":
@@ -64,7 +64,7 @@ export function outputOf(message: Message): NotebookOutput | undefined {
   }
 }
 
-function bundle(value: unknown): MimeBundle {
+function asBundle(value: unknown): MimeBundle {
   return typeof value === "object" && value !== null ? (value as MimeBundle) : {};
 }
 
@@ -79,7 +79,7 @@ export class OutputCollector {
     return this.#outputs;
   }
 
-  /** Takes one message. @returns the output it stands for (a stream's new text only), or undefined */
+  /** Applies one message. @returns the resulting output (for a stream, only the new text), or undefined */
   add(message: Message): NotebookOutput | undefined {
     const type = message.header.msg_type;
     if (type === "clear_output") {
@@ -89,7 +89,7 @@ export class OutputCollector {
     }
     if (type === "update_display_data") return this.#update(message);
     const output = outputOf(message);
-    if (output !== undefined) this.#append(output, displayId(message));
+    if (output !== undefined) this.#append(output, displayIdOf(message));
     return output;
   }
 
@@ -111,10 +111,10 @@ export class OutputCollector {
   }
 
   #update(message: Message): NotebookOutput | undefined {
-    const id = displayId(message);
+    const id = displayIdOf(message);
     const positions = id === undefined ? undefined : this.#displays.get(id);
-    const data = bundle(message.content["data"]);
-    const metadata = bundle(message.content["metadata"]);
+    const data = asBundle(message.content["data"]);
+    const metadata = asBundle(message.content["metadata"]);
     let updated: NotebookOutput | undefined;
     for (const position of positions ?? []) {
       const old = this.#outputs[position];
@@ -126,7 +126,7 @@ export class OutputCollector {
   }
 }
 
-function displayId(message: Message): string | undefined {
+function displayIdOf(message: Message): string | undefined {
   const transient = message.content["transient"];
   if (typeof transient !== "object" || transient === null) return undefined;
   const id = (transient as { readonly display_id?: unknown }).display_id;

@@ -3,21 +3,22 @@ import type ts from "@tslab/typescript-for-tslab";
 
 export type TypeScript = typeof ts;
 
-/** Functions of the compiler that tslab shall see instead of the real ones. */
+/** Replacements for members of the TypeScript module. Each receives the unmodified module first. */
 export interface Overrides {
-  readonly createWatchCompilerHost: (real: TypeScript, args: unknown[]) => unknown;
-  readonly sys: (real: TypeScript) => ts.System;
-  readonly transpileModule: (real: TypeScript, input: string, options: ts.TranspileOptions) => ts.TranspileOutput;
+  readonly createWatchCompilerHost: (typescript: TypeScript, args: unknown[]) => unknown;
+  readonly sys: (typescript: TypeScript) => ts.System;
+  readonly transpileModule: (typescript: TypeScript, input: string, options: ts.TranspileOptions) => ts.TranspileOutput;
 }
 
-/** The compiler's module with some functions replaced. A copy, because the module's own properties are fixed. */
-export function withOverrides(real: TypeScript, overrides: Overrides): object {
-  const replaced = {
-    sys: overrides.sys(real),
-    createWatchCompilerHost: (...args: unknown[]) => overrides.createWatchCompilerHost(real, args),
-    transpileModule: (input: string, options: ts.TranspileOptions) => overrides.transpileModule(real, input, options),
+/** Copies the TypeScript module with the overrides applied, since the original's properties are read-only. */
+export function withOverrides(typescript: TypeScript, overrides: Overrides): object {
+  const replacements = {
+    sys: overrides.sys(typescript),
+    createWatchCompilerHost: (...args: unknown[]) => overrides.createWatchCompilerHost(typescript, args),
+    transpileModule: (input: string, options: ts.TranspileOptions) =>
+      overrides.transpileModule(typescript, input, options),
   };
-  const descriptors = Object.getOwnPropertyDescriptors(real) as { [name: string]: PropertyDescriptor };
-  for (const [name, value] of Object.entries(replaced)) descriptors[name] = { value, enumerable: true };
+  const descriptors = Object.getOwnPropertyDescriptors(typescript) as { [name: string]: PropertyDescriptor };
+  for (const [name, value] of Object.entries(replacements)) descriptors[name] = { value, enumerable: true };
   return Object.defineProperties({}, descriptors);
 }

@@ -3,9 +3,9 @@ import { Socket } from "node:net";
 import { endTree } from "./tree";
 
 /** The interval for polling the parent when there is no pipe. */
-const lookMs = 1000;
+const pollIntervalMs = 1000;
 
-/** Ends the process at once, with its process group if it leads one; on Windows, with all that it has started. */
+/** Kills this process, with its process group if it leads one. On Windows, it kills the process tree. */
 export function endProcess(): void {
   try {
     if (process.platform === "win32") endTree(process.pid);
@@ -17,7 +17,7 @@ export function endProcess(): void {
 }
 
 /**
- * Watches for the parent's death, from a thread that no cell can keep busy.
+ * Kills this process when its parent dies. Call it from a thread that no cell can block.
  * @param pipe a file descriptor whose other end only the parent holds. Without one, the process in
  *   Jupyter's JPY_PARENT_PID, if set, is polled every second.
  */
@@ -32,5 +32,5 @@ export function watchParent(pipe: number | undefined): void {
   if (!Number.isInteger(parent) || process.ppid !== parent) return;
   setInterval(() => {
     if (process.ppid !== parent) endProcess();
-  }, lookMs);
+  }, pollIntervalMs);
 }

@@ -7,9 +7,9 @@ import { dirname, join, resolve } from "node:path";
 import type ts from "@tslab/typescript-for-tslab";
 
 /** The values of `ts.FileWatcherEventKind`. */
-const happened = { created: 0, changed: 1, deleted: 2 } as const;
+const eventKinds = { created: 0, changed: 1, deleted: 2 } as const;
 
-interface Watched {
+interface WatchedFile {
   readonly path: string;
   readonly callback: ts.FileWatcherCallback;
   /** The modification time and size; undefined if the file is missing. */
@@ -22,55 +22,60 @@ function versionOf(path: string): string | undefined {
 }
 
 export class PolledFiles {
-  readonly #watched = new Set<Watched>();
+  readonly #files = new Set<WatchedFile>();
 
   /**
-   * Replaces the compiler's `watchFile`. Declaration files are not watched: what a kernel has loaded stays as it is
-   * until it is restarted, and so do its types.
+   * Replaces the compiler's `watchFile`. Declaration files are not watched: a loaded package does not change until the
+   * kernel restarts, so its types must not change either.
    */
   watch(path: string, callback: ts.FileWatcherCallback): ts.FileWatcher {
     if (path.endsWith(".d.ts")) return { close: () => undefined };
-    const watched = { path, callback, version: versionOf(path) };
-    this.#watched.add(watched);
-    return { close: () => void this.#watched.delete(watched) };
+    const file = { path, callback, version: versionOf(path) };
+    this.#files.add(file);
+    return { close: () => void this.#files.delete(file) };
   }
 
   /** Calls the callback of every file that has changed since the last poll. */
   poll(): void {
     // A copy, because a callback may add watchers.
-    for (const watched of Array.from(this.#watched)) {
-      const { version } = watched;
-      const now = versionOf(watched.path);
-      if (now === version) continue;
-      watched.version = now;
-      const kind = version === undefined ? happened.created : now === undefined ? happened.deleted : happened.changed;
-      watched.callback(watched.path, kind);
+    for (const file of Array.from(this.#files)) {
+      const { version } = file;
+      const currentVersion = versionOf(file.path);
+      if (currentVersion === version) continue;
+      file.version = currentVersion;
+      const kind =
+        version === undefined
+          ? eventKinds.created
+          : currentVersion === undefined
+            ? eventKinds.deleted
+            : eventKinds.changed;
+      file.callback(file.path, kind);
     }
   }
 }
 
-const endings = [".ts", ".tsx", ".d.ts", ".js", ".jsx", "/index.ts", "/index.tsx", "/index.d.ts", "/index.js"];
+const importSuffixes = [".ts", ".tsx", ".d.ts", ".js", ".jsx", "/index.ts", "/index.tsx", "/index.d.ts", "/index.js"];
 
 /** Whether an import path resolves to a file. */
-function isThere(path: string): boolean {
+function importExists(path: string): boolean {
   if (path.endsWith(".json")) return existsSync(path);
   const base = path.replace(/\.jsx?$/, "");
-  return endings.some((ending) => existsSync(base + ending));
+  return importSuffixes.some((suffix) => existsSync(base + suffix));
 }
 
 /** Candidate paths for an import from `folder`; for a package, in every `node_modules` above it. */
-function placesOf(name: string, folder: string, root: string): string[] {
+function candidatePaths(name: string, folder: string, root: string): string[] {
   const folders = folder === root ? [root, besideChapters(root)] : [folder];
-  if (name.startsWith(".")) return folders.map((place) => resolve(place, name));
+  if (name.startsWith(".")) return folders.map((base) => resolve(base, name));
   const packageName = name.split("/", name.startsWith("@") ? 2 : 1).join("/");
-  const found: string[] = [];
-  for (let above = folder; ; above = dirname(above)) {
-    found.push(join(above, "node_modules", packageName, "package.json"));
-    if (above === dirname(above)) return found;
+  const paths: string[] = [];
+  for (let ancestor = folder; ; ancestor = dirname(ancestor)) {
+    paths.push(join(ancestor, "node_modules", packageName, "package.json"));
+    if (ancestor === dirname(ancestor)) return paths;
   }
 }
 
-/** The absolute paths of unresolved imports. The compiler caches such failures permanently. */
+/** Tracks unresolved imports. The compiler caches such failures for ever, so it must be recreated when one appears. */
 export class MissingFiles {
   readonly #root: string;
   readonly #paths = new Set<string>();
@@ -85,14 +90,14 @@ export class MissingFiles {
       const [, name] = /^Cannot find module '([^']*)'/.exec(messageText) ?? [];
       if (name === undefined) continue;
       const folder = resolve(this.#root, dirname(fileName));
-      for (const path of placesOf(name, folder, this.#root)) this.#paths.add(path);
+      for (const path of candidatePaths(name, folder, this.#root)) this.#paths.add(path);
     }
   }
 
   /** Whether a missing import now exists, as a file or a module cell. If so, clears the list. */
   hasAppeared(modules: Iterable<string>): boolean {
-    const made = new Set(Array.from(modules, (name) => join(this.#root, name)));
-    const appeared = [...this.#paths].some((path) => made.has(path) || isThere(path));
+    const modulePaths = new Set(Array.from(modules, (name) => join(this.#root, name)));
+    const appeared = [...this.#paths].some((path) => modulePaths.has(path) || importExists(path));
     if (appeared) this.#paths.clear();
     return appeared;
   }

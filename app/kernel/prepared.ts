@@ -1,23 +1,23 @@
-/** A cell when it has been compiled: plain data, so that another worker, or another machine, can run it. */
+/** The result of compiling a cell. It is plain data, so that it can be cached, or run in another worker. */
 import type { Diagnostic, SideOutput } from "tslab/dist/converter";
 import type { CodeFile } from "../../lib/lines/model";
 
 /** The source maps and exports of emitted JavaScript. The maps stay unparsed JSON, since few are ever needed. */
 export interface Emitted {
-  /** From the CommonJS that runs to the ES module that the compiler emitted. */
+  /** The source map from the CommonJS that runs to the ES module that the compiler emitted. */
   readonly toModule: string;
-  /** From that ES module to the TypeScript, in base64; undefined when the compiler gave no map. */
+  /** The source map from the ES module to the TypeScript, in base64; undefined if the compiler produced none. */
   readonly toSource: string | undefined;
-  /** What the source exports: for a cell, the names that it declares. */
+  /** The exported names. A cell exports every name that it declares. */
   readonly exported: readonly string[];
 }
 
-/** A cell that may run. */
+/** A cell that has compiled without errors. */
 export interface CompiledCell {
   readonly kind: "code";
-  /** CommonJS; undefined when nothing is left to run, as with a cell of types only. */
+  /** The CommonJS code. Undefined if there is nothing to run, as for a cell that only declares types. */
   readonly output: string | undefined;
-  /** The source and its counter sites, if the output is instrumented. */
+  /** The cell's source and the positions of its line counters, if `output` records which lines run. */
   readonly written?: CodeFile;
   /** The output's source maps and exports. */
   readonly emitted: Emitted | undefined;
@@ -27,12 +27,13 @@ export interface CompiledCell {
   readonly isAsync: boolean;
   /** The property of `exports` that holds the cell's last value, if its last statement is an expression. */
   readonly resultName: string | undefined;
-  /** The values that the cell declares. */
+  /** The names of the values that the cell declares. */
   readonly declared: readonly string[];
-  /** Other TypeScript and JavaScript files below the root that the cell imports, compiled. */
+  /** The compiled code of the local TypeScript and JavaScript files that the cell imports. */
   readonly sideOutputs: readonly SideOutput[];
 }
 
+/** A cell that has compile errors. */
 export interface RejectedCell {
   readonly kind: "diagnostics";
   readonly diagnostics: readonly Diagnostic[];

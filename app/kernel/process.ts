@@ -1,6 +1,6 @@
 /**
- * A kernel's process: started in a process group of its own, ended with everything that its cells started, and
- * ending by itself when we die, however we die (the launcher watches a pipe that only we hold open).
+ * Spawns and kills a kernel's process. It has its own process group, so that killing it also kills the processes that
+ * its cells started. It exits when this process dies, by watching a pipe that only this process holds open.
  */
 import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
@@ -8,7 +8,7 @@ import type { Writable } from "node:stream";
 import { launcherPath } from "../course/paths";
 import { endTree } from "./tree";
 
-/** `course` is ours; `stock` is unchanged tslab, to show that chapters need nothing of ours. */
+/** `course` is the course's kernel. `stock` is unmodified tslab, used to check that chapters also run there. */
 export type KernelKind = "course" | "stock";
 
 export interface KernelProcessOptions {
@@ -17,13 +17,13 @@ export interface KernelProcessOptions {
   readonly root: string;
   /** The connection file's path; absolute. */
   readonly connectionFile: string;
-  /** Whether the compiler is loaded before a cell needs it, as it should be where somebody may edit. Default true. */
+  /** Whether to load the compiler before a cell needs it, which suits interactive sessions. Default true. */
   readonly warmUp?: boolean;
-  /** Added to this process's environment. */
+  /** Environment variables for the kernel, in addition to this process's. */
   readonly env?: { readonly [name: string]: string };
 }
 
-/** How a process ended: one of the two is null. */
+/** How a process exited. At most one of `code` and `signal` is set. */
 export interface Ending {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
@@ -31,11 +31,11 @@ export interface Ending {
   readonly lastWords: string;
 }
 
-const lastWordsMax = 8192;
-const pipePatienceMs = 500;
+const maxStderrLength = 8192;
+const stderrTimeoutMs = 500;
 /**
- * Options of Node that the kernel needs. Code that an interrupt ends from outside leaves an entry behind on the stack
- * on which Node tracks asynchronous contexts; with its consistency check, Node would end the process for that.
+ * Node options that the kernel needs. Code that an interrupt terminates leaves an entry on Node's stack of async
+ * contexts, and Node's consistency check would abort the process for that.
  */
 export const kernelNodeOptions: readonly string[] = ["--no-force-async-hooks-checks"];
 /** The file descriptor of the pipe by which the launcher detects its parent's death. */
@@ -46,7 +46,7 @@ export class KernelProcess {
   /** Settles when the process has ended and its output is read. */
   readonly ended: Promise<Ending>;
   readonly #child: ChildProcess;
-  #lastWords = "";
+  #stderrTail = "";
 
   constructor(options: KernelProcessOptions) {
     const args = [
@@ -67,26 +67,26 @@ export class KernelProcess {
       windowsHide: true,
     });
     this.#child.stderr?.on("data", (chunk: Buffer) => {
-      this.#lastWords = (this.#lastWords + chunk.toString()).slice(-lastWordsMax);
+      this.#stderrTail = (this.#stderrTail + chunk.toString()).slice(-maxStderrLength);
     });
-    // Writing is never done, but a pipe whose reader dies may still report an error.
+    // Nothing is written to this pipe, but it may still emit an error when the kernel dies.
     (this.#child.stdio[parentPipe] as Writable).on("error", () => undefined);
-    this.ended = this.#watch();
+    this.ended = this.#waitForExit();
     this.pid = this.#child.pid ?? 0;
   }
 
-  #watch(): Promise<Ending> {
+  #waitForExit(): Promise<Ending> {
     return new Promise((resolve) => {
       this.#child.once("error", (error) => resolve({ code: null, signal: null, lastWords: error.message }));
       this.#child.once("exit", (code, signal) => {
-        this.#endGroup();
+        this.#killGroup();
         const end = () => {
-          clearTimeout(patience);
+          clearTimeout(timer);
           this.#child.stderr?.destroy();
-          resolve({ code, signal, lastWords: this.#lastWords.trim() });
+          resolve({ code, signal, lastWords: this.#stderrTail.trim() });
         };
-        // What was written is read when the pipe closes; a process that left the group may hold it open for ever.
-        const patience = setTimeout(end, pipePatienceMs);
+        // Wait briefly for the rest of stderr. A process that left the group may hold the pipe open for ever.
+        const timer = setTimeout(end, stderrTimeoutMs);
         this.#child.once("close", end);
       });
     });
@@ -96,20 +96,20 @@ export class KernelProcess {
     return this.#child.pid !== undefined && this.#child.exitCode === null && this.#child.signalCode === null;
   }
 
-  /** SIGINT to the kernel alone, not to what its cells started. */
+  /** Sends SIGINT to the kernel only, not to its child processes. */
   interrupt(): void {
     if (this.running) this.#child.kill("SIGINT");
   }
 
-  /** Ends the kernel and everything that its cells started at once. */
+  /** Kills the kernel and all processes that its cells started. */
   kill(): void {
     if (!this.running) return;
     if (process.platform === "win32") endTree(this.pid);
-    else this.#endGroup();
+    else this.#killGroup();
   }
 
   /** Kills the kernel's process group. On Windows, an exiting kernel kills its descendants itself. */
-  #endGroup(): void {
+  #killGroup(): void {
     if (this.#child.pid === undefined || process.platform === "win32") return;
     try {
       process.kill(-this.#child.pid, "SIGKILL");

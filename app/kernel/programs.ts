@@ -1,22 +1,22 @@
 /**
- * tslab makes two programs for each cell, each with about 500 files. For every program, TypeScript's usual builder
- * finds all dependencies between files. tslab does not need that: it names the files to compile.
+ * Speeds up compiling cells. tslab creates two `ts.Program`s per cell, each with about 500 files, and TypeScript's
+ * default builder computes all dependencies between them. tslab names the files to compile, so that work is skipped.
  */
 import type ts from "@tslab/typescript-for-tslab";
 import type { TypeScript } from "./tslab";
 
-/** What the compiler exports without declaring it. */
+/** An internal function of TypeScript that its type declarations omit. */
 interface Binder {
   bindSourceFile(file: ts.SourceFile, options: ts.CompilerOptions): void;
 }
 
-/** A watching host forgets the files that a new program does not use. This method is not declared either. */
-interface Forgetful {
+/** An internal method of TypeScript's watch host, which evicts the files that a new program does not use. */
+interface WatchHostInternals {
   onReleaseOldSourceFile(file: ts.SourceFile, ...rest: unknown[]): void;
 }
 
 /** Keeps the library's types when a cell does not use them, so that the next cell need not read them again. */
-function keepLibrary(host: Forgetful): void {
+function retainLibraryTypes(host: WatchHostInternals): void {
   const release = host.onReleaseOldSourceFile.bind(host);
   host.onReleaseOldSourceFile = (file, ...rest) => {
     if (!(file.isDeclarationFile && file.fileName.includes("/node_modules/distlab/"))) release(file, ...rest);
@@ -25,9 +25,9 @@ function keepLibrary(host: Forgetful): void {
 
 /** Makes programs that do only the work that tslab asks for. */
 export function leanPrograms(typescript: TypeScript): ts.CreateProgram<ts.BuilderProgram> {
-  return (rootNames, options, host, earlier, ...rest) => {
-    if (earlier === undefined) keepLibrary(host as unknown as Forgetful);
-    const builder = typescript.createAbstractBuilder(rootNames, options, host, earlier, ...rest);
+  return (rootNames, options, host, oldProgram, ...rest) => {
+    if (oldProgram === undefined) retainLibraryTypes(host as unknown as WatchHostInternals);
+    const builder = typescript.createAbstractBuilder(rootNames, options, host, oldProgram, ...rest);
     const program = builder.getProgram();
     // tslab reads the names that a file declares, and binding finds them. A type checker also binds, but takes longer.
     builder.getSourceFile = (name) => {

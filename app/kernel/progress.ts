@@ -5,7 +5,8 @@ import type { ExerciseResult } from "../course/contract";
 const warnUnsaved = (path: string, code: string): void =>
   console.warn(`Your points could not be saved in ${path} (${code}).`);
 
-async function recordedCheck(
+/** Checks the answer at `path` to the exercise `id` if the learner has edited it, and saves the points. */
+async function checkAndRecord(
   course: string,
   id: string,
   path: string,
@@ -19,5 +20,5 @@ async function recordedCheck(
 
 /** Registers the global hook that lib/grade/check.ts looks for. */
 export function recordChecks(): void {
-  Reflect.set(globalThis, Symbol.for("distlab.recordedCheck"), recordedCheck);
+  Reflect.set(globalThis, Symbol.for("distlab.recordedCheck"), checkAndRecord);
 }

@@ -1,6 +1,6 @@
 /**
- * The sockets to one kernel process, from its start to its end: for the server, and for client.ts. A kernel that is
- * restarted goes through several of these.
+ * One kernel process together with the sockets to it, used by the server and by `KernelClient`. Restarting a kernel
+ * creates a new instance.
  */
 import { curveKeyPair } from "zeromq";
 import { KernelChannels } from "./channels";
@@ -12,32 +12,33 @@ import type { Ending, KernelProcessOptions } from "./process";
 import { describeEnding } from "./ending";
 
 /** How long a kernel may take until it answers for the first time. */
-const startMsMax = 60_000;
-/** How often a starting kernel is asked whether it is there. */
-const askEveryMs = 50;
-const turnsWhileSilent = 20;
+const startTimeoutMs = 60_000;
+/** The interval at which a starting kernel is polled with `kernel_info_request`. */
+const pollIntervalMs = 50;
+/** Until the kernel's first reply, only one in this many polls is sent. */
+const slowPollFactor = 20;
 /** The grace period for a shutdown or interrupt request. */
-const farewellMs = 1000;
+const gracePeriodMs = 1000;
 
 /** The kernel's process is gone. */
 export class KernelDied extends Error {
   override readonly name = "KernelDied";
   readonly ending: Ending;
-  constructor(ending: Ending) {
-    super(describeEnding(ending));
-    this.ending = ending;
+  constructor(exitStatus: Ending) {
+    super(describeEnding(exitStatus));
+    this.ending = exitStatus;
   }
 }
 
-const running = new Set<RunningKernel>();
+const runningKernels = new Set<RunningKernel>();
 
 /** Kills all kernels of this process. Called on exit. */
 export function killAllKernels(): void {
-  for (const kernel of running) kernel.kill();
+  for (const kernel of runningKernels) kernel.kill();
 }
 
 export class RunningKernel extends KernelChannels {
-  /** Settles when the process has ended and its files are gone. */
+  /** Resolves when the process has exited and its connection file is deleted. */
   readonly ended: Promise<Ending>;
   /** Resolves once no message from the kernel can be missed; rejects if the kernel dies or times out first. */
   readonly ready: Promise<void>;
@@ -46,26 +47,26 @@ export class RunningKernel extends KernelChannels {
   private constructor(
     readonly file: ConnectionFile,
     private readonly process: KernelProcess,
-    withinMs: number,
+    timeoutMs: number,
   ) {
     super(file.connection);
-    running.add(this);
-    this.ended = this.process.ended.then((ending) => this.clear(ending));
-    this.ready = this.waitUntilReady(withinMs);
+    runningKernels.add(this);
+    this.ended = this.process.ended.then((exitStatus) => this.clear(exitStatus));
+    this.ready = this.waitUntilReady(timeoutMs);
     // The caller awaits `ready` itself. An unused kernel that fails must not cause an unhandled rejection.
     this.ready.catch(() => {});
   }
 
-  /** @param withinMs how long it may take until it answers for the first time */
+  /** @param timeoutMs the time limit for the kernel's first reply */
   static async start(
     options: Omit<KernelProcessOptions, "connectionFile"> & { readonly encrypted?: boolean },
-    withinMs = startMsMax,
+    timeoutMs = startTimeoutMs,
   ): Promise<RunningKernel> {
     // Without encryption, any user of the machine can subscribe to a kernel's outputs.
     const pair = options.encrypted === true ? curveKeyPair() : null;
     const keys = pair && { curve_publickey: pair.publicKey, curve_secretkey: pair.secretKey };
     const file = await writeConnectionFile({ ...(await createConnection()), ...keys });
-    return new RunningKernel(file, new KernelProcess({ ...options, connectionFile: file.path }), withinMs);
+    return new RunningKernel(file, new KernelProcess({ ...options, connectionFile: file.path }), timeoutMs);
   }
 
   get pid(): number {
@@ -88,7 +89,7 @@ export class RunningKernel extends KernelChannels {
   }
 
   async interrupt(): Promise<void> {
-    const answered = await this.ask("control", "interrupt_request", {}, farewellMs);
+    const answered = await this.ask("control", "interrupt_request", {}, gracePeriodMs);
     if (!answered) this.signal();
   }
 
@@ -98,75 +99,75 @@ export class RunningKernel extends KernelChannels {
   }
 
   /** Requests a shutdown, and kills the kernel and its descendants after the timeout. */
-  async stop(withinMs = farewellMs): Promise<void> {
+  async stop(timeoutMs = gracePeriodMs): Promise<void> {
     this.request("control", { type: "shutdown_request", content: { restart: false } });
     this.stopping = true;
-    const patience = setTimeout(() => this.kill(), withinMs);
+    const killTimer = setTimeout(() => this.kill(), timeoutMs);
     await this.ended;
-    clearTimeout(patience);
+    clearTimeout(killTimer);
   }
 
   kill(): void {
     this.process.kill();
   }
 
-  private async clear(ending: Ending): Promise<Ending> {
+  private async clear(exitStatus: Ending): Promise<Ending> {
     this.close();
-    running.delete(this);
+    runningKernels.delete(this);
     await this.file.remove();
-    return ending;
+    return exitStatus;
   }
 
-  /** Asks until an answer and a published message have come: the two travel on different sockets. */
-  private async waitUntilReady(withinMs: number): Promise<void> {
-    const heard = new Set<Channel>();
-    const ask = (): void => void this.request("shell", { type: "kernel_info_request", content: {} });
-    let turn = 0;
-    // Questions pile up until the kernel listens, and hundreds at once are more than tslab can answer.
+  /** Polls until both a reply and a published message have arrived, since their sockets connect separately. */
+  private async waitUntilReady(timeoutMs: number): Promise<void> {
+    const activeChannels = new Set<Channel>();
+    const poll = (): void => void this.request("shell", { type: "kernel_info_request", content: {} });
+    let tickCount = 0;
+    // Requests queue up until the kernel listens, and tslab cannot handle hundreds at once, so poll slowly at first.
     const timer = setInterval(() => {
-      turn += 1;
-      if (heard.has("shell") || turn % turnsWhileSilent === 0) ask();
-    }, askEveryMs);
-    let limit: NodeJS.Timeout | undefined;
+      tickCount += 1;
+      if (activeChannels.has("shell") || tickCount % slowPollFactor === 0) poll();
+    }, pollIntervalMs);
+    let timeoutTimer: NodeJS.Timeout | undefined;
     try {
       await new Promise<void>((resolve, reject) => {
         this.on("message", (channel) => {
-          heard.add(channel);
-          if (heard.has("shell") && heard.has("iopub")) resolve();
+          activeChannels.add(channel);
+          if (activeChannels.has("shell") && activeChannels.has("iopub")) resolve();
         });
-        void this.process.ended.then((ending) => reject(new KernelDied(ending)));
-        limit = setTimeout(() => {
-          reject(new Error(`the kernel has not answered within ${withinMs} ms`));
+        void this.process.ended.then((exitStatus) => reject(new KernelDied(exitStatus)));
+        timeoutTimer = setTimeout(() => {
+          reject(new Error(`the kernel has not answered within ${timeoutMs} ms`));
           this.kill();
-        }, withinMs);
-        ask();
+        }, timeoutMs);
+        poll();
       });
     } finally {
       clearInterval(timer);
-      clearTimeout(limit);
+      clearTimeout(timeoutTimer);
     }
   }
 
-  /** @returns whether the answer came in time */
+  /** @returns whether the reply arrived in time */
   private async ask(
     channel: "shell" | "control",
     type: string,
     content: Message["content"],
-    withinMs: number,
+    timeoutMs: number,
   ): Promise<boolean> {
     if (!this.alive) return false;
     const { msg_id: id } = this.request(channel, { type, content }).header;
     return new Promise<boolean>((resolve) => {
       const finish = (answered: boolean): void => {
-        clearTimeout(limit);
-        this.off("message", take);
+        clearTimeout(timeoutTimer);
+        this.off("message", onMessage);
         resolve(answered);
       };
-      const take = (from: Channel, message: Message): void => {
+      const onMessage = (from: Channel, message: Message): void => {
         if (from === channel && message.parent_header.msg_id === id) finish(true);
       };
-      const limit = setTimeout(() => finish(false), withinMs);
-      this.on("message", take);
+      const timeoutTimer = setTimeout(() => finish(false), timeoutMs);
+      this.on("message", onMessage);
       void this.ended.then(() => finish(false));
     });
   }

@@ -1,32 +1,34 @@
-/**
- * Shell commands in a cell, such as `! npm install ms`: as in other notebooks, they run where the cells do, and what
- * they print appears below the cell.
- */
+/** Runs a cell's shell commands, such as `! npm install ms`, in the cells' folder. Their output goes to the cell. */
 import { spawn, spawnSync } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { CommandFailed } from "./commands";
 import { endTree } from "./tree";
 
-/** Descendant process ids, deepest first. In a process group of their own, they would outlive a killed kernel. */
+/**
+ * The ids of a process's descendants, deepest first. A command gets no process group of its own that could be signalled
+ * instead, because it would then outlive a killed kernel.
+ */
 function descendantsOf(pid: number): readonly number[] {
   const { stdout } = spawnSync("ps", ["-A", "-o", "pid=,ppid="], { encoding: "utf8" });
   const processes = (stdout ?? "").split("\n").map((line) => line.trim().split(/\s+/).map(Number));
-  const below = (parent: number): number[] =>
-    processes.flatMap(([child = 0, above]) => (above === parent && child > 0 ? [...below(child), child] : []));
-  return below(pid);
+  const collectDescendants = (parent: number): number[] =>
+    processes.flatMap(([child = 0, parentPid]) =>
+      parentPid === parent && child > 0 ? [...collectDescendants(child), child] : [],
+    );
+  return collectDescendants(pid);
 }
 
 function interrupt(pid: number): void {
   try {
     process.kill(pid, "SIGINT");
   } catch {
-    // It has ended meanwhile.
+    // The process has already exited.
   }
 }
 
 export class Shell {
   readonly #folder: string;
-  #running: ChildProcess | undefined;
+  #child: ChildProcess | undefined;
   #stopped = false;
 
   constructor(folder: string) {
@@ -37,15 +39,15 @@ export class Shell {
   async run(commands: readonly string[]): Promise<void> {
     for (const command of commands) {
       if (this.#stopped) return;
-      const ending = await this.#one(command);
-      if (ending !== undefined) throw new CommandFailed(`${command}: ${ending}`);
+      const failure = await this.#runCommand(command);
+      if (failure !== undefined) throw new CommandFailed(`${command}: ${failure}`);
     }
   }
 
   /** @returns the reason for failure, or undefined on success */
-  #one(command: string): Promise<string | undefined> {
+  #runCommand(command: string): Promise<string | undefined> {
     const child = spawn(command, { cwd: this.#folder, shell: true, stdio: ["ignore", "pipe", "pipe"] });
-    this.#running = child;
+    this.#child = child;
     child.stdout.on("data", (text: Buffer) => process.stdout.write(text));
     child.stderr.on("data", (text: Buffer) => process.stderr.write(text));
     return new Promise((resolve) => {
@@ -54,12 +56,12 @@ export class Shell {
     });
   }
 
-  /** Ends the command, and what it has started: the shell itself would leave that running. */
+  /** Interrupts the command and its descendants. Signalling only the shell would leave them running. */
   stop(): void {
     this.#stopped = true;
-    const pid = this.#running?.pid;
+    const pid = this.#child?.pid;
     if (pid === undefined) return;
     if (process.platform === "win32") return endTree(pid);
-    for (const one of [...descendantsOf(pid), pid]) interrupt(one);
+    for (const targetPid of [...descendantsOf(pid), pid]) interrupt(targetPid);
   }
 }

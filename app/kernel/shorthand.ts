@@ -1,26 +1,26 @@
 /**
- * tslab writes `exports.x` where a cell uses a variable `x` of an earlier cell, but not in `{ x }`, where the name also
- * is a property's: "x is not defined". This spells such a property out before tslab looks at it. tslab also
- * rewrites the key in `const { x: y } = …` if an earlier cell declares that field, so such a key is quoted.
+ * Works around two bugs in tslab, which rewrites a variable `x` of an earlier cell to `exports.x`. It misses the
+ * shorthand property `{ x }` ("x is not defined"), so shorthands are expanded first. It wrongly rewrites the key in
+ * `const { x: y } = …` if an earlier cell declares that field, so such keys are quoted.
  */
 import type ts from "@tslab/typescript-for-tslab";
 import type { TypeScript } from "./tslab";
 
 /** The file in which tslab declares the variables of earlier cells. */
-const declarations = "/__prev__.d.ts";
+const declarationsFile = "/__prev__.d.ts";
 
 /** A transformer that turns `{ x }` into `{ x: exports.x }` where `x` is a variable of an earlier cell. */
-function spelledOut(typescript: TypeScript, checker: ts.TypeChecker): ts.TransformerFactory<ts.SourceFile> {
+function shorthandTransformer(typescript: TypeScript, checker: ts.TypeChecker): ts.TransformerFactory<ts.SourceFile> {
   const { factory } = typescript;
-  const isEarlier = (node: ts.ShorthandPropertyAssignment): boolean =>
+  const isFromEarlierCell = (node: ts.ShorthandPropertyAssignment): boolean =>
     checker
       .getShorthandAssignmentValueSymbol(node)
-      ?.declarations?.some((declaration) => declaration.getSourceFile().fileName.endsWith(declarations)) ?? false;
-  const spell = (node: ts.ShorthandPropertyAssignment): ts.PropertyAssignment => {
-    const { name, objectAssignmentInitializer: otherwise } = node;
-    const earlier = factory.createPropertyAccessExpression(factory.createIdentifier("exports"), name.text);
+      ?.declarations?.some((declaration) => declaration.getSourceFile().fileName.endsWith(declarationsFile)) ?? false;
+  const expand = (node: ts.ShorthandPropertyAssignment): ts.PropertyAssignment => {
+    const { name, objectAssignmentInitializer: defaultValue } = node;
+    const exportAccess = factory.createPropertyAccessExpression(factory.createIdentifier("exports"), name.text);
     // `({ x = 1 } = given)` assigns to the earlier variable, with a default.
-    const value = otherwise === undefined ? earlier : factory.createAssignment(earlier, otherwise);
+    const value = defaultValue === undefined ? exportAccess : factory.createAssignment(exportAccess, defaultValue);
     return typescript.setTextRange(factory.createPropertyAssignment(name.text, value), node);
   };
   return (context) => {
@@ -34,14 +34,14 @@ function spelledOut(typescript: TypeScript, checker: ts.TypeChecker): ts.Transfo
         const key = factory.createStringLiteral(visited.propertyName.text);
         return factory.updateBindingElement(visited, visited.dotDotDotToken, key, visited.name, visited.initializer);
       }
-      if (!typescript.isShorthandPropertyAssignment(node) || !isEarlier(node)) return visited;
-      return spell(visited as ts.ShorthandPropertyAssignment);
+      if (!typescript.isShorthandPropertyAssignment(node) || !isFromEarlierCell(node)) return visited;
+      return expand(visited as ts.ShorthandPropertyAssignment);
     };
     return (file) => visit(file) as ts.SourceFile;
   };
 }
 
-/** Makes every program of this host spell such properties out when it is emitted. */
+/** Adds the shorthand transformer to the `emit` of every program that the host creates. */
 export function spellOutShorthands(
   typescript: TypeScript,
   host: ts.WatchCompilerHostOfFilesAndCompilerOptions<ts.BuilderProgram>,
@@ -51,10 +51,10 @@ export function spellOutShorthands(
     const program = create(...args);
     const emit = program.emit.bind(program);
     program.emit = (file, write, token, declarationsOnly, transformers) => {
-      const first = spelledOut(typescript, program.getProgram().getTypeChecker());
+      const transformer = shorthandTransformer(typescript, program.getProgram().getTypeChecker());
       return emit(file, write, token, declarationsOnly, {
         ...transformers,
-        before: [first, ...(transformers?.before ?? [])],
+        before: [transformer, ...(transformers?.before ?? [])],
       });
     };
     return program;

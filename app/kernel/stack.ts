@@ -1,6 +1,6 @@
 /**
- * Stack traces as the reader of a notebook needs them: cells' positions as they were written, paths from the course's
- * root, and nothing of the kernel's own machinery. This holds for every `error.stack`, so also where a cell prints it.
+ * Rewrites stack traces for notebooks: positions refer to the cells' source, paths are relative, and the kernel's own
+ * frames are dropped. This applies to every `error.stack`, including one that a cell prints.
  */
 import { sep } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -16,22 +16,22 @@ export function cellName(executionCount: number): string {
 
 /** One stack frame. */
 export interface Frame {
-  /** As it stands in a stack trace, without the leading `at`. */
+  /** The frame's line in a stack trace, without the leading `at`. */
   readonly text: string;
-  /** Where it is, if it is in a cell. */
+  /** The cell and the source position, if the frame is in a cell. */
   readonly cell?: { readonly name: string; readonly position: Position };
 }
 
-/** Older cells' positions are forgotten, so that a kernel that runs all day does not grow. */
+/** The number of recent cells whose source and source map are stored, which bounds the kernel's memory. */
 export const cellsMax = 500;
 
 export class StackTraces {
   readonly #maps = new Map<string, CellMap>();
   readonly #root: string;
-  /** The frames of errors whose stack has been asked for. */
+  /** The frames of each error whose `stack` has been read. */
   readonly #frames = new WeakMap<Error, readonly Frame[]>();
 
-  /** @param kernelFolder has the built launcher and the parts that it shares with other programs */
+  /** @param kernelFolder the folder of the kernel's built code, whose frames are dropped */
   constructor(
     root: string,
     private readonly kernelFolder: string,
@@ -42,7 +42,7 @@ export class StackTraces {
   /** Installs the stack trace formatter, and raises Node's limit of ten frames so that cells' frames are included. */
   install(): void {
     Error.stackTraceLimit = 50;
-    Error.prepareStackTrace = (error, calls) => this.#prepare(error, calls);
+    Error.prepareStackTrace = (error, calls) => this.#formatStack(error, calls);
   }
 
   addCell(name: string, map: CellMap): void {
@@ -50,42 +50,42 @@ export class StackTraces {
     dropOldest(this.#maps, cellsMax);
   }
 
-  /** An error's frames, from where it was made outwards; none when it did not come from this realm's constructor. */
+  /** An error's frames, innermost first. Empty for an error from another JavaScript context. */
   framesOf(error: Error): readonly Frame[] {
-    // The stack is made when it is first read.
+    // V8 formats the stack lazily, when it is first read.
     void error.stack;
     return this.#frames.get(error) ?? [];
   }
 
-  #prepare(error: Error, calls: readonly NodeJS.CallSite[]): string {
-    const frames = this.#tidy(calls);
+  #formatStack(error: Error, calls: readonly NodeJS.CallSite[]): string {
+    const frames = this.#userFrames(calls);
     this.#frames.set(error, frames);
     return [headerOf(error), ...frames.map((frame) => `    at ${frame.text}`)].join("\n");
   }
 
   /** Drops the kernel's frames, and all frames below the outermost cell. */
-  #tidy(calls: readonly NodeJS.CallSite[]): Frame[] {
+  #userFrames(calls: readonly NodeJS.CallSite[]): Frame[] {
     const outermost = calls.findLastIndex((call) => this.#maps.has(fileOf(call)));
-    const kept = outermost < 0 ? calls : calls.slice(0, outermost + 1);
-    return kept.filter((call) => !isKernel(call, this.kernelFolder)).map((call) => this.#frame(call));
+    const innerCalls = outermost < 0 ? calls : calls.slice(0, outermost + 1);
+    return innerCalls.filter((call) => !isKernelFrame(call, this.kernelFolder)).map((call) => this.#toFrame(call));
   }
 
-  #frame(call: NodeJS.CallSite): Frame {
+  #toFrame(call: NodeJS.CallSite): Frame {
     const file = fileOf(call);
     const map = this.#maps.get(file);
     const [line, column] = [call.getLineNumber(), call.getColumnNumber()];
-    if (map === undefined || line === null || column === null) return { text: this.#shorten(String(call)) };
+    if (map === undefined || line === null || column === null) return { text: this.#stripRoot(String(call)) };
     const position = map.source({ line, column });
     if (position === undefined) return { text: String(call).replace(`:${line}:${column}`, "") };
-    const place = `${file}:${position.line}:${position.column}`;
+    const location = `${file}:${position.line}:${position.column}`;
     const name = call.getFunctionName();
     // "async total (cell [3]:1:2)": the location comes last, in brackets.
-    const [called] = String(call).split(" (", 1);
-    const text = name === null || name === cellFunction ? place : `${called} (${place})`;
+    const [functionLabel] = String(call).split(" (", 1);
+    const text = name === null || name === cellFunction ? location : `${functionLabel} (${location})`;
     return { text, cell: { name: file, position } };
   }
 
-  #shorten(frame: string): string {
+  #stripRoot(frame: string): string {
     return frame.replaceAll(`file://${this.#root}/`, "").replaceAll(this.#root + sep, "");
   }
 }
@@ -95,8 +95,8 @@ function fileOf(call: NodeJS.CallSite): string {
   return call.getFileName() ?? decodeURI(call.getScriptNameOrSourceURL() ?? "");
 }
 
-/** True for the launcher's own code and for the boundary that it runs cells in. */
-function isKernel(call: NodeJS.CallSite, kernelFolder: string): boolean {
+/** Whether a frame is in the kernel's own code, or in the wrapper script that makes cells interruptible. */
+function isKernelFrame(call: NodeJS.CallSite, kernelFolder: string): boolean {
   const file = fileOf(call);
   if (file === "distlab:boundary") return true;
   const path = file.startsWith("file:") ? fileURLToPath(file) : file;

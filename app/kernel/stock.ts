@@ -1,10 +1,9 @@
 /**
- * Unchanged tslab, started as its own command starts it, but for the socket that it publishes on and where it finds
- * types.
+ * Starts unmodified ("stock") tslab for the launcher's `--stock`, with two workarounds: its published messages are
+ * queued, and it is given the folder of Node's types.
  *
- * A ZeroMQ socket takes one message at a time. tslab does not wait for that: once in some hundred messages, when a cell
- * prints several times in one turn, one is refused; tslab prints an error about it, which is refused as well, and the
- * kernel never answers again. Messages are therefore queued here.
+ * A ZeroMQ socket allows one send at a time, and tslab does not wait for the previous one. When a cell prints rapidly,
+ * one send in a few hundred fails. Printing that error fails too, and the kernel never replies again.
  */
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -12,54 +11,55 @@ import { join } from "node:path";
 import type zeromq from "zeromq";
 import { nodeTypesFolder } from "../course/paths";
 
-const load = createRequire(import.meta.url);
+const nodeRequire = createRequire(import.meta.url);
 
 function queuedPublisher({ Publisher }: typeof zeromq): typeof zeromq.Publisher {
   return class QueuedPublisher extends Publisher {
-    /** The last message that has not been sent yet; the first goes at once, for a loop may follow it. */
-    #last: Promise<void> | undefined;
+    /** The last pending send. Without one, a message is sent at once, since the cell may then block the thread. */
+    #pendingSend: Promise<void> | undefined;
 
     constructor() {
-      // Without a bound: beyond it, ZeroMQ drops messages.
+      // The send queue is unlimited, because ZeroMQ drops messages beyond the limit.
       super({ sendHighWaterMark: 0 });
     }
 
     override send(message: zeromq.MessageLike | zeromq.MessageLike[]): Promise<void> {
-      const sent = this.#last === undefined ? super.send(message) : this.#last.then(() => super.send(message));
-      const last: Promise<void> = sent.then(
-        () => this.#forget(last),
-        () => this.#forget(last),
+      const sent =
+        this.#pendingSend === undefined ? super.send(message) : this.#pendingSend.then(() => super.send(message));
+      const pendingSend: Promise<void> = sent.then(
+        () => this.#clearPending(pendingSend),
+        () => this.#clearPending(pendingSend),
       );
-      this.#last = last;
+      this.#pendingSend = pendingSend;
       return sent;
     }
 
-    #forget(sent: Promise<void>): void {
-      if (this.#last === sent) this.#last = undefined;
+    #clearPending(sent: Promise<void>): void {
+      if (this.#pendingSend === sent) this.#pendingSend = undefined;
     }
   };
 }
 
 interface TypeRoots {
-  getDefaultTypeRoots(...given: unknown[]): string[] | undefined;
+  getDefaultTypeRoots(...args: unknown[]): string[] | undefined;
 }
 
-/** tslab looks for Node's types below the folder of the cells and in a folder of its own. pnpm has them in neither. */
-function showNodeTypes(): void {
-  const path = createRequire(load.resolve("tslab/dist/main.js")).resolve("@tslab/typescript-for-tslab");
-  const compiler = load(path) as TypeRoots;
-  const getDefaultTypeRoots = (...given: unknown[]): string[] => {
-    const roots = compiler.getDefaultTypeRoots(...given) ?? [];
+/** Adds Node's types to tslab's type roots. Under pnpm they are in none of the folders that tslab searches. */
+function addNodeTypeRoot(): void {
+  const path = createRequire(nodeRequire.resolve("tslab/dist/main.js")).resolve("@tslab/typescript-for-tslab");
+  const compiler = nodeRequire(path) as TypeRoots;
+  const getDefaultTypeRoots = (...args: unknown[]): string[] => {
+    const roots = compiler.getDefaultTypeRoots(...args) ?? [];
     return roots.some((root) => existsSync(join(root, "node"))) ? roots : [...roots, nodeTypesFolder()];
   };
-  load.cache[path]!.exports = { ...compiler, getDefaultTypeRoots };
+  nodeRequire.cache[path]!.exports = { ...compiler, getDefaultTypeRoots };
 }
 
 /** Starts tslab in this process. */
 export function startStock(connectionFile: string): void {
-  showNodeTypes();
-  const real = load("zeromq") as typeof zeromq;
-  load.cache[load.resolve("zeromq")]!.exports = { ...real, Publisher: queuedPublisher(real) };
-  const tslab = load("tslab/dist/main.js") as { startKernel(options: object): void };
+  addNodeTypeRoot();
+  const original = nodeRequire("zeromq") as typeof zeromq;
+  nodeRequire.cache[nodeRequire.resolve("zeromq")]!.exports = { ...original, Publisher: queuedPublisher(original) };
+  const tslab = nodeRequire("tslab/dist/main.js") as { startKernel(options: object): void };
   tslab.startKernel({ configPath: connectionFile, enableFindLocal: false });
 }

@@ -15,7 +15,7 @@ export class ProcessExit extends Error {
 export interface SurroundingsOptions {
   /** The newest cell, which receives output that belongs to no cell; undefined before the first. */
   readonly newest: () => Cell | undefined;
-  /** SIGINT has come while no cell's synchronous code ran. */
+  /** Called on a SIGINT that arrives outside a cell's synchronous code. */
   readonly onInterrupt: () => void;
   /** Called with an uncaught error and the cell that it belongs to. */
   readonly onUncaught: (error: unknown, kind: "exception" | "rejection", cell: Cell | undefined) => void;
@@ -29,7 +29,7 @@ function cellStream(name: "stdout" | "stderr", cell: () => Cell | undefined): Wr
   type Callback = (error?: Error | null) => void;
   const write = (chunk: string | Uint8Array, encoding?: BufferEncoding | Callback, callback?: Callback): boolean => {
     const done = typeof encoding === "function" ? encoding : callback;
-    const text = typeof chunk === "string" && isBinary(encoding) ? Buffer.from(chunk, encoding) : chunk;
+    const text = typeof chunk === "string" && isBinaryEncoding(encoding) ? Buffer.from(chunk, encoding) : chunk;
     cell()?.print(name, text);
     if (done !== undefined) process.nextTick(done);
     return true;
@@ -42,52 +42,54 @@ function replaceStream(name: "stdout" | "stderr", cell: () => Cell | undefined):
   Object.defineProperty(process, name, { configurable: true, enumerable: true, get: () => stream });
 }
 
-/** True for encodings in which a string stands for other bytes than its own UTF-8. */
-function isBinary(encoding: unknown): encoding is "hex" | "base64" | "base64url" | "latin1" | "binary" | "utf16le" {
+/** Whether a string in this encoding must be decoded to bytes, instead of being printed as UTF-8 text. */
+function isBinaryEncoding(
+  encoding: unknown,
+): encoding is "hex" | "base64" | "base64url" | "latin1" | "binary" | "utf16le" {
   return typeof encoding === "string" && !["utf8", "utf-8", "buffer"].includes(encoding);
 }
 
-function forbid(what: string): () => never {
+function throwingStub(callText: string): () => never {
   return () => {
     throw new ProcessExit(
-      `${what} was called. A cell cannot end the kernel; nothing after the call has run, and your variables are kept. ` +
+      `${callText} was called. A cell cannot end the kernel; nothing after the call has run, and your variables are kept. ` +
         "To start afresh, restart the kernel.",
     );
   };
 }
 
-/** The kernel itself ends by a signal, so it needs none of these. */
+/** Makes the functions that exit the process throw. The kernel does not need them, since it exits by a signal. */
 function forbidExit(): void {
-  process.exit = (code?: number | string | null) => forbid(`process.exit(${code ?? ""})`)() as never;
-  process.abort = forbid("process.abort()");
-  Reflect.set(process, "reallyExit", forbid("process.reallyExit()"));
+  process.exit = (code?: number | string | null) => throwingStub(`process.exit(${code ?? ""})`)() as never;
+  process.abort = throwingStub("process.abort()");
+  Reflect.set(process, "reallyExit", throwingStub("process.reallyExit()"));
 }
 
 /**
  * An interrupt inside Node's timer list corrupts it, and every later turn of the event loop throws. That cannot be
  * repaired, so the kernel reports it and exits.
  */
-function endIfTimersAreBroken(error: unknown): void {
-  const isTorn = error instanceof TypeError && /reading '_idle(?:Next|Prev)'/.test(error.message);
-  if (!isTorn) return;
+function exitIfTimersAreCorrupt(error: unknown): void {
+  const isCorrupt = error instanceof TypeError && /reading '_idle(?:Next|Prev)'/.test(error.message);
+  if (!isCorrupt) return;
   writeSync(2, "distlab kernel: an interrupt has torn Node's timers; the kernel ends and has to be restarted\n");
   process.kill(process.pid, "SIGKILL");
 }
 
-/** Changes the process; once, before the first cell runs. */
-export function prepareSurroundings({ newest, onInterrupt, onUncaught }: SurroundingsOptions): void {
-  const cell = () => currentCell() ?? newest();
+/** Installs all patches. Call it once, before the first cell runs. */
+export function prepareSurroundings({ newest: newestCell, onInterrupt, onUncaught }: SurroundingsOptions): void {
+  const cell = () => currentCell() ?? newestCell();
   replaceStream("stdout", cell);
   replaceStream("stderr", cell);
   console.clear = () => cell()?.clear();
   process.on("uncaughtException", (error) => {
-    endIfTimersAreBroken(error);
-    const thrower = cell();
+    exitIfTimersAreCorrupt(error);
+    const throwingCell = cell();
     leaveCell();
-    onUncaught(error, "exception", thrower);
+    onUncaught(error, "exception", throwingCell);
   });
   process.on("unhandledRejection", (reason, promise) => {
-    onUncaught(reason, "rejection", cellOfPromise(promise) ?? newest());
+    onUncaught(reason, "rejection", cellOfPromise(promise) ?? newestCell());
   });
   process.on("SIGINT", onInterrupt);
   carryCells();

@@ -1,20 +1,20 @@
 /**
- * Messages between the kernel's threads. The wire thread owns the sockets, so that it receives an interrupt, a shutdown
- * or a heartbeat while a cell keeps the main thread busy; the main thread runs the cells. A third thread compiles.
+ * Messages between the kernel's threads. The main thread runs cells, and another thread compiles them. The socket
+ * thread talks to clients, so that interrupts, shutdowns and heartbeats arrive even while a cell is busy.
  */
 import type { MessagePort } from "node:worker_threads";
 import type { Channel, Header, RoutedMessage } from "./messages";
 
-/** The wire thread's `workerData`. */
+/** The socket thread's `workerData`. */
 export interface WireOptions {
   readonly kind: "wire";
   readonly connectionFile: string;
   readonly port: MessagePort;
   /** Shared memory: see `slot` and `phase`. */
   readonly shared: SharedArrayBuffer;
-  /** A file descriptor that reads as ended when our parent dies; undefined when the parent gave none. */
+  /** A pipe that reaches end of file when the parent process dies; undefined if the parent passed none. */
   readonly parentPipe: number | undefined;
-  /** The wire thread starts the compiler's thread with these. */
+  /** The options with which the socket thread starts the compiler's thread. */
   readonly compilerThread: CompilerThreadOptions;
 }
 
@@ -37,19 +37,19 @@ export interface WatchOptions {
 
 export type ToMain =
   | { readonly kind: "request"; readonly channel: Channel; readonly message: RoutedMessage }
-  /** Interrupts the running cell, if `requested` is still set. */
+  /** Interrupts the running cell, if the interrupt flag in shared memory is still set. */
   | { readonly kind: "interrupt" }
-  /** What ran was cut off from outside: its promises will never settle, and callbacks of ours may have been lost. */
+  /** The running code was terminated: its promises will never settle, and kernel callbacks may have been lost. */
   | { readonly kind: "terminated" }
-  /** All requests received before the `sweep` message have been forwarded. */
+  /** The reply to `sweep`: all requests that had arrived by then have been forwarded. */
   | { readonly kind: "swept" }
-  /** The wire thread has answered a request itself and published `idle`, although a cell may be running. */
+  /** The socket thread has answered a request itself and published `idle`, although a cell may be running. */
   | { readonly kind: "answered" }
   | { readonly kind: "shutdown" };
 
 /**
- * A message to the main thread, numbered from 1 without gaps. Cutting off what the main thread runs may take a message
- * with it that was just being delivered; the wire thread then sends again what has not been taken.
+ * A message to the main thread, numbered from 1 without gaps. Terminating the main thread's code may lose a message
+ * during its delivery, so the socket thread then resends all unacknowledged messages.
  */
 export interface Numbered {
   readonly number: number;
@@ -67,25 +67,26 @@ export type ToWire =
     }
   /** A cell printed something; `parent` is the header of its request. */
   | { readonly kind: "print"; readonly parent: Header; readonly name: "stdout" | "stderr"; readonly text: string }
+  /** Asks the socket thread to forward all requests that have arrived, and then to reply with `swept`. */
   | { readonly kind: "sweep" }
-  /** The main thread is ready to end: send what is left, then end the process. */
+  /** The main thread has shut down: flush the sockets, then exit the process. */
   | { readonly kind: "exit" };
 
 /**
- * Positions in the memory that the threads share: what the main thread does (see `phase`), whether an interrupt waits
- * to be noticed, the number of the last message that the main thread has taken, whether it waits for the compiler, and
- * whether the compiler is warming up.
+ * Indices into the Int32Array that the threads share. In order, it holds the main thread's `phase`, whether an
+ * interrupt is pending, the number of the last message that the main thread has acknowledged, whether the main thread
+ * is waiting for the compiler, and whether the compiler is warming up.
  */
 export const slot = { phase: 0, requested: 1, taken: 2, compiling: 3, warmingUp: 4 } as const;
 
-/** The size of that memory. */
+/** The size of the shared memory. */
 export const sharedBytes = Object.keys(slot).length * Int32Array.BYTES_PER_ELEMENT;
 
 /**
- * What the main thread does, so that the wire thread knows how it may be interrupted.
- * - `idle`: nothing of ours; code that a cell left behind may run, or the loop waits
- * - `kernel`: our own code or the compiler, which must not be cut off
- * - `user`: a cell's synchronous part, inside a boundary that survives being cut off
- * - `ending`: the wire thread has decided to cut it off; the main thread must stay where it is until that happens
+ * The kind of code that the main thread is running, which determines how the socket thread may interrupt it.
+ * - `idle`: the event loop is waiting, or running a cell's callback (a timer, or code after an `await`)
+ * - `kernel`: the kernel's own code or a call to the compiler, which must not be terminated
+ * - `user`: a cell's synchronous code, whose termination becomes an exception
+ * - `terminating`: the socket thread is about to terminate the code, and the main thread must not change the phase
  */
 export const phase = { idle: 0, kernel: 1, user: 2, ending: 3 } as const;

@@ -1,7 +1,7 @@
 /**
- * The kernel's own timers. The global ones belong to cells, and stop when their cell is interrupted (`context.ts`).
- * An import of `node:timers` is not enough: it turns into the cells' timers as soon as anybody calls
- * `syncBuiltinESMExports`, as the library does.
+ * The original timer functions, for the kernel's own use. The global ones are wrapped so that they stop when a cell is
+ * interrupted (async-context.ts). The functions are copied here, because imports of `node:timers` also switch to the
+ * wrapped ones once the library calls `syncBuiltinESMExports`.
  */
 import * as timers from "node:timers";
 

@@ -1,7 +1,7 @@
 /** Kills a process tree with `taskkill` on Windows, which has no process groups. */
 import { spawnSync } from "node:child_process";
 
-/** Ends the process, and everything that it has started. */
+/** Kills a process and all its descendants. */
 export function endTree(pid: number): void {
   spawnSync("taskkill", ["/pid", String(pid), "/t", "/f"], { stdio: "ignore", windowsHide: true });
 }

@@ -1,6 +1,6 @@
 /**
- * The parts of tslab that the kernel is built on, loaded with two changes to the compiler that they see: cells are
- * checked strictly, and what is emitted carries source maps. tslab itself is not modified.
+ * Loads the modules of tslab that compile cells. They are given a patched TypeScript module, which checks cells
+ * strictly and emits source maps. tslab itself is not modified.
  */
 import { createRequire } from "node:module";
 import type { ConvertResult, Converter, Diagnostic, SideOutput } from "tslab/dist/converter";
@@ -13,7 +13,7 @@ import type { Overrides, TypeScript } from "./overrides";
 export type { CodeMetadata, ConvertResult, Converter, Diagnostic, SideOutput };
 export type { Overrides, TypeScript };
 
-const load = createRequire(import.meta.url);
+const nodeRequire = createRequire(import.meta.url);
 
 /** A display message's content, as tslab's own `display` makes it. */
 export interface DisplayContent {
@@ -46,18 +46,20 @@ export const installedParts = (): CompilerParts => ({
   nodeTypesFolder: nodeTypesFolder(),
 });
 
-/** Loads tslab. The compiler that others get from `require` afterwards is the unchanged one. */
+/** Loads tslab with the patched TypeScript module, then restores the original in the `require` cache. */
 function loadTslab(overrides: Overrides): Tslab {
-  const dist = (name: string) => load(`tslab/dist/${name}.js`) as never;
-  const compilerPath = createRequire(load.resolve("tslab/dist/converter.js")).resolve("@tslab/typescript-for-tslab");
-  const typescript = load(compilerPath) as TypeScript;
-  const cached = load.cache[compilerPath]!;
-  cached.exports = withOverrides(typescript, overrides);
+  const loadModule = (name: string) => nodeRequire(`tslab/dist/${name}.js`) as never;
+  const compilerPath = createRequire(nodeRequire.resolve("tslab/dist/converter.js")).resolve(
+    "@tslab/typescript-for-tslab",
+  );
+  const typescript = nodeRequire(compilerPath) as TypeScript;
+  const cacheEntry = nodeRequire.cache[compilerPath]!;
+  cacheEntry.exports = withOverrides(typescript, overrides);
   try {
-    const converter: Pick<Tslab, "createConverter" | "isCompleteCode"> = dist("converter");
-    const metadata: Pick<Tslab, "getCodeMetadata"> = dist("metadata");
-    const inspect: Pick<Tslab, "printQuickInfo"> = dist("inspect");
-    const util: { getVersion(): string } = dist("util");
+    const converter: Pick<Tslab, "createConverter" | "isCompleteCode"> = loadModule("converter");
+    const metadata: Pick<Tslab, "getCodeMetadata"> = loadModule("metadata");
+    const inspect: Pick<Tslab, "printQuickInfo"> = loadModule("inspect");
+    const util: { getVersion(): string } = loadModule("util");
     return {
       version: util.getVersion(),
       typescript,
@@ -67,6 +69,6 @@ function loadTslab(overrides: Overrides): Tslab {
       printQuickInfo: inspect.printQuickInfo,
     };
   } finally {
-    cached.exports = typescript;
+    cacheEntry.exports = typescript;
   }
 }

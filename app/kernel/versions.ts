@@ -4,12 +4,12 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { courseRoot } from "../course/paths";
 
-function versionIn(path: string): string {
+function readPackageVersion(path: string): string {
   return String((JSON.parse(readFileSync(path, "utf8")) as { readonly version?: unknown }).version);
 }
 
 export function versions(): { readonly kernel: string; readonly typescript: string } {
   const tslab = createRequire(import.meta.url).resolve("tslab/dist/converter.js");
   const compiler = createRequire(tslab).resolve("@tslab/typescript-for-tslab/package.json");
-  return { kernel: versionIn(join(courseRoot(), "package.json")), typescript: versionIn(compiler) };
+  return { kernel: readPackageVersion(join(courseRoot(), "package.json")), typescript: readPackageVersion(compiler) };
 }

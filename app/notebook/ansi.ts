@@ -1,18 +1,18 @@
 /**
- * Terminal text to spans: colours and weights of ANSI escape sequences, and what carriage returns and backspaces do to
- * a line (progress bars rewrite theirs). Other sequences are dropped. No HTML is made here, so nothing can be injected.
+ * Parses terminal text into styled spans. Applies ANSI colours and font styles, as well as carriage returns and
+ * backspaces, which progress bars use. Other escape sequences are dropped. No HTML is made, so nothing can be injected.
  */
 
 export interface Span {
   readonly text: string;
   /** Class names: `ansi-bold`, `ansi-red`, `ansi-bright-red`, `ansi-on-red` … */
   readonly classes: readonly string[];
-  /** Only for 256-colour and true-colour sequences: CSS colours. */
+  /** CSS colours, set only for 256-colour and true-colour sequences. */
   readonly color?: string;
   readonly background?: string;
 }
 
-const names = ["black", "red", "green", "yellow", "blue", "magenta", "cyan", "white"] as const;
+const colourNames = ["black", "red", "green", "yellow", "blue", "magenta", "cyan", "white"] as const;
 
 interface Style {
   bold: boolean;
@@ -24,7 +24,7 @@ interface Style {
   background: string | null;
 }
 
-const plain: Style = {
+const defaultStyle: Style = {
   bold: false,
   dim: false,
   italic: false,
@@ -35,17 +35,17 @@ const plain: Style = {
 };
 
 /** One of the 256 colours: a name for the first 16, else a CSS colour. */
-function indexed(index: number): string {
-  if (index < 8) return names[index]!;
-  if (index < 16) return `bright-${names[index - 8]!}`;
+function paletteColour(index: number): string {
+  if (index < 8) return colourNames[index]!;
+  if (index < 16) return `bright-${colourNames[index - 8]!}`;
   if (index >= 232) return gray(8 + 10 * (index - 232));
   const cube = index - 16;
-  return `rgb(${level(Math.floor(cube / 36))}, ${level(Math.floor(cube / 6) % 6)}, ${level(cube % 6)})`;
+  return `rgb(${channelValue(Math.floor(cube / 36))}, ${channelValue(Math.floor(cube / 6) % 6)}, ${channelValue(cube % 6)})`;
 }
 
-/** One of the six levels of a colour in the cube of 216. */
-function level(part: number): number {
-  return part === 0 ? 0 : 55 + 40 * part;
+/** Converts a coordinate (0 to 5) of the 6×6×6 colour cube to an RGB channel value. */
+function channelValue(coordinate: number): number {
+  return coordinate === 0 ? 0 : 55 + 40 * coordinate;
 }
 
 function gray(value: number): string {
@@ -53,14 +53,14 @@ function gray(value: number): string {
 }
 
 /** Reads `5;n` or `2;r;g;b` from the codes; returns the colour and how many codes it took. */
-function extended(codes: readonly number[]): [colour: string | null, used: number] {
-  if (codes[0] === 5 && codes[1] !== undefined) return [indexed(Math.min(255, codes[1])), 2];
+function parseExtendedColour(codes: readonly number[]): [colour: string | null, used: number] {
+  if (codes[0] === 5 && codes[1] !== undefined) return [paletteColour(Math.min(255, codes[1])), 2];
   if (codes[0] === 2 && codes.length >= 4) return [`rgb(${codes.slice(1, 4).join(", ")})`, 4];
   return [null, codes.length];
 }
 
-const switches: Readonly<Record<number, Partial<Style>>> = {
-  0: plain,
+const stylesByCode: Readonly<Record<number, Partial<Style>>> = {
+  0: defaultStyle,
   1: { bold: true },
   2: { dim: true },
   3: { italic: true },
@@ -76,84 +76,88 @@ const switches: Readonly<Record<number, Partial<Style>>> = {
 
 function applyCodes(style: Style, codes: readonly number[]): Style {
   let next = style;
-  for (let at = 0; at < codes.length; at += 1) {
-    const code = codes[at]!;
+  for (let index = 0; index < codes.length; index += 1) {
+    const code = codes[index]!;
     if (code === 38 || code === 48) {
-      const [colour, used] = extended(codes.slice(at + 1));
+      const [colour, codeCount] = parseExtendedColour(codes.slice(index + 1));
       next = { ...next, [code === 38 ? "foreground" : "background"]: colour };
-      at += used;
-    } else if (code >= 30 && code <= 37) next = { ...next, foreground: names[code - 30]! };
-    else if (code >= 90 && code <= 97) next = { ...next, foreground: `bright-${names[code - 90]!}` };
-    else if (code >= 40 && code <= 47) next = { ...next, background: names[code - 40]! };
-    else if (code >= 100 && code <= 107) next = { ...next, background: `bright-${names[code - 100]!}` };
-    else next = { ...next, ...switches[code] };
+      index += codeCount;
+    } else if (code >= 30 && code <= 37) next = { ...next, foreground: colourNames[code - 30]! };
+    else if (code >= 90 && code <= 97) next = { ...next, foreground: `bright-${colourNames[code - 90]!}` };
+    else if (code >= 40 && code <= 47) next = { ...next, background: colourNames[code - 40]! };
+    else if (code >= 100 && code <= 107) next = { ...next, background: `bright-${colourNames[code - 100]!}` };
+    else next = { ...next, ...stylesByCode[code] };
   }
   return next;
 }
 
-function named(colour: string | null): colour is string {
+function isNamedColour(colour: string | null): colour is string {
   return colour !== null && !colour.startsWith("rgb");
 }
 
 function toSpan(text: string, style: Style): Span {
-  const [front, back] = style.inverse ? [style.background, style.foreground] : [style.foreground, style.background];
+  const [foreground, background] = style.inverse
+    ? [style.background, style.foreground]
+    : [style.foreground, style.background];
   const classes = (["bold", "dim", "italic", "underline", "inverse"] as const)
-    .filter((name) => style[name] && !(name === "inverse" && (front !== null || back !== null)))
+    .filter((name) => style[name] && !(name === "inverse" && (foreground !== null || background !== null)))
     .map((name) => `ansi-${name}`);
-  if (named(front)) classes.push(`ansi-${front}`);
-  if (named(back)) classes.push(`ansi-on-${back}`);
+  if (isNamedColour(foreground)) classes.push(`ansi-${foreground}`);
+  if (isNamedColour(background)) classes.push(`ansi-on-${background}`);
   return {
     text,
     classes,
-    ...(front !== null && !named(front) ? { color: front } : {}),
-    ...(back !== null && !named(back) ? { background: back } : {}),
+    ...(foreground !== null && !isNamedColour(foreground) ? { color: foreground } : {}),
+    ...(background !== null && !isNamedColour(background) ? { background } : {}),
   };
 }
 
 /** Applies a line's carriage returns: each one overwrites the line from its start. */
-function overwrite(line: string): string {
+function applyCarriageReturns(line: string): string {
   const parts = line.replace(/\r+$/, "").split("\r");
-  return parts.length === 1 ? parts[0]! : parts.reduce((under, over) => over + under.slice(over.length), "");
+  return parts.length === 1
+    ? parts[0]!
+    : parts.reduce((oldText, newText) => newText + oldText.slice(newText.length), "");
 }
 
 /** Each backspace takes away the character before it, up to the line's beginning. */
-function erase(text: string): string {
-  const kept: string[] = [];
+function applyBackspaces(text: string): string {
+  const characters: string[] = [];
   for (const character of text) {
-    if (character !== "\b") kept.push(character);
-    else if (kept.length > 0 && kept.at(-1) !== "\n") kept.pop();
+    if (character !== "\b") characters.push(character);
+    else if (characters.length > 0 && characters.at(-1) !== "\n") characters.pop();
   }
-  return kept.join("");
+  return characters.join("");
 }
 
 /** Applies carriage returns and backspaces. */
 export function settle(text: string): string {
-  const unbroken = text.includes("\b") ? erase(text) : text;
-  if (!unbroken.includes("\r")) return unbroken;
-  return unbroken
+  const withoutBackspaces = text.includes("\b") ? applyBackspaces(text) : text;
+  if (!withoutBackspaces.includes("\r")) return withoutBackspaces;
+  return withoutBackspaces
     .replaceAll("\r\n", "\n")
     .split("\n")
-    .map((line) => overwrite(line))
+    .map((line) => applyCarriageReturns(line))
     .join("\n");
 }
 
 // eslint-disable-next-line no-control-regex -- escape sequences begin with a control character
-const sequence = /\u001B(?:\[([0-9;:?]*)([A-Za-z])|\][^\u0007\u001B]*(?:\u0007|\u001B\\)|[()][A-Z0-9]|[=>A-Z])/g;
+const escapePattern = /\u001B(?:\[([0-9;:?]*)([A-Za-z])|\][^\u0007\u001B]*(?:\u0007|\u001B\\)|[()][A-Z0-9]|[=>A-Z])/g;
 
 export function parseAnsi(text: string): Span[] {
   const spans: Span[] = [];
-  let style = plain;
+  let style = defaultStyle;
   let from = 0;
-  const settled = settle(text);
-  for (const match of settled.matchAll(sequence)) {
-    if (match.index > from) spans.push(toSpan(settled.slice(from, match.index), style));
+  const visibleText = settle(text);
+  for (const match of visibleText.matchAll(escapePattern)) {
+    if (match.index > from) spans.push(toSpan(visibleText.slice(from, match.index), style));
     from = match.index + match[0].length;
     if (match[2] === "m") style = applyCodes(style, (match[1] ?? "").split(/[;:]/).map(Number));
   }
-  if (from < settled.length) spans.push(toSpan(settled.slice(from), style));
+  if (from < visibleText.length) spans.push(toSpan(visibleText.slice(from), style));
   return spans;
 }
 
 export function stripAnsi(text: string): string {
-  return text.replace(sequence, "");
+  return text.replace(escapePattern, "");
 }

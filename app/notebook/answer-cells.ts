@@ -1,6 +1,6 @@
 /**
- * Extracts an answer's source from a notebook's cells. An answer may use other cells, names may be redeclared, and
- * experiments lie in between. So it takes the last declaration of each required name, with its dependencies.
+ * Extracts the source of an exercise's answer from a notebook's cells, for grading. Cells may use each other, redeclare
+ * names and contain unrelated code, so only the last declaration of each required name is taken, with its dependencies.
  */
 import { statementsOf } from "./needs/cell";
 
@@ -11,60 +11,76 @@ export interface AnswerCell {
   readonly isAnswer: boolean;
 }
 
-interface Part {
+interface CellStatement {
   readonly text: string;
   /** The declared names. Empty for a statement with top-level `await`, which an answer file cannot have. */
   readonly declares: readonly string[];
-  /** The variables that it mutates, if it declares nothing: `seen.add(1)`, `count += 1`, in a loop too. */
+  /** The variables that the statement mutates (`seen.add(1)`, `count += 1`). Empty if it declares a name. */
   readonly changes: readonly string[];
   readonly needs: readonly string[];
   readonly isAnswer: boolean;
-  /** Whether it is an import or a type, and so harmless if unused. */
+  /** Whether the statement is an import or a type, and so harmless if unused. */
   readonly isIdle: boolean;
 }
 
 /**
- * @param wanted the names that the exercise asks for. Where there are none, all that the answer's cells declare
- * @returns the text; the answer's cells as they are, where none of them declares such a name
+ * Joins the statements that an answer needs into the text of one file.
+ * @param requiredNames the names that the exercise requires. If empty, all names that the answer's cells declare
+ * @returns the file's text, or the answer's cells unchanged if they declare no required name
  */
-export function fileOfCells(cells: readonly AnswerCell[], wanted: readonly string[]): string {
-  const parts = cells.flatMap(partsOf);
-  const last = new Map<string, Part>();
+export function fileOfCells(cells: readonly AnswerCell[], requiredNames: readonly string[]): string {
+  const statements = cells.flatMap(splitCell);
+  const lastDeclarations = new Map<string, CellStatement>();
   for (const isAnswer of [false, true]) {
-    for (const part of parts) if (part.isAnswer === isAnswer) for (const name of part.declares) last.set(name, part);
+    for (const statement of statements)
+      if (statement.isAnswer === isAnswer) for (const name of statement.declares) lastDeclarations.set(name, statement);
   }
-  const answers = cells.filter(({ isAnswer }) => isAnswer).map(({ source }) => source);
-  const ofAnswer = parts.flatMap(({ isAnswer, declares }) => (isAnswer ? declares : []));
-  const found = wanted.length === 0 ? ofAnswer : wanted.filter((name) => last.get(name)?.isAnswer === true);
-  if (found.length === 0) return answers.join("\n\n");
-  const taken = new Set<Part>();
-  const take = (name: string): void => {
-    const part = last.get(name);
-    if (part === undefined || taken.has(part)) return;
-    const setUp = parts.filter(({ changes }) => changes.some((changed) => part.declares.includes(changed)));
-    for (const one of [part, ...setUp]) taken.add(one);
-    for (const one of [part, ...setUp]) for (const needed of one.needs) take(needed);
+  const answerSources = cells.filter(({ isAnswer }) => isAnswer).map(({ source }) => source);
+  const answerNames = statements.flatMap(({ isAnswer, declares }) => (isAnswer ? declares : []));
+  const rootNames =
+    requiredNames.length === 0
+      ? answerNames
+      : requiredNames.filter((name) => lastDeclarations.get(name)?.isAnswer === true);
+  if (rootNames.length === 0) return answerSources.join("\n\n");
+  const included = new Set<CellStatement>();
+  const include = (name: string): void => {
+    const statement = lastDeclarations.get(name);
+    if (statement === undefined || included.has(statement)) return;
+    const mutations = statements.filter(({ changes }) =>
+      changes.some((changed) => statement.declares.includes(changed)),
+    );
+    for (const item of [statement, ...mutations]) included.add(item);
+    for (const item of [statement, ...mutations]) for (const usedName of item.needs) include(usedName);
   };
-  for (const name of found) take(name);
-  const isWhole = parts.every((part) => (taken.has(part) ? part.isAnswer : !part.isAnswer || part.isIdle));
-  if (isWhole) return answers.join("\n\n");
-  return parts.flatMap((part) => (taken.has(part) ? [part.text] : [])).join("\n");
+  for (const name of rootNames) include(name);
+  const isSelfContained = statements.every((statement) =>
+    included.has(statement) ? statement.isAnswer : !statement.isAnswer || statement.isIdle,
+  );
+  if (isSelfContained) return answerSources.join("\n\n");
+  return statements.flatMap((statement) => (included.has(statement) ? [statement.text] : [])).join("\n");
 }
 
-function partsOf({ source, isAnswer }: AnswerCell): readonly Part[] {
-  const statements = statementsOf(source).toSorted((one, other) => one.from - other.from);
-  return statements.map(({ from, to, declares, now, later, waits }, index): Part => {
-    // Include the comments above the statement.
-    const text = source.slice(statements[index - 1]?.to ?? 0, to);
-    const names = waits ? [] : [...declares.keys()];
-    const changed = [...now].filter(([, use]) => use.assigned || use.changed !== 0).map(([name]) => name);
-    return {
-      text,
-      declares: names,
-      changes: waits || names.length > 0 ? [] : changed,
-      needs: [...now.keys(), ...later.keys()],
-      isAnswer,
-      isIdle: /^(?:export\s+)?(?:import|type|interface)\b/.test(source.slice(from, to)),
-    };
-  });
+function splitCell({ source, isAnswer }: AnswerCell): readonly CellStatement[] {
+  const statements = statementsOf(source).toSorted((a, b) => a.from - b.from);
+  return statements.map(
+    (
+      { from, to, declares, now: immediateUses, later: deferredUses, waits: hasTopLevelAwait },
+      index,
+    ): CellStatement => {
+      // Include the comments above the statement.
+      const text = source.slice(statements[index - 1]?.to ?? 0, to);
+      const names = hasTopLevelAwait ? [] : [...declares.keys()];
+      const changedNames = [...immediateUses]
+        .filter(([, use]) => use.assigned || use.changed !== 0)
+        .map(([name]) => name);
+      return {
+        text,
+        declares: names,
+        changes: hasTopLevelAwait || names.length > 0 ? [] : changedNames,
+        needs: [...immediateUses.keys(), ...deferredUses.keys()],
+        isAnswer,
+        isIdle: /^(?:export\s+)?(?:import|type|interface)\b/.test(source.slice(from, to)),
+      };
+    },
+  );
 }

@@ -1,12 +1,12 @@
 /**
- * The canonical form of a committed notebook: without the differences between tools that write it. The bytes are those
- * of Jupyter's own nbformat (`formatNotebook`); on top of that
+ * The canonical form of a committed notebook, which is the same whichever tool saved it. `formatNotebook` serialises it
+ * as Jupyter does. In addition:
  *
  * - the format is 4.5, and kernelspec and language_info are those of tslab;
  * - every cell has a readable id that is unique in its notebook;
  * - execution counts run 1, 2, 3 … in the order of the cells, and results repeat their cell's count;
  * - adjacent streams are merged; nothing records when or on which machine a cell ran;
- * - no output is folded: in the file, a heading hides what follows a prediction (`jupyter-cells.ts`).
+ * - no output is collapsed, since a collapsed heading hides the results of predictions instead (`jupyter-cells.ts`).
  *
  * Making a canonical notebook canonical changes nothing.
  */
@@ -28,8 +28,8 @@ export const languageInfo: JsonObject = {
 };
 
 /** Metadata that tools leave in cells as they run or show them. */
-const cellNoise = new Set(["ExecuteTime", "execution", "scrolled", "trusted", "vscode", "pycharm"]);
-const notebookNoise = new Set(["vscode", "signature", "orig_nbformat", "orig_nbformat_minor", "pycharm"]);
+const transientCellFields = new Set(["ExecuteTime", "execution", "scrolled", "trusted", "vscode", "pycharm"]);
+const transientNotebookFields = new Set(["vscode", "signature", "orig_nbformat", "orig_nbformat_minor", "pycharm"]);
 
 /** Trims blank lines at both ends of a source, and normalises line endings to LF. */
 export function trimBlankLines(source: string): string {
@@ -44,34 +44,34 @@ export function canonicalNotebook(notebook: Notebook): Notebook {
   const ids = assignIds(notebook.cells);
   let count = 0;
   const cells = notebook.cells.map((cell, index) => {
-    const executed = cell.cell_type === "code" && typeof cell["execution_count"] === "number";
-    if (executed) count += 1;
-    return canonicalCell(cell, ids[index]!, executed ? count : null);
+    const wasExecuted = cell.cell_type === "code" && typeof cell["execution_count"] === "number";
+    if (wasExecuted) count += 1;
+    return canonicalCell(cell, ids[index]!, wasExecuted ? count : null);
   });
-  const metadata = { ...without(notebook.metadata, notebookNoise), kernelspec, language_info: languageInfo };
+  const metadata = { ...omit(notebook.metadata, transientNotebookFields), kernelspec, language_info: languageInfo };
   return { cells: cells.map(foldCode), metadata, nbformat: 4, nbformat_minor: 5 };
 }
 
 /** Keeps readable ids (the first of any duplicates), and derives the others from the cell's source. */
 function assignIds(cells: readonly Cell[]): string[] {
-  const taken = new Set<string>();
-  const kept = cells.map((cell) => {
+  const usedIds = new Set<string>();
+  const existingIds = cells.map((cell) => {
     const id = cell["id"];
-    if (typeof id !== "string" || !isReadableId(id) || taken.has(id)) return undefined;
-    taken.add(id);
+    if (typeof id !== "string" || !isReadableId(id) || usedIds.has(id)) return undefined;
+    usedIds.add(id);
     return id;
   });
-  return cells.map((cell, index) => kept[index] ?? deriveId(cell.cell_type, text(cell.source), taken));
+  return cells.map((cell, index) => existingIds[index] ?? deriveId(cell.cell_type, text(cell.source), usedIds));
 }
 
 function canonicalCell(cell: Cell, id: string, count: number | null): Cell {
-  const metadata = unfolded(without(cell.metadata, cellNoise));
+  const metadata = unfolded(omit(cell.metadata, transientCellFields));
   const tags = metadata["tags"];
   if (Array.isArray(tags) && tags.length === 0) delete metadata["tags"];
   const common = { cell_type: cell.cell_type, id, metadata, source: trimBlankLines(text(cell.source)) };
   const attachments = cell["attachments"];
-  const attached = isObject(attachments) && Object.keys(attachments).length > 0 ? { attachments } : {};
-  if (cell.cell_type !== "code") return { ...common, ...attached };
+  const attachmentField = isObject(attachments) && Object.keys(attachments).length > 0 ? { attachments } : {};
+  if (cell.cell_type !== "code") return { ...common, ...attachmentField };
   return { ...common, execution_count: count, outputs: canonicalOutputs(cell["outputs"], count) };
 }
 
@@ -85,13 +85,13 @@ export function canonicalOutputs(outputs: Json | undefined, count: number | null
     if (type === "stream" && last?.["output_type"] === "stream" && last["name"] === output["name"]) {
       result[result.length - 1] = { ...last, text: text(last["text"]) + text(output["text"]) };
     } else if (type === "execute_result") {
-      result.push({ ...without(output, new Set(["transient"])), execution_count: count });
-    } else result.push(without(output, new Set(["transient"])));
+      result.push({ ...omit(output, new Set(["transient"])), execution_count: count });
+    } else result.push(omit(output, new Set(["transient"])));
   }
   return result;
 }
 
-function without(object: JsonObject, fields: ReadonlySet<string>): Record<string, Json> {
+function omit(object: JsonObject, fields: ReadonlySet<string>): Record<string, Json> {
   return Object.fromEntries(Object.entries(object).filter(([field]) => !fields.has(field)));
 }
 
@@ -104,39 +104,39 @@ export function text(value: Json | undefined): string {
 // Readable cell ids. They name a cell in reviews, in merges, in progress and in the runner's reports, so they are words
 // from the cell's source, not random digits.
 
-const idLengthMax = 64;
-const derivedWordsMax = 5;
+const maxIdLength = 64;
+const maxIdWords = 5;
 
 /** Matches the random ids that Jupyter and VS Code generate for new cells: eight hexadecimal digits, or a UUID. */
-function isDrawnByATool(id: string): boolean {
+function isRandomId(id: string): boolean {
   return (/^[0-9a-f]{8}$/.test(id) && /\d/.test(id)) || /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(id);
 }
 
 /** Lower-case words and numbers joined by single hyphens, at most 64 characters, not generated by a tool. */
 function isReadableId(id: string): boolean {
-  return id.length <= idLengthMax && /^[a-z0-9]+(-[a-z0-9]+)*$/.test(id) && !isDrawnByATool(id);
+  return id.length <= maxIdLength && /^[a-z0-9]+(-[a-z0-9]+)*$/.test(id) && !isRandomId(id);
 }
 
 /** The most descriptive line of a cell: its first heading, or its first line of real code. */
-function tellingLine(kind: string, source: string): string {
+function descriptiveLine(kind: string, source: string): string {
   const lines = source.split("\n").filter((line) => line.trim() !== "");
   if (kind !== "code") return lines.find((line) => line.startsWith("#")) ?? lines[0] ?? "";
   return lines.find((line) => !/^\s*(import\b|\/\/|\/\*|\*|\})/.test(line)) ?? lines[0] ?? "";
 }
 
-/** An id made from the cell's words, with a number where another cell has it already; added to `taken`. */
-function deriveId(kind: string, source: string, taken: Set<string>): string {
-  const words = tellingLine(kind, source)
+/** Derives an id from the cell's source, adds a number if the id is in use, and adds the result to `usedIds`. */
+function deriveId(kind: string, source: string, usedIds: Set<string>): string {
+  const words = descriptiveLine(kind, source)
     .replace(/\b(?:const|let|var|function|await|async|return)\b/g, " ")
     .replace(/([a-z])([A-Z])/g, "$1 $2")
     .normalize("NFKD")
     .replace(/[’']|\p{Mark}/gu, "")
     .toLowerCase()
     .match(/[a-z0-9]+/g);
-  const start = (words ?? []).slice(0, derivedWordsMax).join("-").slice(0, 40).replace(/-+$/, "");
-  const wanted = isReadableId(start) ? start : kind === "code" ? "code" : "text";
-  let id = wanted;
-  for (let number = 2; taken.has(id); number += 1) id = `${wanted}-${number}`;
-  taken.add(id);
+  const slug = (words ?? []).slice(0, maxIdWords).join("-").slice(0, 40).replace(/-+$/, "");
+  const baseId = isReadableId(slug) ? slug : kind === "code" ? "code" : "text";
+  let id = baseId;
+  for (let number = 2; usedIds.has(id); number += 1) id = `${baseId}-${number}`;
+  usedIds.add(id);
   return id;
 }

@@ -1,8 +1,8 @@
 /**
- * Compares what a cell has shown with what is committed, and says where they first differ.
+ * Compares a cell's fresh outputs with the committed ones, and reports the first difference.
  *
- * `exact` compares output by output: kind, text, every MIME type. `shown` compares what a reader sees, whichever
- * message carries it: all text together, then the drawings in order; stock tslab sends values and errors as streams.
+ * The mode `exact` compares output by output: kind, text and every MIME type. The mode `shown` compares all text
+ * together and then the drawings in order. It is for unmodified tslab, which sends values and errors as streams.
  * Both sides are normalised first: see `normalise.ts`.
  */
 import { canonicalOutputs, text } from "./canonical";
@@ -16,11 +16,11 @@ export type ComparisonMode = "exact" | "shown";
 
 /** The first place where two runs differ. */
 export interface Difference {
-  /** What differs, for example `output 2, image/svg+xml`. */
+  /** The label of the part that differs, for example `output 2, image/svg+xml`. */
   readonly what: string;
-  /** The committed side, normalised; empty where there is nothing. */
+  /** The committed text, normalised; empty if the part is missing. */
   readonly committed: string;
-  /** The fresh side, normalised; empty where there is nothing. */
+  /** The text of the new run, normalised; empty if the part is missing. */
   readonly fresh: string;
 }
 
@@ -31,8 +31,8 @@ export interface CompareOptions {
   readonly withChecks?: boolean;
 }
 
-/** One thing to be compared: a name and a text in lines. */
-type Part = readonly [what: string, text: string];
+/** A labelled piece of a cell's output, as text that can be compared line by line. */
+type LabelledText = readonly [what: string, text: string];
 
 /** The first difference between a cell's committed and fresh outputs; undefined when they show the same. */
 export function compareOutputs(
@@ -41,28 +41,28 @@ export function compareOutputs(
   options: CompareOptions,
 ): Difference | undefined {
   const { mode, cleanPaths, withChecks = false } = options;
-  const partsOf = (outputs: Json | undefined): Part[] => {
-    const counted = comparable(outputs, withChecks);
-    return mode === "exact" ? exactParts(counted, cleanPaths) : shownParts(counted, cleanPaths);
+  const partsOf = (outputs: Json | undefined): LabelledText[] => {
+    const relevantOutputs = comparableOutputs(outputs, withChecks);
+    return mode === "exact" ? exactParts(relevantOutputs, cleanPaths) : visibleParts(relevantOutputs, cleanPaths);
   };
   const [left, right] = [partsOf(committed), partsOf(fresh)];
   for (let index = 0; index < Math.max(left.length, right.length); index += 1) {
     const [before, after] = [left[index], right[index]];
     if (before?.[0] === after?.[0] && before?.[1] === after?.[1]) continue;
     const sameName = before === undefined || after === undefined || before[0] === after[0];
-    const what = sameName ? (before ?? after)![0] : `${before[0]} became ${after[0]}`;
-    return { what, committed: before?.[1] ?? "", fresh: after?.[1] ?? "" };
+    const label = sameName ? (before ?? after)![0] : `${before[0]} became ${after[0]}`;
+    return { what: label, committed: before?.[1] ?? "", fresh: after?.[1] ?? "" };
   }
   return undefined;
 }
 
 /** Drops the output of exercise checks unless `withChecks` is set, since it depends on the reader's answer. */
-function comparable(outputs: Json | undefined, withChecks: boolean): readonly JsonObject[] {
+function comparableOutputs(outputs: Json | undefined, withChecks: boolean): readonly JsonObject[] {
   const isCheck = (data: Json | undefined): boolean => isObject(data) && "application/vnd.distlab.check+json" in data;
   return canonicalOutputs(outputs, null).filter((output) => withChecks || !isCheck(output["data"]));
 }
 
-function exactParts(outputs: readonly JsonObject[], cleanPaths: PathCleaner): Part[] {
+function exactParts(outputs: readonly JsonObject[], cleanPaths: PathCleaner): LabelledText[] {
   return outputs.flatMap((output, index) => {
     const name = `output ${index + 1}`;
     switch (output["output_type"]) {
@@ -82,23 +82,23 @@ function errorText(output: JsonObject, cleanPaths: PathCleaner): string {
   return normaliseText(lines.join("\n"), cleanPaths);
 }
 
-function bundleParts(data: Json | undefined, name: string, cleanPaths: PathCleaner): Part[] {
+function bundleParts(data: Json | undefined, name: string, cleanPaths: PathCleaner): LabelledText[] {
   const bundle = isObject(data) ? data : {};
   // Plain text comes first, so that a difference is reported readably where possible.
-  const types = Object.keys(bundle).toSorted((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));
+  const types = Object.keys(bundle).toSorted((a, b) => mimeRank(a) - mimeRank(b) || (a < b ? -1 : 1));
   return types.map((type) => [`${name}, ${type}`, mimeText(type, bundle[type]!, cleanPaths)] as const);
 }
 
-const rank = (type: string): number => (type === "text/plain" ? 0 : type.endsWith("json") ? 1 : 2);
+const mimeRank = (type: string): number => (type === "text/plain" ? 0 : type.endsWith("json") ? 1 : 2);
 
 function mimeText(type: string, value: Json, cleanPaths: PathCleaner): string {
-  if (type === "application/json" || type.endsWith("+json")) return cleanPaths(indented(value));
+  if (type === "application/json" || type.endsWith("+json")) return cleanPaths(formatJson(value));
   const content = normaliseText(text(value), cleanPaths);
   return type === "image/svg+xml" || type === "text/html" ? content.replace(/></g, ">\n<") : content;
 }
 
-/** JSON in lines, with sorted keys: the order of keys means nothing. */
-function indented(value: Json): string {
+/** Formats JSON with indentation and sorted keys, so that the order of keys causes no difference. */
+function formatJson(value: Json): string {
   return JSON.stringify(value, sortKeys, 1);
 }
 
@@ -107,59 +107,64 @@ function sortKeys(_field: string, item: unknown): unknown {
   return Object.fromEntries(Object.entries(item).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Stock tslab reports errors only on stderr, and in other words, so an error's text is not compared. */
-function shownParts(all: readonly JsonObject[], cleanPaths: PathCleaner): Part[] {
-  const failed = all.some((output) => output["output_type"] === "error");
-  const words: string[] = [];
-  const drawings: Part[][] = [];
-  for (const output of all) {
+/** Splits outputs for the mode `shown`. An error's text is left out, since unmodified tslab words it differently. */
+function visibleParts(outputs: readonly JsonObject[], cleanPaths: PathCleaner): LabelledText[] {
+  const failed = outputs.some((output) => output["output_type"] === "error");
+  const texts: string[] = [];
+  const drawings: LabelledText[][] = [];
+  for (const output of outputs) {
     if (failed && (output["output_type"] === "error" || output["name"] === "stderr")) continue;
     if (isDrawing(output)) drawings.push(bundleParts(output["data"], `drawing ${drawings.length + 1}`, cleanPaths));
-    else words.push(normaliseText(outputText(output), cleanPaths));
+    else texts.push(normaliseText(outputText(output), cleanPaths));
   }
-  const lines = words.join("\n").split("\n");
-  const shown = lines.filter((line) => line !== "").join("\n");
-  return [["text", shown], ...drawings.flat(), ["outcome", failed ? "an error" : "no error"]];
+  const lines = texts.join("\n").split("\n");
+  const visibleText = lines.filter((line) => line !== "").join("\n");
+  return [["text", visibleText], ...drawings.flat(), ["outcome", failed ? "an error" : "no error"]];
 }
 
 function isDrawing(output: JsonObject): boolean {
   return isObject(output["data"]) && Object.keys(output["data"]).some((type) => type !== "text/plain");
 }
 
-/** The most lines that a diff shows of each side. */
-const linesShownMax = 6;
+/** The maximum number of lines that a diff shows of each side. */
+const maxDiffLines = 6;
 const contextLines = 2;
 
 /** Formats a diff: the first line that differs with the lines before it, the committed side marked `-`. */
 export function describeDifference(difference: Difference, width = 110): string {
   const before = difference.committed === "" ? [] : difference.committed.split("\n");
   const after = difference.fresh === "" ? [] : difference.fresh.split("\n");
-  let at = 0;
-  while (at < Math.min(before.length, after.length) && before[at] === after[at]) at += 1;
-  let tail = 0;
-  const rest = Math.min(before.length, after.length) - at;
-  while (tail < rest && before.at(-1 - tail) === after.at(-1 - tail)) tail += 1;
-  const offset = firstDifference(before[at] ?? "", after[at] ?? "");
-  const cut = (line: string) => around(line, offset, width - 4);
-  const side = (mark: string, lines: readonly string[]) => {
-    const shown = lines.slice(at, Math.max(at, lines.length - tail));
-    const more = shown.length > linesShownMax ? [`  ${mark} … ${shown.length - linesShownMax} more lines`] : [];
-    return [...shown.slice(0, linesShownMax).map((line) => `  ${mark} ${cut(line)}`), ...more];
+  let prefixLength = 0;
+  while (prefixLength < Math.min(before.length, after.length) && before[prefixLength] === after[prefixLength])
+    prefixLength += 1;
+  let suffixLength = 0;
+  const maxSuffixLength = Math.min(before.length, after.length) - prefixLength;
+  while (suffixLength < maxSuffixLength && before.at(-1 - suffixLength) === after.at(-1 - suffixLength))
+    suffixLength += 1;
+  const offset = firstDifference(before[prefixLength] ?? "", after[prefixLength] ?? "");
+  const truncate = (line: string) => truncateAround(line, offset, width - 4);
+  const formatSide = (mark: string, lines: readonly string[]) => {
+    const changedLines = lines.slice(prefixLength, Math.max(prefixLength, lines.length - suffixLength));
+    const omissionNote =
+      changedLines.length > maxDiffLines ? [`  ${mark} … ${changedLines.length - maxDiffLines} more lines`] : [];
+    return [...changedLines.slice(0, maxDiffLines).map((line) => `  ${mark} ${truncate(line)}`), ...omissionNote];
   };
-  const context = before.slice(Math.max(0, at - contextLines), at).map((line) => `    ${cut(line)}`);
-  const sides = [...side("-", before), ...side("+", after)];
-  const place = at === 0 ? "" : `, line ${at + 1}`;
-  return [`${difference.what}${place} (- committed, + this run)`, ...context, ...sides].join("\n");
+  const context = before
+    .slice(Math.max(0, prefixLength - contextLines), prefixLength)
+    .map((line) => `    ${truncate(line)}`);
+  const sides = [...formatSide("-", before), ...formatSide("+", after)];
+  const location = prefixLength === 0 ? "" : `, line ${prefixLength + 1}`;
+  return [`${difference.what}${location} (- committed, + this run)`, ...context, ...sides].join("\n");
 }
 
 function firstDifference(left: string, right: string): number {
-  let at = 0;
-  while (at < left.length && left[at] === right[at]) at += 1;
-  return at;
+  let prefixLength = 0;
+  while (prefixLength < left.length && left[prefixLength] === right[prefixLength]) prefixLength += 1;
+  return prefixLength;
 }
 
 /** A long line cut so that position `offset` can be seen. */
-function around(line: string, offset: number, width: number): string {
+function truncateAround(line: string, offset: number, width: number): string {
   if (line.length <= width) return line;
   const start = Math.max(0, Math.min(offset - Math.floor(width / 3), line.length - width));
   const end = Math.min(line.length, start + width);

@@ -1,4 +1,4 @@
-/** Which of a bundle's MIME types the page shows. The richest that it can show wins; unknown types are passed over. */
+/** Decides how the page displays outputs: the preferred MIME type, screen reader text, and clipping of long text. */
 import { stripAnsi } from "./ansi";
 import { joined, type MimeBundle, type Output } from "./notebook";
 import { isObject } from "./json";
@@ -12,7 +12,7 @@ export const controlMime = "application/vnd.distlab.control+json";
 export const vegaLiteMime = "application/vnd.vegalite.v5+json";
 export const vegaMime = "application/vnd.vega.v5+json";
 
-/** Best first. */
+/** The MIME types that the page can display, in order of preference. */
 export const displayOrder = [
   playerMime,
   figureMime,
@@ -47,8 +47,8 @@ export function showsOnlyFigures({ outputs }: { readonly outputs: readonly Outpu
 }
 
 /**
- * The names by which the kernel knows the runs of an output: one for a player or a diagram, one per verdict for a
- * table.
+ * The names under which the kernel stores the simulation runs that an output shows. A player or a diagram has one run,
+ * and a table of verdicts has one per verdict.
  */
 export function runNamesIn(
   output: Output | Pick<Extract<Output, { data: unknown }>, "data"> | undefined,
@@ -56,7 +56,7 @@ export function runNamesIn(
   if (output === undefined || !("data" in output)) return [];
   const { [tableMime]: table, [runMime]: run, "text/html": html } = output.data;
   const runs = isObject(table) && Array.isArray(table["runs"]) ? table["runs"] : [run];
-  const names = runs.flatMap((one) => (isObject(one) && typeof one["name"] === "string" ? [one["name"]] : []));
+  const names = runs.flatMap((entry) => (isObject(entry) && typeof entry["name"] === "string" ? [entry["name"]] : []));
   const player = /data-distlab-(?:player|machines)="(\w+)"/.exec(joined(html).slice(0, 200))?.[1];
   return names.length === 0 && player !== undefined ? [player] : names;
 }
@@ -68,7 +68,7 @@ export function textOf(bundle: MimeBundle): string | null {
 }
 
 /** The longest result that is announced to screen readers. */
-const spokenMax = 200;
+const maxAnnouncementLength = 200;
 
 /** A cell's output as a screen reader announcement; null if it is empty or too long. */
 export function spoken(outputs: readonly Output[]): string | null {
@@ -77,7 +77,7 @@ export function spoken(outputs: readonly Output[]): string | null {
     return output.kind === "error" ? "" : (textOf(output.data) ?? "");
   });
   const text = stripAnsi(texts.join("\n")).trim().replaceAll(/\s+/g, " ");
-  return text === "" || text.length > spokenMax ? null : text;
+  return text === "" || text.length > maxAnnouncementLength ? null : text;
 }
 
 export interface Clipped {
@@ -87,26 +87,26 @@ export interface Clipped {
   readonly hidden: number;
 }
 
-const linesShown = { head: 40, tail: 20 };
+const visibleLines = { head: 40, tail: 20 };
 /** Text with fewer lines and characters than this is shown whole. */
 export const wholeUpTo = { lines: 80, characters: 12_000 };
 
-/** The beginning and the end of a long text. One endless line is cut by characters. */
-export function clip(whole: string): Clipped {
-  const text = whole.replace(/\n$/, "");
+/** The beginning and the end of a long text. Very long lines are also truncated. */
+export function clip(fullText: string): Clipped {
+  const text = fullText.replace(/\n$/, "");
   const lines = text.split("\n");
   if (lines.length <= wholeUpTo.lines && text.length <= wholeUpTo.characters)
     return { head: text, tail: "", hidden: 0 };
-  const headLines = lines.slice(0, linesShown.head);
-  const tailLines = lines.slice(Math.max(linesShown.head, lines.length - linesShown.tail));
-  const cut = (part: string, from: "start" | "end"): string => {
+  const headLines = lines.slice(0, visibleLines.head);
+  const tailLines = lines.slice(Math.max(visibleLines.head, lines.length - visibleLines.tail));
+  const truncate = (part: string, from: "start" | "end"): string => {
     const half = wholeUpTo.characters / 2;
     if (part.length <= half) return part;
     return from === "start" ? `${part.slice(0, half)} …` : `… ${part.slice(-half)}`;
   };
   return {
-    head: cut(headLines.join("\n"), "start"),
-    tail: cut(tailLines.join("\n"), "end"),
+    head: truncate(headLines.join("\n"), "start"),
+    tail: truncate(tailLines.join("\n"), "end"),
     hidden: Math.max(1, lines.length - headLines.length - tailLines.length),
   };
 }

@@ -1,4 +1,4 @@
-/** The authors' tool, `node app/bin/notebook.mjs`: a chapter as text, back again, and in canonical form. */
+/** The authors' tool, `node app/bin/notebook.mjs`: converts notebooks to and from plain text, and formats them. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { Command, CommanderError } from "commander";
 import { formatNotebook, parseNotebook } from "./nbformat";
@@ -10,7 +10,7 @@ interface ToTextFlags {
   readonly out?: string;
 }
 
-function program(): Command {
+function createProgram(): Command {
   const command = new Command("notebook")
     .description("Notebooks as text, for writing and reviewing chapters")
     .exitOverride();
@@ -35,11 +35,11 @@ function program(): Command {
     .command("format <notebook...>")
     .description("rewrite notebooks in canonical form")
     .option("--check", "change nothing; exit code 1 if one is not canonical")
-    .action((paths: readonly string[], flags: { readonly check?: true }) => format(paths, flags.check === true));
+    .action((paths: readonly string[], flags: { readonly check?: true }) => formatFiles(paths, flags.check === true));
   return command;
 }
 
-function format(paths: readonly string[], onlyCheck: boolean): void {
+function formatFiles(paths: readonly string[], onlyCheck: boolean): void {
   for (const path of paths) {
     const before = readFileSync(path, "utf8");
     const after = formatNotebook(canonicalNotebook(parseNotebook(before)));
@@ -53,7 +53,7 @@ function format(paths: readonly string[], onlyCheck: boolean): void {
 /** Runs the tool. Exit codes: 0 done, 1 something is wrong with a file, 2 wrong usage. */
 export function main(args: readonly string[]): void {
   try {
-    program().parse([...args], { from: "user" });
+    createProgram().parse([...args], { from: "user" });
   } catch (error) {
     if (error instanceof CommanderError) process.exitCode = error.exitCode === 0 ? 0 : 2;
     else {

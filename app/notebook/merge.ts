@@ -23,7 +23,7 @@ export interface Merged {
   readonly notebook: Notebook;
   /** Ids of the cells that hold the other side's text of a cell that both changed. */
   readonly conflicts: readonly string[];
-  /** True when the result differs from `theirs` in what is saved, so that it must be saved. */
+  /** Whether the merged cells differ from those of `theirs`, so that the result must be saved. */
   readonly differsFromTheirs: boolean;
 }
 
@@ -31,16 +31,16 @@ function sameText(left: Ancestor, right: Ancestor): boolean {
   return left.source === right.source && left.kind === right.kind;
 }
 
-function withMark(metadata: JsonObject, of: string): JsonObject {
+function withConflictMark(metadata: JsonObject, originalId: string): JsonObject {
   const distlab = isObject(metadata["distlab"]) ? metadata["distlab"] : {};
-  return { ...metadata, distlab: { ...distlab, otherVersionOf: of } };
+  return { ...metadata, distlab: { ...distlab, otherVersionOf: originalId } };
 }
 
-/** The id of the cell whose other version this is, or null. */
+/** For the extra cell of a conflict, the id of the cell that it conflicts with. Null for other cells. */
 export function otherVersionOf(cell: Cell): string | null {
   const distlab = cell.metadata["distlab"];
-  const of = isObject(distlab) ? distlab["otherVersionOf"] : undefined;
-  return typeof of === "string" ? of : null;
+  const originalId = isObject(distlab) ? distlab["otherVersionOf"] : undefined;
+  return typeof originalId === "string" ? originalId : null;
 }
 
 /** Removes the conflict mark from a cell whose text was chosen. */
@@ -64,40 +64,40 @@ export function rejectedOf(cell: Cell): string | null {
   return typeof text === "string" && text !== cell.source ? text : null;
 }
 
-/** The notebook with the rejected text of a cell below it again, to be compared and chosen. */
+/** Reopens a resolved conflict: inserts the cell's rejected text below it, so that the reader can choose again. */
 export function reopenRejected(notebook: Notebook, id: string): Notebook {
-  const at = notebook.cells.findIndex((cell) => cell.id === id);
-  const cell = notebook.cells[at];
+  const index = notebook.cells.findIndex((cell) => cell.id === id);
+  const cell = notebook.cells[index];
   const source = cell === undefined ? null : rejectedOf(cell);
   if (cell === undefined || source === null) return notebook;
-  const otherId = unused(`${id}-other`, new Set(notebook.cells.map((one) => one.id)));
-  const other = { ...cell, id: otherId, source, outputs: [], executionCount: null, metadata: withMark({}, id) };
-  return { ...notebook, cells: notebook.cells.toSpliced(at + 1, 0, other) };
+  const otherId = unused(`${id}-other`, new Set(notebook.cells.map((existing) => existing.id)));
+  const other = { ...cell, id: otherId, source, outputs: [], executionCount: null, metadata: withConflictMark({}, id) };
+  return { ...notebook, cells: notebook.cells.toSpliced(index + 1, 0, other) };
 }
 
-/** One cell that both sides still have: the merged one, and the other text if both changed it differently. */
+/** Merges a cell that both sides have. In a conflict, `cell` is my version and `other` is theirs. */
 function mergeCell(base: Ancestor | undefined, mine: Cell, theirs: Cell): { cell: Cell; other: Cell | null } {
-  const iChanged = base === undefined || !sameText(base, mine);
-  const theyChanged = base === undefined || !sameText(base, theirs);
-  if (!iChanged || sameText(mine, theirs)) {
+  const mineChanged = base === undefined || !sameText(base, mine);
+  const theirsChanged = base === undefined || !sameText(base, theirs);
+  if (!mineChanged || sameText(mine, theirs)) {
     // With equal texts, take the outputs of the side that ran the cell; `mine` if both did.
-    const iRan = base?.outputs !== undefined && mine.outputs !== base.outputs;
-    return { cell: sameText(mine, theirs) && iRan ? mine : theirs, other: null };
+    const mineWasRun = base?.outputs !== undefined && mine.outputs !== base.outputs;
+    return { cell: sameText(mine, theirs) && mineWasRun ? mine : theirs, other: null };
   }
-  if (!theyChanged) return { cell: mine, other: null };
+  if (!theirsChanged) return { cell: mine, other: null };
   return { cell: mine, other: theirs };
 }
 
 /** The index in `into` for a cell of `order`: after its nearest predecessor that `into` contains. */
-function placeAfter(into: readonly string[], order: readonly string[], id: string): number {
-  for (let at = order.indexOf(id) - 1; at >= 0; at -= 1) {
-    const found = into.indexOf(order[at]!);
-    if (found >= 0) return found + 1;
+function insertionIndex(into: readonly string[], order: readonly string[], id: string): number {
+  for (let index = order.indexOf(id) - 1; index >= 0; index -= 1) {
+    const predecessorIndex = into.indexOf(order[index]!);
+    if (predecessorIndex >= 0) return predecessorIndex + 1;
   }
   return 0;
 }
 
-function shared(ids: readonly string[], other: readonly string[]): string {
+function orderOfCommonIds(ids: readonly string[], other: readonly string[]): string {
   return ids.filter((id) => other.includes(id)).join("\n");
 }
 
@@ -105,55 +105,55 @@ function byId<X extends { readonly id: string }>(cells: readonly X[]): Map<strin
   return new Map(cells.map((cell) => [cell.id, cell]));
 }
 
-/** The ids that survive, in order: the order of the side that changed it (mine if both), the other's cells put in. */
+/** Orders the ids of both sides: takes the order of `mine` if it moved cells, else of `theirs`, and adds the rest. */
 function mergeOrder(base: readonly Ancestor[], mine: Notebook, theirs: Notebook): string[] {
   const baseIds = base.map((cell) => cell.id);
   const mineIds = mine.cells.map((cell) => cell.id);
   const theirIds = theirs.cells.map((cell) => cell.id);
-  const iMoved = shared(mineIds, baseIds) !== shared(baseIds, mineIds);
-  const [first, second] = iMoved ? [mineIds, theirIds] : [theirIds, mineIds];
+  const mineReordered = orderOfCommonIds(mineIds, baseIds) !== orderOfCommonIds(baseIds, mineIds);
+  const [first, second] = mineReordered ? [mineIds, theirIds] : [theirIds, mineIds];
   const order = [...first];
   for (const id of second) {
-    if (!order.includes(id)) order.splice(placeAfter(order, second, id), 0, id);
+    if (!order.includes(id)) order.splice(insertionIndex(order, second, id), 0, id);
   }
   return order;
 }
 
-/** Whether a cell that one side deleted stays: only when the other side changed its text. */
-function survives(base: Ancestor | undefined, kept: Cell): boolean {
-  return base === undefined || !sameText(base, kept);
+/** Whether to keep a cell that only one side has: true if that side added the cell or changed its text. */
+function shouldKeep(base: Ancestor | undefined, cell: Cell): boolean {
+  return base === undefined || !sameText(base, cell);
 }
 
-/** @param complete gives the chosen version of a cell what it should keep of the other one */
+/** @param combine called for each cell that both sides have, to copy data from the other version to the chosen one */
 export function merge(
   base: readonly Ancestor[],
   mine: Notebook,
   theirs: Notebook,
-  complete?: (other: Cell, chosen: Cell, base: Ancestor | undefined) => Cell,
+  combine?: (other: Cell, chosen: Cell, base: Ancestor | undefined) => Cell,
 ): Merged {
-  const [bases, mines, others] = [byId(base), byId(mine.cells), byId(theirs.cells)];
-  const taken = new Set([...mines.keys(), ...others.keys()]);
+  const [baseCells, myCells, theirCells] = [byId(base), byId(mine.cells), byId(theirs.cells)];
+  const usedIds = new Set([...myCells.keys(), ...theirCells.keys()]);
   const cells: Cell[] = [];
   const conflicts: string[] = [];
   for (const id of mergeOrder(base, mine, theirs)) {
-    const [my, their] = [mines.get(id), others.get(id)];
-    if (my !== undefined && their !== undefined) {
-      const { cell, other } = mergeCell(bases.get(id), my, their);
-      cells.push(complete?.(cell === my ? their : my, cell, bases.get(id)) ?? cell);
+    const [myCell, theirCell] = [myCells.get(id), theirCells.get(id)];
+    if (myCell !== undefined && theirCell !== undefined) {
+      const { cell, other } = mergeCell(baseCells.get(id), myCell, theirCell);
+      cells.push(combine?.(cell === myCell ? theirCell : myCell, cell, baseCells.get(id)) ?? cell);
       if (other === null) continue;
-      const otherId = unused(`${id}-other`, taken);
-      taken.add(otherId);
+      const otherId = unused(`${id}-other`, usedIds);
+      usedIds.add(otherId);
       conflicts.push(otherId);
-      cells.push({ ...other, id: otherId, metadata: withMark(other.metadata, id) });
+      cells.push({ ...other, id: otherId, metadata: withConflictMark(other.metadata, id) });
       continue;
     }
-    const only = my ?? their;
-    if (only !== undefined && survives(bases.get(id), only)) cells.push(only);
+    const oneSidedCell = myCell ?? theirCell;
+    if (oneSidedCell !== undefined && shouldKeep(baseCells.get(id), oneSidedCell)) cells.push(oneSidedCell);
   }
   const notebook = { ...theirs, cells };
   return { notebook, conflicts, differsFromTheirs: !sameCells(cells, theirs.cells) };
 }
 
 function sameCells(left: readonly Cell[], right: readonly Cell[]): boolean {
-  return left.length === right.length && left.every((cell, at) => cell === right[at]);
+  return left.length === right.length && left.every((cell, index) => cell === right[index]);
 }

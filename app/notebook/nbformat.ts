@@ -1,6 +1,6 @@
-// Notebooks on the disk and in memory (nbformat 4). In memory a text is one string; on the disk it is a list of lines
-// and the keys are sorted, exactly as Jupyter's own nbformat writes it, so that a save here and a save there differ
-// only in what the person changed.
+// Parses, validates and writes notebook files (nbformat 4). In memory a text is one string. On disk it is a list of
+// lines and the keys are sorted, exactly as Jupyter writes them, so that saving with either program gives the same
+// file.
 import { isObject } from "./json";
 import type { Json, JsonObject } from "./json";
 import { isJupyterCell, withJupyterCells } from "./jupyter-cells";
@@ -23,34 +23,34 @@ const isText = (value: unknown): value is string | readonly string[] =>
   typeof value === "string" || (Array.isArray(value) && value.every((line) => typeof line === "string"));
 
 /** The nesting limit for a notebook's JSON. Outputs of Jupyter's own widgets stay below 30. */
-const depthMax = 500;
+const maxDepth = 500;
 
-/** Whether arrays and objects are nested more than `left` levels deep. */
-function isDeeper(value: unknown, left: number): boolean {
+/** Whether arrays and objects are nested more than `limit` levels deep. */
+function exceedsDepth(value: unknown, limit: number): boolean {
   if (typeof value !== "object" || value === null) return false;
-  return left === 0 || Object.values(value).some((item) => isDeeper(item, left - 1));
+  return limit === 0 || Object.values(value).some((item) => exceedsDepth(item, limit - 1));
 }
 
 /** Why `value` is not a valid notebook, as the end of a sentence; null if it is valid. */
 export function notebookFault(value: unknown): string | null {
   if (!isObject(value)) return "it is not an object";
-  if (isDeeper(value, depthMax)) return `its lists and objects are nested more than ${depthMax} deep`;
+  if (exceedsDepth(value, maxDepth)) return `its lists and objects are nested more than ${maxDepth} deep`;
   if (value["nbformat"] !== 4) return `its nbformat is ${JSON.stringify(value["nbformat"] ?? null)}, and 4 is expected`;
   if (typeof value["nbformat_minor"] !== "number") return "nbformat_minor is missing";
   if (!isObject(value["metadata"])) return "its metadata is missing";
   const cells = value["cells"];
   if (!Array.isArray(cells)) return "it has no list of cells";
-  const seen = new Set<string>();
+  const seenIds = new Set<string>();
   for (const [index, cell] of cells.entries()) {
-    const fault = cellFault(cell, seen);
-    if (fault !== null) return `cell ${index + 1} ${fault}`;
+    const problem = findCellProblem(cell, seenIds);
+    if (problem !== null) return `cell ${index + 1} ${problem}`;
   }
   return null;
 }
 
 const cellTypes = ["code", "markdown", "raw"];
 
-function cellFault(cell: unknown, seen: Set<string>): string | null {
+function findCellProblem(cell: unknown, seenIds: Set<string>): string | null {
   if (!isObject(cell)) return "is not an object";
   if (!cellTypes.includes(String(cell["cell_type"]))) return "has an unknown cell_type";
   if (!isText(cell["source"])) return "has no source";
@@ -64,115 +64,117 @@ function cellFault(cell: unknown, seen: Set<string>): string | null {
   const id = cell["id"];
   if (id === undefined) return null;
   if (typeof id !== "string" || !/^[a-zA-Z0-9_-]{1,64}$/.test(id)) return "has an id that nbformat forbids";
-  if (seen.has(id)) return `has the id "${id}", which an earlier cell has too`;
-  seen.add(id);
+  if (seenIds.has(id)) return `has the id "${id}", which an earlier cell has too`;
+  seenIds.add(id);
   return null;
 }
 
-const join = (value: Json): Json => (isText(value) && typeof value !== "string" ? value.join("") : value);
+const joinLines = (value: Json): Json => (isText(value) && typeof value !== "string" ? value.join("") : value);
 
 // The line ends of Python's splitlines, because nbformat splits with it.
 const separators = ["\n", "\v", "\f", "\u001c", "\u001d", "\u001e", "\u0085", "\u2028", "\u2029"].join("");
-const lineEnd = new RegExp(`(?<=\r\n|[${separators}]|\r(?!\n))`);
-const onlyLineFeeds = new RegExp(`^[^\r${separators.slice(1)}]*$`);
+const lineEndPattern = new RegExp(`(?<=\r\n|[${separators}]|\r(?!\n))`);
+const onlyLineFeedsPattern = new RegExp(`^[^\r${separators.slice(1)}]*$`);
 
 function linesOf(text: string): readonly string[] {
   // Splitting with the regular expression takes seconds for a notebook of 50 MB.
-  if (!onlyLineFeeds.test(text)) return text.split(lineEnd);
+  if (!onlyLineFeedsPattern.test(text)) return text.split(lineEndPattern);
   const lines = text.split("\n");
   const last = lines.pop()!;
-  const ended = lines.map((line) => `${line}\n`);
-  return last === "" ? ended : [...ended, last];
+  const completeLines = lines.map((line) => `${line}\n`);
+  return last === "" ? completeLines : [...completeLines, last];
 }
 
-const split = (value: Json): Json => (typeof value === "string" ? linesOf(value) : value);
+const splitLines = (value: Json): Json => (typeof value === "string" ? linesOf(value) : value);
 
 const isJsonMime = (mime: string): boolean =>
   mime === "application/json" || (mime.startsWith("application/") && mime.endsWith("+json"));
 const isSplitMime = (mime: string): boolean =>
   mime.startsWith("text/") || mime === "application/javascript" || mime === "image/svg+xml";
 
-type Change = (value: Json) => Json;
+type TextTransform = (value: Json) => Json;
 
-function mapBundle(bundle: Json | undefined, change: Change, applies: (mime: string) => boolean): Json {
+function mapBundle(bundle: Json | undefined, transform: TextTransform, appliesTo: (mime: string) => boolean): Json {
   if (!isObject(bundle)) return {};
-  return Object.fromEntries(Object.entries(bundle).map(([mime, data]) => [mime, applies(mime) ? change(data) : data]));
+  return Object.fromEntries(
+    Object.entries(bundle).map(([mime, data]) => [mime, appliesTo(mime) ? transform(data) : data]),
+  );
 }
 
-function mapOutput(output: Json, change: Change, applies: (mime: string) => boolean): Json {
+function mapOutput(output: Json, transform: TextTransform, appliesTo: (mime: string) => boolean): Json {
   if (!isObject(output)) return output;
-  if (output["output_type"] === "stream") return { ...output, text: change(output["text"] ?? "") };
+  if (output["output_type"] === "stream") return { ...output, text: transform(output["text"] ?? "") };
   if (output["data"] === undefined) return output;
-  return { ...output, data: mapBundle(output["data"], change, applies) };
+  return { ...output, data: mapBundle(output["data"], transform, appliesTo) };
 }
 
-function mapCell(cell: Cell, change: Change, applies: (mime: string) => boolean): Cell {
+function mapCell(cell: Cell, transform: TextTransform, appliesTo: (mime: string) => boolean): Cell {
   const { trusted: _, ...metadata } = cell.metadata;
-  const changed: Record<string, Json> = { ...cell, metadata, source: change(cell.source) };
+  const changed: Record<string, Json> = { ...cell, metadata, source: transform(cell.source) };
   const attachments = cell["attachments"];
   if (isObject(attachments)) {
     changed["attachments"] = Object.fromEntries(
-      Object.entries(attachments).map(([name, bundle]) => [name, mapBundle(bundle, change, applies)]),
+      Object.entries(attachments).map(([name, bundle]) => [name, mapBundle(bundle, transform, appliesTo)]),
     );
   }
   const outputs = cell["outputs"];
   if (Array.isArray(outputs)) {
-    changed["outputs"] = outputs.map((output: Json) => mapOutput(output, change, applies));
+    changed["outputs"] = outputs.map((output: Json) => mapOutput(output, transform, appliesTo));
   }
   return changed as Cell;
 }
 
-function mapNotebook(notebook: Notebook, change: Change, applies: (mime: string) => boolean): Notebook {
+function mapNotebook(notebook: Notebook, transform: TextTransform, appliesTo: (mime: string) => boolean): Notebook {
   const { orig_nbformat: _1, orig_nbformat_minor: _2, signature: _3, ...metadata } = notebook.metadata;
-  return { ...notebook, metadata, cells: notebook.cells.map((cell) => mapCell(cell, change, applies)) };
+  return { ...notebook, metadata, cells: notebook.cells.map((cell) => mapCell(cell, transform, appliesTo)) };
 }
 
 /**
  * Repairs, deterministically, the defects that Jupyter's nbformat tolerates: duplicate ids, forbidden characters in
  * ids, missing outputs. A value that is not a notebook is returned unchanged.
  */
-function repaired(value: unknown): unknown {
+function repairNotebook(value: unknown): unknown {
   if (!isObject(value) || !Array.isArray(value["cells"])) return value;
-  const taken = new Set<string>();
-  const cells = value["cells"].map((cell: Json) => (isObject(cell) ? repairedCell(cell, taken) : cell));
+  const usedIds = new Set<string>();
+  const cells = value["cells"].map((cell: Json) => (isObject(cell) ? repairCell(cell, usedIds) : cell));
   return { nbformat_minor: 5, ...value, metadata: value["metadata"] ?? {}, cells };
 }
 
-function repairedCell(cell: JsonObject, taken: Set<string>): JsonObject {
+function repairCell(cell: JsonObject, usedIds: Set<string>): JsonObject {
   const { cell_type: kind = "raw", outputs } = cell;
   const common = {
     ...cell,
     cell_type: cellTypes.includes(String(kind)) ? kind : "raw",
     metadata: cell["metadata"] ?? {},
     source: cell["source"] ?? "",
-    ...("id" in cell ? { id: freeId(String(cell["id"] ?? ""), taken) } : {}),
+    ...("id" in cell ? { id: repairId(String(cell["id"] ?? ""), usedIds) } : {}),
   };
   if (kind !== "code") return common;
-  const shown = Array.isArray(outputs) ? outputs : [];
+  const outputList = Array.isArray(outputs) ? outputs : [];
   return {
     ...common,
     execution_count: cell["execution_count"] ?? null,
-    outputs: shown.filter((output: Json) => isObject(output) && "output_type" in output),
+    outputs: outputList.filter((output: Json) => isObject(output) && "output_type" in output),
   };
 }
 
-/** The cell's own id where it is allowed and free, otherwise one that is made from it. */
-function freeId(id: string, taken: Set<string>): string {
-  const wanted = id.replaceAll(/[^a-zA-Z0-9_-]/g, "-").slice(0, 64) || "cell";
-  let free = wanted;
-  for (let number = 2; taken.has(free); number += 1) free = `${wanted.slice(0, 58)}-${number}`;
-  taken.add(free);
-  return free;
+/** Makes a cell's id valid and unique, and adds it to `usedIds`. */
+function repairId(id: string, usedIds: Set<string>): string {
+  const baseId = id.replaceAll(/[^a-zA-Z0-9_-]/g, "-").slice(0, 64) || "cell";
+  let candidate = baseId;
+  for (let number = 2; usedIds.has(candidate); number += 1) candidate = `${baseId.slice(0, 58)}-${number}`;
+  usedIds.add(candidate);
+  return candidate;
 }
 
 /**
- * Reads a notebook's file. Faults that Jupyter's own nbformat overlooks are repaired.
- * @throws Error that says what is wrong with it
+ * Parses a notebook's file, and repairs the defects that Jupyter tolerates.
+ * @throws Error that says why the text is not a valid notebook
  */
 export function parseNotebook(text: string): Notebook {
   let value: unknown;
   try {
-    value = repaired(JSON.parse(text.replace(/^\ufeff/, "")));
+    value = repairNotebook(JSON.parse(text.replace(/^\ufeff/, "")));
   } catch (error) {
     const conflict = text.split("\n").findIndex((line) => /^<{7}(?: |$)/.test(line));
     if (conflict >= 0) {
@@ -191,19 +193,19 @@ export function parseNotebook(text: string): Notebook {
 
 /**
  * Validates a notebook whose texts are strings or lists of lines.
- * @throws Error that says what is wrong with it
+ * @throws Error that says why the value is not a valid notebook
  */
 export function checkNotebook(value: unknown): Notebook {
-  const fault = notebookFault(value);
-  if (fault !== null) throw new Error(`This is not a notebook: ${fault}.`);
-  const notebook = mapNotebook(value as Notebook, join, (mime) => !isJsonMime(mime));
+  const problem = notebookFault(value);
+  if (problem !== null) throw new Error(`This is not a notebook: ${problem}.`);
+  const notebook = mapNotebook(value as Notebook, joinLines, (mime) => !isJsonMime(mime));
   return { ...notebook, cells: notebook.cells.filter((cell) => !isJupyterCell(cell)) };
 }
 
 /** The text of a notebook's file: lists of lines, sorted keys, one space of indent, a newline at the end. */
 export function formatNotebook(notebook: Notebook): string {
-  const inLines = mapNotebook(notebook, split, isSplitMime);
-  return `${stringify({ ...inLines, cells: withJupyterCells(inLines.cells) }, "\n")}\n`;
+  const splitNotebook = mapNotebook(notebook, splitLines, isSplitMime);
+  return `${stringify({ ...splitNotebook, cells: withJupyterCells(splitNotebook.cells) }, "\n")}\n`;
 }
 
 /** JSON with sorted keys. JSON.stringify cannot sort keys that look like numbers: engines always list those first. */

@@ -3,19 +3,19 @@ import type { Notebook } from "./notebook";
 import { isObject } from "./json";
 import type { JsonObject } from "./json";
 
-const aboutOf = ({ metadata }: Notebook): JsonObject => {
-  const about = metadata["distlab"];
-  return isObject(about) ? about : {};
+const courseMetadataOf = ({ metadata }: Notebook): JsonObject => {
+  const courseMetadata = metadata["distlab"];
+  return isObject(courseMetadata) ? courseMetadata : {};
 };
 
 export function withNews(notebook: Notebook, news: string): Notebook {
-  const distlab = { ...aboutOf(notebook), news };
+  const distlab = { ...courseMetadataOf(notebook), news };
   return { ...notebook, metadata: { ...notebook.metadata, distlab } };
 }
 
-/** The news, and the notebook without them; the same notebook where there are none. */
+/** Removes the notice from a notebook, and returns it as `news`. Without a notice, the notebook is unchanged. */
 export function takeNews(notebook: Notebook): { readonly notebook: Notebook; readonly news: string | null } {
-  const { news, ...distlab } = aboutOf(notebook);
+  const { news, ...distlab } = courseMetadataOf(notebook);
   if (typeof news !== "string") return { notebook, news: null };
   return { notebook: { ...notebook, metadata: { ...notebook.metadata, distlab } }, news };
 }

@@ -32,7 +32,7 @@ export interface Cell {
   readonly attachments?: JsonObject;
   /** Always empty unless the cell is code. */
   readonly outputs: readonly Output[];
-  /** The number in brackets of the last run; null when it was not run. */
+  /** The execution count of the last run, shown as [3]; null if the cell has not run. */
   readonly executionCount: number | null;
 }
 
@@ -42,7 +42,7 @@ export interface Notebook {
   readonly formatMinor: number;
 }
 
-/** nbformat's "multiline string": a string, or a list of strings to be joined. */
+/** Joins nbformat's "multiline string", which is a string or a list of strings. */
 export function joined(value: unknown): string {
   if (typeof value === "string") return value;
   if (Array.isArray(value)) return value.filter((part) => typeof part === "string").join("");
@@ -53,11 +53,11 @@ export function joined(value: unknown): string {
 export function readBundle(value: unknown): MimeBundle {
   if (!isObject(value)) return {};
   return Object.fromEntries(
-    Object.entries(value).map(([mime, content]) => [mime, isJsonMime(mime) ? content : joinedOrAsIs(content)]),
+    Object.entries(value).map(([mime, content]) => [mime, isJsonMime(mime) ? content : joinIfArray(content)]),
   );
 }
 
-function joinedOrAsIs(content: Json): Json {
+function joinIfArray(content: Json): Json {
   return Array.isArray(content) ? joined(content) : content;
 }
 
@@ -96,13 +96,13 @@ function numberOrNull(value: unknown): number | null {
   return typeof value === "number" ? value : null;
 }
 
-function readCell(raw: Json, position: number, taken: Set<string>): Cell {
+function readCell(raw: Json, position: number, usedIds: Set<string>): Cell {
   if (!isObject(raw)) throw new Error(`cell ${position + 1} of the notebook is not an object`);
   const type = raw["cell_type"];
   const kind: CellKind = type === "code" || type === "raw" ? type : "markdown";
-  const wanted = typeof raw["id"] === "string" && raw["id"] !== "" ? raw["id"] : `cell-${position + 1}`;
-  const id = unused(wanted, taken);
-  taken.add(id);
+  const baseId = typeof raw["id"] === "string" && raw["id"] !== "" ? raw["id"] : `cell-${position + 1}`;
+  const id = unused(baseId, usedIds);
+  usedIds.add(id);
   const outputs = Array.isArray(raw["outputs"]) ? raw["outputs"].map((output: Json) => readOutput(output)) : [];
   return {
     id,
@@ -115,11 +115,11 @@ function readCell(raw: Json, position: number, taken: Set<string>): Cell {
   };
 }
 
-/** `wanted`, or the first of `wanted-2`, `wanted-3`, … that no other cell has. */
-export function unused(wanted: string, taken: ReadonlySet<string>): string {
-  if (!taken.has(wanted)) return wanted;
+/** `baseId`, or the first of `wanted-2`, `wanted-3`, … that no other cell has. */
+export function unused(baseId: string, usedIds: ReadonlySet<string>): string {
+  if (!usedIds.has(baseId)) return baseId;
   for (let number = 2; ; number += 1) {
-    if (!taken.has(`${wanted}-${number}`)) return `${wanted}-${number}`;
+    if (!usedIds.has(`${baseId}-${number}`)) return `${baseId}-${number}`;
   }
 }
 
@@ -128,11 +128,11 @@ export function readNotebook(raw: unknown): Notebook {
   if (!isObject(raw) || !Array.isArray(raw["cells"])) throw new Error("this file is not a notebook: it has no cells");
   if (raw["nbformat"] !== 4)
     throw new Error(`this notebook has format ${String(raw["nbformat"])}; only format 4 is supported`);
-  const taken = new Set<string>();
+  const usedIds = new Set<string>();
   return {
     cells: raw["cells"]
       .filter((cell: Json) => !isJupyterCell(cell))
-      .map((cell: Json, position: number) => readCell(cell, position, taken)),
+      .map((cell: Json, position: number) => readCell(cell, position, usedIds)),
     metadata: isObject(raw["metadata"]) ? raw["metadata"] : {},
     formatMinor: Math.max(5, numberOrNull(raw["nbformat_minor"]) ?? 5),
   };
@@ -177,7 +177,7 @@ function writeCell(cell: Cell): JsonObject {
   };
 }
 
-/** The notebook as Jupyter's contents service takes it. */
+/** Converts a notebook to nbformat JSON, as Jupyter's contents API expects it. */
 export function writeNotebook(notebook: Notebook): JsonObject {
   return {
     cells: notebook.cells.map((cell) => writeCell(cell)),
@@ -189,9 +189,9 @@ export function writeNotebook(notebook: Notebook): JsonObject {
 
 /** A fresh, empty cell whose id no cell of the notebook has. */
 export function emptyCell(notebook: Notebook, kind: CellKind): Cell {
-  const taken = new Set(notebook.cells.map((cell) => cell.id));
+  const usedIds = new Set(notebook.cells.map((cell) => cell.id));
   return {
-    id: unused(kind === "code" ? "new-code" : "new-text", taken),
+    id: unused(kind === "code" ? "new-code" : "new-text", usedIds),
     kind,
     source: "",
     metadata: {},

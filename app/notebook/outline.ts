@@ -35,10 +35,10 @@ export function outline(notebook: Notebook): Heading[] {
   const headings: Heading[] = [];
   for (const cell of notebook.cells) {
     if (cell.kind !== "markdown") continue;
-    let fenced = false;
+    let isInCodeFence = false;
     for (const line of cell.source.split("\n")) {
-      if (/^\s*(?:```|~~~)/.test(line)) fenced = !fenced;
-      const match = fenced ? null : /^(#{1,3})\s+(.+?)\s*#*$/.exec(line);
+      if (/^\s*(?:```|~~~)/.test(line)) isInCodeFence = !isInCodeFence;
+      const match = isInCodeFence ? null : /^(#{1,3})\s+(.+?)\s*#*$/.exec(line);
       if (match === null) continue;
       const text = plainText(match[2]!);
       headings.push({ level: match[1]!.length as 1 | 2 | 3, text, slug: slug(text), cellId: cell.id });

@@ -1,17 +1,17 @@
-/** A question that a chapter asks before a run, as its cell's output carries it. */
+/** Reads predictions, the multiple-choice questions that a chapter asks before a run, from outputs and metadata. */
 import { inTodaysForm, isSameChoice } from "../../lib/draw/units";
 import { predictMime } from "./display";
 import { type Cell } from "./notebook";
 import { isObject } from "./json";
 
 export interface Question {
-  /** "14-raft-election/no-randomness". */
+  /** The prediction's id, such as "14-raft-election/no-randomness". */
   readonly id: string;
   readonly question: string;
   readonly choices: readonly string[];
-  /** The answer that the cell itself gives; null when it gives none. */
+  /** The answer that the reader has written into the cell's code; null if there is none. */
   readonly mine: string | null;
-  /** How sure the cell says its answer is, from 0 to 1; null when it does not say. */
+  /** The confidence written into the cell's code, from 0 to 1; null if there is none. */
   readonly confidence: number | null;
 }
 
@@ -20,10 +20,16 @@ export function readPrediction(value: unknown): Question | null {
   if (!isObject(value)) return null;
   const { id, question, choices, mine, confidence } = value;
   if (typeof id !== "string" || typeof question !== "string" || !Array.isArray(choices)) return null;
-  const words = choices.filter((choice) => typeof choice === "string" || typeof choice === "number").map(String);
-  if (words.length < 2) return null;
+  const choiceTexts = choices.filter((choice) => typeof choice === "string" || typeof choice === "number").map(String);
+  if (choiceTexts.length < 2) return null;
   const answer = typeof mine === "string" ? mine : null;
-  return { id, question, choices: words, mine: answer, confidence: typeof confidence === "number" ? confidence : null };
+  return {
+    id,
+    question,
+    choices: choiceTexts,
+    mine: answer,
+    confidence: typeof confidence === "number" ? confidence : null,
+  };
 }
 
 /** The question that a cell has asked, if any. */
@@ -37,41 +43,44 @@ export function questionOf(cell: Cell): Question | null {
 }
 
 /**
- * A prediction's correct answer and explanation. They are in the cell's metadata, where the reader does not see them
- * beforehand. A site has them as JSON.
+ * A prediction's correct answer and explanation. They are stored in the cell's metadata, where the reader does not see
+ * them before answering. The static site also publishes them as JSON.
  */
 export interface Settlement {
-  /** The choice that the run confirms. */
+  /** The correct choice. */
   readonly right: string;
+  /** The explanation of the correct choice. */
   readonly why: string;
-  /** Earlier texts of the choices, each with today's text; null where no choice means the same. */
-  readonly formerly: { readonly [old: string]: string | null };
+  /** Maps a choice's wording in earlier releases to its current wording, or to null if it has no equivalent. */
+  readonly formerly: { readonly [oldText: string]: string | null };
 }
 
 export function settlementOf(cell: Cell): Settlement | null {
-  const own = cell.metadata["distlab"];
-  const settled = isObject(own) ? own["prediction"] : undefined;
-  if (!isObject(settled)) return null;
-  const { right, why, formerly } = settled;
+  const courseMetadata = cell.metadata["distlab"];
+  const prediction = isObject(courseMetadata) ? courseMetadata["prediction"] : undefined;
+  if (!isObject(prediction)) return null;
+  const { right, why, formerly } = prediction;
   if (typeof right !== "string" || typeof why !== "string") return null;
-  const renamed = Object.entries(isObject(formerly) ? formerly : {});
-  const today = renamed.map(([old, now]) => [old, typeof now === "string" ? now : null] as const);
-  return { right, why, formerly: Object.fromEntries(today) };
+  const rawRenames = Object.entries(isObject(formerly) ? formerly : {});
+  const renames = rawRenames.map(
+    ([oldText, newText]) => [oldText, typeof newText === "string" ? newText : null] as const,
+  );
+  return { right, why, formerly: Object.fromEntries(renames) };
 }
 
 /** Maps a stored answer to the current wording of its choice. */
-export function todaysWords(answer: string, settlement: Settlement | null): string {
-  if (settlement === null) return inTodaysForm(answer);
-  const renamed = Object.entries(settlement.formerly).find(([old]) => isSameChoice(answer, old))?.[1] ?? answer;
-  // A reader's own copy of the chapter may have the choice in its earlier form.
-  return isSameChoice(renamed, settlement.right) ? settlement.right : inTodaysForm(renamed);
+export function todaysWords(answer: string, solution: Settlement | null): string {
+  if (solution === null) return inTodaysForm(answer);
+  const choice = Object.entries(solution.formerly).find(([oldText]) => isSameChoice(answer, oldText))?.[1] ?? answer;
+  // The reader's copy of the chapter may still have the old wording, so return the correct choice as it is there.
+  return isSameChoice(choice, solution.right) ? solution.right : inTodaysForm(choice);
 }
 
 /** The label shown instead of a folded cell's code; null if the cell is not folded. */
 export function foldedLine(cell: Cell): string | null {
-  const own = cell.metadata["distlab"];
-  const line = isObject(own) ? own["fold"] : undefined;
-  return typeof line === "string" && line !== "" ? line : null;
+  const courseMetadata = cell.metadata["distlab"];
+  const label = isObject(courseMetadata) ? courseMetadata["fold"] : undefined;
+  return typeof label === "string" && label !== "" ? label : null;
 }
 
 /** Whether a cell's only output is a prediction. Its code is then folded by default. */

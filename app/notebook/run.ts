@@ -1,6 +1,6 @@
 /**
- * Runs a notebook's code cells in a kernel, in order, and gathers what they put out. The notebook that is given stays
- * as it is; the executed copy is part of the report.
+ * Runs a notebook's code cells in a kernel, in order, and collects their outputs. The input notebook is not modified;
+ * the report contains an executed copy.
  */
 import { isDeepStrictEqual } from "node:util";
 import { setTimeout as delay } from "node:timers/promises";
@@ -12,7 +12,7 @@ import type { CompareOptions, Difference } from "./compare";
 import type { PathCleaner } from "./normalise";
 import type { Json } from "./json";
 
-/** What the runner needs of a kernel: `KernelClient` is one. */
+/** The kernel methods that `runNotebook` needs. `KernelClient` and `HeadlessKernel` implement them. */
 export interface CellRunner {
   execute(code: string, options?: ExecuteLimits): Promise<CellResult>;
   /** Waits briefly for the cells' pending timers. */
@@ -40,7 +40,7 @@ export interface RunOptions {
   readonly keepGoing?: boolean;
   /** Compare with the notebook's own outputs, except in cells tagged `real-time`. Default: do not. */
   readonly compare?: CompareOptions;
-  /** Takes this machine's folders out of the executed copy's outputs. Default: leave them. */
+  /** Replaces this machine's paths in the outputs with placeholders. By default they are left unchanged. */
   readonly cleanPaths?: PathCleaner;
   /** Called before each code cell, and once at the end with `done` equal to `cells`. */
   readonly onProgress?: (progress: Progress) => void;
@@ -53,12 +53,12 @@ export interface Progress {
   readonly id: string;
 }
 
-/** `raised` is an error that the cell's tag `raises-exception` announces; it is no failure. */
+/** `raised` means an expected error, in a cell tagged `raises-exception`. It does not count as a failure. */
 export type CellOutcome = "ok" | "raised" | "failed" | "differs" | "not run";
 
 export interface CellReport {
   readonly id: string;
-  /** The position among the code cells, from 1: the number in brackets. */
+  /** The cell's position among the code cells, from 1, which is also its execution count. */
   readonly number: number;
   readonly source: string;
   readonly outcome: CellOutcome;
@@ -89,23 +89,25 @@ export async function runNotebook(
   options: RunOptions = {},
 ): Promise<NotebookReport> {
   const canonical = canonicalNotebook(notebook);
-  const code = canonical.cells.filter((cell) => cell.cell_type === "code");
+  const codeCells = canonical.cells.filter((cell) => cell.cell_type === "code");
   const reports: CellReport[] = [];
   /** Text that cells printed to stderr after they had ended, by cell index. */
-  const late = new Map<number, string>();
+  const lateStderr = new Map<number, string>();
   let stopped = false;
-  for (const [index, cell] of code.entries()) {
-    options.onProgress?.({ done: index, cells: code.length, id: text(cell["id"]) });
-    const onLate = (output: unknown) => late.set(index, (late.get(index) ?? "") + printedText([output]));
+  for (const [index, cell] of codeCells.entries()) {
+    options.onProgress?.({ done: index, cells: codeCells.length, id: text(cell["id"]) });
+    const onLate = (output: unknown) => lateStderr.set(index, (lateStderr.get(index) ?? "") + stderrOf([output]));
     const report: CellReport = stopped
-      ? notRun(cell, index + 1)
+      ? skippedCellReport(cell, index + 1)
       : await runCell(cell, index + 1, kernel, { ...options, onLate });
     stopped ||= report.outcome === "failed" && options.keepGoing !== true;
     reports.push(report);
   }
   await kernel.settle?.();
-  const cells = reports.map((report, index) => withUncaught(report, late.get(index) ?? "", tagsOf(code[index]!)));
-  options.onProgress?.({ done: code.length, cells: code.length, id: "" });
+  const cells = reports.map((report, index) =>
+    failIfUncaught(report, lateStderr.get(index) ?? "", tagsOf(codeCells[index]!)),
+  );
+  options.onProgress?.({ done: codeCells.length, cells: codeCells.length, id: "" });
   return {
     ok: cells.every((report) => report.outcome === "ok" || report.outcome === "raised"),
     cells,
@@ -114,8 +116,8 @@ export async function runNotebook(
   };
 }
 
-/** All that outputs have printed to standard error. */
-function printedText(outputs: readonly unknown[]): string {
+/** The text of all stderr streams among the outputs. */
+function stderrOf(outputs: readonly unknown[]): string {
   const texts = outputs.map((output) => {
     const { name, text: printed } = output as { readonly name?: unknown; readonly text?: unknown };
     return name === "stderr" ? String(printed) : "";
@@ -124,19 +126,19 @@ function printedText(outputs: readonly unknown[]): string {
 }
 
 /** Marks a cell as failed if it caused an uncaught error, even after it ended. */
-function withUncaught(report: CellReport, late: string, tags: readonly string[]): CellReport {
-  const found = uncaughtIn(late);
-  const { heading } = found ?? uncaughtIn(printedText(report.outputs)) ?? {};
+function failIfUncaught(report: CellReport, lateStderr: string, tags: readonly string[]): CellReport {
+  const lateError = uncaughtIn(lateStderr);
+  const { heading } = lateError ?? uncaughtIn(stderrOf(report.outputs)) ?? {};
   if (heading === undefined || report.outcome === "failed" || tags.includes("raises-exception")) return report;
   // Text printed during the run is already in the outputs.
-  const traceback = [`${heading}:`, ...(found?.text.split("\n") ?? ["its text stands above"])];
+  const traceback = [`${heading}:`, ...(lateError?.text.split("\n") ?? ["its text stands above"])];
   const error = { output_type: "error", ename: heading, evalue: "", traceback };
   return { ...report, outcome: "failed", outputs: [...report.outputs, error] };
 }
 
-function notRun(cell: Cell, number: number): CellReport {
-  const about = { id: text(cell["id"]), number, source: text(cell.source) };
-  return { ...about, outcome: "not run", milliseconds: 0, outputs: [] };
+function skippedCellReport(cell: Cell, number: number): CellReport {
+  const cellInfo = { id: text(cell["id"]), number, source: text(cell.source) };
+  return { ...cellInfo, outcome: "not run", milliseconds: 0, outputs: [] };
 }
 
 async function runCell(
@@ -145,38 +147,38 @@ async function runCell(
   kernel: CellRunner,
   options: RunOptions & Pick<ExecuteLimits, "onLate">,
 ): Promise<CellReport> {
-  const about = { id: text(cell["id"]), number, source: text(cell.source) };
+  const cellInfo = { id: text(cell["id"]), number, source: text(cell.source) };
   const { timeoutMs, onLate } = options;
-  const limit = { ...(timeoutMs === undefined ? {} : { timeoutMs }), ...(onLate === undefined ? {} : { onLate }) };
-  const result = await executePatiently(kernel, about.source, limit);
-  const outputs = cleaned(result.outputs as readonly Json[], options.cleanPaths);
-  const ran = { ...about, milliseconds: result.milliseconds, outputs };
+  const limits = { ...(timeoutMs === undefined ? {} : { timeoutMs }), ...(onLate === undefined ? {} : { onLate }) };
+  const result = await executeWithRetry(kernel, cellInfo.source, limits);
+  const outputs = withCleanPaths(result.outputs as readonly Json[], options.cleanPaths);
+  const report = { ...cellInfo, milliseconds: result.milliseconds, outputs };
   if (result.status !== "ok") {
-    const announced = result.status === "error" && tagsOf(cell).includes("raises-exception");
-    if (!announced || isKernelsEnd(outputs.at(-1))) return { ...ran, outcome: "failed" };
+    const isExpectedError = result.status === "error" && tagsOf(cell).includes("raises-exception");
+    if (!isExpectedError || isCrashOrTimeout(outputs.at(-1))) return { ...report, outcome: "failed" };
   }
   if (options.compare !== undefined && !tagsOf(cell).includes("real-time")) {
     const difference = compareOutputs(cell["outputs"], outputs as Json, options.compare);
-    if (difference !== undefined) return { ...ran, outcome: "differs", difference };
+    if (difference !== undefined) return { ...report, outcome: "differs", difference };
   }
-  return { ...ran, outcome: result.status === "ok" ? "ok" : "raised" };
+  return { ...report, outcome: result.status === "ok" ? "ok" : "raised" };
 }
 
-/** Stock tslab answers every request `aborted` that comes within 200 ms after an error: then the cell is sent again. */
-async function executePatiently(kernel: CellRunner, source: string, limit: ExecuteLimits): Promise<CellResult> {
-  const result = await kernel.execute(source, limit);
+/** Retries an aborted cell once, since unmodified tslab aborts all requests for 200 ms after an error. */
+async function executeWithRetry(kernel: CellRunner, source: string, limits: ExecuteLimits): Promise<CellResult> {
+  const result = await kernel.execute(source, limits);
   if (result.status !== "aborted") return result;
   await delay(abortWindowMs);
-  return kernel.execute(source, limit);
+  return kernel.execute(source, limits);
 }
 
 /** Whether the kernel died or the cell timed out. The tag `raises-exception` excuses neither. */
-function isKernelsEnd(output: Json | undefined): boolean {
+function isCrashOrTimeout(output: Json | undefined): boolean {
   const name = typeof output === "object" && output !== null && "ename" in output ? output["ename"] : undefined;
   return name === "KernelDied" || name === "TimeoutError";
 }
 
-function cleaned(outputs: readonly Json[], cleanPaths: PathCleaner | undefined): readonly Json[] {
+function withCleanPaths(outputs: readonly Json[], cleanPaths: PathCleaner | undefined): readonly Json[] {
   if (cleanPaths === undefined) return outputs;
   const clean = (value: Json): Json => {
     if (typeof value === "string") return cleanPaths(value);
@@ -204,13 +206,18 @@ function withOutputs(notebook: Notebook, reports: readonly CellReport[]): Notebo
  * of exercise checks is compared too, since it is written and must not go stale.
  */
 export function keepUnchanged(committed: Notebook, executed: Notebook, cleanPaths: PathCleaner): Notebook {
-  const before = new Map(canonicalNotebook(committed).cells.map((cell) => [cell["id"], cell]));
+  const committedCells = new Map(canonicalNotebook(committed).cells.map((cell) => [cell["id"], cell]));
   const cells = executed.cells.map((cell) => {
-    const old = before.get(cell["id"]);
-    if (cell.cell_type !== "code" || old?.cell_type !== "code" || old["execution_count"] === null) return cell;
-    const difference = compareOutputs(old["outputs"], cell["outputs"], { mode: "exact", cleanPaths, withChecks: true });
-    const isSame = difference === undefined && isDeepStrictEqual(outputMetadata(old), outputMetadata(cell));
-    return isSame ? { ...cell, outputs: cleaned(old["outputs"] as Json[], cleanPaths) } : cell;
+    const committedCell = committedCells.get(cell["id"]);
+    if (cell.cell_type !== "code" || committedCell?.cell_type !== "code" || committedCell["execution_count"] === null)
+      return cell;
+    const difference = compareOutputs(committedCell["outputs"], cell["outputs"], {
+      mode: "exact",
+      cleanPaths,
+      withChecks: true,
+    });
+    const isSame = difference === undefined && isDeepStrictEqual(outputMetadata(committedCell), outputMetadata(cell));
+    return isSame ? { ...cell, outputs: withCleanPaths(committedCell["outputs"] as Json[], cleanPaths) } : cell;
   });
   return canonicalNotebook({ ...executed, cells });
 }

@@ -22,7 +22,9 @@ export function outputText(output: JsonObject): string {
 
 /** The text of all outputs of a cell, one below the other. */
 export function shownText(outputs: Json | undefined): string {
-  const all: readonly Json[] = Array.isArray(outputs) ? outputs : [];
-  const parts = all.filter(isObject).map((output) => stripVTControlCharacters(outputText(output)).replace(/\s+$/, ""));
+  const outputList: readonly Json[] = Array.isArray(outputs) ? outputs : [];
+  const parts = outputList
+    .filter(isObject)
+    .map((output) => stripVTControlCharacters(outputText(output)).replace(/\s+$/, ""));
   return parts.filter((part) => part !== "").join("\n");
 }

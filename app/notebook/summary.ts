@@ -1,4 +1,4 @@
-/** A chapter's section "Summary", and the cells in it that answer exercises. */
+/** Finds a chapter's "Summary" section, and the cells in it whose code gives away the answer to an exercise. */
 import { isObject, type JsonObject } from "./json";
 import { joined } from "./notebook";
 

@@ -6,7 +6,7 @@ export class NotInBrowser extends Error {
 }
 
 export function absent(module: string): object {
-  const refuse = (member: string) =>
+  const throwingStub = (member: string) =>
     function refused(): never {
       throw new NotInBrowser(
         `${module}.${member} does not work in a browser. The installed course has it: see its README.`,
@@ -16,7 +16,9 @@ export function absent(module: string): object {
     {},
     {
       get: (_, member) =>
-        typeof member === "string" && member !== "__esModule" && member !== "default" ? refuse(member) : undefined,
+        typeof member === "string" && member !== "__esModule" && member !== "default"
+          ? throwingStub(member)
+          : undefined,
     },
   );
 }

@@ -21,13 +21,13 @@ export class SourceMap {
 
   findEntry(line: number, column: number): object {
     // If the line has no mapping before the column, use the last mapping of an earlier line.
-    for (let at = line; at >= 0; at--) {
-      const entry = this.#lines[at]?.findLast(([start]) => at < line || start <= column);
+    for (let lineIndex = line; lineIndex >= 0; lineIndex--) {
+      const entry = this.#lines[lineIndex]?.findLast(([start]) => lineIndex < line || start <= column);
       if (entry === undefined) continue;
       const [generatedColumn, source, originalLine, originalColumn] = entry;
       if (source === undefined) return {};
       return {
-        generatedLine: at,
+        generatedLine: lineIndex,
         generatedColumn,
         originalSource: this.#sources[source],
         originalLine,

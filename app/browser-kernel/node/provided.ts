@@ -1,4 +1,4 @@
-/** The parts of Node that cells can import in a tab. */
+/** Registers the polyfills and stubs of Node's modules that cells can import in a browser. */
 import * as buffer from "node:buffer";
 import * as fs from "node:fs";
 import * as promises from "node:fs/promises";
@@ -14,13 +14,13 @@ import * as vm from "node:vm";
 import { absent } from "./absent";
 import { provide } from "./require";
 
-/** Modules that no tab can have. */
-const absentModules =
+/** Node modules without a polyfill. They can be imported, but their functions throw. */
+const unavailableModules =
   "assert async_hooks child_process cluster crypto dgram dns events http http2 https inspector net readline repl stream tls tty worker_threads zlib";
 
 /** Registers the Node modules with `require`. */
 export function provideNode(): void {
-  const provided: { readonly [name: string]: object } = {
+  const polyfills: { readonly [name: string]: object } = {
     buffer,
     fs: { ...fs, promises },
     "fs/promises": promises,
@@ -38,6 +38,6 @@ export function provideNode(): void {
     perf_hooks: { performance },
     process,
   };
-  for (const name of absentModules.split(" ")) provide(name, () => absent(name));
-  for (const [name, exported] of Object.entries(provided)) provide(name, () => exported);
+  for (const name of unavailableModules.split(" ")) provide(name, () => absent(name));
+  for (const [name, polyfill] of Object.entries(polyfills)) provide(name, () => polyfill);
 }

@@ -1,7 +1,7 @@
 /** `require` in a tab: resolves modules registered by name, and the library's files. */
 
 /** A CommonJS module wrapper. */
-type FileFunction = (
+type ModuleFunction = (
   exports: object,
   require: Require,
   module: { exports: object },
@@ -16,28 +16,28 @@ export interface Require {
   readonly cache: { [path: string]: { readonly exports: unknown } };
 }
 
-const makers = new Map<string, () => unknown>();
-const made = new Map<string, unknown>();
-const files = new Map<string, FileFunction>();
+const factories = new Map<string, () => unknown>();
+const instances = new Map<string, unknown>();
+const files = new Map<string, ModuleFunction>();
 
 export const loaded: Require["cache"] = {};
 
-/** Registers a module. `make` runs when the module is first required. */
-export function provide(name: string, make: () => unknown): void {
-  makers.set(name, make);
-  made.delete(name);
+/** Registers a module. `factory` runs when the module is first required. */
+export function provide(name: string, factory: () => unknown): void {
+  factories.set(name, factory);
+  instances.delete(name);
 }
 
 export interface ProvidedFiles {
-  readonly [path: string]: FileFunction;
+  readonly [path: string]: ModuleFunction;
 }
 
 /** Registers files by absolute path. */
-export function provideFiles(given: ProvidedFiles): void {
-  for (const [path, file] of Object.entries(given)) files.set(path, file);
+export function provideFiles(bundle: ProvidedFiles): void {
+  for (const [path, file] of Object.entries(bundle)) files.set(path, file);
 }
 
-function notFound(id: string): never {
+function throwNotFound(id: string): never {
   const text = `Cannot find module '${id}': in a browser, cells have the course's library and a small part of Node`;
   throw Object.assign(new Error(text), { code: "MODULE_NOT_FOUND" });
 }
@@ -45,13 +45,13 @@ function notFound(id: string): never {
 /** @throws Error with the code MODULE_NOT_FOUND for an unknown module */
 export function requireModule(id: string): unknown {
   const name = id.replace(/^node:/, "");
-  if (!made.has(name)) made.set(name, (makers.get(name) ?? notFound(id))());
-  return made.get(name);
+  if (!instances.has(name)) instances.set(name, (factories.get(name) ?? throwNotFound(id))());
+  return instances.get(name);
 }
 
 function load(path: string): unknown {
-  const known = loaded[path];
-  if (known !== undefined) return known.exports;
+  const cached = loaded[path];
+  if (cached !== undefined) return cached.exports;
   const module = { exports: {} };
   // Cache the module before running it, to allow circular imports.
   loaded[path] = module;
@@ -64,8 +64,11 @@ export function requireFrom(from: string): Require {
   const resolve = (id: string): string => {
     if (!id.startsWith(".")) return id;
     const path = decodeURIComponent(new URL(id, `file://${from}`).pathname);
-    return [path, `${path}.js`, `${path.replace(/\/$/, "")}/index.js`].find((one) => files.has(one)) ?? notFound(id);
+    return (
+      [path, `${path}.js`, `${path.replace(/\/$/, "")}/index.js`].find((candidate) => files.has(candidate)) ??
+      throwNotFound(id)
+    );
   };
-  const find = (id: string): unknown => (id.startsWith(".") ? load(resolve(id)) : requireModule(id));
-  return Object.assign(find, { resolve, cache: loaded });
+  const requireById = (id: string): unknown => (id.startsWith(".") ? load(resolve(id)) : requireModule(id));
+  return Object.assign(requireById, { resolve, cache: loaded });
 }

@@ -6,11 +6,11 @@ export { format, formatWithOptions, inspect, stripVTControlCharacters } from "no
 type Callback = (error: unknown, value?: unknown) => void;
 
 export const promisify = Object.assign(
-  (work: (...given: unknown[]) => void) =>
-    (...given: unknown[]) =>
+  (original: (...args: unknown[]) => void) =>
+    (...args: unknown[]) =>
       new Promise((resolve, reject) => {
         const done: Callback = (error, value) => (error ? reject(error) : resolve(value));
-        work(...given, done);
+        original(...args, done);
       }),
   { custom: Symbol.for("nodejs.util.promisify.custom") },
 );

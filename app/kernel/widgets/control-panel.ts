@@ -1,4 +1,4 @@
-/** One widget with a cell's sliders and choices, above everything that the cell puts out after the first of them. */
+/** A Jupyter widget with a cell's sliders and choices, and below them all output that follows the first control. */
 import type { HeldControl } from "../held-values";
 import { displayOutput, reference, type Fields, type Models } from "./models";
 
@@ -18,18 +18,16 @@ interface Input {
   control: Control;
 }
 
-/**
- * After a restart, JupyterLab marks the old widgets, but would let them move beside a result that no longer follows.
- */
-const deadInputStyle = `<style>
+/** CSS that disables the controls after a kernel restart. JupyterLab would let them move although nothing reruns. */
+const disconnectedStyle = `<style>
 .distlab-controls.jupyter-widgets-disconnected > :not(.widget-output) { pointer-events: none }
 .distlab-controls.jupyter-widgets-disconnected .slider-container { visibility: hidden }
 .distlab-controls > .widget-html { display: none }
 </style>`;
 
-const identity = ({ control, label, initial }: Control): string => JSON.stringify([control, label, initial]);
+const keyOf = ({ control, label, initial }: Control): string => JSON.stringify([control, label, initial]);
 
-function stateOf({ label = "Value", unit, min, max, step, value, options, onRelease }: Control): Fields {
+function widgetStateOf({ label = "Value", unit, min, max, step, value, options, onRelease }: Control): Fields {
   const description = unit === undefined ? label : `${label} (${unit})`;
   if (options !== undefined)
     return { description, _options_labels: options.map(String), index: options.indexOf(value) };
@@ -40,42 +38,44 @@ export class ControlPanel {
   readonly id: string;
   /** Whether a control has moved since the cell's last run began. */
   isStale = false;
-  readonly #area: string;
-  readonly #style: string;
+  readonly #outputAreaId: string;
+  readonly #styleId: string;
   readonly #inputs: Input[] = [];
-  /** The inputs that the latest run has asked for. */
-  #shown: Input[] = [];
+  /** The inputs whose controls the latest run has displayed. */
+  #visibleInputs: Input[] = [];
   #outputs: Fields[] = [];
 
   constructor(
     private readonly models: Models,
     private readonly cell: string,
   ) {
-    this.#area = models.open(cell, "Output", { outputs: [] });
-    this.#style = models.open(cell, "HTML", { value: deadInputStyle });
+    this.#outputAreaId = models.open(cell, "Output", { outputs: [] });
+    this.#styleId = models.open(cell, "HTML", { value: disconnectedStyle });
     this.id = models.open(cell, "VBox", { children: [], _dom_classes: ["distlab-controls"] });
   }
 
-  /** Starts to collect another run. @returns the values to run with */
+  /** Clears the collected output before a rerun. @returns the control values to run with */
   restart(): readonly HeldControl[] {
     this.isStale = false;
-    this.#shown = [];
+    this.#visibleInputs = [];
     this.#outputs = [];
     return this.#inputs.map(({ control }) => control);
   }
 
   addControl(control: Control): void {
-    const known = this.#inputs.find((one) => !this.#shown.includes(one) && identity(one.control) === identity(control));
-    this.#shown.push(known ?? this.#open(control));
-    // Its bounds may depend on another control. An update without need would pull it from under the reader's pointer.
-    if (known === undefined || this.isStale || JSON.stringify(known.control) === JSON.stringify(control)) return;
-    known.control = control;
-    this.models.update(known.id, stateOf(control));
+    const existing = this.#inputs.find(
+      (input) => !this.#visibleInputs.includes(input) && keyOf(input.control) === keyOf(control),
+    );
+    this.#visibleInputs.push(existing ?? this.#createInput(control));
+    // A control's range may depend on another control. Update only on a change, since an update disturbs dragging.
+    if (existing === undefined || this.isStale || JSON.stringify(existing.control) === JSON.stringify(control)) return;
+    existing.control = control;
+    this.models.update(existing.id, widgetStateOf(control));
   }
 
-  #open(control: Control): Input {
+  #createInput(control: Control): Input {
     const name = control.options === undefined ? "FloatSlider" : "RadioButtons";
-    const state = { ...stateOf(control), ...this.models.wide(this.cell, "48em") };
+    const state = { ...widgetStateOf(control), ...this.models.wide(this.cell, "48em") };
     const id = this.models.open(this.cell, name, state, ({ index, value }) => {
       input.control = { ...input.control, value: input.control.options?.[Number(index)] ?? value };
       this.isStale = true;
@@ -85,7 +85,7 @@ export class ControlPanel {
     return input;
   }
 
-  /** Takes an output message of the cell. */
+  /** Applies one of the cell's output messages to the panel's outputs. */
   addOutput(type: string, content: Fields): void {
     const { data, metadata, transient } = content;
     const output =
@@ -98,9 +98,11 @@ export class ControlPanel {
   }
 
   show(): void {
-    // A run that failed before its first control leaves all of them, so that the reader can go back.
-    const inputs = this.#shown.length > 0 ? this.#shown : this.#inputs;
-    this.models.update(this.id, { children: [this.#style, ...inputs.map(({ id }) => id), this.#area].map(reference) });
-    this.models.update(this.#area, { outputs: this.#outputs });
+    // If the run failed before its first control, show all inputs, so that the reader can undo the change.
+    const inputs = this.#visibleInputs.length > 0 ? this.#visibleInputs : this.#inputs;
+    this.models.update(this.id, {
+      children: [this.#styleId, ...inputs.map(({ id }) => id), this.#outputAreaId].map(reference),
+    });
+    this.models.update(this.#outputAreaId, { outputs: this.#outputs });
   }
 }

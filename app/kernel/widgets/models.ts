@@ -7,10 +7,10 @@ export type Publish = (type: string, content: Fields, metadata?: Fields) => void
 export const viewMime = "application/vnd.jupyter.widget-view+json";
 export const widgetTarget = "jupyter.widget";
 
-/** The part of an output that shows a model. With the empty id, JupyterLab hides the output. */
+/** The MIME bundle entry that displays a widget. With an empty id, JupyterLab hides the output. */
 export const viewOf = (id: string): Fields => ({ [viewMime]: { model_id: id, version_major: 2, version_minor: 0 } });
 
-/** How one model's state refers to another model. */
+/** The string by which one model's state refers to another model. */
 export const reference = (id: string): string => `IPY_MODEL_${id}`;
 
 export const displayOutput = (data: unknown, metadata: unknown = {}): Fields => ({
@@ -36,7 +36,7 @@ export function classFields(name: string): Fields {
 
 interface Model {
   state: Fields;
-  /** The id of the cell that shows it. */
+  /** The id of the cell that shows the widget. */
   readonly cell: string;
   readonly onChange?: ((state: Fields) => void) | undefined;
 }
@@ -51,19 +51,19 @@ export class Models {
   }
 
   /** Makes a model here and in the browser. @returns its id */
-  open(cell: string, name: string, fields: Fields, onChange?: Model["onChange"]): string {
+  open(cellId: string, name: string, fields: Fields, onChange?: Model["onChange"]): string {
     const [id, state] = [randomUUID(), { ...classFields(name), ...fields }];
-    this.#models.set(id, { state, cell, onChange });
+    this.#models.set(id, { state, cell: cellId, onChange });
     const content = { comm_id: id, target_name: widgetTarget, data: { state, buffer_paths: [] } };
     this.publish("comm_open", content, { version: "2.1.0" });
     return id;
   }
 
   /** The fields that give an input enough room for its label and its choices. */
-  wide(cell: string, width: string): Fields {
+  wide(cellId: string, width: string): Fields {
     return {
-      layout: reference(this.open(cell, "Layout", { width, max_width: "98%" })),
-      style: reference(this.open(cell, "DescriptionStyle", { description_width: "initial" })),
+      layout: reference(this.open(cellId, "Layout", { width, max_width: "98%" })),
+      style: reference(this.open(cellId, "DescriptionStyle", { description_width: "initial" })),
     };
   }
 
@@ -88,9 +88,9 @@ export class Models {
     for (const [id, { onChange }] of this.#models) if (onChange !== undefined) this.update(id, { disabled: true });
   }
 
-  closeCell(cell: string): void {
+  closeCell(cellId: string): void {
     for (const [id, model] of this.#models) {
-      if (model.cell !== cell) continue;
+      if (model.cell !== cellId) continue;
       this.#models.delete(id);
       this.publish("comm_close", { comm_id: id, data: {} });
     }

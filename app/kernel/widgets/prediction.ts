@@ -1,6 +1,6 @@
 /**
- * A prediction as a widget. The answer goes into the learner's records, as it does in the page, and not into the
- * notebook.
+ * A Jupyter widget for a prediction, the multiple-choice question that a chapter asks before a run. The answer is saved
+ * with the learner's progress, as on the course's page, and not in the notebook.
  */
 import { percentsFor } from "../../course/calibration";
 import type { Prediction } from "../../course/contract";
@@ -13,41 +13,42 @@ import { displayOutput, reference, type Fields, type Models } from "./models";
 const markdown = (text: string): Fields => ({ outputs: [displayOutput({ "text/markdown": text })] });
 
 /** @returns the widget's id */
-export function predictionWidget(models: Models, cell: string, { id, question, choices }: Question): string {
-  const heading = models.open(cell, "Output", markdown(`**Predict.** ${question}`));
-  const box = models.open(cell, "VBox", { children: [reference(heading)] });
-  const show = (...ids: string[]): void => models.update(box, { children: [heading, ...ids].map(reference) });
-  const say = (text: string): void => show(models.open(cell, "Output", markdown(text)));
+export function predictionWidget(models: Models, cellId: string, { id, question, choices }: Question): string {
+  const heading = models.open(cellId, "Output", markdown(`**Predict.** ${question}`));
+  const box = models.open(cellId, "VBox", { children: [reference(heading)] });
+  const showChildren = (...ids: string[]): void => models.update(box, { children: [heading, ...ids].map(reference) });
+  const showMessage = (text: string): void => showChildren(models.open(cellId, "Output", markdown(text)));
   let warning = "";
   const records = new Records(new DiskStore(findPlaces()), () => (warning = " This answer could not be saved."));
-  const confirm = ({ answer, confidence }: Prediction): void =>
-    say(`You predicted: **${answer}**, ${Math.round(confidence * 100)}% sure.${warning}`);
-  const fail = (error: unknown): void => say(`Your predictions could not be read or saved: ${String(error)}`);
-  const input = (
+  const showPrediction = ({ answer, confidence }: Prediction): void =>
+    showMessage(`You predicted: **${answer}**, ${Math.round(confidence * 100)}% sure.${warning}`);
+  const showError = (error: unknown): void =>
+    showMessage(`Your predictions could not be read or saved: ${String(error)}`);
+  const createInput = (
     name: string,
     description: string,
     labels: readonly string[],
-    choose: (index: number) => void,
+    onChoose: (index: number) => void,
   ): string => {
     const state = { description, _options_labels: labels, index: null, icons: [], tooltips: [], button_style: "" };
-    return models.open(cell, name, { ...state, ...models.wide(cell, "auto") }, ({ index }) => {
-      if (typeof index === "number" && index in labels) choose(index);
+    return models.open(cellId, name, { ...state, ...models.wide(cellId, "auto") }, ({ index }) => {
+      if (typeof index === "number" && index in labels) onChoose(index);
     });
   };
 
   let answer = "";
   const percents = percentsFor(choices.length);
   const labels = percents.map((percent, index) => (index === 0 ? `${percent}% (a guess)` : `${percent}%`));
-  const howSure = input("ToggleButtons", "How sure are you?", labels, (index) => {
-    records.predict(id, { answer, confidence: percents[index]! / 100 }).then(confirm, fail);
+  const confidenceInput = createInput("ToggleButtons", "How sure are you?", labels, (index) => {
+    records.predict(id, { answer, confidence: percents[index]! / 100 }).then(showPrediction, showError);
   });
-  const answers = input("RadioButtons", "", choices, (index) => {
+  const answerInput = createInput("RadioButtons", "", choices, (index) => {
     answer = choices[index]!;
-    show(answers, howSure);
+    showChildren(answerInput, confidenceInput);
   });
-  records.predictions().then((all) => {
-    const made = all.find((one) => one.id === id);
-    return made === undefined ? show(answers) : confirm(made);
-  }, fail);
+  records.predictions().then((predictions) => {
+    const savedPrediction = predictions.find((prediction) => prediction.id === id);
+    return savedPrediction === undefined ? showChildren(answerInput) : showPrediction(savedPrediction);
+  }, showError);
   return box;
 }

@@ -1,6 +1,6 @@
 /**
- * Stand-ins for the widgets of an earlier kernel that a saved notebook still names. Each shows the saved outputs, where
- * JupyterLab would say "model not found".
+ * Placeholders for widgets that a saved notebook refers to, but whose kernel has exited. Each shows the saved outputs,
+ * where JupyterLab would otherwise say "model not found".
  */
 import { readFileSync } from "node:fs";
 import { isObject } from "../../notebook/json";
@@ -9,7 +9,7 @@ import { classFields, displayOutput, viewMime, type Fields } from "./models";
 
 function savedCells(): readonly Cell[] {
   try {
-    // Jupyter's server names the notebook that it starts a kernel for.
+    // Jupyter's server sets this variable to the path of the kernel's notebook.
     return readNotebook(JSON.parse(readFileSync(process.env["JPY_SESSION_NAME"] ?? "", "utf8"))).cells;
   } catch {
     // A console has no file, and a notebook may have been renamed.

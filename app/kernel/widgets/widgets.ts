@@ -1,6 +1,6 @@
 /**
- * Turns a cell's controls and predictions into widgets, for clients that have a widget manager. The notebook still gets
- * every output of the run with the values in the code; see docs/decisions/jupyter.md.
+ * Turns a cell's sliders, choices and prediction questions into Jupyter widgets, for clients with a widget manager. The
+ * saved notebook still gets the ordinary outputs for the controls' initial values; see docs/decisions/jupyter.md.
  */
 import { controlMime, predictMime } from "../../notebook/display";
 import { isObject } from "../../notebook/json";
@@ -15,9 +15,9 @@ import { savedWidgets } from "./saved";
 /** A widget manager opens this comm when it connects, to ask for all models. */
 const managerTarget = "jupyter.widget.control";
 
-/** Where the output messages of one run go. */
+/** Redirects the output messages of one run into widgets. */
 export interface WidgetOutputs {
-  /** @returns false for a message that is to be published as it is */
+  /** @returns false if no widget handles the message, so that the caller must publish it */
   take(type: string, content: Fields): boolean;
 }
 
@@ -28,7 +28,7 @@ interface CellRun {
 }
 
 export class Widgets {
-  /** The message that is being handled. The browser recognises the echo of its own change by it. */
+  /** The header of the message being handled. As a parent header, it lets the browser recognise its own change. */
   #parent: Header | undefined;
   readonly #models = new Models((...message) => this.publish(this.#parent, ...message));
   /** The clients that have a widget manager. */
@@ -39,13 +39,13 @@ export class Widgets {
     private readonly publish: (parent: Header | undefined, type: string, content: Fields, metadata?: Fields) => void,
   ) {}
 
-  /** For a `comm_info_reply`. */
+  /** The open widget comms, for a `comm_info_reply`. */
   comms(target: unknown): Fields {
     if ((target ?? widgetTarget) !== widgetTarget) return {};
     return Object.fromEntries(this.#models.states.map(([id]) => [id, { target_name: widgetTarget }]));
   }
 
-  /** @returns whether the message was one for widgets */
+  /** Handles a comm message for widgets. @returns false for any other message */
   receive({ header, content: { comm_id: id, target_name: target, data } }: Message): boolean {
     if (header.msg_type === "comm_open" && target === managerTarget) {
       this.#sessions.add(header.session);
@@ -67,7 +67,7 @@ export class Widgets {
     return { method: "update_states", states: Object.fromEntries(states), buffer_paths: [] };
   }
 
-  /** A request that repeats a cell whose control has moved. Many moves during one run lead to one more run. */
+  /** An execute request for a cell whose control has changed. Several changes during a run cause only one rerun. */
   nextRerun(): Message | undefined {
     const run = [...this.#runs.values()].find(({ panel }) => panel?.isStale);
     if (run?.panel === undefined) return undefined;
@@ -82,14 +82,14 @@ export class Widgets {
 
   /** Called as a cell starts. Undefined for a client without widgets. */
   outputsOf(request: Message, count: number): WidgetOutputs | undefined {
-    const { cellId: cell, repeats } = request.metadata;
-    if (typeof cell !== "string" || !this.#sessions.has(request.header.session)) return undefined;
-    const repeated = repeats === undefined ? undefined : this.#runs.get(cell);
-    if (repeated === undefined) this.#models.closeCell(cell);
-    const run = repeated ?? { request, count };
-    this.#runs.set(cell, run);
+    const { cellId, repeats } = request.metadata;
+    if (typeof cellId !== "string" || !this.#sessions.has(request.header.session)) return undefined;
+    const originalRun = repeats === undefined ? undefined : this.#runs.get(cellId);
+    if (originalRun === undefined) this.#models.closeCell(cellId);
+    const run = originalRun ?? { request, count };
+    this.#runs.set(cellId, run);
     let [isAfterControl, isScheduled] = [false, false];
-    const showSoon = (): void => {
+    const scheduleShow = (): void => {
       if (isScheduled) return;
       isScheduled = true;
       setImmediate(() => {
@@ -97,41 +97,50 @@ export class Widgets {
         run.panel?.show();
       });
     };
-    const take = (type: string, content: Fields): boolean => {
+    const intercept = (type: string, content: Fields): boolean => {
       const data = isObject(content["data"]) ? content["data"] : {};
       const control = data[controlMime] as Control | undefined;
-      const isFirst = control !== undefined && !isAfterControl;
-      isAfterControl ||= isFirst;
-      if (repeated === undefined && !isAfterControl) return this.#ask(request.header, cell, data);
+      const isFirstControl = control !== undefined && !isAfterControl;
+      isAfterControl ||= isFirstControl;
+      if (originalRun === undefined && !isAfterControl) return this.#showPrediction(request.header, cellId, data);
       if (!isAfterControl && type !== "error") return true;
-      const panel = (run.panel ??= new ControlPanel(this.#models, cell));
+      const panel = (run.panel ??= new ControlPanel(this.#models, cellId));
       if (control === undefined) panel.addOutput(type, content);
       else panel.addControl(control);
-      showSoon();
-      if (repeated === undefined) this.#store(request.header, type, content, isFirst ? panel.id : "");
+      scheduleShow();
+      if (originalRun === undefined)
+        this.#publishWithView(request.header, type, content, isFirstControl ? panel.id : "");
       return true;
     };
-    return { take };
+    return { take: intercept };
   }
 
   /** Shows an unanswered prediction as a widget. @returns false for any other output */
-  #ask(parent: Header, cell: string, data: Fields): boolean {
+  #showPrediction(parent: Header, cellId: string, data: Fields): boolean {
     const question = readPrediction(data[predictMime]);
     if (question?.mine !== null) return false;
-    this.#store(parent, "display_data", { data }, predictionWidget(this.#models, cell, question));
+    this.#publishWithView(parent, "display_data", { data }, predictionWidget(this.#models, cellId, question));
     return true;
   }
 
-  /** Publishes an output for the notebook's file, covered by a widget. Only a display can be covered. */
-  #store(parent: Header, type: string, content: Fields, widget: string): void {
+  /**
+   * Publishes an output with a widget's view added, so that JupyterLab shows the widget but saves the output. Streams
+   * and errors have no MIME bundle for the view, so they are converted to display data.
+   */
+  #publishWithView(parent: Header, type: string, content: Fields, widgetId: string): void {
     if (type === "clear_output") return;
     const { data, text, traceback } = content;
     if (isObject(data))
-      return this.publish(parent, type, { metadata: {}, ...content, data: { ...data, ...viewOf(widget) } });
-    this.#store(parent, "display_data", { data: { "text/plain": [text ?? traceback].flat().join("\n") } }, widget);
+      return this.publish(parent, type, { metadata: {}, ...content, data: { ...data, ...viewOf(widgetId) } });
+    this.#publishWithView(
+      parent,
+      "display_data",
+      { data: { "text/plain": [text ?? traceback].flat().join("\n") } },
+      widgetId,
+    );
   }
 
-  /** The browser keeps showing the widgets of a kernel that has ended. */
+  /** Disables all inputs, since the browser goes on showing the widgets after the kernel has exited. */
   shutDown(): void {
     this.#models.disableInputs();
   }

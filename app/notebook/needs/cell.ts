@@ -1,31 +1,31 @@
-/** A cell's code as statements, in the order in which they take effect. */
+/** Parses a cell into analysed statements, in execution order, for the analysis of dependencies between cells. */
 import { parser } from "@lezer/javascript";
 import { fingerprintOf } from "./fingerprint";
 import { StatementReader } from "./reader";
 import { reads, type PlacedStatement } from "./statement";
 import { childrenOf } from "./tree";
 
-const typescript = parser.configure({ dialect: "ts" });
+const typescriptParser = parser.configure({ dialect: "ts" });
 
 /** A cache of parsed cells by source, since typing changes only one cell at a time. */
-const known = new Map<string, readonly PlacedStatement[]>();
-const knownMax = 2000;
+const cache = new Map<string, readonly PlacedStatement[]>();
+const maxCacheSize = 2000;
 
 export function statementsOf(code: string): readonly PlacedStatement[] {
-  let statements = known.get(code);
+  let statements = cache.get(code);
   if (statements === undefined) {
-    statements = read(code);
-    if (known.size >= knownMax) known.clear();
-    known.set(code, statements);
+    statements = parseCell(code);
+    if (cache.size >= maxCacheSize) cache.clear();
+    cache.set(code, statements);
   }
   return statements;
 }
 
-function read(code: string): readonly PlacedStatement[] {
-  // A cell that is a module, for other cells to import.
+function parseCell(code: string): readonly PlacedStatement[] {
+  // A cell marked `@module` is a file for other cells to import, and counts as one statement.
   const module = /^\s*\/\*\*[^]*?@module\s+([^\s*]+)[^]*?\*\//.exec(code)?.[1];
-  if (module !== undefined) return [moduleOf(module, code)];
-  const tree = typescript.parse(code);
+  if (module !== undefined) return [moduleStatement(module, code)];
+  const tree = typescriptParser.parse(code);
   const comments: [from: number, to: number][] = [];
   tree.iterate({
     enter: ({ name, from, to }) => {
@@ -35,28 +35,35 @@ function read(code: string): readonly PlacedStatement[] {
   const nodes = childrenOf(tree.topNode).filter(({ name }) => !name.endsWith("Comment"));
   const isFunction = nodes.map(({ name }) => name === "FunctionDeclaration");
   // Function declarations are hoisted.
-  const inOrder = [...nodes.filter((_, at) => isFunction[at]), ...nodes.filter((_, at) => !isFunction[at])];
-  return inOrder.map((node) => {
+  const orderedNodes = [
+    ...nodes.filter((_, index) => isFunction[index]),
+    ...nodes.filter((_, index) => !isFunction[index]),
+  ];
+  return orderedNodes.map((node) => {
     const { from, to } = node;
-    return { ...new StatementReader(code).read(node, fingerprintOf(bare(code, from, to, comments))), from, to };
+    return {
+      ...new StatementReader(code).read(node, fingerprintOf(stripComments(code, from, to, comments))),
+      from,
+      to,
+    };
   });
 }
 
 /** The code without its comments. */
-function bare(code: string, from: number, to: number, comments: readonly [number, number][]): string {
+function stripComments(code: string, from: number, to: number, comments: readonly [number, number][]): string {
   let result = "";
-  let at = from;
+  let offset = from;
   for (const [start, end] of comments) {
     if (start < from || end > to) continue;
-    result += code.slice(at, start);
-    at = end;
+    result += code.slice(offset, start);
+    offset = end;
   }
-  result += code.slice(at, to);
+  result += code.slice(offset, to);
   // Whitespace is significant in a template literal.
   return result.includes("`") ? result : result.replaceAll(/\s*\n\s*/g, "\n");
 }
 
-function moduleOf(name: string, code: string): PlacedStatement {
+function moduleStatement(name: string, code: string): PlacedStatement {
   const path = `./${name.replace(/^\.\//, "").replace(/\.[jt]s$/, "")}`;
   return {
     code: fingerprintOf(code),

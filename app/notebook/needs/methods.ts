@@ -1,9 +1,9 @@
 /** JavaScript's built-in methods by their side effects, so that a read is not mistaken for a mutation. */
 
-const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
+const nameSet = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 
 /** Methods that never mutate their receiver. */
-export const readingMethods = words(`
+export const readingMethods = nameSet(`
   at charAt charCodeAt codePointAt concat endsWith entries every filter find findIndex findLast findLastIndex flat
   flatMap forEach getTime has includes indexOf isWellFormed join keys lastIndexOf localeCompare map match matchAll
   normalize padEnd padStart reduce reduceRight repeat replace replaceAll search slice some split startsWith substring
@@ -12,27 +12,27 @@ export const readingMethods = words(`
 `);
 
 /** Methods that return a primitive. */
-export const plainResults = words(`
+export const plainResults = nameSet(`
   charAt charCodeAt codePointAt endsWith every findIndex findLastIndex getTime has includes indexOf join lastIndexOf
   localeCompare normalize padEnd padStart repeat replace replaceAll search some startsWith substring toFixed toISOString
   toLocaleString toLowerCase toPrecision toString toUpperCase trim trimEnd trimStart
 `);
 
 /** Methods that return an element of the receiver, not a new object. */
-export const partResults = words("at find findLast get pop shift");
+export const partResults = nameSet("at find findLast get pop shift");
 
 /** Methods that store their arguments without mutating them. */
-export const keepingMethods = words("add fill push set splice unshift");
+export const keepingMethods = nameSet("add fill push set splice unshift");
 
 /** Functions of `Object` and `Reflect` that change their first argument. */
-export const changingFunctions = words(
+export const changingFunctions = nameSet(
   "assign defineProperties defineProperty deleteProperty freeze preventExtensions seal set setPrototypeOf",
 );
 
 /** Built-in objects whose functions do not mutate their arguments, except `changingFunctions`. */
-export const languageObjects = words(
+export const languageObjects = nameSet(
   "Array ArrayBuffer Atomics BigInt Buffer Date Intl JSON Math Number Object Promise Reflect String console process",
 );
 
-/** Functions of the course's library that give an object whose methods change nothing. */
-export const constantMakers = words("capstone");
+/** Functions of the course's library that return an immutable object. */
+export const constantMakers = nameSet("capstone");

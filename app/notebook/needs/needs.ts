@@ -3,9 +3,9 @@
  * declares or changes it, and a result is up to date when running all cells from the top down to it would show the
  * same.
  *
- * - `dependents(cells, id)`: the cells that depend on this one, in page order. To be run again when its value changes.
- * - `planOf(cells, values, [id])`: what must run so that this cell shows what it should.
- * - `snapshots(cells)`: what a run of each cell would see now; to be compared with what its last run saw.
+ * - `dependents` finds the cells to rerun when a cell's values change.
+ * - `planOf` finds the cells that must run to bring a cell's result up to date.
+ * - `snapshots` computes hashes (fingerprints) of each cell's code and inputs, to compare with those of its last run.
  *
  * Nothing is run here, and parsed cells are cached: it takes a few milliseconds for a whole chapter.
  */
@@ -16,10 +16,10 @@ export { runFailed } from "./values";
 
 export { run, type CellCode, type Memory, type Snapshot, type Values };
 
-/** A kernel that has just been started. */
+/** The variables of a kernel that has just started. */
 export const nothingRun: Values = new Map();
 
-/** What each cell would see if all ran from the top, by the cells' ids. */
+/** The snapshot that each cell would have in a run from the top, by cell id. */
 export function snapshots(cells: readonly CellCode[]): ReadonlyMap<string, Snapshot> {
   const result = new Map<string, Snapshot>();
   const values: Memory = new Map();
@@ -29,104 +29,108 @@ export function snapshots(cells: readonly CellCode[]): ReadonlyMap<string, Snaps
 
 /**
  * The cells that depend on this one, directly or through others, in page order. The cell itself is not among them.
- * @param names only those that depend on these names of the cell; all, if left out
+ * @param names restricts the result to cells that depend on these variables of the cell. Default: all its variables
  */
 export function dependents(cells: readonly CellCode[], id: string, names?: readonly string[]): readonly string[] {
-  const before = snapshots(cells);
-  const found: string[] = [];
+  const baseline = snapshots(cells);
+  const dependentIds: string[] = [];
   const values: Memory = new Map();
   for (const cell of cells) {
     const { fingerprint } = run(values, cell);
-    if (cell.id !== id && fingerprint !== before.get(cell.id)!.fingerprint) found.push(cell.id);
+    if (cell.id !== id && fingerprint !== baseline.get(cell.id)!.fingerprint) dependentIds.push(cell.id);
     if (cell.id !== id) continue;
     for (const [name, value] of values) {
       if (value.cell !== id || value.importOf !== null || names?.includes(name) === false) continue;
       values.set(name, { ...value, fingerprint: `another ${value.fingerprint}` });
     }
   }
-  return found;
+  return dependentIds;
 }
 
-/** What must run so that some cells show what a run from the top would show. */
+/** The steps that give some cells the same results as a run from the top would. */
 export interface Plan {
   /** Import statements to run first, so that no cell has to run only for its imports. */
   readonly imports: string;
   /** Ids of cells, in page order. */
   readonly cells: readonly string[];
-  /** Names that the kernel has, though no cell above declares them any more: it has to forget them first. */
+  /** Names to remove from the kernel first, because no cell above declares them any more. */
   readonly gone: readonly string[];
 }
 
 /**
- * @param values what the kernel holds
- * @param wanted the cells that shall run; those above whose values are missing, or not what they should be, come first
+ * Plans a run of some cells, preceded by the cells above whose values they need and that are missing or outdated.
+ * @param values the kernel's current variables
+ * @param targetIds the ids of the cells to run
  */
-export function planOf(all: readonly CellCode[], values: Values, wanted: readonly string[]): Plan {
+export function planOf(allCells: readonly CellCode[], values: Values, targetIds: readonly string[]): Plan {
   // Cells below the last wanted one are not analysed.
-  const cells = all.slice(0, all.findLastIndex(({ id }) => wanted.includes(id)) + 1);
-  const declared: Memory = new Map();
-  const right = new Map(cells.map((cell) => [cell.id, run(declared, cell)]));
-  const held: Memory = new Map(values);
-  const chosen = new Set(wanted);
+  const cells = allCells.slice(0, allCells.findLastIndex(({ id }) => targetIds.includes(id)) + 1);
+  const declaredValues: Memory = new Map();
+  const expected = new Map(cells.map((cell) => [cell.id, run(declaredValues, cell)]));
+  const kernelValues: Memory = new Map(values);
+  const plannedIds = new Set(targetIds);
   const imports = new Set<string>();
-  const gone = new Set<string>();
+  const namesToForget = new Set<string>();
   for (;;) {
-    const missing = firstMissing(cells, held, right, { chosen, imports });
-    const undeclared = missing.length > 0 ? [] : undeclaredIn(cells, held, declared, chosen);
-    if (missing.length + undeclared.length === 0) break;
+    const missing = firstMissingInputs(cells, kernelValues, expected, { chosen: plannedIds, imports });
+    const staleNames = missing.length > 0 ? [] : findStaleNames(cells, kernelValues, declaredValues, plannedIds);
+    if (missing.length + staleNames.length === 0) break;
     for (const { cell, importOf } of missing) {
-      if (importOf === null || imports.has(importOf)) chosen.add(cell);
+      if (importOf === null || imports.has(importOf)) plannedIds.add(cell);
       else imports.add(importOf);
     }
-    for (const name of undeclared) {
-      gone.add(name);
-      held.delete(name);
+    for (const name of staleNames) {
+      namesToForget.add(name);
+      kernelValues.delete(name);
     }
   }
-  const order = cells.flatMap(({ id }) => (chosen.has(id) ? [id] : []));
-  return { imports: [...imports].join("\n"), cells: order, gone: [...gone] };
+  const order = cells.flatMap(({ id }) => (plannedIds.has(id) ? [id] : []));
+  return { imports: [...imports].join("\n"), cells: order, gone: [...namesToForget] };
 }
 
 /**
  * Stale names that the chosen cells use: the kernel has them, but no cell above declares them. Includes functions that
  * use such a name, since their cell would fail in a run from the top.
  */
-function undeclaredIn(
+function findStaleNames(
   cells: readonly CellCode[],
-  held: Values,
-  declared: Values,
-  chosen: ReadonlySet<string>,
+  kernelValues: Values,
+  declaredValues: Values,
+  plannedIds: ReadonlySet<string>,
 ): readonly string[] {
-  const values: Memory = new Map(held);
-  const used = new Set<string>();
+  const values: Memory = new Map(kernelValues);
+  const usedNames = new Set<string>();
   for (const cell of cells) {
-    if (!chosen.has(cell.id)) continue;
+    if (!plannedIds.has(cell.id)) continue;
     const { inputs, names } = run(values, cell);
-    for (const name of [...inputs.keys(), ...names.keys()]) used.add(name);
+    for (const name of [...inputs.keys(), ...names.keys()]) usedNames.add(name);
   }
-  const isLost = (name: string): boolean => held.has(name) && !declared.has(name);
-  return [...used].filter(
-    (name) => held.has(name) && (isLost(name) || [...(held.get(name)?.later.keys() ?? [])].some(isLost)),
+  const isStale = (name: string): boolean => kernelValues.has(name) && !declaredValues.has(name);
+  return [...usedNames].filter(
+    (name) =>
+      kernelValues.has(name) && (isStale(name) || [...(kernelValues.get(name)?.later.keys() ?? [])].some(isStale)),
   );
 }
 
 /** The missing or outdated inputs of the first chosen cell that has any. */
-function firstMissing(
+function firstMissingInputs(
   cells: readonly CellCode[],
-  start: Values,
-  right: ReadonlyMap<string, Snapshot>,
-  { chosen, imports }: { readonly chosen: ReadonlySet<string>; readonly imports: ReadonlySet<string> },
+  initialValues: Values,
+  expected: ReadonlyMap<string, Snapshot>,
+  { chosen: plannedIds, imports }: { readonly chosen: ReadonlySet<string>; readonly imports: ReadonlySet<string> },
 ): Input[] {
-  const values: Memory = new Map(start);
+  const values: Memory = new Map(initialValues);
   run(values, { id: "", source: [...imports].join("\n") });
   for (const cell of cells) {
-    if (!chosen.has(cell.id)) continue;
-    const { inputs, names } = right.get(cell.id)!;
-    const wrong = [...inputs].filter(([name, { fingerprint }]) => values.get(name)?.fingerprint !== fingerprint);
-    const absent = [...names].filter(([name]) => !values.has(name));
-    const missing = [...wrong, ...absent]
+    if (!plannedIds.has(cell.id)) continue;
+    const { inputs, names } = expected.get(cell.id)!;
+    const outdatedInputs = [...inputs].filter(
+      ([name, { fingerprint }]) => values.get(name)?.fingerprint !== fingerprint,
+    );
+    const absentInputs = [...names].filter(([name]) => !values.has(name));
+    const missing = [...outdatedInputs, ...absentInputs]
       .map(([name, input]) => (values.has(name) ? input : { ...input, cell: input.declaredIn ?? input.cell }))
-      .filter((input) => !chosen.has(input.cell));
+      .filter((input) => !plannedIds.has(input.cell));
     if (missing.length > 0) return missing;
     run(values, cell);
   }
@@ -136,6 +140,7 @@ function firstMissing(
 /** The fingerprints of a cell's last run, as plain data that can be stored. */
 export interface Seen {
   readonly fingerprint: string;
+  /** The fingerprint of the cell's code together with the values of its sliders and choices. */
   readonly code: string;
   /** The fingerprint of the code alone. Missing in data stored by earlier versions. */
   readonly text?: string;
@@ -146,15 +151,15 @@ export interface Seen {
 export type Reason =
   /** The cell's code has changed. */
   | { readonly kind: "edited" }
-  /** Its code is the same, but a control of it has another value. */
+  /** The code is the same, but one of the cell's sliders or choices has a different value. */
   | { readonly kind: "moved" }
-  /** A name that it uses has another value. `cell` is the cell above that gives it. */
+  /** A variable that the cell uses has changed. `cell` is the cell above that last set it. */
   | { readonly kind: "changed"; readonly name: string; readonly cell: string }
-  /** It needs another cell, as its metadata says, and that one has changed. */
+  /** A cell that is listed under `needs` in this cell's metadata has changed. */
   | { readonly kind: "needs"; readonly cell: string }
-  /** It used a name that no cell above declares. */
+  /** The cell used a name that no cell above declares. */
   | { readonly kind: "not above"; readonly name: string }
-  /** Its last run was stopped. */
+  /** The cell's last run was interrupted. */
   | { readonly kind: "stopped" };
 
 /** The part of a snapshot that is stored to detect an outdated result later. No dirty flag is needed. */
@@ -164,19 +169,19 @@ export function seenBy(snapshot: Snapshot): Seen {
 }
 
 /** Marks a run as stopped, so that its fingerprint matches no complete run. */
-export function stopped(seen: Seen): Seen {
-  return { ...seen, fingerprint: "stopped" };
+export function stopped(lastRun: Seen): Seen {
+  return { ...lastRun, fingerprint: "stopped" };
 }
 
-/** Why the result of a run that saw `seen` is not what a run from the top would show (`right`); null where it is. */
-export function outdated(seen: Seen, right: Snapshot): Reason | null {
-  if (seen.fingerprint === right.fingerprint) return null;
-  if (seen.code !== right.code) return { kind: seen.text === right.text ? "moved" : "edited" };
-  for (const [name, { fingerprint, cell }] of right.inputs) {
-    if (seen.inputs[name] === fingerprint) continue;
+/** Compares a cell's last run with a run from the top. Returns why its result is outdated, or null if it is not. */
+export function outdated(lastRun: Seen, expected: Snapshot): Reason | null {
+  if (lastRun.fingerprint === expected.fingerprint) return null;
+  if (lastRun.code !== expected.code) return { kind: lastRun.text === expected.text ? "moved" : "edited" };
+  for (const [name, { fingerprint, cell }] of expected.inputs) {
+    if (lastRun.inputs[name] === fingerprint) continue;
     return name === `cell ${cell}` ? { kind: "needs", cell } : { kind: "changed", name, cell };
   }
-  const extra = Object.keys(seen.inputs).find((name) => !right.inputs.has(name));
-  if (extra !== undefined) return { kind: "not above", name: extra };
-  return { kind: seen.fingerprint === "stopped" ? "stopped" : "edited" };
+  const undeclaredName = Object.keys(lastRun.inputs).find((name) => !expected.inputs.has(name));
+  if (undeclaredName !== undefined) return { kind: "not above", name: undeclaredName };
+  return { kind: lastRun.fingerprint === "stopped" ? "stopped" : "edited" };
 }

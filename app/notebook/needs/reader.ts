@@ -1,8 +1,8 @@
 /**
- * Reads one statement of a cell: the names of the notebook that it declares, uses and may change.
+ * Analyses one statement of a cell: which of the notebook's top-level names it declares, uses and may mutate.
  *
- * Types are not known here, so an object counts as changed wherever it may be: by a method that is not known to read
- * only, or by a function that gets it and changes its arguments.
+ * Types are not available, so the analysis is conservative. An object counts as mutated by any method that is not known
+ * to be read-only, and when it is passed to a function that mutates its arguments.
  */
 import type { SyntaxNode } from "@lezer/common";
 import { Expressions, joined, within } from "./expressions";
@@ -11,120 +11,120 @@ import { Scope, type Holds, type Local, type Name } from "./scope";
 import { both, reads, type Declaration, type Depth, type Sources, type Statement, type Use } from "./statement";
 import { bindingsOf, childrenOf, namesIn } from "./tree";
 
-const nothing: Holds = new Map();
-const functions = /^(?:ArrowFunction|FunctionExpression|FunctionDeclaration|MethodDeclaration)$/;
-const named = /^(?:Function|Class|Enum|Namespace|Interface|TypeAlias)Declaration$/;
-const scopes =
+const noAliases: Holds = new Map();
+const functionNodePattern = /^(?:ArrowFunction|FunctionExpression|FunctionDeclaration|MethodDeclaration)$/;
+const namedDeclarationPattern = /^(?:Function|Class|Enum|Namespace|Interface|TypeAlias)Declaration$/;
+const scopeNodePattern =
   /^(?:Class\w+|InterfaceDeclaration|TypeAliasDeclaration|FunctionSignature|MethodType|Block|SwitchBody|ForStatement|CatchClause)$/;
-const plainType = /^:\s*(?:number|string|boolean|bigint)$/;
+const primitiveTypePattern = /^:\s*(?:number|string|boolean|bigint)$/;
 
 export class StatementReader {
   readonly #declares = new Map<string, Declaration>();
-  readonly #now = new Map<string, Use>();
-  readonly #later = new Map<string, Use>();
-  readonly #holds = new Map<string, Sources>();
+  readonly #immediateUses = new Map<string, Use>();
+  readonly #deferredUses = new Map<string, Use>();
+  readonly #aliases = new Map<string, Sources>();
   readonly #passesTo = new Set<string>();
-  readonly #expressions: Expressions;
+  readonly #aliasAnalyser: Expressions;
   #changesArguments = false;
-  #waits = false;
+  #hasTopLevelAwait = false;
   #scope: Scope | null = null;
-  /** The maps in which uses are currently recorded. */
-  #sinks: readonly Map<string, Use>[] = [this.#now];
+  /** The maps in which uses are currently recorded: the immediate uses, the deferred uses, or both. */
+  #activeUseMaps: readonly Map<string, Use>[] = [this.#immediateUses];
   /** True inside a call expression, where the callee may invoke function arguments immediately. */
-  #isHandedOn = false;
+  #isInCall = false;
 
   constructor(text: string) {
-    this.#expressions = new Expressions(text, (node) => this.#find(node));
+    this.#aliasAnalyser = new Expressions(text, (node) => this.#resolve(node));
   }
 
   /** @param code a fingerprint of the statement's code */
   read(node: SyntaxNode, code: string): Statement {
     this.#hoist([node]);
     this.#visit(node);
-    for (const name of this.#declares.keys()) this.#now.delete(name);
+    for (const name of this.#declares.keys()) this.#immediateUses.delete(name);
     return {
       code,
       declares: this.#declares,
-      now: this.#now,
-      later: this.#later,
-      holds: this.#holds,
+      now: this.#immediateUses,
+      later: this.#deferredUses,
+      holds: this.#aliases,
       changesArguments: this.#changesArguments,
       passesTo: this.#passesTo,
-      waits: this.#waits,
+      waits: this.#hasTopLevelAwait,
     };
   }
 
   #textOf(node: SyntaxNode | null): string {
-    return this.#expressions.textOf(node);
+    return this.#aliasAnalyser.textOf(node);
   }
 
-  #find(node: SyntaxNode): Name {
+  #resolve(node: SyntaxNode): Name {
     const name = this.#textOf(node);
     return this.#scope?.find(name) ?? name;
   }
 
   // Recording uses
 
-  #note(name: Name, use: Use, seen: ReadonlySet<Name> = new Set()): void {
+  #recordUse(name: Name, use: Use, seen: ReadonlySet<Name> = new Set()): void {
     if (typeof name === "string") {
-      for (const sink of this.#sinks) sink.set(name, both(sink.get(name), use));
+      for (const uses of this.#activeUseMaps) uses.set(name, both(uses.get(name), use));
     } else if (!seen.has(name) && (use.changed !== 0 || use.givenTo.size + use.givenToMethodsOf.size > 0)) {
-      this.#noteLocal(name, use, new Set([...seen, name]));
+      this.#recordLocalUse(name, use, new Set([...seen, name]));
     }
   }
 
   /** Applies a use of a local variable to the objects that it aliases. */
-  #noteLocal(local: Local, use: Use, seen: ReadonlySet<Name>): void {
+  #recordLocalUse(local: Local, use: Use, seen: ReadonlySet<Name>): void {
     if (local.isArgument) {
       if (use.changed !== 0 || use.givenToMethodsOf.size > 0) this.#changesArguments = true;
       for (const name of use.givenTo) this.#passesTo.add(name);
     }
-    for (const [name, depth] of local.holds) if (use.changed !== 1 || depth === 1) this.#note(name, use, seen);
+    for (const [name, depth] of local.holds) if (use.changed !== 1 || depth === 1) this.#recordUse(name, use, seen);
   }
 
-  #noteAll(holds: Holds, use: Partial<Use>): void {
-    for (const [name, depth] of holds) {
-      if (use.changed !== 1 || depth === 1) this.#note(name, { ...reads, ...use });
+  #recordAliasUses(aliases: Holds, use: Partial<Use>): void {
+    for (const [name, depth] of aliases) {
+      if (use.changed !== 1 || depth === 1) this.#recordUse(name, { ...reads, ...use });
     }
   }
 
   /** Records a mutation of the object that the expression evaluates to. */
-  #change(object: SyntaxNode | null): void {
+  #recordMutation(object: SyntaxNode | null): void {
     const changed: Depth = object?.name === "MemberExpression" ? 2 : 1;
-    this.#noteAll(this.#expressions.holdsOf(object), { changed });
+    this.#recordAliasUses(this.#aliasAnalyser.holdsOf(object), { changed });
   }
 
   /** Records that `name` may refer to these objects. */
-  #keep(name: Name, holds: Holds): void {
-    const known = typeof name === "string" ? new Map<Name, Depth>(this.#holds.get(name)) : name.holds;
-    const found = typeof name === "string" ? this.#ofNotebook(holds) : holds;
-    for (const [held, depth] of found) {
-      if (held !== name) known.set(held, Math.min(depth, known.get(held) ?? 2) as Depth);
+  #recordAliases(name: Name, aliases: Holds): void {
+    const merged = typeof name === "string" ? new Map<Name, Depth>(this.#aliases.get(name)) : name.holds;
+    const additions = typeof name === "string" ? this.#toTopLevelAliases(aliases) : aliases;
+    for (const [alias, depth] of additions) {
+      if (alias !== name) merged.set(alias, Math.min(depth, merged.get(alias) ?? 2) as Depth);
     }
-    if (typeof name === "string" && known.size > 0) this.#holds.set(name, known as Map<string, Depth>);
+    if (typeof name === "string" && merged.size > 0) this.#aliases.set(name, merged as Map<string, Depth>);
   }
 
   /** Replaces local variables with the notebook's names that they may alias. */
-  #ofNotebook(holds: Holds, seen: ReadonlySet<Name> = new Set()): Holds {
+  #toTopLevelAliases(aliases: Holds, seen: ReadonlySet<Name> = new Set()): Holds {
     return joined(
-      [...holds].map(([name, depth]) => {
+      [...aliases].map(([name, depth]) => {
         if (typeof name === "string") return new Map([[name, depth]]);
-        if (seen.has(name)) return nothing;
-        const held = this.#ofNotebook(name.holds, new Set([...seen, name]));
-        return depth === 1 ? held : within(held);
+        if (seen.has(name)) return noAliases;
+        const resolved = this.#toTopLevelAliases(name.holds, new Set([...seen, name]));
+        return depth === 1 ? resolved : within(resolved);
       }),
     );
   }
 
   // Declarations
 
-  /** Declares the names of these statements before one of them is read: functions may be used above themselves. */
+  /** Declares the statements' names before any is visited, since a function can be used before its declaration. */
   #hoist(statements: readonly SyntaxNode[]): void {
     for (const node of statements) {
       if (node.name === "ExportDeclaration" || node.name === "AmbientDeclaration") this.#hoist(childrenOf(node));
       else if (node.name === "VariableDeclaration") this.#hoistVariables(node);
-      else if (node.name === "ImportDeclaration") this.#import(node);
-      else if (named.test(node.name)) {
+      else if (node.name === "ImportDeclaration") this.#declareImports(node);
+      else if (namedDeclarationPattern.test(node.name)) {
         const name = node.getChild("VariableDefinition") ?? node.getChild("TypeDefinition");
         const isPlain = !/^(?:Function|Class|Namespace)/.test(node.name);
         if (name !== null) this.#declare(this.#scope, this.#textOf(name), { importOf: null, isPlain });
@@ -140,69 +140,70 @@ export class StatementReader {
   #hoistVariables(node: SyntaxNode): void {
     const scope = node.firstChild?.name === "var" ? (this.#scope?.ofFunction ?? null) : this.#scope;
     for (const { target, type, value } of bindingsOf(node)) {
-      const isPlain = type === null ? this.#expressions.isPlain(value) : plainType.test(this.#textOf(type));
+      const isPlain =
+        type === null ? this.#aliasAnalyser.isPlain(value) : primitiveTypePattern.test(this.#textOf(type));
       for (const name of namesIn(target)) this.#declare(scope, this.#textOf(name), { importOf: null, isPlain });
     }
   }
 
-  #import(node: SyntaxNode): void {
+  #declareImports(node: SyntaxNode): void {
     const from = this.#textOf(node.getChild("String"));
     const type = node.getChild("type") === null ? "import" : "import type";
-    const declare = (name: SyntaxNode, clause: string, word = type): void =>
-      this.#declare(null, this.#textOf(name), { importOf: `${word} ${clause} from ${from};`, isPlain: false });
-    const whole = node.getChild("VariableDefinition");
-    if (whole !== null) {
-      declare(whole, `${node.getChild("Star") === null ? "" : "* as "}${this.#textOf(whole)}`);
+    const declare = (name: SyntaxNode, clause: string, keyword = type): void =>
+      this.#declare(null, this.#textOf(name), { importOf: `${keyword} ${clause} from ${from};`, isPlain: false });
+    const moduleBinding = node.getChild("VariableDefinition");
+    if (moduleBinding !== null) {
+      declare(moduleBinding, `${node.getChild("Star") === null ? "" : "* as "}${this.#textOf(moduleBinding)}`);
     }
     const group = node.getChild("ImportGroup");
-    let [original, word] = ["", type];
+    let [original, keyword] = ["", type];
     for (const child of group === null ? [] : childrenOf(group)) {
-      if (child.name === "type") word = "import type";
+      if (child.name === "type") keyword = "import type";
       if (child.name === "VariableName") original = `${this.#textOf(child)} as `;
       if (child.name !== "VariableDefinition") continue;
-      declare(child, `{ ${original}${this.#textOf(child)} }`, word);
-      [original, word] = ["", type];
+      declare(child, `{ ${original}${this.#textOf(child)} }`, keyword);
+      [original, keyword] = ["", type];
     }
-    // Another cell may be this module (`/** @module name */`).
-    if (/^["']\./.test(from)) this.#note(from.slice(1, -1), reads);
+    // A relative import may refer to a cell marked `@module`, so its path counts as a used name.
+    if (/^["']\./.test(from)) this.#recordUse(from.slice(1, -1), reads);
   }
 
   // Tree traversal
 
   #visit(node: SyntaxNode): void {
     const isMethod = node.name === "Property" && node.getChild("ParamList") !== null;
-    if (functions.test(node.name) || isMethod) return this.#function(node, null);
-    if (scopes.test(node.name)) return this.#inScope(node, () => this.#children(node));
+    if (functionNodePattern.test(node.name) || isMethod) return this.#visitFunction(node, null);
+    if (scopeNodePattern.test(node.name)) return this.#inScope(node, () => this.#visitChildren(node));
     switch (node.name) {
       case "VariableName":
       case "TypeName":
-        return this.#note(this.#find(node), reads);
+        return this.#recordUse(this.#resolve(node), reads);
       case "ImportDeclaration":
         return;
       case "VariableDeclaration":
       case "ForOfSpec":
       case "ForInSpec":
-        return this.#variables(node);
+        return this.#visitVariables(node);
       case "AssignmentExpression":
-        return this.#assignment(node);
+        return this.#visitAssignment(node);
       case "CallExpression":
       case "NewExpression":
-        return this.#call(node);
+        return this.#visitCall(node);
       case "InferredType":
         return void this.#scope?.declare(this.#textOf(node.lastChild));
       case "UnaryExpression":
       case "PostfixExpression":
-        this.#unary(node);
+        this.#visitUnary(node);
         break;
       case "Property":
-        if (node.firstChild?.nextSibling === null) this.#note(this.#find(node.firstChild), reads);
+        if (node.firstChild?.nextSibling === null) this.#recordUse(this.#resolve(node.firstChild), reads);
         break;
       case "AwaitExpression":
-        if ((this.#scope?.ofFunction ?? null) === null) this.#waits = true;
+        if ((this.#scope?.ofFunction ?? null) === null) this.#hasTopLevelAwait = true;
         break;
       case "PropertyDeclaration":
       case "StaticBlock":
-        return this.#inSinks(() => this.#children(node));
+        return this.#visitDeferred(() => this.#visitChildren(node));
       case "PropertyType": {
         // `[key in Keys]: …` declares its key.
         let key = node.getChild("BinaryExpression");
@@ -210,14 +211,14 @@ export class StatementReader {
         if (key !== null) this.#scope?.declare(this.#textOf(key));
       }
     }
-    this.#children(node);
+    this.#visitChildren(node);
   }
 
-  #children(node: SyntaxNode): void {
+  #visitChildren(node: SyntaxNode): void {
     for (const child of childrenOf(node)) this.#visit(child);
   }
 
-  #inScope(node: SyntaxNode, work: () => void, isFunction = false): void {
+  #inScope(node: SyntaxNode, visit: () => void, isFunction = false): void {
     const outer = this.#scope;
     this.#scope = new Scope(outer, isFunction);
     for (const name of node.getChild("TypeParamList")?.getChildren("TypeDefinition") ?? []) {
@@ -231,123 +232,126 @@ export class StatementReader {
       }
     }
     this.#hoist(childrenOf(node.getChild("ForSpec") ?? node));
-    work();
+    visit();
     this.#scope = outer;
   }
 
   /** Visits deferred code, such as a function body. In a call or a block, its uses also count as immediate. */
-  #inSinks(work: () => void): void {
-    const outer = { sinks: this.#sinks, isHandedOn: this.#isHandedOn };
-    const isOutermost = this.#sinks.length === 1 && this.#sinks[0] === this.#now;
-    if (isOutermost) this.#sinks = this.#isHandedOn || this.#scope !== null ? [this.#now, this.#later] : [this.#later];
-    work();
-    this.#sinks = outer.sinks;
-    this.#isHandedOn = outer.isHandedOn;
+  #visitDeferred(visit: () => void): void {
+    const outer = { sinks: this.#activeUseMaps, isHandedOn: this.#isInCall };
+    const isOutermost = this.#activeUseMaps.length === 1 && this.#activeUseMaps[0] === this.#immediateUses;
+    if (isOutermost)
+      this.#activeUseMaps =
+        this.#isInCall || this.#scope !== null ? [this.#immediateUses, this.#deferredUses] : [this.#deferredUses];
+    visit();
+    this.#activeUseMaps = outer.sinks;
+    this.#isInCall = outer.isHandedOn;
   }
 
-  /** @param given the objects that the parameters may refer to, if known */
-  #function(node: SyntaxNode, given: Holds | null): void {
+  /** @param parameterAliases the objects that the parameters may refer to, if known */
+  #visitFunction(node: SyntaxNode, parameterAliases: Holds | null): void {
     const isInFunction = (this.#scope?.ofFunction ?? null) !== null;
-    const isArgument = given === null && !isInFunction && !this.#isHandedOn;
-    const read = (): void =>
+    const isArgument = parameterAliases === null && !isInFunction && !this.#isInCall;
+    const visitBody = (): void =>
       this.#inScope(
         node,
         () => {
           if (node.name === "FunctionExpression") {
-            for (const own of node.getChildren("VariableDefinition")) this.#scope!.declare(this.#textOf(own));
+            for (const functionName of node.getChildren("VariableDefinition"))
+              this.#scope!.declare(this.#textOf(functionName));
           }
           const list = node.getChild("ParamList");
           for (const { target } of list === null ? [] : bindingsOf(list)) {
             for (const name of namesIn(target)) {
-              this.#keep(this.#scope!.declare(this.#textOf(name), isArgument), given ?? nothing);
+              this.#recordAliases(this.#scope!.declare(this.#textOf(name), isArgument), parameterAliases ?? noAliases);
             }
           }
-          this.#children(node);
+          this.#visitChildren(node);
         },
         true,
       );
-    if (given === null) this.#inSinks(read);
-    else read();
+    if (parameterAliases === null) this.#visitDeferred(visitBody);
+    else visitBody();
   }
 
-  #variables(node: SyntaxNode): void {
+  #visitVariables(node: SyntaxNode): void {
     for (const { target, type, value } of bindingsOf(node)) {
       if (type !== null) this.#visit(type);
-      this.#children(target);
+      this.#visitChildren(target);
       if (value !== null) this.#visit(value);
-      for (const name of namesIn(target)) this.#keep(this.#find(name), this.#expressions.holdsOf(value));
+      for (const name of namesIn(target)) this.#recordAliases(this.#resolve(name), this.#aliasAnalyser.holdsOf(value));
     }
     // `for (const key in object)`, and `for (name of names)` without a declaration.
-    if (node.name === "ForInSpec" || bindingsOf(node).length === 0) this.#children(node);
+    if (node.name === "ForInSpec" || bindingsOf(node).length === 0) this.#visitChildren(node);
   }
 
-  #assignment(node: SyntaxNode): void {
+  #visitAssignment(node: SyntaxNode): void {
     const value = node.lastChild;
-    this.#children(node);
-    this.#assign(node.firstChild!, this.#expressions.holdsOf(value));
+    this.#visitChildren(node);
+    this.#recordAssignment(node.firstChild!, this.#aliasAnalyser.holdsOf(value));
   }
 
-  #assign(target: SyntaxNode, holds: Holds): void {
+  #recordAssignment(target: SyntaxNode, aliases: Holds): void {
     if (target.name === "MemberExpression") {
-      this.#change(target.firstChild);
-      for (const [name] of this.#expressions.holdsOf(target)) this.#keep(name, within(holds));
+      this.#recordMutation(target.firstChild);
+      for (const [name] of this.#aliasAnalyser.holdsOf(target)) this.#recordAliases(name, within(aliases));
       return;
     }
     const names = target.name === "VariableName" ? [target] : namesIn(target);
     for (const node of names) {
-      const name = this.#find(node);
-      if (typeof name === "string") this.#note(name, { ...reads, assigned: true });
-      this.#keep(name, holds);
+      const name = this.#resolve(node);
+      if (typeof name === "string") this.#recordUse(name, { ...reads, assigned: true });
+      this.#recordAliases(name, aliases);
     }
   }
 
-  /** `n++`, `--n` and `delete x.a` change; `-n` and `x!` do not. */
-  #unary(node: SyntaxNode): void {
+  /** Records `n++`, `--n` and `delete x.a` as assignments. Operators such as `-n` and `x!` change nothing. */
+  #visitUnary(node: SyntaxNode): void {
     const [first, last] = [node.firstChild!, node.lastChild!];
-    if (/^(?:\+\+|--|delete)$/.test(this.#textOf(first))) this.#assign(last, nothing);
-    if (/^(?:\+\+|--)$/.test(this.#textOf(last))) this.#assign(first, nothing);
+    if (/^(?:\+\+|--|delete)$/.test(this.#textOf(first))) this.#recordAssignment(last, noAliases);
+    if (/^(?:\+\+|--)$/.test(this.#textOf(last))) this.#recordAssignment(first, noAliases);
   }
 
-  #call(node: SyntaxNode): void {
+  #visitCall(node: SyntaxNode): void {
     const callee = node.name === "NewExpression" ? node.firstChild!.nextSibling! : node.firstChild!;
     const list = node.getChild("ArgList");
-    const method = this.#expressions.methodOf(callee);
-    const outer = this.#isHandedOn;
-    this.#isHandedOn = true;
+    const method = this.#aliasAnalyser.methodOf(callee);
+    const outer = this.#isInCall;
+    this.#isInCall = true;
     this.#visit(callee);
     for (const type of node.getChildren("TypeArgList")) this.#visit(type);
-    const receiver = method === null ? nothing : this.#expressions.holdsOf(callee.firstChild);
-    const isReading = method !== null && readingMethods.has(method);
+    const receiver = method === null ? noAliases : this.#aliasAnalyser.holdsOf(callee.firstChild);
+    const isReadOnly = method !== null && readingMethods.has(method);
     for (const argument of list === null ? [] : childrenOf(list)) {
-      if (isReading && functions.test(argument.name)) this.#function(argument, receiver);
+      if (isReadOnly && functionNodePattern.test(argument.name)) this.#visitFunction(argument, receiver);
       else this.#visit(argument);
     }
-    this.#isHandedOn = outer;
-    if (!isReading) this.#effects(callee, method, list, receiver);
+    this.#isInCall = outer;
+    if (!isReadOnly) this.#recordCallEffects(callee, method, list, receiver);
   }
 
   /** Records what a call may mutate: its receiver and its arguments. */
-  #effects(callee: SyntaxNode, method: string | null, list: SyntaxNode | null, receiver: Holds): void {
-    const given = this.#expressions.holdsOf(list);
+  #recordCallEffects(callee: SyntaxNode, method: string | null, list: SyntaxNode | null, receiver: Holds): void {
+    const argumentAliases = this.#aliasAnalyser.holdsOf(list);
     if (method === null) {
-      const name = callee.name === "VariableName" ? this.#find(callee) : null;
-      if (typeof name === "string") this.#noteAll(given, { givenTo: new Set([name]) });
+      const name = callee.name === "VariableName" ? this.#resolve(callee) : null;
+      if (typeof name === "string") this.#recordAliasUses(argumentAliases, { givenTo: new Set([name]) });
       // A callback parameter, as in `list.filter((one) => wanted(one))`, rarely mutates its arguments.
-      else if (name?.isArgument === false) this.#noteAll(given, { changed: 2 });
+      else if (name?.isArgument === false) this.#recordAliasUses(argumentAliases, { changed: 2 });
       return;
     }
-    const owner = callee.firstChild?.name === "VariableName" ? this.#find(callee.firstChild) : null;
+    const owner = callee.firstChild?.name === "VariableName" ? this.#resolve(callee.firstChild) : null;
     if (typeof owner === "string" && languageObjects.has(owner)) {
-      if (changingFunctions.has(method)) this.#change(list?.firstChild?.nextSibling ?? null);
+      if (changingFunctions.has(method)) this.#recordMutation(list?.firstChild?.nextSibling ?? null);
       return;
     }
-    this.#change(callee.firstChild);
+    this.#recordMutation(callee.firstChild);
     if (keepingMethods.has(method)) {
-      for (const [name] of receiver) this.#keep(name, given);
+      for (const [name] of receiver) this.#recordAliases(name, argumentAliases);
       return;
     }
     const owners = [...receiver.keys()].filter((name) => typeof name === "string");
-    if (owners.length > 0) this.#noteAll(given, { givenToMethodsOf: new Set(owners) });
-    else if (receiver.size > 0) this.#noteAll(given, { changed: 2 });
+    if (owners.length > 0) this.#recordAliasUses(argumentAliases, { givenToMethodsOf: new Set(owners) });
+    else if (receiver.size > 0) this.#recordAliasUses(argumentAliases, { changed: 2 });
   }
 }

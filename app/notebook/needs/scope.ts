@@ -5,12 +5,13 @@ import type { Depth } from "./statement";
 export interface Local {
   /** The names whose objects the variable may alias (depth 1) or contain (depth 2). */
   readonly holds: Map<Name, Depth>;
-  /** Whether it is a parameter of a function that other code calls. */
+  /** Whether the variable is a parameter of a function that other statements may call. */
   readonly isArgument: boolean;
 }
 
-/** A string for a global or a name of the notebook; otherwise a local variable. */
+/** A resolved identifier: a string for a global or a top-level name of the notebook, otherwise a local variable. */
 export type Name = string | Local;
+/** The variables whose objects a value may alias (depth 1) or contain (depth 2). */
 export type Holds = ReadonlyMap<Name, Depth>;
 
 export class Scope {

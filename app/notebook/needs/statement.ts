@@ -1,9 +1,9 @@
-/** The result of analysing a statement: which names it declares, uses and changes, and when. */
+/** The result of analysing one statement of a cell: the names that it declares, uses and mutates. */
 
-/** How deep a change may go: 1 the object itself (`x.push(1)`), 2 also what it holds (`x.a.push(1)`). */
+/** The depth of a mutation: 1 for the object itself (`x.push(1)`), 2 for nested objects too (`x.a.push(1)`). */
 export type Depth = 1 | 2;
 
-/** What code does with a name that is declared outside of it. */
+/** Describes how a statement uses a name that is declared elsewhere. */
 export interface Use {
   /** Whether the name is reassigned. */
   readonly assigned: boolean;
@@ -21,27 +21,27 @@ export type Uses = ReadonlyMap<string, Use>;
 export type Sources = ReadonlyMap<string, Depth>;
 
 export interface Declaration {
-  /** For an import: the code that imports this name alone. The same code gives the same value. */
+  /** For an imported name, a statement that imports only this name. Equal statements give the same value. */
   readonly importOf: string | null;
   /** Whether the value is immutable, such as a number or a string. */
   readonly isPlain: boolean;
 }
 
 export interface Statement {
-  /** A fingerprint of its code, without comments and without the spaces around line ends. */
+  /** A hash of the statement's code, ignoring comments and the whitespace around line ends. */
   readonly code: string;
   readonly declares: ReadonlyMap<string, Declaration>;
   /** The names that the statement uses immediately. */
   readonly now: Uses;
-  /** The names that its functions use when they are called. */
+  /** The names that functions defined in the statement use when they are called. */
   readonly later: Uses;
-  /** The objects that each declared, assigned or extended name refers to afterwards. */
+  /** For each name that the statement declares, assigns or stores into, the objects that it may then refer to. */
   readonly holds: ReadonlyMap<string, Sources>;
-  /** Whether its functions mutate their arguments. */
+  /** Whether functions defined in the statement mutate their arguments. */
   readonly changesArguments: boolean;
-  /** Functions to which its functions forward their arguments. */
+  /** The functions to which functions defined in the statement forward their arguments. */
   readonly passesTo: ReadonlySet<string>;
-  /** Whether it has a top-level `await`. */
+  /** Whether the statement has a top-level `await`. */
   readonly waits: boolean;
 }
 
@@ -54,13 +54,13 @@ export interface PlacedStatement extends Statement {
 export const reads: Use = { assigned: false, changed: 0, givenTo: new Set(), givenToMethodsOf: new Set() };
 
 /** Merges two uses of a name. */
-export function both(one: Use | undefined, other: Use): Use {
-  if (one === undefined || one === reads || one === other) return other;
-  if (other === reads) return one;
+export function both(first: Use | undefined, second: Use): Use {
+  if (first === undefined || first === reads || first === second) return second;
+  if (second === reads) return first;
   return {
-    assigned: one.assigned || other.assigned,
-    changed: Math.max(one.changed, other.changed) as 0 | Depth,
-    givenTo: new Set([...one.givenTo, ...other.givenTo]),
-    givenToMethodsOf: new Set([...one.givenToMethodsOf, ...other.givenToMethodsOf]),
+    assigned: first.assigned || second.assigned,
+    changed: Math.max(first.changed, second.changed) as 0 | Depth,
+    givenTo: new Set([...first.givenTo, ...second.givenTo]),
+    givenToMethodsOf: new Set([...first.givenToMethodsOf, ...second.givenToMethodsOf]),
   };
 }

@@ -1,4 +1,4 @@
-/** Small helpers over the parser's tree of TypeScript. */
+/** Helpers for Lezer's syntax tree of TypeScript, used to analyse the dependencies between cells. */
 import type { SyntaxNode } from "@lezer/common";
 
 export function childrenOf(node: SyntaxNode): SyntaxNode[] {
@@ -14,7 +14,7 @@ export interface Binding {
   readonly value: SyntaxNode | null;
 }
 
-const targets = new Set(["VariableDefinition", "ObjectPattern", "ArrayPattern"]);
+const bindingTargetNodes = new Set(["VariableDefinition", "ObjectPattern", "ArrayPattern"]);
 
 /** The bindings of a declaration of variables, a list of parameters, a `catch`, or the head of a `for`. */
 export function bindingsOf(node: SyntaxNode): Binding[] {
@@ -23,14 +23,14 @@ export function bindingsOf(node: SyntaxNode): Binding[] {
   for (const child of childrenOf(node)) {
     const last = bindings.at(-1);
     if (isValue && last !== undefined) last.value = child;
-    else if (targets.has(child.name)) bindings.push({ target: child, type: null, value: null });
+    else if (bindingTargetNodes.has(child.name)) bindings.push({ target: child, type: null, value: null });
     else if (child.name === "TypeAnnotation" && last !== undefined) last.type = child;
     isValue = child.name === "Equals" || child.name === "of";
   }
   return bindings;
 }
 
-/** The names that a pattern gives values to. */
+/** The identifiers that a name or a destructuring pattern binds. */
 export function namesIn(target: SyntaxNode): SyntaxNode[] {
   if (target.name === "VariableDefinition") return [target];
   const names: SyntaxNode[] = [];

@@ -1,12 +1,12 @@
 /**
- * Abstract execution of cells: instead of a value, each name has a fingerprint of all the code that produced it. A
- * result is up to date if its run saw the same fingerprints as a run from the top would.
+ * Abstract execution of cells: instead of a value, each name has a fingerprint (hash) of all the code that produced it.
+ * A cell's result is up to date if its run read the same fingerprints as a run of the whole notebook would.
  */
 import { statementsOf } from "./cell";
 import { fingerprintOf } from "./fingerprint";
 import { both, reads, type Depth, type Statement, type Use, type Uses } from "./statement";
 
-/** A cell as the analysis sees it. */
+/** The parts of a code cell that the analysis needs. */
 export interface CellCode {
   readonly id: string;
   readonly source: string;
@@ -16,31 +16,34 @@ export interface CellCode {
   readonly given?: string;
 }
 
-/** A value as another cell gets it. */
+/** A variable that a cell reads from an earlier cell. */
 export interface Input {
   readonly fingerprint: string;
-  /** The cell that declared or changed it last. */
+  /** The id of the cell that last declared or changed the variable. */
   readonly cell: string;
-  /** The cell that declared it. Another may have changed it since, through a different name. */
+  /** The id of the declaring cell. Another cell may have mutated the value since, through an alias. */
   readonly declaredIn?: string;
-  /** The code that imports it, where that is the same in every cell. */
+  /** For an import that gives the same value in every cell, the import statement. Otherwise null. */
   readonly importOf: string | null;
 }
 
-interface Value extends Input {
+interface AbstractValue extends Input {
   /** The object's identity, which a mutation does not change. */
   readonly object: string;
-  /** Other objects that it may alias (depth 1) or contain (depth 2). */
+  /** The other objects that the value may alias (depth 1) or contain (depth 2). */
   readonly holds: ReadonlyMap<string, Depth>;
   readonly isPlain: boolean;
+  /** If the value is or contains a function, the names that the function uses when it is called. */
   readonly later: Uses;
   readonly changesArguments: boolean;
+  /** The functions to which such a function forwards its arguments. */
   readonly passesTo: ReadonlySet<string>;
 }
 
-export type Values = ReadonlyMap<string, Value>;
+/** The abstract values of a kernel's variables, by name. */
+export type Values = ReadonlyMap<string, AbstractValue>;
 /** Mutable `Values`, which `run` updates. */
-export type Memory = Map<string, Value>;
+export type Memory = Map<string, AbstractValue>;
 
 /** The code and inputs of a cell's run, as fingerprints. */
 export interface Snapshot {
@@ -52,58 +55,60 @@ export interface Snapshot {
   readonly text: string;
   /** The names that the cell reads from earlier cells. */
   readonly inputs: ReadonlyMap<string, Input>;
-  /** Names that its functions use when they are called. They must exist before, or the cell does not compile. */
+  /** The names that the cell's functions use when called. They must already exist, or the cell does not compile. */
   readonly names: ReadonlyMap<string, Input>;
 }
 
 /** The statement that is changing values, and the names that its cell has written so far. */
-interface Writer {
+interface WriteContext {
   readonly fingerprint: string;
   readonly cell: string;
   readonly written: Set<string>;
 }
 
-const control = /^import \{ (?:slider|choice)\b.* from ["']distlab["']/;
-const cellName = (id: string): string => `cell ${id}`;
+const controlImportPattern = /^import \{ (?:slider|choice)\b.* from ["']distlab["']/;
+const cellKey = (id: string): string => `cell ${id}`;
 
 /** Simulates a run of a cell: updates the fingerprints in `values`, and returns the run's snapshot. */
 export function run(values: Memory, cell: CellCode): Snapshot {
   const inputs = new Map<string, Input>();
   const written = new Set<string>();
   const statements = statementsOf(cell.source);
-  const needs = (cell.needs ?? []).map((id): [string, Use] => [cellName(id), reads]);
-  const own: string[] = [];
-  const names = namesOfFunctions(values, statements);
-  for (const statement of needs.length === 0 ? statements : [needed(new Map(needs)), ...statements]) {
-    const used = reached(values, statement.now);
-    const seen: string[] = [];
+  const needs = (cell.needs ?? []).map((id): [string, Use] => [cellKey(id), reads]);
+  const statementFingerprints: string[] = [];
+  const names = deferredInputsOf(values, statements);
+  for (const statement of needs.length === 0 ? statements : [syntheticStatement(new Map(needs)), ...statements]) {
+    const usedNames = transitiveUses(values, statement.now);
+    const inputFingerprints: string[] = [];
     let isControl = false;
-    for (const name of used.keys()) {
+    for (const name of usedNames.keys()) {
       const value = values.get(name)!;
       if (!written.has(name)) inputs.set(name, value);
-      isControl ||= control.test(value.importOf ?? "");
-      seen.push(`${name}=${value.fingerprint}`);
+      isControl ||= controlImportPattern.test(value.importOf ?? "");
+      inputFingerprints.push(`${name}=${value.fingerprint}`);
     }
-    const fingerprint = fingerprintOf([statement.code, isControl ? cell.given : "", ...seen.toSorted()].join("\n"));
-    own.push(fingerprint);
-    change(values, statement, used, { fingerprint, cell: cell.id, written });
+    const fingerprint = fingerprintOf(
+      [statement.code, isControl ? cell.given : "", ...inputFingerprints.toSorted()].join("\n"),
+    );
+    statementFingerprints.push(fingerprint);
+    applyStatement(values, statement, usedNames, { fingerprint, cell: cell.id, written });
   }
-  const fingerprint = fingerprintOf(own.join(" "));
-  values.set(cellName(cell.id), { ...plain, fingerprint, cell: cell.id, object: fingerprint });
-  const codes = statements.map((statement) => statement.code);
-  const code = fingerprintOf([cell.given, ...codes].join(" "));
-  return { fingerprint, code, text: fingerprintOf(codes.join(" ")), inputs, names };
+  const fingerprint = fingerprintOf(statementFingerprints.join(" "));
+  values.set(cellKey(cell.id), { ...emptyDefaults, fingerprint, cell: cell.id, object: fingerprint });
+  const codeFingerprints = statements.map((statement) => statement.code);
+  const code = fingerprintOf([cell.given, ...codeFingerprints].join(" "));
+  return { fingerprint, code, text: fingerprintOf(codeFingerprints.join(" ")), inputs, names };
 }
 
-function namesOfFunctions(values: Values, statements: readonly Statement[]): ReadonlyMap<string, Input> {
-  const own = new Set(statements.flatMap(({ declares }) => [...declares.keys()]));
-  const names = statements.flatMap(({ later }) => [...later.keys()]).filter((name) => !own.has(name));
+function deferredInputsOf(values: Values, statements: readonly Statement[]): ReadonlyMap<string, Input> {
+  const declaredNames = new Set(statements.flatMap(({ declares }) => [...declares.keys()]));
+  const names = statements.flatMap(({ later }) => [...later.keys()]).filter((name) => !declaredNames.has(name));
   return new Map(names.flatMap((name) => (values.has(name) ? [[name, values.get(name)!]] : [])));
 }
 
 /**
- * Notes a run that failed or was stopped. The kernel gives the names that the cell declares their old values back; what
- * else it may have changed is in a state that no run from the top makes.
+ * Simulates a run that failed or was interrupted. The kernel restores the names that the cell declares. Any other
+ * variable that the cell may have changed gets a fingerprint that matches no complete run.
  */
 export function runFailed(values: Memory, cell: CellCode): Snapshot {
   const after: Memory = new Map(values);
@@ -116,7 +121,7 @@ export function runFailed(values: Memory, cell: CellCode): Snapshot {
   return snapshot;
 }
 
-const plain = {
+const emptyDefaults = {
   holds: new Map(),
   isPlain: true,
   importOf: null,
@@ -126,74 +131,85 @@ const plain = {
   waits: false,
 };
 
-const needed = (now: Uses): Statement => ({ ...plain, code: "", declares: new Map(), now });
+const syntheticStatement = (now: Uses): Statement => ({ ...emptyDefaults, code: "", declares: new Map(), now });
 
 /** The names that code uses, directly or through functions. Built-in names are omitted. */
-function reached(values: Values, uses: Uses): ReadonlyMap<string, Use> {
-  const found = new Map<string, Use>();
-  const visit = (some: Uses): void => {
-    for (const [name, use] of some) {
+function transitiveUses(values: Values, uses: Uses): ReadonlyMap<string, Use> {
+  const allUses = new Map<string, Use>();
+  const visit = (directUses: Uses): void => {
+    for (const [name, use] of directUses) {
       const value = values.get(name);
       if (value === undefined) continue;
-      const known = found.get(name);
-      found.set(name, both(known, use));
-      if (known === undefined) visit(value.later);
+      const previousUse = allUses.get(name);
+      allUses.set(name, both(previousUse, use));
+      if (previousUse === undefined) visit(value.later);
     }
   };
   visit(uses);
-  return found;
+  return allUses;
 }
 
-/** Built-in and Node functions only read their arguments, and the course's library copies them. */
-function isLibrary(value: Value | undefined): boolean {
+/** Whether a value is built in, or imported from Node or the course's library. These do not mutate their arguments. */
+function isLibrary(value: AbstractValue | undefined): boolean {
   return value === undefined || (value.importOf !== null && /from ["'](?:distlab["']|node:)/.test(value.importOf));
 }
 
 /** Whether a function may mutate its arguments. */
-function changesWhatItGets(values: Values, name: string, seen: ReadonlySet<string> = new Set()): boolean {
+function mayMutateArguments(values: Values, name: string, seen: ReadonlySet<string> = new Set()): boolean {
   const value = values.get(name);
   if (value === undefined || isLibrary(value) || seen.has(name)) return false;
-  // A function from another module is assumed to mutate them.
+  // A function from another module is assumed to mutate its arguments.
   if (value.changesArguments || value.importOf !== null) return true;
-  return [...value.passesTo].some((next) => changesWhatItGets(values, next, new Set([...seen, name])));
+  return [...value.passesTo].some((next) => mayMutateArguments(values, next, new Set([...seen, name])));
 }
 
-function isChanged(values: Values, name: string, use: Use): boolean {
+function mayBeMutated(values: Values, name: string, use: Use): boolean {
   if (values.get(name)!.isPlain) return false;
-  if (use.changed !== 0 || [...use.givenTo].some((to) => changesWhatItGets(values, to))) return true;
+  if (use.changed !== 0 || [...use.givenTo].some((callee) => mayMutateArguments(values, callee))) return true;
   return [...use.givenToMethodsOf].some((owner) => !isLibrary(values.get(owner)));
 }
 
-/** Notes what a statement declares, assigns and changes. */
-function change(values: Memory, statement: Statement, used: ReadonlyMap<string, Use>, writer: Writer): void {
+/** Applies a statement's declarations, assignments and mutations to `values`. */
+function applyStatement(
+  values: Memory,
+  statement: Statement,
+  usedNames: ReadonlyMap<string, Use>,
+  context: WriteContext,
+): void {
   const { later, changesArguments, passesTo } = statement;
-  const { fingerprint, cell, written } = writer;
-  const set = (name: string, value: Value): void => {
+  const { fingerprint, cell, written } = context;
+  const set = (name: string, value: AbstractValue): void => {
     values.set(name, value);
     written.add(name);
   };
-  const holdsOf = (name: string): ReadonlyMap<string, Depth> =>
-    new Map([...(statement.holds.get(name) ?? [])].flatMap(([held, depth]) => objectsOf(values.get(held), depth)));
-  for (const [name, use] of used) if (isChanged(values, name, use)) touch(values, name, use, writer);
-  for (const [name, use] of used) {
+  const aliasesOf = (name: string): ReadonlyMap<string, Depth> =>
+    new Map(
+      [...(statement.holds.get(name) ?? [])].flatMap(([alias, depth]) => reachableObjects(values.get(alias), depth)),
+    );
+  for (const [name, use] of usedNames) if (mayBeMutated(values, name, use)) recordMutation(values, name, use, context);
+  for (const [name, use] of usedNames) {
     if (!use.assigned && !statement.holds.has(name)) continue;
     const old = values.get(name)!;
-    const all = { ...old, later: new Map([...old.later, ...later]), passesTo: new Set([...old.passesTo, ...passesTo]) };
+    const merged = {
+      ...old,
+      later: new Map([...old.later, ...later]),
+      passesTo: new Set([...old.passesTo, ...passesTo]),
+    };
     const object = `${fingerprint} ${name}`;
-    if (use.assigned) set(name, { ...all, fingerprint, cell, object, holds: holdsOf(name) });
-    else values.set(name, { ...all, holds: new Map([...old.holds, ...holdsOf(name)]) });
+    if (use.assigned) set(name, { ...merged, fingerprint, cell, object, holds: aliasesOf(name) });
+    else values.set(name, { ...merged, holds: new Map([...old.holds, ...aliasesOf(name)]) });
   }
   for (const [name, { importOf, isPlain }] of statement.declares) {
-    // The same import in two cells is the same value, unless a cell is the module.
-    const isSame = importOf !== null && used.size === 0;
+    // The same import in two cells gives the same value, unless it imports a cell marked `@module`.
+    const isStableImport = importOf !== null && usedNames.size === 0;
     set(name, {
-      fingerprint: isSame ? importOf : fingerprint,
+      fingerprint: isStableImport ? importOf : fingerprint,
       cell,
       declaredIn: cell,
-      object: isSame ? importOf : `${fingerprint} ${name}`,
-      holds: holdsOf(name),
+      object: isStableImport ? importOf : `${fingerprint} ${name}`,
+      holds: aliasesOf(name),
       isPlain,
-      importOf: isSame ? importOf : null,
+      importOf: isStableImport ? importOf : null,
       later,
       changesArguments,
       passesTo,
@@ -201,21 +217,22 @@ function change(values: Memory, statement: Statement, used: ReadonlyMap<string, 
   }
 }
 
-function objectsOf(value: Value | undefined, depth: Depth): [string, Depth][] {
+function reachableObjects(value: AbstractValue | undefined, depth: Depth): [string, Depth][] {
   if (value === undefined || value.isPlain) return [];
-  const held = [...value.holds].map(([object, inner]): [string, Depth] => [object, Math.max(depth, inner) as Depth]);
-  return [[value.object, depth], ...held];
+  const aliases = [...value.holds].map(([object, inner]): [string, Depth] => [object, Math.max(depth, inner) as Depth]);
+  return [[value.object, depth], ...aliases];
 }
 
 /** Records a mutation for every name that aliases the object, contains it or is contained in it. */
-function touch(values: Memory, name: string, use: Use, { fingerprint, cell, written }: Writer): void {
+function recordMutation(values: Memory, name: string, use: Use, { fingerprint, cell, written }: WriteContext): void {
   const { object, holds } = values.get(name)!;
   const isShallow = use.changed === 1 && use.givenTo.size + use.givenToMethodsOf.size === 0;
-  const changed = new Set([object]);
-  for (const [held, depth] of holds) if (!isShallow || depth === 1) changed.add(held);
+  const mutatedObjects = new Set([object]);
+  for (const [alias, depth] of holds) if (!isShallow || depth === 1) mutatedObjects.add(alias);
   for (const [other, value] of values) {
     if (value.isPlain || isLibrary(value)) continue;
-    if (!changed.has(value.object) && ![...value.holds.keys()].some((held) => changed.has(held))) continue;
+    if (!mutatedObjects.has(value.object) && ![...value.holds.keys()].some((alias) => mutatedObjects.has(alias)))
+      continue;
     values.set(other, { ...value, fingerprint, cell });
     written.add(other);
   }

@@ -3,6 +3,7 @@
  * `.ci/sets` says when each runs, and docs/testing.md what each needs.
  */
 import { readdirSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import type { TestUserConfig } from "vitest/config";
@@ -97,7 +98,7 @@ export default defineConfig({
     tags,
     projects: [
       ...onSources.map((test) => ({ resolve: { alias }, test: { ...test, tags } })),
-      ...onBuild.map((test) => ({ test: { ...test, tags } })),
+      ...onBuild.map((test) => ({ test: { ...test, tags, maxConcurrency: availableParallelism() } })),
     ],
   },
 });

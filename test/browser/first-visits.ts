@@ -7,7 +7,7 @@ import { Agent, get } from "node:http";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser, Page } from "playwright-core";
-import { outputOf, poll, run, type as typeInto } from "./harness";
+import { cellOf, ended, outputOf, poll, run, type as typeInto } from "./harness";
 import { serveFolder, type Line } from "./static-server";
 
 const repository = join(import.meta.dirname, "../..");
@@ -46,7 +46,9 @@ async function open(browser: Browser, address: string): Promise<Reader> {
   const page = await context.newPage();
   page.setDefaultTimeout(120_000);
   await page.goto(`${address}${chapter}.html`, { waitUntil: "commit" });
-  await run(page, "quiet-day");
+  await cellOf(page, "quiet-day").getByRole("button", { name: "Run", exact: true }).click();
+  // On a shared line, a first result may take a minute.
+  await ended(page, "quiet-day", 60_000);
   return { page, asked, needed: asked.length };
 }
 

@@ -61,7 +61,7 @@ export async function makeEdits(name: string): Promise<void> {
       }
       // oxlint-disable-next-line no-await-in-loop -- one edit after the other
       const { outputs } = await kernel.execute(sources.at(-1)!);
-      expect.soft(textOf(outputs), `${invited}, with the edit`).toMatch(shows);
+      expect(textOf(outputs), `${invited}, with the edit`).toMatch(shows);
     }
   } finally {
     await kernel.shutdown();

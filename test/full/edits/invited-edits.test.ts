@@ -2,4 +2,4 @@
 import { test } from "vitest";
 import { editedNotebooks, makeEdits } from "../../chapters/edits";
 
-test.each(editedNotebooks)("%s", makeEdits);
+test.concurrent.each(editedNotebooks)("%s", makeEdits);

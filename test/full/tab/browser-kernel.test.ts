@@ -3,7 +3,7 @@ import { expect, test, vi } from "vitest";
 import { runChapters } from "../../jupyter/run-chapters";
 
 test("in a browser every cell shows the same, but for one that needs processes", { timeout: 1_200_000 }, () => {
-  const { text } = runChapters("--all", "--check", "--kernel", "browser", "--keep-going", "--jobs", "1");
+  const { text } = runChapters("--all", "--check", "--kernel", "browser", "--keep-going");
   const failed = [...text.matchAll(/^ {2}cell (\S+) \[\d+\] (?:failed|differs)/gm)].map((match) => match[1]);
   expect(failed, text).toEqual(["killed"]);
 });

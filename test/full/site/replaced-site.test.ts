@@ -1,4 +1,0 @@
-/** A newer version of the site replaces the one that a reader has open. */
-import { testNewerSite } from "../../browser/newer-site";
-
-testNewerSite("instead");

@@ -1,50 +1,55 @@
 /** The options of `adversary`, and the limits for one run that follow from them and the contract card. */
-import {
-  checkBoolean,
-  checkCount,
-  checkList,
-  checkOneOf,
-  checkPositive,
-  OptionError,
-  optionNames,
-  refuseUnknown,
-} from "../options/errors";
+import { checkBoolean, checkCount, checkList, checkPositive, OptionError } from "../options/errors";
+import { option, readOptions, unchecked, uncheckedOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import type { Contract, Millis, NodeId } from "../protocol";
 import type { LiveRun } from "../sim";
 
-/** The options of `adversary`: how long it injects faults, and into which nodes. */
-export interface AdversaryOptions {
+const nodeList = option.that<readonly NodeId[]>(Array.isArray, "a list of nodes");
+const flag = unchecked.by(checkBoolean).optional();
+const linkOptions = { loss: flag, duplication: flag, reordering: flag };
+const cardOptions = {
+  time: option.oneOf("asynchronous", "partially synchronous", "synchronous").optional(),
+  failures: option.oneOf("none", "stop", "recovery", "omission", "Byzantine").optional(),
+  spared: nodeList.orNull(),
+  links: option
+    .any<object>()
+    .by((name, links) => readOptions(linkOptions, links, name))
+    .optional(),
+  ...uncheckedOptions(["safety", "liveness", "source"]),
+};
+
+const adversaryOptions = {
   /**
    * When the faults end: every link is healed, and every node that may restart is up. All durations scale with it, so
    * make it 10 to 30 of the protocol's timeouts. A late message may arrive up to half as long after it. Default: half of
    * the run.
    */
-  readonly untilMs?: Millis;
+  untilMs: option.any<Millis>().by(checkPositive).optional(),
   /** Overrides these fields of the contract card. Without a card, all faults except Byzantine ones are allowed. */
-  readonly card?: Partial<Pick<Contract, "time" | "failures" | "spared">> & {
-    readonly links?: Partial<Contract["links"]>;
-  };
+  card: option
+    .any<
+      Partial<Pick<Contract, "time" | "failures" | "spared">> & {
+        readonly links?: Partial<Contract["links"]>;
+      }
+    >()
+    .by((name, card) => readOptions(cardOptions, card, name))
+    .optional(),
   /**
    * The nodes that the adversary targets. The others are clients: they are cut off only together with a server, and
    * they seldom crash. Default: every node with a protocol.
    */
-  readonly servers?: readonly NodeId[];
+  servers: option.any<readonly NodeId[]>().by(checkList).optional(),
   /** Nodes that never crash or pause, and whose clocks are right, besides those that the card spares. */
-  readonly spared?: readonly NodeId[];
+  spared: nodeList.optional(),
   /** How many servers may stop for good, where the card says `stop` (default: under half) or `Byzantine` (a third). */
-  readonly stopsMax?: number;
+  stopsMax: option.any<number>().by(checkCount, 0).optional(),
   /** The maximum clock drift in either direction, in parts per million. Default 0. */
-  readonly driftPpm?: number;
-}
+  driftPpm: option.that<number>((ppm) => ppm >= 0 && ppm < 1_000_000, "from 0 to 999999").optional(),
+};
 
-const knownOptions = optionNames<AdversaryOptions>({
-  untilMs: true,
-  card: true,
-  servers: true,
-  spared: true,
-  stopsMax: true,
-  driftPpm: true,
-});
+/** The options of `adversary`: how long it injects faults, and into which nodes. */
+export interface AdversaryOptions extends OptionsOf<typeof adversaryOptions> {}
 
 /** @throws OptionError */
 export function checkOptions(options: AdversaryOptions): void {
@@ -56,20 +61,7 @@ export function checkOptions(options: AdversaryOptions): void {
       "faults is the function adversary itself; call it: faults: adversary()",
     );
   }
-  refuseUnknown("", options, knownOptions);
-  const { untilMs = 1, card = {}, servers, spared = [], stopsMax = 0, driftPpm = 0 } = options;
-  checkPositive("untilMs", untilMs);
-  refuseUnknown("card", card, ["time", "failures", "spared", "links", "safety", "liveness", "source"]);
-  const { time = "asynchronous", failures = "none", links = {} } = card;
-  checkOneOf("card.time", time, ["asynchronous", "partially synchronous", "synchronous"]);
-  checkOneOf("card.failures", failures, ["none", "stop", "recovery", "omission", "Byzantine"]);
-  refuseUnknown("card.links", links, ["loss", "duplication", "reordering"]);
-  for (const [name, value = false] of Object.entries(links)) checkBoolean(`card.links.${name}`, value);
-  if (servers !== undefined) checkList("servers", servers);
-  if (!Array.isArray(card.spared ?? [])) throw new OptionError("card.spared", card.spared, "a list of nodes");
-  if (!Array.isArray(spared)) throw new OptionError("spared", spared, "a list of nodes");
-  checkCount("stopsMax", stopsMax, 0);
-  if (!(driftPpm >= 0 && driftPpm < 1_000_000)) throw new OptionError("driftPpm", driftPpm, "from 0 to 999999");
+  readOptions(adversaryOptions, options);
 }
 
 /** What the adversary may do in one run. */
@@ -134,7 +126,7 @@ export function ownCard({ servers = [] }: AdversaryOptions, protocols: LiveRun["
   return [...servers, ...Object.keys(protocols)].map((node) => protocols[node]?.contract).find(Boolean);
 }
 
-function checkNodes(option: string, named: readonly NodeId[], nodes: readonly NodeId[]): void {
+function checkNodes(name: string, named: readonly NodeId[], nodes: readonly NodeId[]): void {
   const index = named.findIndex((node) => !nodes.includes(node));
-  if (index >= 0) throw new OptionError(`${option}[${index}]`, named[index], `one of the nodes ${nodes.join(", ")}`);
+  if (index >= 0) throw new OptionError(`${name}[${index}]`, named[index], `one of the nodes ${nodes.join(", ")}`);
 }

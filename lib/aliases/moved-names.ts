@@ -32,7 +32,7 @@ export const movedNames: { readonly [formerPath: string]: { readonly [presentPat
   },
   "labs/store/calm": { "aliases/store-judge": "hasOneLeader, haveCommitted" },
   "labs/store/explain": { "labs/judge/report": "type LabRun as ShownRun" },
-  "labs/store/judge-stage": { "aliases/store-judge": "attempt, type Attempt", "labs/judge/stage": "stageOptions" },
+  "labs/store/judge-stage": { "aliases/store-judge": "attempt, type Attempt, stageOptions" },
   "labs/store/ledger": { "aliases/store-judge": "LedgerProperties" },
   "labs/store/situations/budgets": { "labs/judge/floods": "tallyText" },
   "labs/store/trial": {
@@ -146,6 +146,7 @@ export const movedNames: { readonly [formerPath: string]: { readonly [presentPat
   },
   "protocols/with-clients": { "protocols/raft/raft-client": "type ClientOptions, withClients" },
   "seeds/index": { "aliases/names": "weather, type WeatherOptions" },
+  "seeds/options": { "aliases/option-names": "namesForSeeds" },
   "seeds/shrink": { "seeds/shrink/trial": "type Failing" },
   "seeds/tell": {
     "trace/describe": "describeMove as tellMove, type MoveDescription as Told, type ValueFormats as Wording",

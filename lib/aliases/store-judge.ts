@@ -135,3 +135,6 @@ export class LedgerProperties {
     return this.runs.get(world)?.ledger;
   }
 }
+
+/** The names of the options of `judgeStoreStage`. */
+export const stageOptions = { thorough: true, seedFrom: true, shrink: true, seed: true, onProgress: true } as const;

@@ -2,15 +2,9 @@
  * `slider` and `choice`: a value that the reader may change. In the course's page and in JupyterLab it is a control,
  * and the cell runs again while it moves; everywhere else the function returns the value written in the code.
  */
-import {
-  checkBoolean,
-  checkFinite,
-  checkList,
-  checkPositive,
-  OptionError,
-  optionNames,
-  refuseUnknown,
-} from "../options/errors";
+import { checkBoolean, checkFinite, checkList, checkPositive, OptionError } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import { textual } from "./drawing";
 import type { Drawing } from "./drawing";
 import { show } from "./show";
@@ -20,27 +14,27 @@ import { number } from "./words";
 /** The value of a slider or a choice. */
 export type ControlValue = boolean | number | string;
 
-/** The options that `slider` and `choice` share. */
-export interface ChoiceOptions {
+const choiceOptions = {
   /** The control's label, for example `Lost messages`. */
-  readonly label?: string;
+  label: option.any<string>().optional(),
   /** True for slow cells: they run again when the reader lets go, not while the control moves. Default false. */
-  readonly onRelease?: boolean;
-}
+  onRelease: option.any<boolean>().optional(),
+};
+
+/** The options that `slider` and `choice` share. */
+export interface ChoiceOptions extends OptionsOf<typeof choiceOptions> {}
+
+const rangeOptions = {
+  min: option.any<number>().by(checkFinite),
+  max: option.any<number>().by(checkFinite),
+  /** The step size. Default 1 between whole numbers that are more than 1 apart, else a hundredth of the range. */
+  step: option.any<number>().optional(),
+  /** The unit shown after the value, for example `ms`. */
+  unit: option.any<string>().by(checkText).optional(),
+};
 
 /** The bounds of a slider, and how its value is written. */
-export interface SliderOptions extends ChoiceOptions {
-  readonly min: number;
-  readonly max: number;
-  /** The step size. Default 1 between whole numbers that are more than 1 apart, else a hundredth of the range. */
-  readonly step?: number;
-  /** The unit shown after the value, for example `ms`. */
-  readonly unit?: string;
-}
-
-const choiceOptions = { label: true, onRelease: true } as const;
-const knownToChoice = optionNames<ChoiceOptions>(choiceOptions);
-const knownToSlider = optionNames<SliderOptions>({ ...choiceOptions, min: true, max: true, step: true, unit: true });
+export interface SliderOptions extends ChoiceOptions, OptionsOf<typeof rangeOptions> {}
 
 /**
  * A number that the reader may change. Returns `value`, or the value that the reader has set in the course's page.
@@ -49,16 +43,12 @@ const knownToSlider = optionNames<SliderOptions>({ ...choiceOptions, min: true, 
  * slider(0.3, { min: 0, max: 1, label: "Lost messages" }); // → 0.3
  */
 export function slider(value: number, options: SliderOptions): number {
-  refuseUnknown("", options, knownToSlider);
-  const { min, max } = options;
-  checkFinite("min", min);
-  checkFinite("max", max);
+  const { min, max } = readOptions({ ...choiceOptions, ...rangeOptions }, options);
   if (min >= max) throw new OptionError("max", max, `above min, which is ${min}`);
   if (typeof value !== "number" || !(value >= min && value <= max))
     throw new OptionError("value", value, `a number from ${min} to ${max}`);
   const { step = defaultStep(value, min, max), unit, ...rest } = options;
   checkPositive("step", step);
-  if (unit !== undefined) checkText("unit", unit);
   const held = heldOf({ control: "slider", initial: value, label: options.label });
   // The bounds may have changed since the reader set the value, so clamp it.
   const now = typeof held === "number" && Number.isFinite(held) ? Math.min(max, Math.max(min, held)) : value;
@@ -82,10 +72,10 @@ export function choice<const Option extends ControlValue>(
   options: readonly Option[],
   more: ChoiceOptions = {},
 ): Option {
-  refuseUnknown("", more, knownToChoice);
+  readOptions(choiceOptions, more);
   checkList("options", options);
-  const allowed = (candidate: unknown): candidate is Option => options.some((option) => option === candidate);
-  const texts = options.map((option) => written(option));
+  const allowed = (candidate: unknown): candidate is Option => options.some((each) => each === candidate);
+  const texts = options.map((each) => written(each));
   if (new Set(texts).size < texts.length) throw new OptionError("options", options, "different values");
   if (!allowed(value)) throw new OptionError("value", value, `one of: ${texts.join(", ")}`);
   const held = heldOf({ control: "choice", initial: value, label: more.label });
@@ -129,8 +119,8 @@ function written(value: ControlValue, unit?: string): string {
   return withUnit(text, unit);
 }
 
-function checkText(option: string, value: unknown): void {
-  if (typeof value !== "string" || value.trim() === "") throw new OptionError(option, value, "a text");
+function checkText(name: string, value: unknown): void {
+  if (typeof value !== "string" || value.trim() === "") throw new OptionError(name, value, "a text");
 }
 
 function defaultStep(value: number, min: number, max: number): number {

@@ -1,5 +1,7 @@
 /** `spaceTime`: a run as a diagram in which time runs down and each node is a line. */
-import { OptionError, optionNames, refuseUnknown, checkWithin } from "../options/errors";
+import { checkWithin } from "../options/errors";
+import { option, readOptions, unchecked } from "../options/table";
+import type { TableFor } from "../options/table";
 import type { Traced } from "../trace/replay";
 import type { Picture } from "./drawing";
 import { picture } from "./drawing";
@@ -23,22 +25,24 @@ export type { SpaceTimeOptions } from "./space/options";
 
 const eventsMost = 300;
 
-const knownOptions = optionNames<SpaceTimeOptions & RunMeaning>({
-  window: true,
-  nodes: true,
-  width: true,
-  heightMax: true,
-  highlight: true,
-  maxEvents: true,
-  part: true,
-  label: true,
-  values: true,
-  hide: true,
-  quiet: true,
-  title: true,
-  figure: true,
-  outcome: true,
-});
+const spaceTimeOptions = {
+  window: unchecked,
+  nodes: unchecked,
+  width: option.any<number>().by(checkWithin, 240, 2000),
+  heightMax: option.any<number>().by(checkWithin, 200, 100_000),
+  highlight: unchecked,
+  maxEvents: option.any<number>().by(checkWithin, 1, 100_000),
+  part: unchecked.where((part) => part === "beginning" || part === "end", "beginning or end").optional(),
+  label: unchecked,
+  values: option
+    .that((values) => typeof values === "boolean" || Array.isArray(values), "true, or a list of fields")
+    .optional(),
+  hide: option.that(Array.isArray, "a list of fields, kinds of messages and timers").optional(),
+  quiet: unchecked,
+  title: unchecked,
+  figure: unchecked,
+  outcome: unchecked,
+} satisfies TableFor<SpaceTimeOptions & RunMeaning>;
 
 /**
  * Draws a run. In the course's page, a click turns the picture into a player.
@@ -135,7 +139,7 @@ function cutTo(story: Story, window: Window, most: number, part: "beginning" | "
 }
 
 function check(run: Traced, options: SpaceTimeOptions): void {
-  refuseUnknown("", options, knownOptions);
+  readOptions(spaceTimeOptions, options);
   const trace = (run as Partial<Traced> | undefined)?.trace;
   if (!trace || !Array.isArray(trace.events)) {
     throw new TypeError("run has no trace; it must be a result of simulate, explore or checkSeeds, with tracing on");
@@ -148,16 +152,5 @@ function check(run: Traced, options: SpaceTimeOptions): void {
   if (Number.isNaN(fromMs) || Number.isNaN(toMs) || (fromMs !== undefined && toMs !== undefined && !(fromMs < toMs))) {
     throw new RangeError(`window is ${fromMs} to ${toMs}; fromMs must be less than toMs`);
   }
-  const { part = "beginning" } = options;
-  if (part !== "beginning" && part !== "end") {
-    throw new RangeError(`part is ${String(part)}; it must be beginning or end`);
-  }
-  const { values = false, hide = [] } = options;
-  if (typeof values !== "boolean" && !Array.isArray(values))
-    throw new OptionError("values", values, "true, or a list of fields");
-  if (!Array.isArray(hide)) throw new OptionError("hide", hide, "a list of fields, kinds of messages and timers");
-  checkWithin("width", options.width, 240, 2000);
-  checkWithin("heightMax", options.heightMax, 200, 100_000);
-  checkWithin("maxEvents", options.maxEvents, 1, 100_000);
   checkWithin("highlight", options.highlight, 0, Math.max(0, trace.events.length - 1));
 }

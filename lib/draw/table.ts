@@ -1,6 +1,7 @@
 /** Tables: rows of named values, with units in the headers and numbers aligned at the right. */
 import { ownField } from "../model/data";
-import { optionNames, refuseUnknown } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import type { Drawing, MimeBundle } from "./drawing";
 import { textual } from "./drawing";
 import { escaped } from "./element";
@@ -31,14 +32,14 @@ export interface TableColumn {
   readonly format?: (value: TableCell, row: TableRow) => string;
 }
 
-/** Which columns a table has, and its caption. */
-export interface TableOptions {
+const tableOptions = {
   /** Which fields to show, in which order: names, or names with how they are shown. Default: all, as they come. */
-  readonly columns?: readonly (string | TableColumn)[];
-  readonly caption?: string;
-}
+  columns: option.any<readonly (string | TableColumn)[]>().optional(),
+  caption: option.any<string>().optional(),
+};
 
-const knownOptions = optionNames<TableOptions>({ columns: true, caption: true });
+/** Which columns a table has, and its caption. */
+export interface TableOptions extends OptionsOf<typeof tableOptions> {}
 
 interface Ready {
   readonly heads: readonly string[];
@@ -55,7 +56,7 @@ interface Ready {
  * table([{ node: "A", role: "leader" }]).toString().includes("leader"); // → true
  */
 export function table(rows: readonly object[], options: TableOptions = {}): Drawing {
-  refuseUnknown("", options, knownOptions);
+  readOptions(tableOptions, options);
   const ready = prepared(rows as readonly TableRow[], options);
   return textual(
     () => ({ ...playable(ready), "text/html": html(ready), "text/markdown": markdown(ready) }),

@@ -1,5 +1,7 @@
 /** `timeline`: the operations of clients as bars from call to return, with what is wrong marked. */
-import { optionNames, refuseUnknown, checkWithin } from "../options/errors";
+import { checkWithin } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import type { Operation } from "../protocol";
 import type { Picture } from "./drawing";
 import { picture } from "./drawing";
@@ -10,41 +12,31 @@ import { effectTimes, operationText, rowsOf } from "./timeline/rows";
 import { timelineText } from "./timeline/text";
 import { count, list } from "./words";
 
-/** Options of `timeline`. `wrong`, `origins`, `why` and `linearization` can come from `checkLinearizable`. */
-export interface TimelineOptions {
+const timelineOptions = {
   /** Indices of operations that do not fit together; they are red, the others fade. */
-  readonly wrong?: readonly number[];
+  wrong: option.any<readonly number[]>().optional(),
   /** Those of `wrong` that are there only to show where a value came from. */
-  readonly origins?: readonly number[];
+  origins: option.any<readonly number[]>().optional(),
   /** The sentence under the timeline. */
-  readonly why?: string;
+  why: option.any<string>().optional(),
   /** An order that explains every result, as indices; drawn as a line through the linearization points. */
-  readonly linearization?: readonly number[];
+  linearization: option.any<readonly number[]>().optional(),
   /** The label on an operation's bar. Default: operation and result. */
-  readonly label?: (operation: Operation) => string;
+  label: option.any<(operation: Operation) => string>().optional(),
   /** The unit of time. Default `ms`. */
-  readonly unit?: "ms" | "steps";
+  unit: option.any<"ms" | "steps">().optional(),
   /** The width in pixels, 320 to 2000. Default 780. */
-  readonly width?: number;
+  width: option.any<number>().by(checkWithin, 320, 2000).optional(),
   /**
    * With more operations than this only those around the wrong ones (or the first) are shown, with a note. Default 60.
    */
-  readonly maxOperations?: number;
+  maxOperations: option.any<number>().by(checkWithin, 1, 2000).optional(),
   /** The title for screen readers. Default: made from the history. */
-  readonly title?: string;
-}
+  title: option.any<string>().optional(),
+};
 
-const knownOptions = optionNames<TimelineOptions>({
-  wrong: true,
-  origins: true,
-  why: true,
-  linearization: true,
-  label: true,
-  unit: true,
-  width: true,
-  maxOperations: true,
-  title: true,
-});
+/** Options of `timeline`. `wrong`, `origins`, `why` and `linearization` can come from `checkLinearizable`. */
+export interface TimelineOptions extends OptionsOf<typeof timelineOptions> {}
 
 /**
  * Draws a history.
@@ -54,7 +46,7 @@ export function timeline(
   history: readonly Operation[] | { readonly history: readonly Operation[] },
   options: TimelineOptions = {},
 ): Picture {
-  refuseUnknown("", options, knownOptions);
+  readOptions(timelineOptions, options);
   const operations = "history" in history ? history.history : history;
   check(operations, options);
   const plan = planOf(operations, options);
@@ -70,8 +62,6 @@ function check(history: readonly Operation[], options: TimelineOptions): void {
     if (outside !== undefined)
       throw new RangeError(`${name} has ${outside}; it may only have indices from 0 to ${history.length - 1}`);
   }
-  checkWithin("width", options.width, 320, 2000);
-  checkWithin("maxOperations", options.maxOperations, 1, 2000);
 }
 
 function planOf(history: readonly Operation[], options: TimelineOptions): TimelinePlan {

@@ -1,19 +1,26 @@
 /** A cell of a table that says whether something holds, and may have the run that shows it. */
-import { OptionError, optionNames, refuseUnknown } from "../options/errors";
+import { OptionError } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import type { Traced } from "../trace/replay";
 import type { SpaceTimeOptions } from "./space/options";
 
-/** A verdict's text, and the run that a click on it plays. */
-export interface VerdictOptions {
+const verdictOptions = {
   /** The text after the ✓ or ✗. */
-  readonly text?: string;
+  text: option.any<string>().optional(),
   /** A run of `simulate`, or a counterexample of `explore`. */
-  readonly run?: Traced | undefined;
+  run: option
+    .that<Traced | undefined>(
+      (run) => Array.isArray(run?.trace?.events),
+      "a run of simulate, or a counterexample of explore",
+    )
+    .optional(),
   /** How the run is drawn: as for `spaceTime`. */
-  readonly drawn?: SpaceTimeOptions;
-}
+  drawn: option.any<SpaceTimeOptions>().optional(),
+};
 
-const known = optionNames<VerdictOptions>({ text: true, run: true, drawn: true });
+/** A verdict's text, and the run that a click on it plays. */
+export interface VerdictOptions extends OptionsOf<typeof verdictOptions> {}
 
 /** A table cell made by `verdict`. */
 export class TableVerdict {
@@ -36,8 +43,6 @@ export class TableVerdict {
  */
 export function verdict(holds: boolean, options: VerdictOptions = {}): TableVerdict {
   if (typeof holds !== "boolean") throw new OptionError("holds", holds, "true or false");
-  refuseUnknown("", options, known);
-  if (options.run !== undefined && !Array.isArray(options.run?.trace?.events))
-    throw new OptionError("run", options.run, "a run of simulate, or a counterexample of explore");
+  readOptions(verdictOptions, options);
   return new TableVerdict(holds, options);
 }

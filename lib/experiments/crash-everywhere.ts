@@ -5,7 +5,9 @@ import { verdict } from "../draw/verdict";
 import { data, list } from "../draw/words";
 import { frozenCopy, sameData } from "../model/data";
 import type { Nodes, StatesOf } from "../model/node-states";
-import { checkOneOf, checkTime, optionNames, refuseUnknown } from "../options/errors";
+import { checkOneOf, checkTime } from "../options/errors";
+import { option, readOptions, unchecked } from "../options/table";
+import type { TableFor } from "../options/table";
 import type { Data, Millis, NodeId } from "../protocol";
 import { crash } from "../sim/faults";
 import type { NetworkOptions } from "../sim/options";
@@ -47,12 +49,12 @@ export interface Crashes<Value extends Data = Data, System = Nodes> extends Draw
   after(call: string): Run<Data, Data, StatesOf<System>>;
 }
 
-const known = optionNames<CrashEverywhereOptions>({
-  expected: true,
-  network: true,
-  restartAfterMs: true,
-  untilMs: true,
-});
+const crashOptions = {
+  expected: unchecked,
+  network: option.any<NetworkOptions>().default({ latencyMs: 5 }),
+  restartAfterMs: option.any<Millis>().by(checkTime).default(10),
+  untilMs: option.any<Millis>().default(3000),
+} satisfies TableFor<CrashEverywhereOptions>;
 
 /** Each point costs a whole run. */
 const pointsMax = 500;
@@ -77,11 +79,9 @@ export function crashEverywhere<System extends Nodes, Value extends Data>(
   measure: StatesMeasure<System, Value>,
   options: CrashEverywhereOptions<Value> = {},
 ): Crashes<Value, System> {
-  refuseUnknown("", options, known);
+  const { network, restartAfterMs, untilMs } = readOptions(crashOptions, options);
   checkOneOf("node", node, Object.keys(system));
   checkMeasure(measure);
-  const { network = { latencyMs: 5 }, restartAfterMs = 10, untilMs = 3000 } = options;
-  checkTime("restartAfterMs", restartAfterMs);
   const setting = { protocol: system as Nodes, network, untilMs };
   const resultOf = ({ states }: Run): Value => frozenCopy(measure(states as never), "the measure");
   const calm: Run = simulate(setting);

@@ -4,7 +4,8 @@ import { textual } from "../draw/drawing";
 import { count, data, list } from "../draw/words";
 import { canonical, frozenCopy } from "../model/data";
 import type { Nodes } from "../model/node-states";
-import { optionNames, refuseUnknown } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import { checkFaultBounds } from "../options/fault-bounds";
 import type { Bound, FaultBounds } from "../options/fault-bounds";
 import { remarkLine } from "../options/remarks";
@@ -17,17 +18,19 @@ import type { Exploration } from "../verify/explore";
 import { checkMeasure, namedValues, withFields } from "./measure";
 import type { StatesMeasure } from "./measure";
 
-/** The options of `endings`. */
-export interface EndingsOptions {
+const endingsOptions = {
   /** As for `explore`. Default `ordered`: each link keeps the order of its messages. */
-  readonly network?: "ordered" | "unordered";
+  network: option.any<"ordered" | "unordered">().default("ordered"),
   /** As for `explore`. Default `synchronous`: a timer fires only when no message is on its way. */
-  readonly time?: "synchronous" | "asynchronous";
+  time: option.any<"synchronous" | "asynchronous">().default("synchronous"),
   /** How many timers may fire in one run. In asynchronous time, retries never end without it. Default: any number. */
-  readonly firings?: number;
+  firings: option.any<number>().default(Infinity),
   /** The maximum number of states to explore. Default 200,000. */
-  readonly states?: number;
-}
+  states: option.any<number>().default(200_000),
+};
+
+/** The options of `endings`. */
+export interface EndingsOptions extends OptionsOf<typeof endingsOptions> {}
 
 /** The result of `endings`, shown as a sentence that lists the final results. */
 export interface Endings<Value extends Data = Data> extends Drawing {
@@ -36,8 +39,6 @@ export interface Endings<Value extends Data = Data> extends Drawing {
   /** A shortest run after which this is the final result: draw it with `spaceTime`. */
   runTo(value: Value): Traced;
 }
-
-const known = optionNames<EndingsOptions>({ network: true, time: true, firings: true, states: true });
 
 /** The checker's limit on `canAlwaysReach` properties in one search. */
 const goalsAtOnce = 30;
@@ -63,10 +64,9 @@ export function endings<System extends Nodes, Value extends Data>(
   measure: StatesMeasure<System, Value>,
   options: EndingsOptions = {},
 ): Endings<Value> {
-  refuseUnknown("", options, known);
+  const { network, time, firings, states } = readOptions(endingsOptions, options);
   checkFaultBounds(faults, Object.keys(system));
   checkMeasure(measure);
-  const { network = "ordered", time = "synchronous", firings = Infinity, states = 200_000 } = options;
   const bounds = boundsFor(system, faults);
   const search = (properties: readonly Property[]): Exploration => {
     const limits = { states };

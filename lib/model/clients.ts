@@ -9,7 +9,9 @@
  * A call is one operation of the history. If no reply comes in time the script is handed null, and the operation
  * stays open: nobody knows whether it took place.
  */
-import { optionNames, refuseUnknown } from "../options/errors";
+import { refuseUnknown } from "../options/errors";
+import { readOptions, unchecked } from "../options/table";
+import type { TableFor } from "../options/table";
 import type { Data, Millis, NodeId } from "../protocol";
 
 /** A seeded random number generator. The same seed and stream name give the same numbers. */
@@ -74,14 +76,14 @@ export interface ScriptContext {
 /** A client's script: a generator that yields calls and pauses. */
 export type Script = (client: ScriptContext) => Generator<ScriptCommand, void, Data>;
 
-const callOptions = optionNames<Omit<Call, "kind">>({
-  to: true,
-  request: true,
-  operation: true,
-  timeoutMs: true,
-  matches: true,
-  result: true,
-});
+const callOptions = {
+  to: unchecked,
+  request: unchecked,
+  operation: unchecked,
+  timeoutMs: unchecked,
+  matches: unchecked,
+  result: unchecked,
+} satisfies TableFor<Omit<Call, "kind">>;
 
 /** Creates a script's context. `now` is the host's clock. */
 export function scriptContext(self: NodeId, random: Random, now: () => Millis = () => 0): ScriptContext {
@@ -92,7 +94,7 @@ export function scriptContext(self: NodeId, random: Random, now: () => Millis = 
       return now();
     },
     call(call) {
-      refuseUnknown("call", call, callOptions);
+      readOptions(callOptions, call, "call");
       return { kind: "call", ...call };
     },
     send: (to, message) => ({ kind: "send", to, message }),

@@ -1,5 +1,7 @@
 /** Bounds on the number of faults in a run, shared by `simulate`, `explore` and `checkSeeds`. */
-import { OptionError, optionNames, refuseUnknown } from "./errors";
+import { OptionError } from "./errors";
+import { option, readOptions, unchecked } from "./table";
+import type { TableFor } from "./table";
 import type { NodeId } from "../protocol";
 
 /** A maximum per run: one number for all nodes together, or one for each named node. */
@@ -19,13 +21,13 @@ export interface FaultBounds {
   readonly duplicates?: number;
 }
 
-const knownOptions = optionNames<FaultBounds>({
-  crashes: true,
-  restarts: true,
-  lostSaves: true,
-  drops: true,
-  duplicates: true,
-});
+const faultKinds = {
+  crashes: unchecked,
+  restarts: unchecked,
+  lostSaves: unchecked,
+  drops: unchecked,
+  duplicates: unchecked,
+} satisfies TableFor<FaultBounds>;
 const ofMessages: readonly string[] = ["drops", "duplicates"];
 
 /** A function, a Map or `true` has no fields, and would silently stand for no faults. An empty list does mean that. */
@@ -38,7 +40,7 @@ export function checkFaultBounds(faults: FaultBounds, nodes: readonly NodeId[]):
     const others = "Only simulate and checkSeeds take an adversary or a list of faults";
     throw new OptionError("faults", faults, `how many faults there may be: { crashes: 1 }. ${others}`);
   }
-  refuseUnknown("faults", faults, knownOptions);
+  readOptions(faultKinds, faults, "faults");
   for (const [fault, bound] of Object.entries(faults) as [string, Bound | undefined][]) {
     if (bound === undefined) continue;
     if (typeof bound === "number") {
@@ -58,7 +60,6 @@ export function checkFaultBounds(faults: FaultBounds, nodes: readonly NodeId[]):
 }
 
 /** @throws OptionError where `value` is not a count, or Infinity */
-export function checkBound(option: string, value: unknown): void {
-  if (value === Infinity || (Number.isInteger(value) && (value as number) >= 0)) return;
-  throw new OptionError(option, value, "a whole number, 0 or more, or Infinity");
+export function checkBound(name: string, value: unknown): void {
+  option.times.read(value as number, name, {});
 }

@@ -1,6 +1,8 @@
 /**
  * Options listed once, as a table: `{ retryMs: option.time.or(200) }`. The table gives the type of what a caller writes
  * (`OptionsOf`), the type of what the code sees (`ConfigOf`), the defaults, the checks and the errors.
+ * A type that a table cannot give, such as a generic one, is written by hand, and its table `satisfies TableFor` it.
+ * Checks that compare several options follow `readOptions` as code.
  * Where tables are joined, say the type (`typeof one & typeof other`): an inferred one loses the options' comments.
  */
 import { checkOneOf, refuseUnknown, OptionError } from "./errors";
@@ -16,14 +18,14 @@ type Earlier = { readonly [name: string]: unknown };
 /** For a default or a check that depends on the option `members`. */
 export type Members = { readonly members: readonly NodeId[] };
 
-/** One option: the caller passes a `Given`, which is parsed into a `Value`. It is required unless it has an `or`. */
+/** One option: the caller passes a `Given`, which is parsed into a `Value`. It is required unless `IsNeeded` is false. */
 export class Option<Given, Value = Given, IsNeeded extends boolean = true> {
   constructor(
     readonly read: (given: Given, name: string, earlier: Earlier) => Value,
     readonly isNeeded = true as IsNeeded,
   ) {}
 
-  /** Adds a default. */
+  /** Adds a default, for undefined and null. */
   or(fallback: Given): Option<Given, Value, false> {
     return this.orFrom(() => fallback);
   }
@@ -31,6 +33,19 @@ export class Option<Given, Value = Given, IsNeeded extends boolean = true> {
   /** Adds a default that depends on earlier options in the table. */
   orFrom<Others>(fallback: (earlier: Others) => Given): Option<Given, Value, false> {
     return new Option((given, name, earlier) => this.read(given ?? fallback(earlier as Others), name, earlier), false);
+  }
+
+  /** Adds a default for undefined only: null is checked like any other value. */
+  default(fallback: Given): Option<Given, Value, false> {
+    return new Option((given = fallback, name, earlier) => this.read(given, name, earlier), false);
+  }
+
+  /** Makes the option optional, without a default: undefined skips the checks. */
+  optional(): Option<Given, Value | undefined, false> {
+    return new Option(
+      (given, name, earlier) => (given === undefined ? undefined : this.read(given, name, earlier)),
+      false,
+    );
   }
 
   /** Makes the option optional, with null as its default. */
@@ -81,10 +96,10 @@ export function refuse(name: string, value: unknown, allowed: string): never {
   throw new RangeError(`${name} is ${Array.isArray(value) ? `[${value.join(", ")}]` : value}; it must be ${allowed}`);
 }
 
-const given = <Value>(): Option<Value> =>
-  new Option((value, name) => (value === undefined ? refuse(name, value, "given") : value));
+const any = <Value>(): Option<Value> => new Option((value) => value);
+const given = <Value>(): Option<Value> => checked(() => true, "given");
 const checked = <Value>(test: (value: Value) => boolean, allowed: string): Option<Value> =>
-  new Option((value, name) => (value !== undefined && test(value) ? value : refuse(name, value, allowed)));
+  any<Value>().where((value) => value !== undefined && test(value), allowed);
 /** Like `checked`, for a value that may have the wrong type: its error shows a text in quotes. */
 const typed = <Value>(test: (value: Value) => boolean, allowed: string): Option<Value> =>
   new Option((value, name) => {
@@ -95,6 +110,13 @@ const isNumber = (value: unknown): boolean => typeof value === "number" && value
 const nodesOf = (earlier: Earlier, name: string): readonly NodeId[] => earlier[name] as readonly NodeId[];
 const isCount = (value: number, least: number): boolean => Number.isInteger(value) && value >= least;
 
+/** An entry that accepts every value, in a table whose type is written by hand. */
+export const unchecked: Option<unknown> = any();
+
+/** A table that accepts these names with every value, for options that other code checks. */
+export const uncheckedOptions = (names: readonly string[]): Table =>
+  Object.fromEntries(names.map((name) => [name, unchecked]));
+
 /** The kinds of options. */
 export const option = {
   /** An option that `read` validates and supplies with a default. Null counts as omitted unless `seesNull` is set. */
@@ -103,8 +125,12 @@ export const option = {
     { seesNull = false } = {},
   ): Option<Given, Value, false> =>
     new Option((value, _name, earlier) => read(seesNull ? value : (value ?? undefined), earlier as Others), false),
-  /** Any value of the type, without validation. */
+  /** Any value of the type. Only a missing one is refused. */
   of: given,
+  /** Refuses nothing, so that a check added with `by` also reports a missing value. */
+  any,
+  /** A value that passes the test, or else an `OptionError`. `allowed` ends its sentence, after "it must be". */
+  that: typed,
   /** A boolean, or an unambiguous equivalent. The string "no" is rejected, because it is truthy. */
   flag: typed<boolean>((value) => [true, false, 1, 0, "true", "yes", "on"].includes(value), "true or false"),
   name: typed<NodeId>((value) => typeof value === "string" && value !== "", "a node's name"),
@@ -147,6 +173,10 @@ export const option = {
 export type Table = {
   readonly [name: string]: { readonly read: (given: never, name: string, earlier: Earlier) => unknown };
 };
+
+/** A table for a type that is written by hand. The compiler checks that no option is missing or extra. */
+export type TableFor<Options> = { readonly [Name in keyof Required<Options>]: Table[string] };
+
 type GivenOf<One> = One extends { read(given: infer Given, ...rest: never): unknown } ? Given : never;
 type Needed = { readonly isNeeded: true };
 
@@ -158,11 +188,16 @@ export type OptionsOf<Options> = {
 /** The options, checked and with their defaults filled in. */
 export type ConfigOf<Options extends Table> = { readonly [Name in keyof Options]: ReturnType<Options[Name]["read"]> };
 
-/** @throws RangeError where an option is unknown, missing or not allowed */
-export function readOptions<Options extends Table>(table: Options, options: object): ConfigOf<Options> {
+/**
+ * Checks the options in the order of the table, and fills in the defaults.
+ * @param path the path of nested options in errors, for example `network`
+ * @throws RangeError where an option is unknown, missing or not allowed
+ */
+export function readOptions<Options extends Table>(table: Options, options: object, path = ""): ConfigOf<Options> {
   const names = Object.keys(table);
-  refuseUnknown("", options, names);
+  refuseUnknown(path, options, names);
   const config: { [name: string]: unknown } = {};
-  for (const name of names) config[name] = table[name]!.read((options as Earlier)[name] as never, name, config);
+  for (const name of names)
+    config[name] = table[name]!.read((options as Earlier)[name] as never, path ? `${path}.${name}` : name, config);
   return config as ConfigOf<Options>;
 }

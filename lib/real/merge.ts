@@ -5,39 +5,40 @@
  * ordering of events in a distributed system", 1978). Among what both rules allow, the earlier by its own process's
  * clock comes first. Where clocks disagree, times are moved forward as far as the order needs, never back.
  */
-import { optionNames, refuseUnknown } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import type { Millis, NodeId } from "../protocol";
 import type { Trace, TraceEvent } from "../trace/trace";
 import type { ProcessTrace } from "./trace-file";
 
-/** Options of `mergeTraces`. */
-export interface MergeOptions {
+const mergeOptions = {
   /**
    * The nodes in the order in which they are drawn; those that are not named come after them. Default: as they come.
    */
-  readonly nodes?: readonly NodeId[];
+  nodes: option.any<readonly NodeId[]>().or([]),
   /** The trace's origin, shown in captions. Default `real processes`. */
-  readonly origin?: string;
+  origin: option.any<string>().or("real processes"),
   /** Whether the run has ended, so that undelivered messages are recorded as lost. Default true. */
-  readonly ended?: boolean;
-}
+  ended: option.any<boolean>().optional(),
+};
 
-const knownOptions = optionNames<MergeOptions>({ nodes: true, origin: true, ended: true });
+/** Options of `mergeTraces`. */
+export interface MergeOptions extends OptionsOf<typeof mergeOptions> {}
 
 type Delivery = Extract<TraceEvent, { kind: "deliver" }>;
 type Sent = Extract<TraceEvent, { kind: "send" }>;
 
 /** Merges the traces of several processes, and renumbers messages and operations from 1. */
 export function mergeTraces(traces: readonly ProcessTrace[], options: MergeOptions = {}): Trace {
-  refuseUnknown("", options, knownOptions);
-  const nodes = [...new Set([...(options.nodes ?? []), ...traces.flatMap((trace) => trace.nodes)])];
+  const { nodes: named, origin, ended } = readOptions(mergeOptions, options);
+  const nodes = [...new Set([...named, ...traces.flatMap((trace) => trace.nodes)])];
   const merge = new Merge(traces);
   const events = merge.run();
   return {
     nodes,
     time: "ms",
-    origin: options.origin ?? "real processes",
-    events: options.ended === false ? events : withLosses(events),
+    origin,
+    events: ended === false ? events : withLosses(events),
   };
 }
 

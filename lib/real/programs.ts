@@ -3,7 +3,9 @@
  * ends, with all of them, when its parent is gone. Results are plain data. Times are real: they differ in every run, so
  * a cell that shows them has the tag `real-time`, which keeps it out of comparisons.
  */
-import { optionNames, refuseUnknown, checkWhole } from "../options/errors";
+import { checkWhole } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import { fork } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -24,19 +26,22 @@ export interface EtcdFigures {
   readonly history: readonly Operation[];
 }
 
-/** Options of `measureEtcd`. */
-export interface MeasureEtcdOptions {
+const etcdOptions = {
   /** Default 1. */
-  readonly seed?: number;
+  seed: option.any<number>().by(checkWhole, 0, 1e9).default(1),
   /** How long the load lasts, 3 to 60. Default 8: two kills. */
-  readonly seconds?: number;
+  seconds: option.any<number>().by(checkWhole, 3, 60).default(8),
   /** How many clients, 1 to 32. Default 6. */
-  readonly clients?: number;
+  clients: option.any<number>().by(checkWhole, 1, 32).default(6),
   /** `serializable`: any server answers reads from its local state, which may be stale. Default `linearizable`. */
-  readonly reads?: "linearizable" | "serializable";
-}
+  reads: option
+    .any<"linearizable" | "serializable">()
+    .where((reads) => reads === "linearizable" || reads === "serializable", '"linearizable" or "serializable"')
+    .default("linearizable"),
+};
 
-const knownOptions = optionNames<MeasureEtcdOptions>({ seed: true, seconds: true, clients: true, reads: true });
+/** Options of `measureEtcd`. */
+export interface MeasureEtcdOptions extends OptionsOf<typeof etcdOptions> {}
 
 /** A request to the child process that runs a measurement. */
 export type ProgramRequest = { readonly program: "cluster" | "etcd"; readonly options: object };
@@ -52,15 +57,7 @@ export type ProgramAnswer =
  * @throws RangeError where an option is not allowed; Error where etcd does not start or does not come back
  */
 export async function measureEtcd(options: MeasureEtcdOptions = {}): Promise<EtcdFigures | null> {
-  refuseUnknown("", options, knownOptions);
-  const { seed = 1, seconds = 8, clients = 6, reads = "linearizable" } = options;
-  checkWhole("seed", seed, 0, 1e9);
-  checkWhole("seconds", seconds, 3, 60);
-  checkWhole("clients", clients, 1, 32);
-  if (!["linearizable", "serializable"].includes(reads)) {
-    throw new RangeError(`reads is ${String(reads)}; it must be "linearizable" or "serializable"`);
-  }
-  return (await askProgram({ program: "etcd", options: { seed, seconds, clients, reads } })) as EtcdFigures | null;
+  return (await askProgram({ program: "etcd", options: readOptions(etcdOptions, options) })) as EtcdFigures | null;
 }
 
 /** The programs are built beside the library: from lib/dist/real, or from lib/real where the sources themselves run. */

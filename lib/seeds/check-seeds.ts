@@ -1,9 +1,9 @@
 /** `checkSeeds`: the same simulation under many seeds, and the smallest run that shows what went wrong. */
-import { refuseUnknown } from "../options/errors";
+import { readOptions } from "../options/table";
 import { simulate } from "../sim";
 import type { Run, SimulateOptions } from "../sim";
 import { fewestFaults } from "./fewest-faults";
-import { namesForSeeds, seedsOf, simulationOf } from "./options";
+import { seedsOf, seedsOptions, simulationOf } from "./options";
 import type { CheckSeedsOptions } from "./options";
 import { ProgressLine } from "./progress-line";
 import { SeedsRemarks } from "./remarks";
@@ -35,7 +35,7 @@ export function checkSeeds<Given>(options: CheckSeedsOptions<Given>): SeedsRepor
 
 /** As `checkSeeds`. @param movesMax how many moves the shrinking of all runs together may play */
 export function checkSeedsWithin(given: CheckSeedsOptions, movesMax: number): SeedsReport {
-  refuseUnknown("", given, namesForSeeds);
+  readOptions(seedsOptions, given);
   const found = trySeeds(given, seedsOf(given.seeds));
   return new SeedsReport({ ...found, ...smallestOf(given, found.failing, movesMax) });
 }

@@ -2,7 +2,9 @@
 import { cardProperties } from "../options/card-properties";
 import { checkProperties } from "../options/common";
 import type { ProtocolOrProtocols, StatesOf } from "../model/node-states";
-import { OptionError, optionNames } from "../options/errors";
+import { OptionError } from "../options/errors";
+import { unchecked } from "../options/table";
+import type { TableFor } from "../options/table";
 import type { AnyProtocol, Data, NodeId, Property } from "../protocol";
 import type { Run, SimulateOptions } from "../sim";
 import { checkOptions } from "../sim/validate";
@@ -36,16 +38,16 @@ export interface CheckSeedsOptions<Given = ProtocolOrProtocols> {
   readonly onProgress?: (progress: SeedsProgress) => void;
 }
 
-export const namesForSeeds = optionNames<CheckSeedsOptions>({
-  seeds: true,
-  run: true,
-  properties: true,
-  check: true,
-  time: true,
-  shrink: true,
-  failuresMax: true,
-  onProgress: true,
-});
+export const seedsOptions = {
+  seeds: unchecked,
+  run: unchecked,
+  properties: unchecked,
+  check: unchecked,
+  time: unchecked,
+  shrink: unchecked,
+  failuresMax: unchecked,
+  onProgress: unchecked,
+} satisfies TableFor<CheckSeedsOptions>;
 
 /** The progress of `checkSeeds`. */
 export interface SeedsProgress {

@@ -1,6 +1,8 @@
 /** `shrinkRun`: from one failing run to a small one, with its explanation. */
 import { checkProperties } from "../options/common";
-import { OptionError, optionNames, refuseUnknown } from "../options/errors";
+import { checkOneOf, OptionError } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import type { Property } from "../protocol";
 import { simulate } from "../sim";
 import type { Run, SimulateOptions } from "../sim";
@@ -26,33 +28,30 @@ import type { StallOptions } from "./stalls/stall";
 import { transcribe } from "./transcript";
 import type { Line, Transcript } from "./transcript";
 
-/** How a run is judged, and how much work its shrinking may take. */
-export interface ShrinkOptions {
+const propertyList = option.any<readonly Property[]>().by((_name, list) => checkProperties(list));
+const shrinkOptions = {
   /**
    * Properties to check after every move. Default: those of the run, or else the safety of the protocol's contract
    * card.
    */
-  readonly properties?: readonly Property[];
+  properties: propertyList.optional(),
   /** Demands progress of a simulation in which no property fails. */
-  readonly stall?: StallOptions;
+  stall: option
+    .any<StallOptions>()
+    .by((_name, stall) => checkStall(stall))
+    .optional(),
   /** Diagnostic properties. They fail no run, but the report marks the first step that violates one. */
-  readonly suspects?: readonly Property[];
+  suspects: propertyList.optional(),
   /** As for `checkSeeds`. */
-  readonly time?: CheckSeedsOptions["time"];
+  time: option.any<CheckSeedsOptions["time"]>().by(checkOneOf, ["asynchronous", "as simulated"]).optional(),
   /** How many moves all tries together may play. Default 300,000; with 0, the run is only explained. */
-  readonly movesMax?: number;
+  movesMax: option.that<number>((moves) => Number.isInteger(moves) && moves >= 0, "a whole number from 0").optional(),
   /** The `schedule` of an earlier failure: it is played in place of the run. */
-  readonly schedule?: KeptSchedule;
-}
+  schedule: option.any<KeptSchedule>().optional(),
+};
 
-const names = optionNames<ShrinkOptions>({
-  properties: true,
-  stall: true,
-  suspects: true,
-  time: true,
-  movesMax: true,
-  schedule: true,
-});
+/** How a run is judged, and how much work its shrinking may take. */
+export interface ShrinkOptions extends OptionsOf<typeof shrinkOptions> {}
 
 /**
  * Makes a failing run small, and explains it. A run fails if a property does, a handler throws, or it stalls.
@@ -61,7 +60,7 @@ const names = optionNames<ShrinkOptions>({
  * @throws OptionError before anything runs
  */
 export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOptions = {}): ShrunkFailure | undefined {
-  checkShrinkOptions(options);
+  readOptions(shrinkOptions, options);
   const { participants, transcript, simulation, run } = sourceOf(original, options);
   const work = new Work(options.movesMax ?? defaultMovesMax);
   const { stall, schedule: kept, suspects = [] } = options;
@@ -85,18 +84,6 @@ export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOpt
     ? shrinkStall(run, setting, work, !mayOmit)
     : kept?.calm && stallAfter(setting, transcript.start, transcript.lines, kept.calm, work);
   return found && stallFailure(found, setting, { suspects, work, from: run && eventCount(run.trace) });
-}
-
-function checkShrinkOptions(options: ShrinkOptions): void {
-  refuseUnknown("", options, names);
-  const { properties = [], suspects = [], stall, time, movesMax = 0 } = options;
-  checkProperties(properties);
-  checkProperties(suspects);
-  if (stall !== undefined) checkStall(stall);
-  if (time !== undefined && time !== "asynchronous" && time !== "as simulated") {
-    throw new OptionError("time", time, '"asynchronous" or "as simulated"');
-  }
-  if (!Number.isInteger(movesMax) || movesMax < 0) throw new OptionError("movesMax", movesMax, "a whole number from 0");
 }
 
 /** The transcript to shrink, and its participants. `run` is set if it comes from a simulation, not a schedule. */

@@ -4,34 +4,43 @@
  */
 import { exp } from "../math";
 import type { Millis, NodeId } from "../protocol";
-import { OptionError, optionNames, refuseUnknown } from "../options/errors";
+import { checkCount } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import { crash, createRandom, partition, pause } from "../sim";
 import type { Fault, LinkOptions, NetworkOptions, Random, SimulateOptions, Window } from "../sim";
 
-/** The options of `swarm`: upper limits on faults. */
-export interface SwarmOptions {
+const probability = option.that<number>((share) => share >= 0 && share <= 1, "a probability from 0 to 1");
+const duration = option.that<Millis>((ms) => ms > 0 && ms < Infinity, "a time above 0 ms");
+const swarmOptions = {
   /** The nodes that may fail, usually the protocol's members. */
-  readonly nodes: readonly NodeId[];
+  nodes: option.that<readonly NodeId[]>((nodes) => nodes.length !== 0, "a list of at least one node"),
   /** The maximum number of crashes. Default 0. */
-  readonly crashes?: number;
+  crashes: option.any<number>().by(checkCount, 0).optional(),
   /** Whether nodes that have crashed boot again after a while. Default true. */
-  readonly restarts?: boolean;
+  restarts: option.any<boolean>().optional(),
   /** The maximum number of partitions, all of which heal. Default 0. */
-  readonly partitions?: number;
+  partitions: option.any<number>().by(checkCount, 0).optional(),
   /** The maximum number of pauses. Default 0. */
-  readonly pauses?: number;
+  pauses: option.any<number>().by(checkCount, 0).optional(),
   /** The highest chance that a message is lost. Default 0.2. */
-  readonly loss?: number;
+  loss: probability.optional(),
   /** The highest chance that a message arrives twice. Default 0. */
-  readonly duplication?: number;
+  duplication: probability.optional(),
   /**
    * The longest mean latency of a link; single messages may take much longer. A range bounds the latency of all links
    * instead, as a synchronous protocol requires. Default 300 ms.
    */
-  readonly latencyMs?: Millis | readonly [min: Millis, max: Millis];
+  latencyMs: option
+    .any<Millis | readonly [min: Millis, max: Millis]>()
+    .by((name, ms) => duration.read(longest(ms), name, {}))
+    .optional(),
   /** The latest time at which a fault begins. Default 1500 ms. */
-  readonly untilMs?: Millis;
-}
+  untilMs: duration.optional(),
+};
+
+/** The options of `swarm`: upper limits on faults. */
+export interface SwarmOptions extends OptionsOf<typeof swarmOptions> {}
 
 /**
  * The faults and the network of a seed: `simulate({ protocol, seed, ...swarm(seed, { nodes: protocol.members, crashes: 1 }) })`.
@@ -43,37 +52,10 @@ export function swarm(
   seed: number | string,
   options: SwarmOptions,
 ): Required<Pick<SimulateOptions, "faults" | "network">> {
-  check(options);
+  readOptions(swarmOptions, options);
   // The name of the stream stays, so that a seed goes on giving the same run.
   const random = createRandom(seed, "weather");
   return { network: networkOf(random, options), faults: faultsOf(random, options) };
-}
-
-const knownOptions = optionNames<SwarmOptions>({
-  nodes: true,
-  crashes: true,
-  restarts: true,
-  partitions: true,
-  pauses: true,
-  loss: true,
-  duplication: true,
-  latencyMs: true,
-  untilMs: true,
-});
-
-function check(options: SwarmOptions): void {
-  refuseUnknown("", options, knownOptions);
-  const { nodes, loss = 0, duplication = 0, latencyMs = 1, untilMs = 1, restarts: _restarts, ...counts } = options;
-  if (nodes.length === 0) throw new OptionError("nodes", [], "a list of at least one node");
-  for (const [name, share] of Object.entries({ loss, duplication })) {
-    if (!(share >= 0 && share <= 1)) throw new OptionError(name, share, "a probability from 0 to 1");
-  }
-  for (const [name, ms] of Object.entries({ latencyMs: longest(latencyMs), untilMs })) {
-    if (!(ms > 0 && ms < Infinity)) throw new OptionError(name, ms, "a time above 0 ms");
-  }
-  for (const [name, count] of Object.entries(counts)) {
-    if (!Number.isInteger(count) || count < 0) throw new OptionError(name, count, "a whole number, 0 or more");
-  }
 }
 
 function longest(latencyMs: NonNullable<SwarmOptions["latencyMs"]>): Millis {

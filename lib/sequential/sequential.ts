@@ -1,6 +1,8 @@
 /** `sequential`: a node that is written as ordinary code, one call after the other, instead of as handlers. */
 import { thawedCopy } from "../model/data";
-import { checkBoolean, checkPositive, OptionError, optionNames, refuseUnknown } from "../options/errors";
+import { checkBoolean, checkPositive, OptionError } from "../options/errors";
+import { option, readOptions, unchecked } from "../options/table";
+import type { TableFor } from "../options/table";
 import { withUserCode } from "../options/user-code";
 import type { Data, Millis, NodeId, NodeView, Protocol } from "../protocol";
 import type { Diagnostics } from "../step/types";
@@ -60,14 +62,16 @@ export type Sequential<State extends InferredFields = {}, Requests = {}> = Proto
 > &
   Callable<SequentialCalls<Requests>>;
 
-const known = optionNames<SequentialOptions<{}, {}>>({
-  name: true,
-  state: true,
-  main: true,
-  requests: true,
-  once: true,
-  retryMs: true,
-});
+const sequentialOptions = {
+  name: unchecked,
+  state: option
+    .that((state) => typeof state === "function", "a function that returns the first state: () => ({ count: 0 })")
+    .optional(),
+  main: unchecked,
+  requests: unchecked,
+  once: unchecked.by(checkBoolean).optional(),
+  retryMs: unchecked.by(checkPositive).optional(),
+} satisfies TableFor<SequentialOptions<{}, {}>>;
 
 /**
  * Makes a protocol of a generator: read `yield*` as `await`. Each call is retried until its reply arrives, and after a
@@ -150,21 +154,17 @@ function view({ running, ...own }: StateFields & { running: Running }): NodeView
 
 function checked(options: Options): Options {
   if (typeof options !== "object" || options === null) throw new OptionError("main", options, generator);
-  refuseUnknown("", options, known);
-  const { main, requests, state, once = false, retryMs = 1000 } = options;
+  readOptions(sequentialOptions, options);
+  const { main, requests } = options;
   if (main !== undefined || requests === undefined) checkGenerator("main", main);
   for (const [kind, handler] of Object.entries(requests ?? {})) checkGenerator(`requests.${kind}`, handler);
-  if (state !== undefined && typeof state !== "function")
-    throw new OptionError("state", state, "a function that returns the first state: () => ({ count: 0 })");
-  checkBoolean("once", once);
-  checkPositive("retryMs", retryMs);
   return options;
 }
 
 const generator = "a generator function: function* () { … }";
 
 /** A plain function is fine if it returns a generator, which shows only when it is called. */
-function checkGenerator(option: string, value: unknown): void {
+function checkGenerator(name: string, value: unknown): void {
   if (typeof value !== "function" || value.constructor.name.startsWith("Async"))
-    throw new OptionError(option, value, generator);
+    throw new OptionError(name, value, generator);
 }

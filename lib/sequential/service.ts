@@ -1,6 +1,8 @@
 /** `service`: a server that handles each request in one atomic step, and saves its state to disk. */
 import { canonical, frozenCopy, sameData, thawedCopy } from "../model/data";
-import { checkBoolean, OptionError, optionNames, refuseUnknown } from "../options/errors";
+import { checkBoolean, OptionError } from "../options/errors";
+import { option, readOptions, unchecked } from "../options/table";
+import type { TableFor } from "../options/table";
 import { withUserCode } from "../options/user-code";
 import type { Data, NodeId, Out, Protocol } from "../protocol";
 import type { Diagnostics } from "../step/types";
@@ -55,13 +57,19 @@ export type Service<State extends InferredFields, Calls> = Protocol<
 
 export const isService = (protocol: object): boolean => "isService" in protocol;
 
-const known = optionNames<ServiceDefinition<{}, {}>>({
-  name: true,
-  state: true,
-  requests: true,
-  once: true,
-  durable: true,
-});
+const serviceOptions = {
+  name: unchecked,
+  state: option.that(
+    (state) => typeof state === "object" && state !== null && !Array.isArray(state) && !("serving" in state),
+    "an object with the service's fields, none of them called serving",
+  ),
+  requests: option.that<object>(
+    (requests) => typeof requests === "object" && requests !== null,
+    "an object with a function for each kind of request",
+  ),
+  once: unchecked.by(checkBoolean).optional(),
+  durable: unchecked.by(checkBoolean).optional(),
+} satisfies TableFor<ServiceDefinition<{}, {}>>;
 
 /**
  * Makes a protocol of a state and a handler for each kind of request.
@@ -179,18 +187,11 @@ function resultOf(kind: string, returned: unknown, state: Whole, host: Diagnosti
 }
 
 function checked<Options extends object>(options: Options): Options {
-  refuseUnknown("", options, known);
-  const { state, requests, once = false, durable = true } = options as ServiceDefinition<unknown, {}>;
-  if (typeof state !== "object" || state === null || Array.isArray(state) || "serving" in state)
-    throw new OptionError("state", state, "an object with the service's fields, none of them called serving");
-  if (typeof requests !== "object" || requests === null)
-    throw new OptionError("requests", requests, "an object with a function for each kind of request");
+  const { requests } = readOptions(serviceOptions, options);
   for (const [kind, handler] of Object.entries(requests)) {
     if (typeof handler !== "function") throw new OptionError(`requests.${kind}`, handler, "a function");
     if (/Async|Generator/.test(handler.constructor.name))
       throw new OptionError(`requests.${kind}`, handler, cannotWait);
   }
-  checkBoolean("once", once);
-  checkBoolean("durable", durable);
   return options;
 }

@@ -1,19 +1,21 @@
 /** One machine, one year: when it fails, and how long each repair takes. */
 import { log } from "../math";
-import { checkPositive, optionNames, refuseUnknown } from "../options/errors";
+import { checkPositive } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import { createRandom } from "./random";
 
-/** The options of `outagesInAYear`. */
-export interface OutagesOptions {
+const outagesOptions = {
   /** How long the machine runs between two failures, on average. */
-  readonly daysBetweenFailures: number;
+  daysBetweenFailures: option.any<number>().by(checkPositive),
   /** How long a repair takes, on average. */
-  readonly repairHours: number;
+  repairHours: option.any<number>().by(checkPositive),
   /** The same seed always gives the same year. Default 1. */
-  readonly seed?: number | string;
-}
+  seed: option.any<number | string>().default(1),
+};
 
-const knownOptions = optionNames<OutagesOptions>({ daysBetweenFailures: true, repairHours: true, seed: true });
+/** The options of `outagesInAYear`. */
+export interface OutagesOptions extends OptionsOf<typeof outagesOptions> {}
 
 /** One failure and its repair. */
 export type Outage = {
@@ -31,10 +33,7 @@ export type Outage = {
  * outagesInAYear({ daysBetweenFailures: 30, repairHours: 7, seed: 1 }).length; // → 12
  */
 export function outagesInAYear(options: OutagesOptions): Outage[] {
-  refuseUnknown("", options, knownOptions);
-  const { daysBetweenFailures, repairHours, seed = 1 } = options;
-  checkPositive("daysBetweenFailures", daysBetweenFailures);
-  checkPositive("repairHours", repairHours);
+  const { daysBetweenFailures, repairHours, seed } = readOptions(outagesOptions, options);
   const random = createRandom(seed, "failures");
   const draw = (average: number): number => -average * log(1 - random.next());
   const outages: Outage[] = [];

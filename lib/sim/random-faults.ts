@@ -2,31 +2,35 @@
 import type { Millis, NodeId } from "../protocol";
 import { clock, crash, partition, pause, slow } from "./faults";
 import type { Fault } from "./faults";
-import { checkCount, checkList, refuseUnknown, checkTime, optionNames } from "../options/errors";
+import { checkCount, checkList, checkTime } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import { createRandom } from "./random";
 import type { Random } from "./random";
 
-/** The options of `randomFaults`. Each kind of fault has a count, 0 by default. */
-export interface RandomFaultsOptions {
+const faultOptions = {
   /** The nodes that may fail. */
-  readonly nodes: readonly NodeId[];
+  nodes: option.any<readonly NodeId[]>().by(checkList),
   /** A run's seed will do: the schedule draws from a stream of its own. */
-  readonly seed: number | string;
+  seed: option.any<number | string>(),
   /** Everything begins before this time, and is over by then. */
-  readonly untilMs: Millis;
-  readonly crashes?: number;
+  untilMs: option.any<Millis>().by(checkTime),
+  crashes: option.any<number>().by(checkCount, 0).default(0),
   /** How many of the crashed nodes start again; the others stay down. Default: all. */
-  readonly restarts?: number;
-  readonly pauses?: number;
+  restarts: option.any<number>().by(checkCount, 0).optional(),
+  pauses: option.any<number>().by(checkCount, 0).default(0),
   /** Nodes that handle everything up to 50 ms late. */
-  readonly slowdowns?: number;
+  slowdowns: option.any<number>().by(checkCount, 0).default(0),
   /** Two-sided partitions into two groups. */
-  readonly partitions?: number;
+  partitions: option.any<number>().by(checkCount, 0).default(0),
   /** Clocks that drift by up to 5% and jump by up to 500 ms. */
-  readonly clocks?: number;
+  clocks: option.any<number>().by(checkCount, 0).default(0),
   /** How many nodes may be down at the same time. Default: fewer than half. */
-  readonly downMax?: number;
-}
+  downMax: option.any<number>().by(checkCount, 0).optional(),
+};
+
+/** The options of `randomFaults`. Each kind of fault has a count, 0 by default. */
+export interface RandomFaultsOptions extends OptionsOf<typeof faultOptions> {}
 
 interface Downtime {
   readonly node: NodeId;
@@ -40,14 +44,8 @@ interface Downtime {
  * @throws OptionError
  */
 export function randomFaults(options: RandomFaultsOptions): readonly Fault[] {
-  const { nodes, seed, untilMs, crashes = 0, pauses = 0, slowdowns = 0, partitions = 0, clocks = 0 } = options;
-  refuseUnknown("", options, knownOptions);
-  checkList("nodes", nodes);
+  const { nodes, seed, untilMs, crashes, pauses, slowdowns, partitions, clocks } = readOptions(faultOptions, options);
   const { restarts = crashes, downMax = Math.ceil(nodes.length / 2) - 1 } = options;
-  checkTime("untilMs", untilMs);
-  for (const [name, count] of Object.entries({ crashes, restarts, pauses, slowdowns, partitions, clocks, downMax })) {
-    checkCount(name, count, 0);
-  }
   // Each kind draws from a stream of its own, so that more of one leaves the others as they were.
   const times = <Of>(count: number, kind: string, make: (random: Random) => Of): readonly Of[] => {
     const random = createRandom(seed, `faults ${kind}`);
@@ -70,19 +68,6 @@ export function randomFaults(options: RandomFaultsOptions): readonly Fault[] {
   ];
   return faults.toSorted((left, right) => startOf(left) - startOf(right));
 }
-
-const knownOptions = optionNames<RandomFaultsOptions>({
-  nodes: true,
-  seed: true,
-  untilMs: true,
-  crashes: true,
-  restarts: true,
-  pauses: true,
-  slowdowns: true,
-  partitions: true,
-  clocks: true,
-  downMax: true,
-});
 
 function startOf(fault: Fault): Millis {
   return "atMs" in fault ? fault.atMs : 0;

@@ -1,21 +1,22 @@
 /** Validates a simulation's network options. */
 import type { NodeId } from "../protocol";
 import { checkLatency } from "./latency";
-import { checkBoolean, checkChance, refuseUnknown, checkPositive, checkTime, OptionError } from "../options/errors";
+import { checkBoolean, checkChance, checkPositive, checkTime, OptionError } from "../options/errors";
+import { readOptions, unchecked, uncheckedOptions } from "../options/table";
+import type { TableFor } from "../options/table";
 import type { LinkOptions, NetworkOptions } from "./options";
 
-const linkOptions: { readonly [Name in keyof Required<LinkOptions>]: (option: string, value: unknown) => void } = {
-  latencyMs: checkLatency,
-  loss: checkChance,
-  duplication: checkChance,
-  corruption: checkChance,
-  reordering: checkChance,
-  reorderingMs: checkTime,
-  ordered: checkBoolean,
-  bandwidthBytesPerMs: (option, value) => {
-    if (value !== Infinity) checkPositive(option, value);
-  },
-};
+const chance = unchecked.by(checkChance).optional();
+const linkOptions = {
+  latencyMs: unchecked.by(checkLatency).optional(),
+  loss: chance,
+  duplication: chance,
+  corruption: chance,
+  reordering: chance,
+  reorderingMs: unchecked.by(checkTime).optional(),
+  ordered: unchecked.by(checkBoolean).optional(),
+  bandwidthBytesPerMs: unchecked.by((name, value) => value === Infinity || checkPositive(name, value)).optional(),
+} satisfies TableFor<LinkOptions>;
 
 export function checkNetwork(network: NetworkOptions, nodes: readonly NodeId[]): void {
   if (typeof network !== "object" || network === null) {
@@ -35,10 +36,7 @@ export function checkNetwork(network: NetworkOptions, nodes: readonly NodeId[]):
 
 /** @param others further option names that are allowed in the same object */
 export function checkLink(link: LinkOptions, path: string, others: readonly string[] = []): void {
-  refuseUnknown(path, link, [...Object.keys(linkOptions), ...others]);
-  for (const [name, value] of Object.entries(link)) {
-    if (value !== undefined) linkOptions[name as keyof LinkOptions](`${path}.${name}`, value);
-  }
+  readOptions({ ...linkOptions, ...uncheckedOptions(others) }, link, path);
   if (link.ordered === true && (link.reordering ?? 0) > 0) {
     throw new OptionError(
       `${path}.reordering`,

@@ -4,16 +4,9 @@ import type { AnyProtocol, NodeId } from "../protocol";
 import { members } from "../protocol";
 import { checkClients, checkProperties } from "../options/common";
 import { checkHandlers, isOneProtocol } from "../options/protocols";
-import {
-  checkBoolean,
-  checkCount,
-  checkList,
-  refuseUnknown,
-  checkOneOf,
-  checkTime,
-  optionNames,
-  OptionError,
-} from "../options/errors";
+import { checkBoolean, checkCount, checkList, checkTime, OptionError } from "../options/errors";
+import { option, readOptions, unchecked } from "../options/table";
+import type { TableFor } from "../options/table";
 import { defaultUntilMs } from "./options";
 import type { CheckedOptions, NetworkOptions, SimulateOptions } from "./options";
 import { checkFaultBounds } from "../options/fault-bounds";
@@ -23,30 +16,40 @@ import type { Fault } from "./faults";
 import { checkFaults } from "./validate-faults";
 import { checkNetwork } from "./validate-network";
 
-const knownOptions = optionNames<SimulateOptions>({
-  protocol: true,
-  nodes: true,
-  seed: true,
-  untilMs: true,
-  until: true,
-  network: true,
-  faults: true,
-  clients: true,
-  properties: true,
-  trace: true,
-  maxEvents: true,
-  onFailure: true,
-});
+const simulateOptions = {
+  protocol: unchecked,
+  nodes: unchecked,
+  seed: option
+    .that<number | string>((seed) => typeof seed === "string" || Number.isFinite(seed), "a finite number or a text")
+    .default(1),
+  untilMs: option.any<number>().by(checkTime).default(defaultUntilMs),
+  until: option.that<SimulateOptions["until"]>((until) => typeof until === "function", "(world) => boolean").optional(),
+  network: unchecked,
+  faults: unchecked,
+  clients: unchecked,
+  properties: unchecked,
+  trace: option.any<boolean>().by(checkBoolean).default(true),
+  maxEvents: option
+    .any<number>()
+    .by((name, count) => count === Infinity || checkCount(name, count, 1))
+    .optional(),
+  onFailure: option.oneOf("throw", "report").default("throw"),
+} satisfies TableFor<SimulateOptions>;
 
 /** The options with their defaults. @throws OptionError naming the first that is wrong */
 export function checkOptions(options: SimulateOptions): CheckedOptions {
-  if (typeof options !== "object" || options === null) {
-    throw new OptionError("options", options, "an object: simulate({ protocol, … })");
-  }
-  if (isProtocol(options)) throw new OptionError("options", "a protocol", "an object: simulate({ protocol, … })");
-  refuseUnknown("", options, knownOptions);
-  const { seed = 1, untilMs = defaultUntilMs, trace = true, faults = [], network = {}, properties = [] } = options;
-  const { onFailure = "throw", clients = {} } = options;
+  const allowed = "an object: simulate({ protocol, … })";
+  if (typeof options !== "object" || options === null) throw new OptionError("options", options, allowed);
+  if (isProtocol(options)) throw new OptionError("options", "a protocol", allowed);
+  const {
+    seed,
+    untilMs,
+    until,
+    trace,
+    maxEvents = trace ? 1_000_000 : Infinity,
+    onFailure,
+  } = readOptions(simulateOptions, options);
+  const { faults = [], network = {}, properties = [], clients = {} } = options;
   const protocols = protocolsOf(options);
   checkClients(clients, Object.keys(protocols));
   const nodes = [
@@ -54,20 +57,12 @@ export function checkOptions(options: SimulateOptions): CheckedOptions {
     ...Object.keys(clients).filter((client) => !Object.hasOwn(protocols, client)),
   ];
   checkNames(nodes);
-  checkSeed(seed);
-  checkTime("untilMs", untilMs);
-  if (options.until !== undefined) checkFunction("until", options.until, "(world) => boolean");
   checkNetwork(network, nodes);
   const names = { nodes: Object.keys(protocols), clients: Object.keys(clients) };
   const adversary = typeof faults === "function" ? faults : undefined;
   const schedule = scheduleOf(faults, { ...names, seed, untilMs });
   checkFaults(schedule, names.nodes, names.clients);
   checkProperties(properties);
-  checkBoolean("trace", trace);
-  if (options.maxEvents !== undefined && options.maxEvents !== Infinity) checkCount("maxEvents", options.maxEvents, 1);
-  checkOneOf("onFailure", onFailure, ["throw", "report"]);
-  const maxEvents = options.maxEvents ?? (trace ? 1_000_000 : Infinity);
-  const { until } = options;
   return {
     nodes,
     protocols,
@@ -157,13 +152,4 @@ function checkNames(nodes: readonly NodeId[]): void {
       );
     }
   }
-}
-
-function checkSeed(seed: unknown): void {
-  if (typeof seed === "string" || (typeof seed === "number" && Number.isFinite(seed))) return;
-  throw new OptionError("seed", seed, "a finite number or a text");
-}
-
-function checkFunction(option: string, value: unknown, allowed: string): void {
-  if (typeof value !== "function") throw new OptionError(option, value, allowed);
 }

@@ -9,36 +9,30 @@
  * base 5 ms, cap 2000 ms, each way over the network |N(10, 2)| ms, the first retry counted as attempt 1.
  */
 import { standardNormal } from "../math";
-import { optionNames, refuseUnknown, checkCount } from "../options/errors";
+import { checkCount } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import { backoffMs } from "./flow";
 import type { Backoff } from "./flow";
 
-/** The options of `simulateContention`. */
-export interface ContentionOptions {
+const contentionOptions = {
   /** How many clients begin at time 0. */
-  readonly clients: number;
-  readonly backoff: Backoff;
+  clients: option.any<number>().by(checkCount, 1),
+  backoff: option.any<Backoff>(),
   /** A source of random numbers in [0, 1). */
-  readonly random: () => number;
+  random: option.any<() => number>(),
   /** The base delay of the backoff. Default 5. */
-  readonly baseMs?: number;
+  baseMs: option.any<number>().default(5),
   /** The maximum delay of the backoff. Default 2000. */
-  readonly capMs?: number;
+  capMs: option.any<number>().default(2000),
   /** Mean and standard deviation of the one-way latency, in ms. Default [10, 2]. */
-  readonly networkMs?: readonly [mean: number, standardDeviation: number];
+  networkMs: option.any<readonly [mean: number, standardDeviation: number]>().default([10, 2]),
   /** How long the server is busy with one call, one after the other. Default 0: no limit. */
-  readonly serverMs?: number;
-}
+  serverMs: option.any<number>().default(0),
+};
 
-const knownOptions = optionNames<ContentionOptions>({
-  clients: true,
-  backoff: true,
-  random: true,
-  baseMs: true,
-  capMs: true,
-  networkMs: true,
-  serverMs: true,
-});
+/** The options of `simulateContention`. */
+export interface ContentionOptions extends OptionsOf<typeof contentionOptions> {}
 
 /** The result of `simulateContention`. */
 export type ContentionResult = {
@@ -61,9 +55,7 @@ type Call = {
  * simulateContention({ clients: 1, backoff: "none", random: () => 0.5 }).writeAttempts; // → 1
  */
 export function simulateContention(options: ContentionOptions): ContentionResult {
-  refuseUnknown("", options, knownOptions);
-  const { clients, backoff, random, baseMs = 5, capMs = 2000, networkMs = [10, 2], serverMs = 0 } = options;
-  checkCount("clients", clients, 1);
+  const { clients, backoff, random, baseMs, capMs, networkMs, serverMs } = readOptions(contentionOptions, options);
   const wayMs = (): number => Math.abs(networkMs[0] + networkMs[1] * standardNormal(random(), random()));
   const waits = Array.from({ length: clients }, () => ({ attempt: 0, previousMs: baseMs }));
   const calls = createCalls();

@@ -13,7 +13,9 @@
  * "Streaming Systems", 2018, chapter 2, whose figures the tests reproduce. Simplified: windows of one length without
  * overlap, sums only, one key.
  */
-import { checkPositive, optionNames, refuseUnknown, OptionError } from "../options/errors";
+import { checkPositive, OptionError } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 
 /** A value of a stream. All times are numbers in one unit of your choice, such as seconds. */
 export interface TimedValue {
@@ -40,27 +42,21 @@ export interface WindowPane {
   readonly sum: number;
 }
 
-/** How values are collected, and when sums are emitted. */
-export interface WindowSumsOptions {
+const windowOptions = {
   /** How long a window is, in event time. */
-  readonly length: number;
+  length: option.any<number>().by(checkPositive),
   /** The watermark's steps, in order. It never goes back. */
-  readonly watermark: readonly Watermark[];
+  watermark: option.any<readonly Watermark[]>(),
   /** An early pane comes this long after the first value that no pane contains yet. Default: no early panes. */
-  readonly earlyAfter?: number;
+  earlyAfter: option.that<number>((after) => after > 0, "a number above 0").optional(),
   /** Whether late values give late panes (`emit`) or are ignored (`drop`). Default `drop`. */
-  readonly late?: "emit" | "drop";
+  late: option.any<"emit" | "drop">().optional(),
   /** Whether a pane has the sum of all values so far (`accumulate`) or of the new ones (`discard`). Default `accumulate`. */
-  readonly panes?: "accumulate" | "discard";
-}
+  panes: option.any<"accumulate" | "discard">().optional(),
+};
 
-const knownOptions = optionNames<WindowSumsOptions>({
-  length: true,
-  watermark: true,
-  earlyAfter: true,
-  late: true,
-  panes: true,
-});
+/** How values are collected, and when sums are emitted. */
+export interface WindowSumsOptions extends OptionsOf<typeof windowOptions> {}
 
 /**
  * The panes of all windows, window by window. Throws a RangeError for a wrong option.
@@ -69,10 +65,7 @@ const knownOptions = optionNames<WindowSumsOptions>({
  * windowSums(values, { length: 10, watermark: [{ happened: 10, arrived: 12 }] })[0]!.sum; // → 9
  */
 export function windowSums(values: readonly TimedValue[], options: WindowSumsOptions): readonly WindowPane[] {
-  refuseUnknown("", options, knownOptions);
-  const { length, earlyAfter = Infinity } = options;
-  checkPositive("length", length);
-  if (!(earlyAfter > 0)) throw new OptionError("earlyAfter", earlyAfter, "a number above 0");
+  const { length } = readOptions(windowOptions, options);
   const windowOf = ({ happened }: TimedValue): number => Math.floor(happened / length) * length;
   const windows = [...new Set(values.map(windowOf))].toSorted((left, right) => left - right);
   return windows.flatMap((window) => {

@@ -6,7 +6,9 @@
  * "Release it!", 2007, chapter 5 (circuit breaker); Turner, "New directions in communications", IEEE
  * Communications 24(10), 1986 (leaky and token buckets).
  */
-import { optionNames, refuseUnknown, checkPositive, checkCount, OptionError } from "../options/errors";
+import { checkCount, checkPositive, OptionError } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 
 /** A rate limiter. Tokens are added at a fixed rate, up to the capacity; a request takes some or is refused. */
 export type TokenBucket = {
@@ -101,17 +103,17 @@ export function takeFromQueue<Item>(queue: BoundedQueue<Item>): {
  */
 export type Backoff = "none" | "exponential" | "full jitter" | "equal jitter" | "decorrelated";
 
-/** The parameters shared by all kinds of backoff. */
-export interface BackoffOptions {
+const backoffOptions = {
   /** The first wait is about this, in ms: above 0. */
-  readonly baseMs: number;
+  baseMs: option.any<number>().by(checkPositive),
   /** The maximum wait in ms; at least `baseMs`. */
-  readonly capMs: number;
+  capMs: option.any<number>(),
   /** A source of random numbers in [0, 1). */
-  readonly random: () => number;
-}
+  random: option.any<() => number>(),
+};
 
-const knownOptions = optionNames<BackoffOptions>({ baseMs: true, capMs: true, random: true });
+/** The parameters shared by all kinds of backoff. */
+export interface BackoffOptions extends OptionsOf<typeof backoffOptions> {}
 
 /**
  * How long to wait before the next try, in ms. Throws a RangeError for an attempt that is no whole number from 1, a
@@ -124,10 +126,8 @@ const knownOptions = optionNames<BackoffOptions>({ baseMs: true, capMs: true, ra
  * [1, 2, 3].map((attempt) => backoffMs("full jitter", attempt, 0, options)); // → [5, 10, 20]
  */
 export function backoffMs(kind: Backoff, attempt: number, previousMs: number, options: BackoffOptions): number {
-  refuseUnknown("", options, knownOptions);
-  const { baseMs, capMs, random } = options;
+  const { baseMs, capMs, random } = readOptions(backoffOptions, options);
   checkCount("attempt", attempt, 1);
-  checkPositive("baseMs", baseMs);
   if (!(capMs >= baseMs)) throw new RangeError(`capMs is ${capMs}; it must not be less than baseMs, ${baseMs}`);
   const exponential = Math.min(capMs, baseMs * powerOfTwo(attempt));
   switch (kind) {

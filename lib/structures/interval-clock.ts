@@ -7,20 +7,22 @@
  *
  * Source: Corbett et al., "Spanner: Google's globally-distributed database", OSDI 2012, section 3 (TrueTime).
  */
-import { optionNames, refuseUnknown, OptionError } from "../options/errors";
+import { OptionError } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 
 /** An interval that contains the true time, in milliseconds. */
 export type TimeInterval = { readonly earliestMs: number; readonly latestMs: number };
 
-/** The accuracy of an interval clock. */
-export interface IntervalClockOptions {
+const clockOptions = {
   /** Uncertainty just after asking a time master, in ms. Spanner: 1. */
-  readonly atSyncMs: number;
+  atSyncMs: option.any<number>(),
   /** How fast the local clock may drift, in microseconds per second. Spanner assumes 200. */
-  readonly driftMicrosPerSecond: number;
-}
+  driftMicrosPerSecond: option.any<number>(),
+};
 
-const knownOptions = optionNames<IntervalClockOptions>({ atSyncMs: true, driftMicrosPerSecond: true });
+/** The accuracy of an interval clock. */
+export interface IntervalClockOptions extends OptionsOf<typeof clockOptions> {}
 
 /**
  * The half-width of the interval, `sinceSyncMs` after the last synchronisation, in ms: it grows until the clock asks
@@ -29,7 +31,7 @@ const knownOptions = optionNames<IntervalClockOptions>({ atSyncMs: true, driftMi
  * uncertaintyMs(30_000, { atSyncMs: 1, driftMicrosPerSecond: 200 }); // → 7
  */
 export function uncertaintyMs(sinceSyncMs: number, options: IntervalClockOptions): number {
-  refuseUnknown("", options, knownOptions);
+  readOptions(clockOptions, options);
   for (const [name, value] of Object.entries({ sinceSyncMs, ...options })) {
     if (!(value >= 0)) throw new OptionError(name, value, "0 or more");
   }

@@ -10,7 +10,9 @@
  * partial quorums", PVLDB 5(8), 2012, section 5 and the fits of table 3.
  */
 import { exp, log } from "../math";
-import { optionNames, refuseUnknown, checkWhole } from "../options/errors";
+import { checkWhole } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 /**
  * A one-way latency: a Pareto distribution with `paretoChance`, an exponential one otherwise: the shape of the paper's
  * fits.
@@ -26,33 +28,25 @@ export interface PbsLeg {
   readonly rate: number;
 }
 
-/** The options of `simulatePbs`. */
-export interface PbsOptions {
+const pbsOptions = {
   /** The number of replicas, N. Default 3. */
-  readonly replicas?: number;
+  replicas: option.any<number>().default(3),
   /** Answers that a write waits for, 1 to `replicas`. */
-  readonly writeQuorum: number;
+  writeQuorum: option.any<number>(),
   /** Answers that a read waits for, 1 to `replicas`. */
-  readonly readQuorum: number;
+  readQuorum: option.any<number>(),
   /** The latency of a write on its way to a replica. */
-  readonly write: PbsLeg;
+  write: option.any<PbsLeg>(),
   /** The latency of acknowledgements, read requests and read responses. */
-  readonly other: PbsLeg;
+  other: option.any<PbsLeg>(),
   /** Default 100,000. */
-  readonly trials?: number;
+  trials: option.any<number>().by(checkWhole, 1, Infinity).default(100_000),
   /** A source of random numbers in [0, 1), for example `createRandom(1).next`. */
-  readonly random: () => number;
-}
+  random: option.any<() => number>(),
+};
 
-const knownOptions = optionNames<PbsOptions>({
-  replicas: true,
-  writeQuorum: true,
-  readQuorum: true,
-  write: true,
-  other: true,
-  trials: true,
-  random: true,
-});
+/** The options of `simulatePbs`. */
+export interface PbsOptions extends OptionsOf<typeof pbsOptions> {}
 
 /** The result of `simulatePbs`. */
 export interface PbsResult {
@@ -81,9 +75,7 @@ export const pbsFits: {
  * @throws RangeError where a quorum is not from 1 to `replicas`, or `trials` is not a whole number from 1
  */
 export function simulatePbs(options: PbsOptions): PbsResult {
-  refuseUnknown("", options, knownOptions);
-  const { replicas = 3, trials = 100_000, random } = options;
-  checkWhole("trials", trials, 1, Infinity);
+  const { replicas, trials, random } = readOptions(pbsOptions, options);
   checkWhole("writeQuorum", options.writeQuorum, 1, replicas);
   checkWhole("readQuorum", options.readQuorum, 1, replicas);
   const draw = (leg: PbsLeg): number => drawLeg(leg, random);

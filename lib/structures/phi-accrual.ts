@@ -9,7 +9,8 @@
  * detector replaces the normal distribution's tail by a logistic approximation; both are here, named as such.
  */
 import { exp, log, log1p } from "../math";
-import { refuseUnknown, checkCount, OptionError } from "../options/errors";
+import { checkCount } from "../options/errors";
+import { option, readOptions } from "../options/table";
 
 /** The last intervals between heartbeats, oldest first, and when the last heartbeat came (null before the first). */
 export type PhiDetector = {
@@ -19,6 +20,13 @@ export type PhiDetector = {
   readonly window: number;
   /** The standard deviation is taken to be at least this: a perfectly regular past would make any delay a surprise. */
   readonly minStdDevMs: number;
+};
+
+const duration = option.that<number>((ms) => ms > 0, "a time above 0");
+const detectorOptions = {
+  window: option.any<number>().by(checkCount, 1).default(1000),
+  minStdDevMs: duration.default(50),
+  firstIntervalMs: duration.optional(),
 };
 
 /**
@@ -34,13 +42,7 @@ export type PhiDetector = {
 export function createPhiDetector(
   options: { readonly window?: number; readonly minStdDevMs?: number; readonly firstIntervalMs?: number } = {},
 ): PhiDetector {
-  refuseUnknown("", options, ["window", "minStdDevMs", "firstIntervalMs"]);
-  const { window = 1000, minStdDevMs = 50, firstIntervalMs } = options;
-  checkCount("window", window, 1);
-  if (!(minStdDevMs > 0)) throw new OptionError("minStdDevMs", minStdDevMs, "a time above 0");
-  if (firstIntervalMs !== undefined && !(firstIntervalMs > 0)) {
-    throw new OptionError("firstIntervalMs", firstIntervalMs, "a time above 0");
-  }
+  const { window, minStdDevMs, firstIntervalMs } = readOptions(detectorOptions, options);
   const guess = firstIntervalMs === undefined ? [] : [firstIntervalMs * 0.75, firstIntervalMs * 1.25];
   return { intervalsMs: guess, lastHeartbeatMs: null, window, minStdDevMs };
 }

@@ -7,7 +7,9 @@
  * Cidon et al., "Copysets: reducing the frequency of data loss in cloud storage", USENIX ATC 2013, section 3.
  */
 import { expm1, log1p } from "../math";
-import { optionNames, refuseUnknown, checkCount, OptionError } from "../options/errors";
+import { checkCount, OptionError, refuseUnknown } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import { hash32, hash53 } from "./hash";
 
 /**
@@ -75,17 +77,17 @@ export function jumpHash(key: number | bigint, buckets: number): number {
 /** A set of nodes that together hold all copies of some chunk: when all fail at once, it is lost. */
 export type Copyset = readonly string[];
 
-/** The options of `copysets`. */
-export interface CopysetOptions {
+const copysetOptions = {
   /** Copies of each chunk (R). */
-  readonly replicas: number;
+  replicas: option.any<number>(),
   /** How many other nodes share chunks with a node (S). More is faster recovery and more ways to lose something. */
-  readonly scatterWidth: number;
+  scatterWidth: option.any<number>().by(checkCount, 1),
   /** A source of random numbers in [0, 1). */
-  readonly random: () => number;
-}
+  random: option.any<() => number>(),
+};
 
-const namesOfCopysets = optionNames<CopysetOptions>({ replicas: true, scatterWidth: true, random: true });
+/** The options of `copysets`. */
+export interface CopysetOptions extends OptionsOf<typeof copysetOptions> {}
 
 /**
  * Copyset replication: random permutations of the nodes, each cut into groups of R; nodes that are left over at the end
@@ -95,14 +97,12 @@ const namesOfCopysets = optionNames<CopysetOptions>({ replicas: true, scatterWid
  * groups.length; // → 2
  */
 export function copysets(nodes: readonly string[], options: CopysetOptions): readonly Copyset[] {
-  refuseUnknown("", options, namesOfCopysets);
-  const { replicas, scatterWidth, random } = options;
+  const { replicas, scatterWidth, random } = readOptions(copysetOptions, options);
   if (!(Number.isInteger(replicas) && replicas >= 2 && replicas <= nodes.length)) {
     throw new RangeError(
       `replicas is ${replicas}; it must be a whole number from 2 to the number of nodes, ${nodes.length}`,
     );
   }
-  checkCount("scatterWidth", scatterWidth, 1);
   const permutations = Math.ceil(scatterWidth / (replicas - 1));
   const groups: Copyset[] = [];
   for (let round = 0; round < permutations; round++) {

@@ -6,7 +6,9 @@
  * CACM 56(2), 2013; Mitzenmacher, "The power of two choices in randomized load balancing", IEEE TPDS 12(10), 2001.
  */
 import { expm1, log1p } from "../math";
-import { optionNames, refuseUnknown, checkCount, OptionError } from "../options/errors";
+import { checkCount, OptionError } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
 import type { LoadBalancer } from "./load-balancers";
 
 /**
@@ -54,29 +56,22 @@ export function chanceOfAny(chanceEach: number, calls: number): number {
   return calls === 0 ? 0 : -expm1(calls * log1p(-chanceEach)) + 0;
 }
 
-/** The options of `simulateBalancing`. */
-export interface BalancingOptions {
+const balancingOptions = {
   /** How many servers, each with its own queue. */
-  readonly servers: number;
+  servers: option.any<number>().by(checkCount, 1),
   /** Arrivals for each server in a service time: from 0 up to, not including, 1. */
-  readonly load: number;
-  readonly balancer: LoadBalancer;
+  load: option.any<number>().to(requireLoad),
+  balancer: option.any<LoadBalancer>(),
   /** A source of random numbers in [0, 1). */
-  readonly random: () => number;
+  random: option.any<() => number>(),
   /** How many requests are counted. */
-  readonly requests: number;
+  requests: option.any<number>().by(checkCount, 1),
   /** How many requests pass before counting begins: the queues start empty. Default: as many as are counted. */
-  readonly warmUp?: number;
-}
+  warmUp: option.any<number>().by(checkCount, 0).optional(),
+};
 
-const knownOptions = optionNames<BalancingOptions>({
-  servers: true,
-  load: true,
-  balancer: true,
-  random: true,
-  requests: true,
-  warmUp: true,
-});
+/** The options of `simulateBalancing`. */
+export interface BalancingOptions extends OptionsOf<typeof balancingOptions> {}
 
 /**
  * The mean time in the system, in service times, of requests that a balancer spreads over servers. Arrivals and
@@ -88,16 +83,7 @@ const knownOptions = optionNames<BalancingOptions>({
  * simulateBalancing({ servers: 1, load: 0, balancer: roundRobin(), random: () => 0.5, requests: 10 }); // → 1
  */
 export function simulateBalancing(options: BalancingOptions): number {
-  refuseUnknown("", options, knownOptions);
-  const { servers, load, balancer, random, requests, warmUp = requests } = options;
-  requireLoad(load);
-  for (const [name, value, least] of [
-    ["servers", servers, 1],
-    ["requests", requests, 1],
-    ["warmUp", warmUp, 0],
-  ] as const) {
-    checkCount(name, value, least);
-  }
+  const { servers, load, balancer, random, requests, warmUp = requests } = readOptions(balancingOptions, options);
   if (load === 0) return 1;
   const queues = Array.from({ length: servers }, () => 0);
   const arrivalChance = load / (1 + load);

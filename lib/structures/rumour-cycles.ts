@@ -11,20 +11,22 @@
  * tables 1 and 2. As there, a call's usefulness is judged by what the called node knew when the cycle began, and a
  * useful call sets the counter back.
  */
-import { optionNames, refuseUnknown, checkCount, OptionError } from "../options/errors";
-/** The options of `spreadRumour`: the number of nodes, and when a node stops spreading. */
-export interface RumourOptions {
+import { checkCount } from "../options/errors";
+import { option, readOptions } from "../options/table";
+import type { OptionsOf } from "../options/table";
+const rumourOptions = {
   /** How many nodes, 2 or more. Default 1000. */
-  readonly nodes?: number;
+  nodes: option.any<number>().by(checkCount, 2).default(1000),
   /** A node stops after `k` counted calls, or with probability 1/k after each. At least 1. */
-  readonly k: number;
+  k: option.that<number>((k) => k >= 1, "1 or more"),
   /** Whether only calls to nodes that knew the rumour count ("feedback"), or all ("blind"). Default "feedback". */
-  readonly judging?: "feedback" | "blind";
+  judging: option.any<"feedback" | "blind">().default("feedback"),
   /** Whether `k` calls are counted, or each of them stops it with probability 1/k. Default "counter". */
-  readonly stopping?: "counter" | "coin";
-}
+  stopping: option.any<"counter" | "coin">().default("counter"),
+};
 
-const allOptions = optionNames<RumourOptions>({ nodes: true, k: true, judging: true, stopping: true });
+/** The options of `spreadRumour`: the number of nodes, and when a node stops spreading. */
+export interface RumourOptions extends OptionsOf<typeof rumourOptions> {}
 
 /** The result once all nodes have stopped spreading. */
 export interface RumourOutcome {
@@ -42,10 +44,7 @@ export interface RumourOutcome {
  * @throws RangeError where an option is not allowed
  */
 export function spreadRumour(options: RumourOptions, random: () => number): RumourOutcome {
-  refuseUnknown("", options, allOptions);
-  const { nodes = 1000, k, judging = "feedback", stopping = "counter" } = options;
-  checkCount("nodes", nodes, 2);
-  if (!(k >= 1)) throw new OptionError("k", k, "1 or more");
+  const { nodes, k, judging, stopping } = readOptions(rumourOptions, options);
   const knew = new Uint8Array(nodes);
   const counts = new Float64Array(nodes);
   knew[0] = 1;

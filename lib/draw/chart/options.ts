@@ -1,82 +1,68 @@
 /** The options of charts, and their validation. */
 import { ownField } from "../../model/data";
-import { optionNames, refuseUnknown, checkWithin } from "../../options/errors";
+import { checkWithin } from "../../options/errors";
+import { option, readOptions } from "../../options/table";
+import type { OptionsOf } from "../../options/table";
 import { list } from "../words";
 import { titleOf } from "../table";
 
-/** A column of the rows, and how its axis looks. */
-export interface AxisOptions {
+const axisOptions = {
   /** The field of the rows. */
-  readonly field: string;
+  field: option.any<string>(),
   /** Default: the field's name in words. */
-  readonly title?: string;
+  title: option.any<string>().optional(),
   /** The unit, shown in brackets after the title. */
-  readonly unit?: string;
+  unit: option.any<string>().optional(),
   /** Default `linear`; a logarithmic axis shows only values above 0. */
-  readonly scale?: "linear" | "log";
+  scale: option
+    .any<"linear" | "log">()
+    .where((scale) => scale === "linear" || scale === "log", "linear or log")
+    .default("linear"),
   /** The axis range. Default: fitted to the values. Values outside are not drawn. */
-  readonly domain?: readonly [least: number, most: number];
+  domain: option.any<readonly [least: number, most: number]>().optional(),
   /** Whether values are shares of 1, to be written in per cent. Default false. */
-  readonly percent?: boolean;
-}
+  percent: option.any<boolean>().or(false),
+};
 
-const axisOptions = optionNames<AxisOptions>({
-  field: true,
-  title: true,
-  unit: true,
-  scale: true,
-  domain: true,
-  percent: true,
-});
+/** A column of the rows, and how its axis looks. */
+export interface AxisOptions extends OptionsOf<typeof axisOptions> {}
 
 /** A published value: a row with the same fields as the chart's own, and a `label`. */
 export type PublishedRow = { readonly [field: string]: unknown };
 
-/** A chart's options: which fields of the rows it draws, and how. */
-export interface ChartOptions {
+const chartOptions = {
   /** The field along x, or the field with how its axis looks. */
-  readonly x: string | AxisOptions;
+  x: option.any<string | AxisOptions>(),
   /** The field along y. Default `value`. Histograms and distributions have none: they count. */
-  readonly y?: string | AxisOptions;
+  y: option.any<string | AxisOptions>().optional(),
   /** The field that groups rows into series, each with its own colour and name. */
-  readonly series?: string;
+  series: option.any<string>().optional(),
   /**
    * Values to show beside the measured ones: rows with the fields of x, y and series, and `label` (default
    * `published`).
    */
-  readonly published?: readonly PublishedRow[];
+  published: option.any<readonly PublishedRow[]>().optional(),
   /**
    * The error bars or band around each value. `true`: a 95% interval of the mean or median of the rows with the same x;
    * `quartiles` or `range` of them; or the two fields that hold the limits. Default: nothing.
    */
-  readonly limits?: boolean | "interval" | "quartiles" | "range" | readonly [low: string, high: string];
+  limits: option.any<boolean | "interval" | "quartiles" | "range" | readonly [low: string, high: string]>().optional(),
   /** How rows with the same x (and series) become one value. Default `mean`. `chart.points` does not aggregate. */
-  readonly of?: "mean" | "median";
+  of: option.any<"mean" | "median">().optional(),
   /** The text under the chart. The seeds and the number of runs are appended. */
-  readonly caption?: string;
+  caption: option.any<string>().optional(),
   /** The heading above the chart. Default: none. */
-  readonly title?: string;
+  title: option.any<string>().optional(),
   /** The plot's width in pixels, 160 to 1600. Default 560. */
-  readonly width?: number;
+  width: option.any<number>().by(checkWithin, 160, 1600).optional(),
   /** The plot's height in pixels, 80 to 1200. Default 280. */
-  readonly height?: number;
+  height: option.any<number>().by(checkWithin, 80, 1200).optional(),
   /** About how many bins a histogram has, 1 to 500. Default 30. */
-  readonly bins?: number;
-}
+  bins: option.any<number>().by(checkWithin, 1, 500).optional(),
+};
 
-const chartOptions = optionNames<ChartOptions>({
-  x: true,
-  y: true,
-  series: true,
-  published: true,
-  limits: true,
-  of: true,
-  caption: true,
-  title: true,
-  width: true,
-  height: true,
-  bins: true,
-});
+/** A chart's options: which fields of the rows it draws, and how. */
+export interface ChartOptions extends OptionsOf<typeof chartOptions> {}
 
 /** One row of a chart's data. */
 export type ChartRow = { readonly [field: string]: unknown };
@@ -93,13 +79,9 @@ export interface AxisChoice {
 /** Validates an axis's options, including that the rows have its field, and fills in the defaults. */
 export function axisChoice(name: string, given: string | AxisOptions, rows: readonly ChartRow[]): AxisChoice {
   const options = typeof given === "string" ? { field: given } : given;
-  refuseUnknown(name, options, axisOptions);
+  const { domain, scale, percent } = readOptions(axisOptions, options, name);
   needField(name, options.field, rows);
   const title = options.title ?? titleOf(options.field, options.unit === undefined);
-  const { domain, scale = "linear" } = options;
-  if (scale !== "linear" && scale !== "log") {
-    throw new RangeError(`${name}.scale is ${String(scale)}; it must be linear or log`);
-  }
   const least = scale === "log" ? 0 : -Infinity;
   if (domain && !(domain[0] > least && domain[0] < domain[1] && domain[1] < Infinity)) {
     throw new RangeError(
@@ -111,7 +93,7 @@ export function axisChoice(name: string, given: string | AxisOptions, rows: read
     title: options.unit === undefined ? title : `${title} (${options.unit})`,
     scale,
     domain,
-    percent: options.percent ?? false,
+    percent,
   };
 }
 
@@ -134,11 +116,7 @@ export function checkRows(rows: unknown): asserts rows is readonly ChartRow[] {
 }
 
 export function checkSizes(options: ChartOptions): void {
-  refuseUnknown("", options, chartOptions);
-  const { width, height, bins } = options;
-  checkWithin("width", width, 160, 1600);
-  checkWithin("height", height, 80, 1200);
-  checkWithin("bins", bins, 1, 500);
+  readOptions(chartOptions, options);
 }
 
 /** The number in a row; true and false are 1 and 0, and null is no value. */

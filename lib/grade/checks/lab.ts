@@ -5,80 +5,64 @@ import { judgeStage, replayFailure, stageSeeds } from "../../labs/judge/stage";
 import type { StagePlan } from "../../labs/judge/stage";
 import type { LabSystems, LabTrial } from "../../labs/scene";
 import type { Data } from "../../model/data";
-import { checkCount, OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import { checkCount, OptionError } from "../../options/errors";
+import { option, readOptions } from "../../options/table";
+import type { OptionsOf } from "../../options/table";
 import { staged } from "../exercise";
 import type { Check, Exercise, Outcome } from "../exercise";
 import type { Answer } from "../realm/answer";
 import { systemFrom } from "../realm/system";
 
-/** One stage of a lab. */
-export interface LabStage {
-  readonly title: string;
+const stageOptions = {
+  title: option.any<string>(),
   /** What a system that passes it does. It names the stage's check. */
-  readonly claim: string;
-  readonly points: number;
+  claim: option.any<string>(),
+  points: option.any<number>(),
   /** Shown one by one when the learner asks. */
-  readonly hints: readonly string[];
+  hints: option.any<readonly string[]>(),
   /** Shown with a failure, unless `ruleHints` has a hint for the broken rule. */
-  readonly hint?: string;
-  readonly ruleHints?: { readonly [rule: string]: string };
+  hint: option.any<string>().optional(),
+  ruleHints: option.any<{ readonly [rule: string]: string }>().optional(),
   /** The stage's trials, smallest first. Add new ones at the end, because a seed names its trial by its index. */
-  readonly trials: readonly LabTrial[];
+  trials: option.any<readonly LabTrial[]>().by(checkLength, 100),
   /** Other checks, such as an example. They come first. */
-  readonly checks?: readonly Check[];
+  checks: option.any<readonly Check[]>().optional(),
   /** How seeds are numbered. Default: 7403 is the seventh run of stage 4's trial 3. */
-  readonly seeds?: StagePlan["seeds"];
-  readonly search?: StagePlan["search"];
-}
+  seeds: option.any<StagePlan["seeds"]>().optional(),
+  search: option.any<StagePlan["search"]>().optional(),
+};
+
+/** One stage of a lab. */
+export interface LabStage extends OptionsOf<typeof stageOptions> {}
+
+const labOptions = {
+  /** One to nine stages. */
+  stages: option.any<readonly LabStage[]>().by(checkLength, 9),
+  /** What the solution does that a right answer need not do. Shown after a pass. */
+  difference: option.any<string>(),
+  /** The values that the answer may import from `distlab`, such as `sequential`. Default: none. */
+  imports: option.any<readonly string[]>().optional(),
+  /** Whether the answer also exports `view(state)`, which rules read with `system.viewOf`. Default false. */
+  hasView: option.any<boolean>().default(false),
+  /** Changes the servers before they are judged, for example to give them a drawing. */
+  prepare: option.any<(systems: LabSystems) => LabSystems>().optional(),
+};
 
 /** Options of `lab`. The answer exports `server(config)`, which returns the protocol of its servers. */
-export interface LabOptions {
-  /** One to nine stages. */
-  readonly stages: readonly LabStage[];
-  /** What the solution does that a right answer need not do. Shown after a pass. */
-  readonly difference: string;
-  /** The values that the answer may import from `distlab`, such as `sequential`. Default: none. */
-  readonly imports?: readonly string[];
-  /** Whether the answer also exports `view(state)`, which rules read with `system.viewOf`. Default false. */
-  readonly hasView?: boolean;
-  /** Changes the servers before they are judged, for example to give them a drawing. */
-  readonly prepare?: (systems: LabSystems) => LabSystems;
-}
-
-const labNames = optionNames<LabOptions>({
-  stages: true,
-  difference: true,
-  imports: true,
-  hasView: true,
-  prepare: true,
-});
-const stageNames = optionNames<LabStage>({
-  title: true,
-  claim: true,
-  points: true,
-  hints: true,
-  hint: true,
-  ruleHints: true,
-  trials: true,
-  checks: true,
-  seeds: true,
-  search: true,
-});
+export interface LabOptions extends OptionsOf<typeof labOptions> {}
 
 /**
  * Defines a lab. See docs/writing-exercises.md.
  * @throws OptionError or RangeError that names what is not allowed
  */
 export function lab(options: LabOptions): Exercise {
-  refuseUnknown("", options, labNames);
-  const { stages, difference, imports, hasView = false } = options;
-  checkLength("stages", stages, 9);
+  const { stages, difference, imports, hasView } = readOptions(labOptions, options);
   return staged({
     exports: hasView ? ["server", "view"] : ["server"],
     ...(imports && { imports }),
     difference,
     stages: stages.map((stage, place) => {
-      checkStage(stage, `stages[${place}].`);
+      checkStage(stage, `stages[${place}]`);
       const { title, hints, checks = [] } = stage;
       return { title, hints, checks: [...checks, checkOf(stage, place + 1, options)] };
     }),
@@ -92,10 +76,9 @@ function checkLength(name: string, list: readonly unknown[], most: number): void
 }
 
 function checkStage(stage: LabStage, path: string): void {
-  refuseUnknown(path, stage, stageNames);
-  checkLength(`${path}trials`, stage.trials, 100);
+  readOptions(stageOptions, stage, path);
   for (const [place, { runs, scene }] of stage.trials.entries()) {
-    const trial = `${path}trials[${place}]`;
+    const trial = `${path}.trials[${place}]`;
     checkCount(`${trial}.runs[0]`, runs?.[0], place === 0 ? 1 : 0);
     checkCount(`${trial}.runs[1]`, runs[1], Math.max(1, runs[0]));
     if (typeof scene !== "function") throw new OptionError(`${trial}.scene`, scene, "a function that returns a scene");

@@ -1,9 +1,11 @@
 /** `judgeChallenge`: the judges of chapter 25, for any servers that speak a challenge's messages. */
-import { checkOneOf, OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import { checkOneOf, OptionError } from "../../options/errors";
+import { option, readOptions } from "../../options/table";
+import type { OptionsOf } from "../../options/table";
 import type { AnyProtocol } from "../../protocol";
 import { verdictLines, withOwnFields } from "../judge/report";
 import type { LabRun, LabVerdict } from "../judge/report";
-import { checkStageOptions, judgeStage } from "../judge/stage";
+import { judgeStage, stageOptions } from "../judge/stage";
 import type { LabEvidence } from "../evidence";
 import type { LabSystems } from "../scene";
 import { broadcast } from "./broadcast";
@@ -23,22 +25,24 @@ export const challenges: { readonly [Name in ChallengeName]: Challenge } = {
   log,
 };
 
-/** Options of `judgeChallenge`. */
-export interface ChallengeOptions {
+const challengeOptions = {
   /** Only this stage, from 1 to 4. Default: one after the other, up to the first that fails. */
-  readonly stage?: number;
+  stage: option.any<number>().optional(),
   /** Another name for `stage`. */
-  readonly level?: number;
+  level: option.any<number>().optional(),
   /** Whether all runs are made, and not only the first few. Default true. */
-  readonly thorough?: boolean;
+  thorough: stageOptions.thorough,
   /** Skips this many runs of each kind. Values that are 100 or more apart share no run. Default 0. */
-  readonly seedFrom?: number;
+  seedFrom: stageOptions.seedFrom,
   /** Runs only this seed, from an earlier report. The report then has a `run` even if it passes. */
-  readonly seed?: number;
+  seed: stageOptions.seed,
   /** Whether a failing run is shrunk and shown. Default true. */
-  readonly shrink?: boolean;
-  readonly onProgress?: (done: number, total: number) => void;
-}
+  shrink: stageOptions.shrink,
+  onProgress: stageOptions.onProgress,
+};
+
+/** Options of `judgeChallenge`. */
+export interface ChallengeOptions extends OptionsOf<typeof challengeOptions> {}
 
 /** A run of a challenge that `spaceTime` and `player` draw. */
 export interface ChallengeRun extends LabRun {
@@ -83,16 +87,6 @@ export class ChallengeReport {
   }
 }
 
-const known = optionNames<ChallengeOptions>({
-  stage: true,
-  level: true,
-  thorough: true,
-  seedFrom: true,
-  seed: true,
-  shrink: true,
-  onProgress: true,
-});
-
 /**
  * Judges servers by the specification in chapter 25, from their answers alone and with a fixed number of runs. The same
  * servers always get the same report.
@@ -112,12 +106,10 @@ export function judgeChallenge(
 ): ChallengeReport {
   checkOneOf("name", name, Object.keys(challenges));
   if (typeof server !== "function") throw new OptionError("server", server, "a function that returns a protocol");
-  refuseUnknown("", options, known);
-  const { stage, level = stage } = options;
+  const { stage, level = stage } = readOptions(challengeOptions, options);
   const numbers = challenges[name].levels.map((_, place) => place + 1);
   if (level !== undefined && !numbers.includes(level))
     throw new OptionError(level === stage ? "stage" : "level", level, `from 1 to ${numbers.length}`);
-  checkStageOptions(options);
   const servers: Servers = (config) => {
     const protocol = server(config) as AnyProtocol;
     return { protocol, withStates: protocol };

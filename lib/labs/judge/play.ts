@@ -1,5 +1,7 @@
 /** Simulates one run of a lab, and checks its rules. */
-import { checkList, optionNames, refuseUnknown } from "../../options/errors";
+import { checkList } from "../../options/errors";
+import { readOptions, unchecked } from "../../options/table";
+import type { TableFor } from "../../options/table";
 import { always } from "../../protocol";
 import type { AnyProtocol, NodeId, World } from "../../protocol";
 import { createRandom, simulate } from "../../sim";
@@ -45,27 +47,27 @@ export interface Played extends Staged {
 export const errorRule = "no handler fails";
 export const deadlineOf = ({ deadlineMs = 5000 }: LabScene): number => deadlineMs;
 
-const sceneNames = optionNames<LabScene>({
-  config: true,
-  services: true,
-  clients: true,
-  network: true,
-  faults: true,
-  calmAtMs: true,
-  deadlineMs: true,
-  minMs: true,
-  safety: true,
-  costlySafety: true,
-  liveness: true,
-  wholeRun: true,
-  scores: true,
-  limits: true,
-  needsAllFaults: true,
-  isAsynchronous: true,
-  story: true,
-  script: true,
-  goalOf: true,
-});
+const sceneFields = {
+  config: unchecked,
+  services: unchecked,
+  clients: unchecked,
+  network: unchecked,
+  faults: unchecked,
+  calmAtMs: unchecked,
+  deadlineMs: unchecked,
+  minMs: unchecked,
+  safety: unchecked,
+  costlySafety: unchecked,
+  liveness: unchecked,
+  wholeRun: unchecked,
+  scores: unchecked,
+  limits: unchecked,
+  needsAllFaults: unchecked,
+  isAsynchronous: unchecked,
+  story: unchecked,
+  script: unchecked,
+  goalOf: unchecked,
+} satisfies TableFor<LabScene>;
 
 /** @throws OptionError where the scene has an unknown field, which may be a rule that would go unchecked */
 export function stage({ systems, trial, seed, omitted }: Setup): Staged {
@@ -73,7 +75,7 @@ export function stage({ systems, trial, seed, omitted }: Setup): Staged {
   const gone = new Set(omitted);
   const shrinkable = <Item>(all: readonly Item[]): readonly Item[] => all.filter(() => !gone.has(items++));
   const scene = trial.scene({ seed, random: createRandom(seed, "cast"), shrinkable });
-  refuseUnknown("scene.", scene, sceneNames);
+  readOptions(sceneFields, scene, "scene");
   checkList("scene.config.servers", scene.config?.servers);
   return { systems, trial, seed, omitted, scene, items, system: systems(scene.config) };
 }

@@ -1,5 +1,7 @@
 /** The judge of every lab: it plays a stage's seeds up to the first failure, shrinks that run, and reports it. */
 import { checkBoolean, checkCount, OptionError } from "../../options/errors";
+import { option } from "../../options/table";
+import type { OptionsOf } from "../../options/table";
 import { simulate } from "../../sim";
 import type { Run } from "../../sim";
 import { counted } from "../../verify/explore/limits";
@@ -10,29 +12,21 @@ import { briefFailure, shownFailure, shownPass } from "./report";
 import type { LabVerdict, StoredFailure } from "./report";
 import { repeated, replaySchedule, similarFailures, withFewerFaults, withFewerSteps, withLessWork } from "./shrink";
 
-/** How a stage is judged. */
-export interface StageOptions {
+export const stageOptions = {
   /** Whether to try about fifteen times as many runs. Default false. */
-  readonly thorough?: boolean;
+  thorough: option.any<boolean>().by(checkBoolean).optional(),
   /** Skips this many runs of each kind. Values that are 1,000 or more apart share no run. Default 0. */
-  readonly seedFrom?: number;
+  seedFrom: option.any<number>().by(checkCount, 0).optional(),
   /** Whether a failing run is shrunk and shown. Default true. */
-  readonly shrink?: boolean;
+  shrink: option.any<boolean>().by(checkBoolean).optional(),
   /** Runs only this seed, from an earlier report. */
-  readonly seed?: number;
+  seed: option.any<number>().by(checkCount, 0).optional(),
   /** Called after every run. */
-  readonly onProgress?: (done: number, total: number) => void;
-}
+  onProgress: option.any<(done: number, total: number) => void>().optional(),
+};
 
-export const stageOptions = { thorough: true, seedFrom: true, shrink: true, seed: true, onProgress: true } as const;
-
-/** @throws OptionError */
-export function checkStageOptions({ thorough = false, shrink = true, seedFrom = 0, seed = 0 }: StageOptions): void {
-  checkBoolean("thorough", thorough);
-  checkBoolean("shrink", shrink);
-  checkCount("seedFrom", seedFrom, 0);
-  checkCount("seed", seed, 0);
-}
+/** How a stage is judged. */
+export interface StageOptions extends OptionsOf<typeof stageOptions> {}
 
 /** The runs of a stage. */
 export interface StagePlan {

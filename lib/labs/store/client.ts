@@ -1,36 +1,33 @@
 /** The store's client: one command at a time, retried at one server after the other until it is answered. */
-import { checkBoolean, checkList, OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import { checkBoolean, checkList } from "../../options/errors";
+import { option, readOptions } from "../../options/table";
+import type { OptionsOf } from "../../options/table";
 import type { NodeId, Out, Protocol } from "../../protocol";
 import type { StoreCommand, StoreOperation, StoreReply, StoreRequest } from "./types";
 
-/** Options of `storeClient`. */
-export interface StoreClientOptions {
-  readonly servers: readonly NodeId[];
+const clientOptions = {
+  servers: option.any<readonly NodeId[]>().by(checkList),
   /**
    * The operations in order, or a function that gives those to choose from for the command `seq`. The client stops
    * when there is none left.
    */
-  readonly operations: readonly StoreOperation[] | ((seq: number, self: NodeId) => readonly StoreOperation[]);
+  operations: option.that<readonly StoreOperation[] | ((seq: number, self: NodeId) => readonly StoreOperation[])>(
+    (operations) => typeof operations === "function" || Array.isArray(operations),
+    "a list of operations, or a function that returns one",
+  ),
   /** How long the client waits before each command. Default [0, 100] ms. */
-  readonly thinkMs?: readonly [min: number, max: number];
+  thinkMs: option
+    .that<readonly [min: number, max: number]>(
+      (ms) => Array.isArray(ms) && ms[0] >= 0 && ms[0] <= ms[1],
+      "[min, max] with 0 <= min <= max",
+    )
+    .optional(),
   /** Whether it sometimes begins with another server than the one that answered last. Default false. */
-  readonly wanders?: boolean;
-}
+  wanders: option.any<boolean>().by(checkBoolean).optional(),
+};
 
-const names = optionNames<StoreClientOptions>({ servers: true, operations: true, thinkMs: true, wanders: true });
-
-function checkOptions(options: StoreClientOptions): void {
-  refuseUnknown("", options, names);
-  const { servers, operations, thinkMs = [0, 0], wanders = false } = options;
-  checkList("servers", servers);
-  if (typeof operations !== "function" && !Array.isArray(operations)) {
-    throw new OptionError("operations", operations, "a list of operations, or a function that returns one");
-  }
-  if (!(Array.isArray(thinkMs) && thinkMs[0] >= 0 && thinkMs[0] <= thinkMs[1])) {
-    throw new OptionError("thinkMs", thinkMs, "[min, max] with 0 <= min <= max");
-  }
-  checkBoolean("wanders", wanders);
-}
+/** Options of `storeClient`. */
+export interface StoreClientOptions extends OptionsOf<typeof clientOptions> {}
 
 type State = {
   self: NodeId;
@@ -53,7 +50,7 @@ type Timer = "next" | "retry" | "redirected";
  * ann.name; // → "client"
  */
 export function storeClient(options: StoreClientOptions): Protocol<State, Message, Timer> {
-  checkOptions(options);
+  readOptions(clientOptions, options);
   const { servers, operations, thinkMs = [0, 100], wanders = false } = options;
   const choicesFor = (seq: number, self: NodeId): readonly StoreOperation[] =>
     typeof operations === "function" ? operations(seq, self) : operations.slice(seq - 1, seq);

@@ -1,16 +1,9 @@
 /** The store as a lab, and the verdict on one of its stages. */
-import { OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import { OptionError } from "../../options/errors";
+import { readOptions } from "../../options/table";
 import type { KeptSchedule } from "../../seeds";
 import type { LabVerdict, StoredFailure } from "../judge/report";
-import {
-  checkStageOptions,
-  judgeStage,
-  plannedSeeds,
-  replayFailure,
-  stageOptions,
-  stageSeeds,
-  trialOf,
-} from "../judge/stage";
+import { judgeStage, plannedSeeds, replayFailure, stageOptions, stageSeeds, trialOf } from "../judge/stage";
 import type { StageOptions, StagePlan } from "../judge/stage";
 import type { LabSystems } from "../scene";
 import { stages } from "./stages";
@@ -73,8 +66,7 @@ export const seedsOf = (stage: number, options: StageOptions): readonly number[]
  */
 export function judgeStoreStage(systems: StoreSystems, stage: number, options: StageOptions = {}): StageReport {
   checkStage(stage);
-  refuseUnknown("", options, optionNames<StageOptions>(stageOptions));
-  checkStageOptions(options);
+  readOptions(stageOptions, options);
   const other = options.seed === undefined ? 0 : stageOfSeed(options.seed);
   if (other !== 0 && other !== stage) {
     const sentence = `skipped, because seed ${options.seed} is a run of stage ${other}`;

@@ -1,5 +1,7 @@
 /** `judgeStore`: the judge of chapter 24, for any replicated store with a leader and a log. */
-import { OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import { OptionError } from "../../options/errors";
+import { readOptions, unchecked } from "../../options/table";
+import type { TableFor } from "../../options/table";
 import { verdictLines } from "../judge/report";
 import { stageOptions } from "../judge/stage";
 import { checkStage, judgeStoreStage, stageOfSeed } from "./judge-stage";
@@ -14,7 +16,8 @@ export interface JudgeStoreOptions extends StageOptions {
   readonly stage?: number;
 }
 
-const names = optionNames<JudgeStoreOptions>({ ...stageOptions, stage: true });
+/** `judgeStore` checks the seed and the stage against each other. */
+const judgeOptions = { ...stageOptions, seed: unchecked, stage: unchecked } satisfies TableFor<JudgeStoreOptions>;
 
 /** The verdicts, up to the first stage that fails. `console.log` prints them as text. */
 export class StoreReport {
@@ -56,7 +59,7 @@ function linesOf(report: StageReport): readonly string[] {
  * judgeStore(store, { stage: 1 }).failure?.rule; // → "the store makes progress within the deadline"
  */
 export function judgeStore(store: Store, options: JudgeStoreOptions = {}): StoreReport {
-  refuseUnknown("", options, names);
+  readOptions(judgeOptions, options);
   const { stage: last = allStages.length, ...others } = options;
   for (const name of ["server", "view"] as const) {
     if (typeof store?.[name] !== "function") throw new OptionError(`store.${name}`, store?.[name], "a function");

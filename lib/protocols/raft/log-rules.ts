@@ -4,7 +4,9 @@
  * `raftWith` replaces whole handlers, with their terms, timers, saves and replies. Here all that stays the library's,
  * and a rule makes only the decision. Each rule becomes a handler for `raftWith`.
  */
-import { OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import { OptionError } from "../../options/errors";
+import { readOptions, unchecked } from "../../options/table";
+import type { TableFor } from "../../options/table";
 import type { NodeId } from "../../protocol";
 import { entriesFrom, entryAt, lastIndex, truncateAfter } from "../../structures/log";
 import { countOf } from "../../structures/record";
@@ -29,7 +31,11 @@ export interface RaftLogRules {
   isCommitted(entry: Entry, replicas: number, leader: { members: readonly NodeId[]; currentTerm: number }): boolean;
 }
 
-const known = optionNames<RaftLogRules>({ storeEntries: true, isUpToDate: true, isCommitted: true });
+const replaceableRules = {
+  storeEntries: unchecked,
+  isUpToDate: unchecked,
+  isCommitted: unchecked,
+} satisfies TableFor<RaftLogRules>;
 
 /**
  * Raft with some of the decisions about its log replaced. It takes no snapshots.
@@ -39,7 +45,7 @@ const known = optionNames<RaftLogRules>({ storeEntries: true, isUpToDate: true, 
  * simulate({ protocol: never({ members: 3, firstLeader: "A" }), untilMs: 100 }).states.A?.commitIndex; // → 0
  */
 export const raftLogWith: With<RaftLogRules, Omit<RaftOptions, "snapshotAfter">, Raft> = (rules) => {
-  refuseUnknown("", rules, known);
+  readOptions(replaceableRules, rules);
   const { storeEntries, isUpToDate, isCommitted } = rules;
   const make = raftWith({
     ...(storeEntries && storingBy(storeEntries)),

@@ -13,7 +13,8 @@
  * Simplified: one call at a time, and answers are remembered for ever (a real server forgets those that the client
  * has acknowledged).
  */
-import { checkOneOf, optionNames, refuseUnknown } from "../../options/errors";
+import { option, readOptions, unchecked } from "../../options/table";
+import type { TableFor } from "../../options/table";
 import { always, canAlwaysReach } from "../../protocol";
 import type { Data, Millis, NodeId, Out, Property, Protocol, World } from "../../protocol";
 
@@ -71,14 +72,14 @@ export interface RemoteCallOptions<
   readonly server?: Server;
 }
 
-const knownOptions = optionNames<RemoteCallOptions>({
-  calls: true,
-  attempts: true,
-  timeoutMs: true,
-  remember: true,
-  client: true,
-  server: true,
-});
+const remoteCallOptions = {
+  calls: unchecked,
+  attempts: option.count(1).default(10),
+  timeoutMs: unchecked,
+  remember: option.oneOf("nowhere", "in memory", "on disk").or("nowhere"),
+  client: option.any<NodeId>().default("client"),
+  server: option.any<NodeId>().default("server"),
+} satisfies TableFor<RemoteCallOptions>;
 
 type ClientOut = Out<RemoteCallMessage, "retry", ClientSaved>;
 export type RemoteCallClient = Protocol<ClientState, RemoteCallMessage, "retry", ClientSaved>;
@@ -106,12 +107,7 @@ export function remoteCall<Body extends Data, Client extends NodeId = "client", 
 export function remoteCall(options: RemoteCallOptions): {
   readonly [node: NodeId]: RemoteCallClient | RemoteCallServer;
 } {
-  refuseUnknown("", options, knownOptions);
-  checkOneOf("remember", options.remember ?? "nowhere", ["nowhere", "in memory", "on disk"]);
-  const { client = "client", server = "server", attempts = 10 } = options;
-  if (!Number.isInteger(attempts) || attempts < 1) {
-    throw new RangeError(`attempts is ${attempts}; it must be a whole number, 1 or more`);
-  }
+  const { client, server, attempts } = readOptions(remoteCallOptions, options);
   return { [client]: remoteCallClient({ ...options, server, attempts }), [server]: remoteCallServer(options) };
 }
 

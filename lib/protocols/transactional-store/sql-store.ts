@@ -6,7 +6,9 @@
  * not crash, on a network that loses nothing.
  */
 import { ownField, sameData } from "../../model/data";
-import { checkCount, checkOneOf, checkTime, OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import { checkCount, checkOneOf, checkTime, OptionError, refuseUnknown } from "../../options/errors";
+import { option, readOptions } from "../../options/table";
+import type { OptionsOf } from "../../options/table";
 import { always } from "../../protocol";
 import type { Millis, NodeId, Out, Property, Protocol, World } from "../../protocol";
 import { committedRows, isolationLevels, versionedRows } from "../../structures/row-versions";
@@ -36,27 +38,21 @@ type SqlClient = Protocol<SqlClientState, SqlMessage, "begin">;
 type SqlDatabase = Protocol<SqlDatabaseState, SqlMessage>;
 type Rows = { readonly [row: string]: number };
 
-/** The tables, the transactions, and what these may see of each other. */
-export interface SqlStoreOptions {
+const sqlStoreOptions = {
   /** The isolation level of all transactions. */
-  readonly isolation: IsolationLevel;
+  isolation: option.any<IsolationLevel>().by(checkOneOf, isolationLevels),
   /** `create table` and `insert` statements. */
-  readonly tables: string;
+  tables: option.any<string>(),
   /** Each client's transaction, from `begin;` to `commit;`. */
-  readonly transactions: { readonly [client: NodeId]: string };
+  transactions: option.any<{ readonly [client: NodeId]: string }>(),
   /** When clients begin. Default 0 ms. */
-  readonly beginMs?: { readonly [client: NodeId]: Millis };
+  beginMs: option.any<{ readonly [client: NodeId]: Millis }>().default({}),
   /** How often a transaction may run, if it ends in a serialization failure or a deadlock. Default 1. */
-  readonly attempts?: number;
-}
+  attempts: option.any<number>().by(checkCount, 1).default(1),
+};
 
-const known = optionNames<SqlStoreOptions>({
-  isolation: true,
-  tables: true,
-  transactions: true,
-  beginMs: true,
-  attempts: true,
-});
+/** The tables, the transactions, and what these may see of each other. */
+export interface SqlStoreOptions extends OptionsOf<typeof sqlStoreOptions> {}
 
 /**
  * The database `DB`, whose state has the committed `tables`, and one node for each client.
@@ -90,10 +86,7 @@ export function sqlStoreWith(rules: { readonly mayWrite: MayWrite }): typeof sql
 }
 
 function storeOf(options: SqlStoreOptions, mayWrite?: MayWrite): { readonly DB: SqlDatabase } {
-  refuseUnknown("", options, known);
-  const { isolation, transactions, beginMs = {}, attempts = 1 } = options;
-  checkOneOf("isolation", isolation, isolationLevels);
-  checkCount("attempts", attempts, 1);
+  const { isolation, transactions, beginMs, attempts } = readOptions(sqlStoreOptions, options);
   refuseUnknown("beginMs", beginMs, Object.keys(transactions));
   const { tables, inserts } = parseTables(sqlText("tables", options.tables));
   const programs = new Map<NodeId, readonly Line[]>();
@@ -146,8 +139,8 @@ function storeOf(options: SqlStoreOptions, mayWrite?: MayWrite): { readonly DB: 
   };
 }
 
-function sqlText(option: string, text: unknown): string {
-  if (typeof text !== "string") throw new OptionError(option, text, "a string of SQL");
+function sqlText(name: string, text: unknown): string {
+  if (typeof text !== "string") throw new OptionError(name, text, "a string of SQL");
   return text;
 }
 

@@ -10,15 +10,9 @@
  * not crash, on a network that loses nothing.
  */
 import { ownField, sameData } from "../../model/data";
-import {
-  checkCount,
-  checkFinite,
-  checkOneOf,
-  checkTime,
-  OptionError,
-  optionNames,
-  refuseUnknown,
-} from "../../options/errors";
+import { checkCount, checkFinite, checkOneOf, checkTime, OptionError, refuseUnknown } from "../../options/errors";
+import { option, readOptions, unchecked } from "../../options/table";
+import type { TableFor } from "../../options/table";
 import { always } from "../../protocol";
 import type { Millis, NodeId, Out, Property, Protocol, World } from "../../protocol";
 import { committedRows, execute, isolationLevels, versionedRows } from "../../structures/row-versions";
@@ -63,13 +57,13 @@ export interface TransactionalStoreOptions<Client extends NodeId = NodeId> {
   readonly attempts?: number;
 }
 
-const knownOptions = optionNames<TransactionalStoreOptions>({
-  isolation: true,
-  rows: true,
-  transactions: true,
-  beginMs: true,
-  attempts: true,
-});
+const storeOptions = {
+  isolation: option.any<IsolationLevel>().by(checkOneOf, isolationLevels),
+  rows: unchecked,
+  transactions: unchecked,
+  beginMs: unchecked,
+  attempts: option.any<number>().by(checkCount, 1).default(1),
+} satisfies TableFor<TransactionalStoreOptions>;
 
 /** The database is the node `DB`; each client is a node with its own name. */
 export type TransactionalStore<Client extends NodeId> = { readonly [Name in Client]: TransactionClient } & {
@@ -88,10 +82,8 @@ export type TransactionalStore<Client extends NodeId> = { readonly [Name in Clie
 export function transactionalStore<Client extends NodeId>(
   options: TransactionalStoreOptions<Client>,
 ): TransactionalStore<Client> {
-  refuseUnknown("", options, knownOptions);
-  const { isolation, rows, transactions, attempts = 1 } = options;
-  checkOneOf("isolation", isolation, isolationLevels);
-  checkCount("attempts", attempts, 1);
+  const { isolation, attempts } = readOptions(storeOptions, options);
+  const { rows, transactions } = options;
   for (const [row, value] of Object.entries(rows)) checkFinite(`rows.${row}`, value);
   const beginMs: { readonly [client: NodeId]: Millis | undefined } = options.beginMs ?? {};
   refuseUnknown("beginMs", beginMs, Object.keys(transactions));

@@ -1,29 +1,25 @@
 /** Measures the Raft store as real processes. Cells that call this have the tag `real-time`. */
-import { optionNames, refuseUnknown, checkWhole } from "../../options/errors";
+import { checkWhole } from "../../options/errors";
+import { option, readOptions } from "../../options/table";
+import type { OptionsOf } from "../../options/table";
 import { askProgram } from "../programs";
 import type { ClusterFigures } from "./figures";
 
-/** Options of `measureCluster`. */
-export interface MeasureClusterOptions {
+const measureOptions = {
   /** How many servers, 3 to 9. Default 5. */
-  readonly nodes?: number;
+  nodes: option.any<number>().by(checkWhole, 3, 9).default(5),
   /** How many clients, each with one operation at a time, 1 to 16. Default 4. */
-  readonly clients?: number;
+  clients: option.any<number>().by(checkWhole, 1, 16).default(4),
   /** How many times the leader is killed at most, 1 to 200; fewer if time runs out. Default 10. */
-  readonly failOvers?: number;
+  failOvers: option.any<number>().by(checkWhole, 1, 200).default(10),
   /** No fail-over starts after this many seconds, 3 to 600. Default 7. The whole call takes about five more. */
-  readonly seconds?: number;
+  seconds: option.any<number>().by(checkWhole, 3, 600).default(7),
   /** The seed for the kill times and the workload. Default 1. */
-  readonly seed?: number;
-}
+  seed: option.any<number>().by(checkWhole, 0, 1e9).default(1),
+};
 
-const knownOptions = optionNames<MeasureClusterOptions>({
-  nodes: true,
-  clients: true,
-  failOvers: true,
-  seconds: true,
-  seed: true,
-});
+/** Options of `measureCluster`. */
+export interface MeasureClusterOptions extends OptionsOf<typeof measureOptions> {}
 
 /** The result of `measureCluster`: the run's figures, and whether the clients' history is linearizable. */
 export interface MeasuredCluster extends ClusterFigures {
@@ -46,13 +42,6 @@ export interface MeasuredCluster extends ClusterFigures {
  * @throws RangeError where an option is not allowed; Error where a process fails
  */
 export async function measureCluster(options: MeasureClusterOptions = {}): Promise<MeasuredCluster | null> {
-  refuseUnknown("", options, knownOptions);
-  const { nodes = 5, clients = 4, failOvers = 10, seconds = 7, seed = 1 } = options;
-  checkWhole("nodes", nodes, 3, 9);
-  checkWhole("clients", clients, 1, 16);
-  checkWhole("failOvers", failOvers, 1, 200);
-  checkWhole("seconds", seconds, 3, 600);
-  checkWhole("seed", seed, 0, 1e9);
-  const wanted = { nodes, clients, failOvers, seconds, seed };
+  const wanted = readOptions(measureOptions, options);
   return (await askProgram({ program: "cluster", options: wanted })) as MeasuredCluster | null;
 }

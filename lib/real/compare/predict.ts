@@ -1,31 +1,32 @@
 /** Simulates the store that `measureCluster` runs as processes. */
-import { optionNames, refuseUnknown } from "../../options/errors";
+import { checkWhole } from "../../options/errors";
+import { option, readOptions } from "../../options/table";
+import type { OptionsOf } from "../../options/table";
 import type { AnyProtocol } from "../../protocol";
 import { crash } from "../../sim/faults";
 import type { Latency } from "../../sim/latency";
-import { OptionError } from "../../options/errors";
 import { createRandom } from "../../sim/random";
 import { simulate } from "../../sim/simulate";
 import { clusterFigures } from "./figures";
 import type { ClusterFigures, FailOver } from "./figures";
 import { measuredClient, measuredPauseMs, measuredRaft, paperTimeouts } from "./setting";
 
-/** Options of `predictCluster`. */
-export interface PredictClusterOptions {
+const predictOptions = {
   /** How many servers, 3 to 9. Default 5. */
-  readonly nodes?: number;
+  nodes: option.any<number>().by(checkWhole, 3, 9).default(5),
   /** How many clients, each with one operation at a time, 1 to 16. Default 4. */
-  readonly clients?: number;
+  clients: option.any<number>().by(checkWhole, 1, 16).default(4),
   /** How many runs, each with one crash of the leader, 1 to 1000. Default 100. */
-  readonly runs?: number;
+  runs: option.any<number>().by(checkWhole, 1, 1000).default(100),
   /**
    * The message latency. Default 1 ms, a plausible guess. Pass `latency.empirical(measured.hopMs)` to rule out latency
    * as the cause of a difference from the measurement.
    */
-  readonly latencyMs?: Latency;
-}
+  latencyMs: option.any<Latency>().default(1),
+};
 
-const knownOptions = optionNames<PredictClusterOptions>({ nodes: true, clients: true, runs: true, latencyMs: true });
+/** Options of `predictCluster`. */
+export interface PredictClusterOptions extends OptionsOf<typeof predictOptions> {}
 
 /** The duration of fault-free load before each crash. */
 const calmMs = 1000;
@@ -40,11 +41,7 @@ const patienceMs = 3000;
  * failOvers.length; // → 2
  */
 export function predictCluster(options: PredictClusterOptions = {}): ClusterFigures {
-  refuseUnknown("", options, knownOptions);
-  const { nodes = 5, clients = 4, runs = 100, latencyMs = 1 } = options;
-  checkBetween("nodes", nodes, 3, 9);
-  checkBetween("clients", clients, 1, 16);
-  checkBetween("runs", runs, 1, 1000);
+  const { nodes, clients, runs, latencyMs } = readOptions(predictOptions, options);
   const each = Array.from({ length: runs }, (_, index) => oneRun(index + 1, nodes, clients, latencyMs));
   const operations = sum(each.map((figures) => figures.operations));
   const per = (field: "messagesPerOperation" | "entryMessagesPerOperation"): number =>
@@ -85,8 +82,3 @@ function oneRun(seed: number, nodes: number, clients: number, latencyMs: Latency
 }
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
-
-function checkBetween(option: string, value: number, least: number, most: number): void {
-  if (Number.isInteger(value) && value >= least && value <= most) return;
-  throw new OptionError(option, value, `a whole number from ${least} to ${most}`);
-}

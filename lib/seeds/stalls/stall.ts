@@ -1,32 +1,31 @@
 /** Defines a stall: a liveness failure, in which no progress is made although the faults have ended. */
-import { checkTime, OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import { checkTime } from "../../options/errors";
+import { option, readOptions } from "../../options/table";
+import type { OptionsOf } from "../../options/table";
 import type { Millis, Operation, World } from "../../protocol";
 import { briefData } from "../../trace/brief";
 import type { ScheduleReplayer } from "../replayer";
 
-/** The progress that is demanded of a run. */
-export interface StallOptions {
+const stallOptions = {
   /** When the faults end. */
-  readonly afterMs: Millis;
+  afterMs: option.any<Millis>().by(checkTime),
   /** How long progress may take from then on. */
-  readonly withinMs: Millis;
+  withinMs: option.any<Millis>().by(checkTime),
   /**
    * The condition that a correct system reaches in that time from any state: true, or a few words for what is missing,
    * such as "no leader". Default: every client that waits gets its answer.
    */
-  readonly until?: (world: World) => boolean | string;
-}
+  until: option
+    .that<(world: World) => boolean | string>((until) => typeof until === "function", "a function of the world")
+    .optional(),
+};
 
-const names = optionNames<StallOptions>({ afterMs: true, withinMs: true, until: true });
+/** The progress that is demanded of a run. */
+export interface StallOptions extends OptionsOf<typeof stallOptions> {}
 
 /** @throws OptionError */
 export function checkStall(stall: StallOptions): void {
-  refuseUnknown("stall", stall, names);
-  checkTime("stall.afterMs", stall.afterMs);
-  checkTime("stall.withinMs", stall.withinMs);
-  if (stall.until !== undefined && typeof stall.until !== "function") {
-    throw new OptionError("stall.until", stall.until, "a function of the world");
-  }
+  readOptions(stallOptions, stall, "stall");
 }
 
 /** Says what is still missing; undefined once the progress has been made. */

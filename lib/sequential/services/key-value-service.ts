@@ -1,6 +1,7 @@
 /** A linearizable key-value service: one server, with read, write and compare-and-set. */
 import { frozenCopy, ownField, sameData } from "../../model/data";
-import { optionNames, refuseUnknown } from "../../options/errors";
+import { option, readOptions } from "../../options/table";
+import type { OptionsOf } from "../../options/table";
 import type { Data } from "../../protocol";
 import { service } from "../service";
 import type { Service } from "../service";
@@ -15,13 +16,15 @@ export interface KeyValueCalls {
   compareAndSet(key: string, from: Data, to: Data): Steps<boolean>;
 }
 
-/** Options of `keyValueService`. */
-export interface KeyValueServiceOptions {
+const keyValueOptions = {
   /** The initial values. Default: no keys. */
-  readonly values?: { readonly [key: string]: Data };
+  values: option.any<{ readonly [key: string]: Data }>().optional(),
   /** Whether the values survive a crash. Default true. */
-  readonly durable?: boolean;
-}
+  durable: option.any<boolean>().default(true),
+};
+
+/** Options of `keyValueService`. */
+export interface KeyValueServiceOptions extends OptionsOf<typeof keyValueOptions> {}
 
 type Stored = { values: { [key: string]: Data } };
 
@@ -47,8 +50,7 @@ function compareAndSet(state: Stored, { key, from, to }: { key: string; from: Da
  * simulate({ protocol: { ann, kv: keyValueService() } }).states.kv?.values; // → { owner: "Ann" }
  */
 export function keyValueService(options: KeyValueServiceOptions = {}): Service<Stored, KeyValueCalls> {
-  refuseUnknown("", options, optionNames<KeyValueServiceOptions>({ values: true, durable: true }));
-  const { values = {}, durable = true } = options;
+  const { values = {}, durable } = readOptions(keyValueOptions, options);
   const state: Stored = { values };
   return {
     ...service({ name: "key-value service", state, requests: { read, write, compareAndSet }, once: true, durable }),

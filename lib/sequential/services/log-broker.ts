@@ -1,5 +1,7 @@
 /** A broker with one topic of one partition, and the committed offset of one consumer group. */
-import { checkCount, OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import { checkCount } from "../../options/errors";
+import { option, readOptions } from "../../options/table";
+import type { OptionsOf } from "../../options/table";
 import { notYet, service } from "../service";
 import type { Service } from "../service";
 import { call } from "../steps";
@@ -17,13 +19,21 @@ export interface LogBrokerCalls {
   committed(): Steps<number>;
 }
 
-/** Options of `logBroker`. */
-export interface LogBrokerOptions {
+const brokerOptions = {
   /** The records, or how many there are: `#0`, `#1` and so on. Default: none. */
-  readonly records?: number | readonly string[];
+  records: option
+    .that<number | readonly string[]>(
+      (records) => typeof records === "number" || Array.isArray(records),
+      "a number, or a list of texts",
+    )
+    .by((name, records) => Array.isArray(records) || checkCount(name, records, 0))
+    .default(0),
   /** The most records that one poll returns. Default 4. */
-  readonly batch?: number;
-}
+  batch: option.any<number>().by(checkCount, 1).default(4),
+};
+
+/** Options of `logBroker`. */
+export interface LogBrokerOptions extends OptionsOf<typeof brokerOptions> {}
 
 type Topic = { records: string[]; committed: number };
 
@@ -35,11 +45,7 @@ type Topic = { records: string[]; committed: number };
  * simulate({ protocol: { shop, broker } }).states.broker?.records; // → ["#0", "#1", "#2", "lamp"]
  */
 export function logBroker(options: LogBrokerOptions = {}): Service<Topic, LogBrokerCalls> {
-  refuseUnknown("", options, optionNames<LogBrokerOptions>({ records: true, batch: true }));
-  const { records = 0, batch = 4 } = options;
-  if (typeof records === "number") checkCount("records", records, 0);
-  else if (!Array.isArray(records)) throw new OptionError("records", records, "a number, or a list of texts");
-  checkCount("batch", batch, 1);
+  const { records, batch } = readOptions(brokerOptions, options);
   const first =
     typeof records === "number" ? Array.from({ length: records }, (_, offset) => `#${offset}`) : [...records];
   const requests = {

@@ -2,7 +2,9 @@
  * Checks a contract card: a protocol's properties under its own assumptions, and again with each assumption switched
  * off, to see which property fails first, and how.
  */
-import { optionNames, refuseUnknown } from "../../options/errors";
+import { refuseUnknown } from "../../options/errors";
+import { readOptions, unchecked } from "../../options/table";
+import type { TableFor } from "../../options/table";
 import { remarkLine } from "../../options/remarks";
 import type { AnyProtocol, Contract, NodeId } from "../../protocol";
 import { explore } from "./explore";
@@ -67,11 +69,9 @@ interface Bounds {
   readonly duplicates: number;
 }
 
-const boundNames = optionNames<NonNullable<ContractOptions["bounds"]>>({
-  crashes: true,
-  drops: true,
-  duplicates: true,
-});
+const boundOptions = { crashes: unchecked, drops: unchecked, duplicates: unchecked } satisfies TableFor<
+  NonNullable<ContractOptions["bounds"]>
+>;
 /** The options that the card determines. */
 const decided: readonly string[] = ["protocol", "time", "network", "faults", "knockedOut"];
 const knownOptions = ["switchOff", "bounds", ...protocolOptions.filter((name) => !decided.includes(name))];
@@ -107,7 +107,7 @@ export interface ReadContract {
 /** @throws RangeError as `checkContract` does */
 export function readContract(protocol: ExploreOptions["protocol"], options: ContractOptions): ReadContract {
   refuseUnknown("", options, knownOptions);
-  refuseUnknown("bounds", options.bounds ?? {}, boundNames);
+  readOptions(boundOptions, options.bounds ?? {}, "bounds");
   const { switchOff, bounds, ...rest } = options;
   const { card, nodes } = cardOf({ protocol, ...rest });
   const most: Bounds = { crashes: 1, drops: 1, duplicates: 1, ...bounds };

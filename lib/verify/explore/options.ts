@@ -6,17 +6,17 @@ import type { Script } from "../../model/clients";
 import { cardProperties } from "../../options/card-properties";
 import { checkClients, checkProperties } from "../../options/common";
 import { ownField } from "../../model/data";
-import { checkBound, checkFaultBounds } from "../../options/fault-bounds";
+import { checkFaultBounds } from "../../options/fault-bounds";
 import type { FaultBounds } from "../../options/fault-bounds";
 import type { ProtocolOrProtocols, WorldOf } from "../../model/node-states";
-import { OptionError, optionNames, refuseUnknown } from "../../options/errors";
+import { OptionError } from "../../options/errors";
+import { option, readOptions, refuse } from "../../options/table";
+import type { ConfigOf, Option, OptionsOf, TableFor } from "../../options/table";
 import { checkHandlers, isOneProtocol } from "../../options/protocols";
 import { members as namesOf } from "../../protocol";
 import type { AnyProtocol, Data, NodeId, Property, World } from "../../protocol";
 import { guardNames } from "./guards";
 import { scripted } from "./scripted";
-import { option, readOptions } from "../../options/table";
-import type { ConfigOf, OptionsOf } from "../../options/table";
 
 /**
  * When a timer may fire.
@@ -63,31 +63,33 @@ export interface Progress {
 /** Rejects null, as `simulate` does for the same options. In the other options, null means the default. */
 const seesNull = { seesNull: true };
 
-/** A parser for one of the allowed strings. The first is the default. */
-function oneOf<Word extends string>(name: string, ...allowed: readonly Word[]): (given?: Word) => Word {
-  return (given = allowed[0]!) => {
-    if (allowed.includes(given)) return given;
-    throw new RangeError(`${name} is ${JSON.stringify(given)}; it must be one of ${allowed.join(", ")}`);
-  };
+/** An option that is one of the allowed strings. The first is the default. */
+function oneOf<Word extends string>(...allowed: readonly Word[]): Option<Word, Word, false> {
+  return option
+    .any<Word>()
+    .to((word, name) =>
+      allowed.includes(word) ? word : refuse(name, JSON.stringify(word), `one of ${allowed.join(", ")}`),
+    )
+    .or(allowed[0]!);
 }
 
-const limitNames = optionNames<Limits>({ states: true, depth: true, milliseconds: true, megabytes: true });
+const limit = option
+  .any<number>()
+  .where((value) => value > 0, "a number above 0")
+  .optional();
+const limitOptions = { states: limit, depth: limit, milliseconds: limit, megabytes: limit } satisfies TableFor<Limits>;
 
 const forSearch = {
   /**
    * `breadth-first`, the default, finds a shortest counterexample first. `depth-first` reaches the same states and
    * may find a deep counterexample sooner.
    */
-  order: option.readBy(oneOf("order", "breadth-first", "depth-first")),
+  order: oneOf("breadth-first", "depth-first"),
   /** `first violation`, the default, or `everything`: go on until every state is known. */
-  until: option.readBy(oneOf("until", "first violation", "everything")),
+  until: oneOf("first violation", "everything"),
   /** Where to stop before everything is explored. */
   limits: option.readBy((given: Limits = {}): Limits => {
-    refuseUnknown("limits", given, limitNames);
-    for (const [limit, value] of Object.entries(given)) {
-      if (value === undefined || value > 0) continue;
-      throw new RangeError(`limits.${limit} is ${String(value)}; it must be a number above 0`);
-    }
+    readOptions(limitOptions, given, "limits");
     return given;
   }),
   /**
@@ -114,7 +116,7 @@ const forSearch = {
    * What happens when a handler throws or breaks a rule: `throw`, the default, throws its HandlerError, with
    * the run that leads there in the field `run`; `report` puts both into the result's `failure`.
    */
-  onFailure: option.readBy(oneOf("onFailure", "throw", "report")),
+  onFailure: oneOf("throw", "report"),
   /** Stops the exploration, with a partial result, between two of `exploreInSlices`'s slices. */
   signal: option.readBy((given?: AbortSignal): AbortSignal | undefined => given),
   /** Called about four times a second. Default: a line on standard error, after a second, if that is a terminal. */
@@ -164,10 +166,12 @@ const forProtocol = {
   time: option.readBy((given: Time | undefined, earlier: Earlier): Time => {
     const cards = protocolsOf(earlier).flatMap((protocol) => protocol.contract ?? []);
     const isSynchronous = cards.length > 0 && cards.every((card) => card.time === "synchronous");
-    return given === undefined && isSynchronous ? "synchronous" : oneOf("time", "asynchronous", "synchronous")(given);
+    return given === undefined && isSynchronous
+      ? "synchronous"
+      : oneOf("asynchronous", "synchronous").read(given!, "time", {});
   }),
   /** Default `unordered`. */
-  network: option.readBy(oneOf<Network>("network", "unordered", "ordered", "persistent")),
+  network: oneOf<Network>("unordered", "ordered", "persistent"),
   /** The maximum number of faults of each kind in a run. `simulate` and `checkSeeds` accept the same bounds. */
   faults: option.readBy((given: FaultBounds = {}, { nodes, network }: Earlier): FaultBounds => {
     if (Array.isArray(given)) {
@@ -188,10 +192,7 @@ const forProtocol = {
    * How many timers may fire in one run. A goal that only this bound prevents does not count as a violation. Default:
    * any number.
    */
-  firings: option.readBy((given: number = Infinity): number => {
-    checkBound("firings", given);
-    return given;
-  }),
+  firings: option.times.or(Infinity),
   /**
    * Clients written as scripts, by name, as for `simulate`. All their random choices are explored; they cannot read the
    * time.

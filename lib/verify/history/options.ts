@@ -1,23 +1,35 @@
 /** The options and limits shared by all history checkers. */
-import { optionNames, refuseUnknown } from "../../options/errors";
+import { option, readOptions, uncheckedOptions } from "../../options/table";
+import type { OptionsOf } from "../../options/table";
 import type { Operation } from "../../protocol";
 import { wasRefused } from "./events";
 import type { TimeUnit } from "./sentences";
 import { assertHistory } from "./well-formed";
 
-/** The options of a history checker. */
-export interface HistoryOptions {
+const historyOptions = {
   /**
    * After this time the answer is "unknown". From 1, default 10,000; `Infinity` waits. Shrinking a violation comes
    * after the verdict. It takes as long again at most, and a few seconds with a longer limit, but is counted in steps:
    * so every machine shows the same part.
    */
-  readonly timeLimitMs?: number;
+  timeLimitMs: option
+    .any<number>()
+    .where((limit) => limit >= 1, "1 or more")
+    .default(10_000),
   /** The maximum number of stored search states. From 1, default 2,000,000; they take 50 to 200 MB. */
-  readonly configurationsMax?: number;
+  configurationsMax: option
+    .any<number>()
+    .where((limit) => limit >= 1, "1 or more")
+    .default(2_000_000),
   /** The unit of the history's times, for reports. Default "ms". */
-  readonly time?: TimeUnit;
-}
+  time: option
+    .any<TimeUnit>()
+    .where((unit) => ["ms", "steps", "order"].includes(unit), '"ms", "steps" or "order"')
+    .default("ms"),
+};
+
+/** The options of a history checker. */
+export interface HistoryOptions extends OptionsOf<typeof historyOptions> {}
 
 export interface HistoryLimits {
   readonly timeLimitMs: number;
@@ -25,7 +37,6 @@ export interface HistoryLimits {
   readonly unit: TimeUnit;
 }
 
-const knownOptions = optionNames<HistoryOptions>({ timeLimitMs: true, configurationsMax: true, time: true });
 /** Options of single checks that change nothing in the others: one record of options may serve them all. */
 const ofOtherChecks = ["variant", "settleMs"];
 
@@ -34,14 +45,8 @@ const ofOtherChecks = ["variant", "settleMs"];
  * @throws RangeError that names the option, its value and what is allowed
  */
 export function limitsOf(options: HistoryOptions, more: readonly string[] = []): HistoryLimits {
-  refuseUnknown("", options, [...knownOptions, ...more, ...ofOtherChecks]);
-  const { timeLimitMs = 10_000, configurationsMax = 2_000_000, time: unit = "ms" } = options;
-  for (const [name, value] of Object.entries({ timeLimitMs, configurationsMax })) {
-    if (!(value >= 1)) throw new RangeError(`${name} is ${value}; it must be 1 or more`);
-  }
-  if (!["ms", "steps", "order"].includes(unit)) {
-    throw new RangeError(`time is ${unit}; it must be "ms", "steps" or "order"`);
-  }
+  const table = { ...historyOptions, ...uncheckedOptions([...more, ...ofOtherChecks]) };
+  const { timeLimitMs, configurationsMax, time: unit } = readOptions(table, options);
   return { timeLimitMs, configurationsMax, unit };
 }
 

@@ -6,31 +6,29 @@
 //   POST  /course/chapters/:id/original            → OriginalChapter: the course's text; the reader's is backed up
 //   GET   /course/chapters/:id/text                the course's text, as a notebook
 //   POST  /course/chapters/:id/one-file            { opens?, notebook? } → the chapter as one HTML file: `opens` is
-// what
-//                                                  its address would say after "#", `notebook` a text instead of the
-// course's
+//                                                  the URL fragment to open with; `notebook` replaces the course's text
 //   GET   /course/progress                         Progress
 //   PATCH /course/progress/:chapter                ProgressChange → ChapterProgress
 //   GET   /course/predictions                      Prediction[]
-//   GET   /course/predictions/settled              SettledPrediction[]: those that were answered, in the course's order
+//   GET   /course/predictions/settled              SettledPrediction[]: answered predictions, in the course's order
 //   PUT   /course/predictions/:id                  NewPrediction → Prediction (id percent-encoded: "05-two-generals/x")
 //   GET   /course/exercises/:chapter/:name         ExerciseFile
 //   PUT   /course/exercises/:chapter/:name         ExerciseEdit → ExerciseFile, or 409 ExerciseConflict
 //   POST  /course/exercises/:chapter/:name/reset   → ExerciseReset
-//   GET   /course/exercises/:chapter/:name/kept    KeptText[]: versions that were replaced, newest first
-//   POST  /course/exercises/:chapter/:name/kept    { content } → KeptText[]: stores one more
+//   GET   /course/exercises/:chapter/:name/kept    KeptText[]: the answer's backups, newest first
+//   POST  /course/exercises/:chapter/:name/kept    { content } → KeptText[]: adds a backup
 //   POST  /course/exercises/:chapter/:name/check   { thorough?: true } → ExerciseResult (of the library); 504 when it
 //                                                  does not end. An exercise with stages is otherwise checked quickly
 //   GET   /course/exercises/:chapter/:name/check   → { progress: CheckProgress | null } of the check that is under way
-//   POST  /course/exercises/:chapter/:name/stop    ends that check, which then answers with what it has found
+//   POST  /course/exercises/:chapter/:name/stop    stops that check, which then returns its partial result
 //   GET   /course/exercises/:chapter/:name/state   → ExerciseState: points, and the hints that were opened
 //   POST  /course/exercises/:chapter/:name/hint    → ExerciseState with one hint more
 //   POST  /course/exercises/:chapter/:name/solution  { show?: true } → ShownSolution; 403 before a pass without `show`
 //   POST  /course/exercises/:chapter/:name/types   { content } → TypeFault[] of a text that need not be saved
-//         (these seven: 501 ErrorBody where the server was started without a grader)
-//   GET   /course/kernels/:id/executions           Execution[]: what a page that was reloaded may have missed
+//         (the seven routes from /check on: 501 ErrorBody where the server was started without a grader)
+//   GET   /course/kernels/:id/executions           Execution[]: the output that a reloaded page may have missed
 //   GET   /course/frame                            an empty document in a sandbox of its own (see FrameMessage)
-//   GET   /course/worker-frame                     one that starts a worker and passes its messages on
+//   GET   /course/worker-frame                     a sandboxed document that starts a worker and relays its messages
 //   GET   /course/tab-kernel/:file                 the kernel that runs in a browser's tab
 //
 // A chapter is saved as the learner's copy, and read from there when there is one: the path stays the same.
@@ -40,7 +38,7 @@
 // "<hash>"` does the same. When the file has changed since, the answer is 409 ContentsConflict and nothing is written.
 // `distlab_base: null` means "this file must not exist yet". Without either the save goes through, as in Jupyter.
 //
-// A cell's request should carry `metadata.cellId`, as JupyterLab's does: `Execution` then says whose output it is.
+// A cell's request should carry `metadata.cellId`, as JupyterLab's does: `Execution` then identifies the output's cell.
 
 import type { Cell } from "../notebook/nbformat";
 import type { Watching } from "../../lib/grade/processes/messages";
@@ -48,37 +46,39 @@ import type { CheckProgress, ExerciseResult } from "../../lib/grade/result";
 
 export type { CheckProgress, ExerciseResult };
 
-/** How the page asks for a check. */
+/** The options with which the page requests a check of an answer. */
 export interface CheckRequest extends Watching {
   /** Requests the thorough check of an exercise with stages. Default: the quick check. */
   readonly isThorough?: boolean;
 }
 
-/** Every error, on every route: Jupyter's shape. `message` is for people, `reason` is a fixed word for programs. */
+/** The error response of every route, as in Jupyter. `message` is for people, and `reason` is a code for programs. */
 export interface ErrorBody {
   readonly message: string;
   readonly reason: string;
 }
 
-/** Stored in .distlab/progress.json. */
+/** The reader's progress in all chapters, stored in .distlab/progress.json. */
 export interface Progress {
   readonly chapters: Readonly<Record<string, ChapterProgress>>;
   readonly leftOff: LeftOff | null;
 }
 
+/** The position at which the reader stopped reading. */
 export interface LeftOff {
   /** The chapter's id. */
   readonly chapter: string;
   /** The id of the cell that was in view or in use; null is the chapter's top. */
   readonly cell: string | null;
-  /** ISO 8601. */
+  /** When the reader was last there (ISO 8601). */
   readonly at: string;
 }
 
 export interface ChapterProgress {
-  /** ISO 8601. */
+  /** When the chapter was first opened (ISO 8601). `lastAt` is the time of the latest visit. */
   readonly openedAt: string;
   readonly lastAt: string;
+  /** The id of the cell at which the reader stopped; null is the chapter's top. */
   readonly cell: string | null;
   /** Ids of the code cells that were run at least once. */
   readonly ran: readonly string[];
@@ -89,7 +89,7 @@ export interface ChapterProgress {
 export interface KnownChapter {
   /** The chapter's id. */
   readonly chapter: string;
-  /** The digest of its notebook's file. */
+  /** The digest of the chapter's notebook file. */
   readonly version: string;
   readonly map: CourseMap;
   readonly predictions: readonly Prediction[];
@@ -104,9 +104,10 @@ export interface ProgressChange {
   readonly finished?: boolean;
 }
 
+/** The course's table of contents, with the reader's progress. */
 export interface CourseMap {
   readonly title: string;
-  /** Where the course is published, with a slash at its end; null where it is not. */
+  /** The URL of the published course, with a trailing slash; null if it is not published. */
   readonly homepage?: string | null;
   readonly chapters: readonly Chapter[];
   readonly leftOff: LeftOff | null;
@@ -120,19 +121,19 @@ export interface Chapter {
   readonly title: string;
   /** The one question that the chapter answers. */
   readonly question: string | null;
-  /** A short answer's description, for search engines. */
+  /** The description of a short answer (a brief notebook on one question), for search engines. */
   readonly description?: string | undefined;
   readonly minutes: number | null;
-  /** Ids of chapters. A short answer names those that it builds on. */
+  /** The ids of the chapters that this chapter or short answer builds on. */
   readonly prerequisites: readonly string[];
   readonly exercises: readonly Exercise[];
   /** Ids of the code cells, in order. */
   readonly cells: readonly string[];
-  /** The questions that it asks before a run. */
+  /** The questions in which the chapter asks the reader to predict a cell's result. */
   readonly predictions: readonly { readonly id: string; readonly answered: boolean }[];
-  /** True for a notebook of the reader's own, which is no chapter of the course. */
+  /** True for a notebook that the reader created, as opposed to one of the course's. */
   readonly own: boolean;
-  /** Why the notebook cannot be read, when it cannot. */
+  /** The error message, if the notebook cannot be read. */
   readonly fault?: string | null;
   /** Null until the chapter was opened. */
   readonly progress: ChapterProgress | null;
@@ -143,9 +144,9 @@ export interface Exercise {
   readonly id: string;
   readonly title: string;
   readonly points: number | null;
-  /** The most points that a check has given so far. */
+  /** The reader's highest score so far. */
   readonly best: number;
-  /** True when the learner's file differs from the stub. */
+  /** True when the learner's file differs from the stub, the code that the exercise starts with. */
   readonly started: boolean;
   /** False for an exercise without a file (a prediction, a measurement). */
   readonly hasFile: boolean;
@@ -162,13 +163,13 @@ export interface ExerciseFile {
   readonly pristine: boolean;
   /** The task as Markdown, from the stub's opening comment. */
   readonly task: string | null;
-  /** How many earlier versions there are in `…/kept`. */
+  /** The number of backups of this answer. */
   readonly keptCount: number;
 }
 
 /** A backup of an answer that was replaced by a reset or in a conflict. */
 export interface KeptText {
-  /** ISO 8601. */
+  /** When the backup was made (ISO 8601). */
   readonly at: string;
   readonly content: string;
 }
@@ -193,7 +194,7 @@ export interface ExerciseReset extends ExerciseFile {
 export interface ExerciseState {
   readonly id: string;
   readonly kind: "write" | "break" | "predict" | "measure";
-  /** The most points so far. */
+  /** The highest score so far. */
   readonly best: number;
   readonly maxScore: number;
   readonly passed: boolean;
@@ -212,28 +213,28 @@ export interface ExerciseState {
   readonly stage?: { readonly number: number; readonly count: number; readonly title: string };
   /** The titles of all stages. */
   readonly stageTitles?: readonly string[];
-  /** The checks of an exercise with stages, oldest first. Their texts are among the answer's earlier versions. */
+  /** The checked versions of an answer with stages, oldest first. Their texts are among the answer's backups. */
   readonly checked?: readonly CheckedVersion[];
 }
 
 export interface CheckedVersion {
-  /** The text's fingerprint, which is the same on a disk and in a browser. */
+  /** A hash of the answer's text, which is the same on disk and in a browser. */
   readonly fingerprint: string;
   readonly stagesPassed: number;
 }
 
 export interface LastCheck {
-  /** ISO 8601. */
+  /** When the check ran (ISO 8601). */
   readonly at: string;
   /** The `version` of the answer that was checked. */
   readonly version: string;
-  /** Without the failing runs: another check shows them. */
+  /** The result without its failing runs, which another check reproduces. */
   readonly result: ExerciseResult;
 }
 
 export interface ShownSolution {
   readonly id: string;
-  /** The reference's TypeScript. */
+  /** The source code of the reference solution. */
   readonly content: string;
   /** How this solution may differ from other correct answers. */
   readonly difference: string;
@@ -245,7 +246,7 @@ export interface ShownSolution {
 export interface TypeFault {
   readonly from: number;
   readonly to: number;
-  /** From 1. */
+  /** The line number, counted from 1. */
   readonly line: number;
   readonly message: string;
 }
@@ -257,37 +258,37 @@ export interface Grader {
   state(id: string): Promise<ExerciseState>;
   check(id: string, request?: CheckRequest): Promise<ExerciseResult>;
   hint(id: string): Promise<ExerciseState>;
-  /** Null unless the exercise has been passed or the learner has explicitly `asked`. */
-  solution(id: string, asked: boolean): Promise<ShownSolution | null>;
+  /** The reference solution; null unless the exercise is passed or the learner has explicitly requested it. */
+  solution(id: string, isRequested: boolean): Promise<ShownSolution | null>;
   typeErrors(id: string, content: string): Promise<readonly TypeFault[]>;
 }
 
 /** The file changed since `distlab_base`; nothing was written. */
 export interface ContentsConflict extends ErrorBody {
   readonly reason: "conflict";
-  /** Null when the file is gone. */
+  /** The file's current version; null if the file was deleted. */
   readonly current: { readonly hash: string; readonly last_modified: string } | null;
 }
 
 export interface NewPrediction {
   readonly answer: string | number | boolean | null;
-  /** 0 to 1. */
+  /** The reader's confidence, from 0 to 1. */
   readonly confidence: number;
 }
 
-/** Stored in .distlab/predictions.json. */
+/** The reader's answer to a prediction question, stored in .distlab/predictions.json. */
 export interface Prediction extends NewPrediction {
   readonly id: string;
-  /** ISO 8601, of the first answer: a prediction is not changed afterwards. */
+  /** When the question was answered (ISO 8601). A prediction is not changed afterwards. */
   readonly at: string;
 }
 
 export interface OriginalChapter {
-  /** In nbformat 4, as /api/contents gives it. */
+  /** The course's version of the chapter, in nbformat 4, as /api/contents returns it. */
   readonly notebook: unknown;
   /**
    * Where the reader's version was backed up: a path in the learner's folder, or on a site a description of the
-   * notebook. Null when it is the course's.
+   * notebook. Null if the reader had changed nothing.
    */
   readonly kept: string | null;
 }
@@ -297,16 +298,19 @@ export interface Findable {
   readonly kind: "chapter" | "section" | "exercise" | "term" | "function" | "protocol" | "text" | "question";
   /** The entry's title; for a paragraph, the heading above it. */
   readonly name: string;
-  /** A chapter's question, an exercise's id, the sentence that introduces a term, what a function does, a paragraph. */
+  /**
+   * Depending on `kind`: a chapter's question, an exercise's id, a term's definition, a function's summary, or a
+   * paragraph's text.
+   */
   readonly detail: string;
   readonly chapter: string;
-  /** Null for the chapter's beginning. */
+  /** The id of the cell that the entry links to; null for the chapter's beginning. */
   readonly cell: string | null;
   /** A section's slug. */
   readonly section?: string;
-  /** For a term, its words in bold; for a question with a folded answer, the answer. */
+  /** The text to locate in the cell: a term in bold, or the collapsed answer to a question. */
   readonly text?: string;
-  /** The question that is answered there, if the page of all questions lists it. */
+  /** The question that this entry answers, if the page of all questions lists it. */
   readonly question?: string;
   /** The subject under which the page of all questions lists a short answer. */
   readonly subject?: string;
@@ -315,22 +319,23 @@ export interface Findable {
 /** An answered prediction, together with the correct answer. */
 export interface SettledPrediction {
   readonly id: string;
-  /** The chapter and the cell that asks. */
+  /** The ids of the chapter and of the cell that ask the question. */
   readonly chapter: string;
   readonly cell: string;
   readonly question: string;
   /** The chosen answer, in its current wording. */
   readonly answer: string;
-  /** 0 to 1; null if none was given. */
+  /** The reader's confidence, from 0 to 1; null if none was given. */
   readonly confidence: number | null;
+  /** The correct answer. `why` is its explanation. */
   readonly right: string;
   readonly why: string;
   readonly isRight: boolean;
 }
 
 /**
- * One execute request of a kernel and all that came of it, oldest first. Running ones are listed whole, finished ones
- * for a while. A page that was reloaded, or a second one, finds here the output that it did not see.
+ * A kernel's execute request with its resulting messages, oldest first. The server lists all running executions, and
+ * finished ones for a while, so that a reloaded page or a second tab can fetch the output that it missed.
  */
 export interface Execution {
   /** The `msg_id` of the request; every message's `parent_header.msg_id`. */
@@ -338,7 +343,7 @@ export interface Execution {
   /** `metadata.cellId` of the request. */
   readonly cellId: string | null;
   readonly state: "running" | "done";
-  /** ISO 8601. */
+  /** When the execution started (ISO 8601). */
   readonly startedAt: string;
   /** True when the output was too long to keep whole: the earliest messages are missing. */
   readonly truncated: boolean;

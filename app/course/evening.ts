@@ -1,4 +1,4 @@
-/** One evening: a route of two and a half hours through the course, for the first page with and without scripts. */
+/** "One evening": a guided tour of the course in two and a half hours, which the home page offers. */
 
 import type { Notebook } from "../notebook/notebook";
 import { outline } from "../notebook/outline";
@@ -6,15 +6,15 @@ import { outline } from "../notebook/outline";
 /** A link into a chapter. */
 export interface Link {
   readonly chapter: string;
-  /** Null for the chapter's beginning. */
+  /** The section or cell that the link leads to; null for the chapter's beginning. */
   readonly place: { readonly section: string } | { readonly cell: string } | null;
   readonly title: string;
-  /** One sentence, which gives no prediction away. */
+  /** One sentence, which must not reveal the answer to any of the chapter's prediction questions. */
   readonly why: string;
 }
 
 export interface Stop extends Link {
-  /** For sections, by the formula of docs/running-notebooks.md; for an exercise, as in docs/instructor.md. */
+  /** The estimated duration: see docs/running-notebooks.md for sections, and docs/instructor.md for exercises. */
   readonly minutes: number;
   /** The heading at which the reader stops. An exercise has none. */
   readonly until: string | null;
@@ -79,7 +79,7 @@ const stops: readonly Stop[] = [
   },
 ];
 
-const next: readonly Link[] = [
+const furtherReading: readonly Link[] = [
   {
     chapter: "01-why-distribute",
     place: null,
@@ -107,20 +107,20 @@ export const evening = {
   ending:
     "At the end of the evening, you can make a request safe to repeat, and explain why a timeout does not prove that a server has crashed. " +
     "You also know what to ask about any failover: which writes can it lose, and what stops the old leader?",
-  next,
+  next: furtherReading,
 };
 
 /** The id of the first cell after a stop. An exercise has two cells: its task and its check. */
-export function cellAfter({ place, until }: Stop, notebook: Notebook): string | undefined {
-  if (until !== null) return outline(notebook).find(({ text }) => text === until)?.cellId;
-  const task = notebook.cells.findIndex(({ id }) => place !== null && "cell" in place && id === place.cell);
-  return task < 0 ? undefined : notebook.cells[task + 2]?.id;
+export function cellAfter({ place: target, until: endHeading }: Stop, notebook: Notebook): string | undefined {
+  if (endHeading !== null) return outline(notebook).find(({ text }) => text === endHeading)?.cellId;
+  const taskIndex = notebook.cells.findIndex(({ id }) => target !== null && "cell" in target && id === target.cell);
+  return taskIndex < 0 ? undefined : notebook.cells[taskIndex + 2]?.id;
 }
 
-/** Where a stop ends, for readers without scripts. */
-export const whenToReturn = ({ until }: Stop): string =>
-  until === null ? "Come back when all checks pass." : `Stop at the heading “${until}” and come back.`;
+/** A sentence that says where a stop ends, for readers without JavaScript. */
+export const whenToReturn = ({ until: endHeading }: Stop): string =>
+  endHeading === null ? "Come back when all checks pass." : `Stop at the heading “${endHeading}” and come back.`;
 
 /** Whether the course has all chapters of the route. A customised course may not. */
 export const hasEvening = (chapters: readonly { readonly id: string }[]): boolean =>
-  [...stops, ...next].every(({ chapter }) => chapters.some(({ id }) => id === chapter));
+  [...stops, ...furtherReading].every(({ chapter }) => chapters.some(({ id }) => id === chapter));

@@ -1,7 +1,7 @@
 /**
- * The failures of the gallery, each of which has a page of its own. A failure is three cells: `lock` tells its story
- * under a heading, `lock-run` shows it, and `lock-question` has two folded answers: what happens next, and what
- * prevents it.
+ * Parses the "Famous failures" gallery, a notebook of real incidents, each of which also gets its own page. A failure
+ * is three cells. For the id "lock", `lock` has the heading and the story, `lock-run` simulates it, and `lock-question`
+ * has two collapsed answers: what happens next, and what prevents it.
  */
 import { joined, type Cell } from "../notebook/notebook";
 import { failureIn, failureName, galleryId } from "./numbered";
@@ -9,18 +9,20 @@ import { failureIn, failureName, galleryId } from "./numbered";
 export interface Failure {
   readonly id: string;
   readonly title: string;
-  /** Markdown, like the answers: what happened in reality, and then how things stand in the run. */
+  /** Markdown paragraphs: the real incident, and then the situation in the simulated run. */
   readonly story: readonly string[];
   /** The id of the cell that shows the run. */
   readonly cell: string;
   /** The run up to the moment before it goes wrong, as SVG. */
   readonly picture: string;
+  /** The first answer, as Markdown: what goes wrong next. */
   readonly wrong: string;
-  /** Paragraphs: a change that prevents the failure, then further remarks. */
+  /** The second answer, as Markdown paragraphs: a change that prevents the failure, then further remarks. */
   readonly rescue: readonly string[];
 }
 
-const paragraphsOf = (text = ""): readonly string[] => text.split(/\n{2,}/).filter((one) => one.trim() !== "");
+const paragraphsOf = (text = ""): readonly string[] =>
+  text.split(/\n{2,}/).filter((paragraph) => paragraph.trim() !== "");
 
 export function failuresIn(cells: readonly Cell[]): readonly Failure[] {
   const sourceOf = (id: string): string | undefined => cells.find((cell) => cell.id === id)?.source;
@@ -29,14 +31,24 @@ export function failuresIn(cells: readonly Cell[]): readonly Failure[] {
     const cell = `${id}-run`;
     if (title === undefined || sourceOf(cell) === undefined || failureIn(failureName(id)) === null) return [];
     const answers = (sourceOf(`${id}-question`) ?? "").matchAll(/<\/summary>([^]*?)<\/details>/g);
-    const [wrong = "", rescue] = [...answers].map(([, text]) => text!.trim());
-    const outputs = cells.find((one) => one.id === cell)!.outputs;
+    const [outcome = "", prevention] = [...answers].map(([, text]) => text!.trim());
+    const outputs = cells.find((candidate) => candidate.id === cell)!.outputs;
     const pictures = outputs.map((output) => ("data" in output ? joined(output.data["image/svg+xml"]) : ""));
     const picture = pictures.findLast(Boolean) ?? "";
-    return [{ id, title, story: paragraphsOf(story?.trim()), cell, picture, wrong, rescue: paragraphsOf(rescue) }];
+    return [
+      {
+        id,
+        title,
+        story: paragraphsOf(story?.trim()),
+        cell,
+        picture,
+        wrong: outcome,
+        rescue: paragraphsOf(prevention),
+      },
+    ];
   });
 }
 
-/** The page of one failure: the gallery's, which opens with that failure alone. @param index the built index.html */
-export const withFailure = (index: string, id: string): string =>
-  index.replace('<html lang="en">', `<html lang="en" data-chapter="${galleryId}" data-opens="${failureName(id)}">`);
+/** Turns the built index.html into one failure's page, which opens the gallery with only that failure. */
+export const withFailure = (indexHtml: string, id: string): string =>
+  indexHtml.replace('<html lang="en">', `<html lang="en" data-chapter="${galleryId}" data-opens="${failureName(id)}">`);

@@ -1,5 +1,6 @@
 // Builds the course's search index: chapters, sections, exercises, the terms that a text introduces in bold, the
-// library's functions where they are first called, every paragraph, and the questions of short answers.
+// library's functions where they are first called, every paragraph, and the questions of short answers (brief notebooks
+// on one question).
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { answeredBy } from "../notebook/summary";
@@ -12,7 +13,7 @@ import type { Findable } from "./contract";
 /** A search entry without its chapter. */
 export type Place = Omit<Findable, "chapter">;
 
-/** A term in bold is a few words: not a number, a sentence, or a letter of a formula. */
+/** Whether bold text is a technical term: a few words, and not a number, a sentence or a letter of a formula. */
 const isTerm = (text: string): boolean =>
   /^\p{L}[\p{L}\p{N}' ’()+-]*$/u.test(text) && text.length > 2 && text.split(" ").length <= 4;
 
@@ -21,77 +22,82 @@ const paragraphsOf = (source: string): readonly string[] =>
   source
     .replaceAll(/^```[^]*?^```|^#+ .*$|^\|[-|: ]+$|^\d+ minutes · .*$/gm, "")
     .split(/\n\s*\n|\n(?=\||[-*] |\d+\. )/)
-    .map((part) =>
-      part
+    .map((paragraph) =>
+      paragraph
         .trim()
         .replaceAll(/^(?:[-*|>]|\d+\.) | \|$/g, "")
         .replaceAll(" | ", " · ")
         .replaceAll(/\s+/g, " "),
     )
-    .filter((part) => plainText(part) !== "");
+    .filter((paragraph) => plainText(paragraph) !== "");
 
-/** A sentence of fewer words only names its term. */
-const shortestDefinition = 12;
+/** A sentence with fewer words is assumed to name its term without defining it. */
+const minDefinitionWords = 12;
 
 /**
- * The sentence with a term in it. One that only names the term comes with the one that explains it: the one before
- * ("This is redundancy.") or the one after ("The solution is a lease.").
+ * The sentence that contains a bold term. If it only names the term, the sentence that explains the term is included:
+ * the previous one (for "This is redundancy.") or the next one (for "The solution is a lease.").
  */
 function definitionOf(bold: string, paragraph: string): string {
   const sentences = paragraph.split(/(?<=[.?!]\**) (?=[\p{Lu}*(])/u);
-  const at = sentences.findIndex((sentence) => sentence.includes(bold));
-  const pointsBack = /^(?:This|That|These|Such|It|They)\b/.test(sentences[at] ?? "");
-  const pointsOn = !pointsBack && (sentences[at] ?? "").split(" ").length < shortestDefinition;
-  return plainText(sentences.slice(Math.max(0, pointsBack ? at - 1 : at), at + (pointsOn ? 2 : 1)).join(" "));
+  const index = sentences.findIndex((sentence) => sentence.includes(bold));
+  const needsPrevious = /^(?:This|That|These|Such|It|They)\b/.test(sentences[index] ?? "");
+  const needsNext = !needsPrevious && (sentences[index] ?? "").split(" ").length < minDefinitionWords;
+  return plainText(
+    sentences.slice(Math.max(0, needsPrevious ? index - 1 : index), index + (needsNext ? 2 : 1)).join(" "),
+  );
 }
 
-function termsIn({ cells }: Notebook): Place[] {
+function termEntries({ cells }: Notebook): Place[] {
   return cells.flatMap(({ id: cell, kind, source }) =>
     (kind === "markdown" ? paragraphsOf(source) : []).flatMap((paragraph) =>
-      [...paragraph.matchAll(/\*\*(.+?)\*\*/g)].flatMap(([bold, words = ""]): Place[] => {
-        const name = plainText(words);
+      [...paragraph.matchAll(/\*\*(.+?)\*\*/g)].flatMap(([bold, boldText = ""]): Place[] => {
+        const name = plainText(boldText);
         return isTerm(name) ? [{ kind: "term", name, detail: definitionOf(bold, paragraph), cell, text: name }] : [];
       }),
     ),
   );
 }
 
-/** A question whose answer is folded away below it. The two are found as one, and lead to the answer. */
+/** Whether a paragraph is a question with a collapsed answer. Both share one entry, which links to the answer. */
 const isQuestion = (paragraph: string): boolean => /\?[^<]*<\/summary>$/.test(paragraph);
 
-function textsIn(notebook: Notebook): Place[] {
+function paragraphEntries(notebook: Notebook): Place[] {
   const headings = new Map(outline(notebook).map(({ cellId, text }) => [cellId, text]));
   let name = "";
   return notebook.cells.flatMap(({ id: cell, kind, source }) => {
     name = headings.get(cell) ?? name;
     const paragraphs = kind === "markdown" ? paragraphsOf(source) : [];
-    return paragraphs.flatMap((paragraph, at): Place[] => {
-      if (isQuestion(paragraph) && at + 1 < paragraphs.length) return [];
-      const [before = "", text] = [paragraphs[at - 1], plainText(paragraph)];
-      if (!isQuestion(before)) return [{ kind: "text", name, detail: text, cell }];
-      const question = plainText(before);
-      const listed = name === "Questions to test yourself" ? { question } : {};
-      return [{ kind: "text", name, detail: `${question} ${text}`, cell, text, ...listed }];
+    return paragraphs.flatMap((paragraph, index): Place[] => {
+      if (isQuestion(paragraph) && index + 1 < paragraphs.length) return [];
+      const [previous = "", text] = [paragraphs[index - 1], plainText(paragraph)];
+      if (!isQuestion(previous)) return [{ kind: "text", name, detail: text, cell }];
+      const question = plainText(previous);
+      const questionField = name === "Questions to test yourself" ? { question } : {};
+      return [{ kind: "text", name, detail: `${question} ${text}`, cell, text, ...questionField }];
     });
   });
 }
 
 /** Search entries for a short answer: its title, and the other questions that it answers. */
-function askedIn({ metadata: { distlab: about } }: Notebook): Place[] {
-  if (!isObject(about) || !Array.isArray(about["asked"])) return [];
-  const [detail, subject] = [String(about["description"] ?? ""), String(about["subject"] ?? "")];
-  const questions = [about["title"], ...about["asked"]].map(String);
+function shortAnswerEntries({ metadata: { distlab: courseMetadata } }: Notebook): Place[] {
+  if (!isObject(courseMetadata) || !Array.isArray(courseMetadata["asked"])) return [];
+  const [detail, subject] = [String(courseMetadata["description"] ?? ""), String(courseMetadata["subject"] ?? "")];
+  const questions = [courseMetadata["title"], ...courseMetadata["asked"]].map(String);
   return questions.map((name) => ({ kind: "question", name, detail, cell: null, question: name, subject }));
 }
 
 /** The question that a chapter's section answers. The notebook's metadata lists these by heading. */
-function askedOf({ metadata: { distlab: about } }: Notebook, heading: string): Pick<Place, "detail" | "question"> {
-  const asked = isObject(about) ? about["asked"] : undefined;
-  const question = isObject(asked) ? asked[heading] : undefined;
+function sectionQuestion(
+  { metadata: { distlab: courseMetadata } }: Notebook,
+  heading: string,
+): Pick<Place, "detail" | "question"> {
+  const questionsByHeading = isObject(courseMetadata) ? courseMetadata["asked"] : undefined;
+  const question = isObject(questionsByHeading) ? questionsByHeading[heading] : undefined;
   return typeof question === "string" ? { detail: question, question } : { detail: "" };
 }
 
-function callsIn({ cells }: Notebook): Place[] {
+function functionEntries({ cells }: Notebook): Place[] {
   const code = cells.filter((cell) => cell.kind === "code" && answeredBy(cell).length === 0);
   const imports = code.flatMap(({ source }) => [...source.matchAll(/\bimport\s*\{([^}]*)\}\s*from\s*"distlab"/g)]);
   const names = imports.flatMap((match) => match[1]!.split(",").map((name) => name.trim()));
@@ -102,7 +108,7 @@ function callsIn({ cells }: Notebook): Place[] {
   });
 }
 
-/** Questions, sections, exercises, terms, calls and paragraphs, each in their order. */
+/** A notebook's search entries: questions, sections, exercises, terms, function calls and paragraphs. */
 export function placesIn(notebook: Notebook): Place[] {
   // A heading with points is an exercise's, which has an entry of its own.
   const sections = outline(notebook).filter(({ level, text }) => level > 1 && !/ · \d+ points?$/.test(text));
@@ -111,50 +117,50 @@ export function placesIn(notebook: Notebook): Place[] {
     return id === null ? [] : [{ kind: "exercise" as const, name: id, detail: "", cell: cell.id }];
   });
   return [
-    ...askedIn(notebook),
+    ...shortAnswerEntries(notebook),
     ...sections.map(({ text, slug, cellId }) => ({
       kind: "section" as const,
       name: text,
-      ...askedOf(notebook, text),
+      ...sectionQuestion(notebook, text),
       cell: cellId,
       section: slug,
     })),
     ...exercises,
-    ...termsIn(notebook),
-    ...callsIn(notebook),
-    ...textsIn(notebook),
+    ...termEntries(notebook),
+    ...functionEntries(notebook),
+    ...paragraphEntries(notebook),
   ];
 }
 
 /** The first sentence of each library function's doc comment. */
-async function summaries(library: string): Promise<ReadonlyMap<string, string>> {
-  const files = await readdir(library, { recursive: true }).catch(() => []);
+async function readFunctionSummaries(libraryFolder: string): Promise<ReadonlyMap<string, string>> {
+  const files = await readdir(libraryFolder, { recursive: true }).catch(() => []);
   const texts = await Promise.all(
     files
       .filter((name) => name.endsWith(".d.ts") && !name.startsWith("public"))
-      .map((name) => readFile(join(library, name), "utf8")),
+      .map((name) => readFile(join(libraryFolder, name), "utf8")),
   );
-  const found = new Map<string, string>();
+  const summaryByName = new Map<string, string>();
   for (const text of texts) {
     for (const [, comment = "", name = ""] of text.matchAll(
       /\/\*\*((?:(?!\*\/)[^])*)\*\/\s*export declare (?:function|const) (\w+)/g,
     )) {
-      const words = comment
+      const description = comment
         .replaceAll(/^\s*\* ?/gm, " ")
         .split(/(?:^|\s)@/)[0]!
         .replaceAll(/\s+/g, " ")
         .trim();
-      found.set(name, /^.*?\.(?=\s|$)/.exec(words)?.[0] ?? words);
+      summaryByName.set(name, /^.*?\.(?=\s|$)/.exec(description)?.[0] ?? description);
     }
   }
-  return found;
+  return summaryByName;
 }
 
 /** A cache of summaries by library folder. The library does not change while the program runs. */
-const known: Record<string, Promise<ReadonlyMap<string, string>>> = {};
+const summaryCache: Record<string, Promise<ReadonlyMap<string, string>>> = {};
 
 /** The data of a chapter that is indexed. */
-interface SearchedChapter {
+interface IndexedChapter {
   readonly id: string;
   readonly title: string;
   readonly question: string | null;
@@ -163,24 +169,24 @@ interface SearchedChapter {
 }
 
 /** The search index in reading order. A function is listed only at its first use, and a term once per chapter. */
-export async function findables(chapters: readonly SearchedChapter[], library: string): Promise<Findable[]> {
-  const says = await (known[library] ??= summaries(library));
+export async function findables(chapters: readonly IndexedChapter[], libraryFolder: string): Promise<Findable[]> {
+  const functionSummaries = await (summaryCache[libraryFolder] ??= readFunctionSummaries(libraryFolder));
   const seen = new Set<string>();
-  return chapters.flatMap(({ id: chapter, title, question, exercises, places }): Findable[] => [
-    // A short answer is found as its first question.
-    ...(places[0]?.kind === "question"
+  return chapters.flatMap(({ id: chapter, title, question, exercises, places: searchEntries }): Findable[] => [
+    // A short answer needs no chapter entry, since its title is already indexed as a question.
+    ...(searchEntries[0]?.kind === "question"
       ? []
       : [{ kind: "chapter" as const, name: title, detail: question ?? "", chapter, cell: null }]),
-    ...places.flatMap((place): Findable[] => {
-      const { kind, name } = place;
-      if (kind === "section" || kind === "text" || kind === "question") return [{ ...place, chapter }];
+    ...searchEntries.flatMap((entry): Findable[] => {
+      const { kind, name } = entry;
+      if (kind === "section" || kind === "text" || kind === "question") return [{ ...entry, chapter }];
       const key = `${kind === "term" ? chapter : kind} ${name.toLowerCase()}`;
       if (seen.has(key)) return [];
       seen.add(key);
-      if (kind === "function") return [{ ...place, chapter, detail: says.get(name) ?? "" }];
-      if (kind === "term") return [{ ...place, chapter }];
+      if (kind === "function") return [{ ...entry, chapter, detail: functionSummaries.get(name) ?? "" }];
+      if (kind === "term") return [{ ...entry, chapter }];
       const exercise = exercises.find(({ id }) => id === name);
-      return [{ ...place, chapter, name: exercise?.title ?? name, detail: name }];
+      return [{ ...entry, chapter, name: exercise?.title ?? name, detail: name }];
     }),
   ]);
 }

@@ -8,22 +8,25 @@ export class GitError extends Error {
   override readonly name = "GitError";
 }
 
-const ownVariables = /^GIT_(?:DIR|WORK_TREE|INDEX_FILE|OBJECT_DIRECTORY|COMMON_DIR|PREFIX)$/;
-const run = promisify(execFile);
+const repositoryVariablePattern = /^GIT_(?:DIR|WORK_TREE|INDEX_FILE|OBJECT_DIRECTORY|COMMON_DIR|PREFIX)$/;
+const execFileAsync = promisify(execFile);
 
 export class Checkout {
   constructor(readonly folder: string) {}
 
-  /** @throws GitError with git's own words, or when there is no git */
+  /**
+   * Runs git and returns its standard output.
+   * @throws GitError if git fails or is not installed
+   */
   async bytes(...args: readonly string[]): Promise<Buffer> {
-    const kept = Object.entries(process.env).filter(([name]) => !ownVariables.test(name));
+    const variables = Object.entries(process.env).filter(([name]) => !repositoryVariablePattern.test(name));
     const options = ["-c", "core.hooksPath=/dev/null", "-c", "core.fsmonitor=false", "-c", "core.quotePath=false"];
     try {
-      const { stdout } = await run("git", [...options, ...args], {
+      const { stdout } = await execFileAsync("git", [...options, ...args], {
         cwd: this.folder,
         encoding: "buffer",
         maxBuffer: 256 * 1024 * 1024,
-        env: { ...Object.fromEntries(kept), LC_ALL: "C" },
+        env: { ...Object.fromEntries(variables), LC_ALL: "C" },
       });
       return stdout;
     } catch (error) {
@@ -43,12 +46,12 @@ export class Checkout {
     return top !== null && isSamePlace(top, this.folder);
   }
 
-  /** Like `text`, but returns null if git fails. */
+  /** Like `run`, but returns null if git fails. */
   async ask(...args: readonly string[]): Promise<string | null> {
     return this.text(...args).catch(() => null);
   }
 
-  /** A file as it is in a commit; null where it is not there. */
+  /** A file's content at a commit; null if the commit has no such file. */
   async fileAt(commit: string, path: string): Promise<Buffer | null> {
     return this.bytes("cat-file", "blob", `${commit}:${path}`).catch(() => null);
   }

@@ -1,10 +1,10 @@
-/** The address under which the course is published: `homepage` in its package.json. */
+/** Reads the URL at which the course is published: `homepage` in its package.json. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 /**
  * @param root the course's folder
- * @returns the address, with a slash at its end; null where there is none that a browser can open
+ * @returns the URL with a trailing slash; null if it is missing or not an HTTP(S) URL
  */
 export function homepageOf(root: string): string | null {
   try {

@@ -1,6 +1,6 @@
 /**
- * Programs and editors in the learner's folder find the library by its name, `distlab`, as they find any package: in
- * `node_modules`. The library is not published, so no package manager puts it there; a link does.
+ * Links `node_modules/distlab` in the learner's folder to the course's library, so that programs and editors there can
+ * import it by name. The library is not published, so no package manager installs it.
  */
 import { existsSync, lstatSync, mkdirSync, readlinkSync, realpathSync, rmSync, symlinkSync } from "node:fs";
 import { basename, join, relative } from "node:path";
@@ -13,33 +13,33 @@ import { isSamePlace } from "./same-place";
  * every command checks it. An installed package of that name and a read-only folder are left alone.
  */
 export function linkLibrary({ course, learner }: Places): void {
-  const packages = join(learner, "node_modules");
-  const installed = installedCourse(learner);
+  const nodeModules = join(learner, "node_modules");
+  const coursePackage = installedCourse(learner);
   // Write nothing into a folder that the learner has not used yet.
-  if (installed === undefined && !existsSync(join(learner, stateFolder))) return;
+  if (coursePackage === undefined && !existsSync(join(learner, stateFolder))) return;
   try {
     const library = realpathSync(join(course, "lib"));
-    const link = join(packages, "distlab");
-    if (leadsTo(link, library) || isInstalled(link)) return;
-    mkdirSync(packages, { recursive: true });
+    const link = join(nodeModules, "distlab");
+    if (resolvesTo(link, library) || isInstalledPackage(link)) return;
+    mkdirSync(nodeModules, { recursive: true });
     rmSync(link, { force: true });
-    // By way of the installed course where there is one: a package manager may keep each version in another folder.
-    const near = join(realpathSync(packages), basename(installed ?? ""), "lib");
-    const target = leadsTo(near, library) ? near : library;
+    // Prefer the path through node_modules, which survives updates: the real path may differ for each version.
+    const stablePath = join(realpathSync(nodeModules), basename(coursePackage ?? ""), "lib");
+    const target = resolvesTo(stablePath, library) ? stablePath : library;
     // Junctions need no privileges on Windows, and take absolute paths.
     if (process.platform === "win32") symlinkSync(target, link, "junction");
-    else symlinkSync(relative(realpathSync(packages), target), link);
+    else symlinkSync(relative(realpathSync(nodeModules), target), link);
   } catch {
     // The folder is not writable. Chapters and exercises work without the link.
   }
 }
 
-function leadsTo(path: string, library: string): boolean {
+function resolvesTo(path: string, library: string): boolean {
   return existsSync(path) && isSamePlace(path, library);
 }
 
-/** Whether a package manager has put something there. pnpm's packages are links, too, but never to a folder `lib`. */
-function isInstalled(link: string): boolean {
+/** Whether the path is an installed package, not our link. pnpm's packages are links too, but never to a `lib`. */
+function isInstalledPackage(link: string): boolean {
   const info = lstatSync(link, { throwIfNoEntry: false });
   return info !== undefined && !(info.isSymbolicLink() && /[\\/]lib[\\/]?$/.test(readlinkSync(link)));
 }

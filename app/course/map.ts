@@ -17,16 +17,17 @@ import type { Json } from "../notebook/json";
 import { isObject } from "../notebook/json";
 
 export interface ChapterInfo {
-  /** "05-two-generals". */
+  /** The notebook's name without its extension, such as "05-two-generals". */
   readonly id: string;
-  /** "notebooks/05-two-generals.ipynb". */
+  /** The notebook's relative path, such as "notebooks/05-two-generals.ipynb". */
   readonly path: string;
   readonly title: string;
+  /** The one question that the chapter answers. */
   readonly question: string | null;
-  /** A short answer's description, for search engines. */
+  /** The description of a short answer (a brief notebook on one question), for search engines. */
   readonly description?: string | undefined;
   readonly minutes: number | null;
-  /** Ids of chapters. A short answer names those that it builds on. */
+  /** The ids of the chapters that this chapter or short answer builds on. */
   readonly prerequisites: readonly string[];
   readonly exercises: readonly ExerciseInfo[];
   /** Ids of the code cells, in order. */
@@ -35,21 +36,21 @@ export interface ChapterInfo {
   readonly questions: readonly ChapterQuestion[];
   /** The chapter's search entries. */
   readonly places: readonly Place[];
-  /** Whether it is a notebook of the reader's own and not a chapter of the course. */
+  /** True for a notebook that the reader created, as opposed to one of the course's. */
   readonly own: boolean;
-  /** Why the notebook cannot be read; null when it can. */
+  /** The error message if the notebook cannot be read, or else null. */
   readonly fault: string | null;
 }
 
 export interface ExerciseInfo {
-  /** "05-two-generals/idempotent-receiver". */
+  /** The chapter's id and the exercise's name, such as "05-two-generals/idempotent-receiver". */
   readonly id: string;
   readonly title: string;
   readonly points: number | null;
 }
 
-/** An overview leaves out the course's short answers and the search index (`places`), which take most of the time. */
-type Scope = "all" | "overview";
+/** How much to read. An overview skips the short answers and the search entries, which take most of the time. */
+type ReadScope = "all" | "overview";
 
 /** "find-disagreement" → "Find disagreement". */
 export function titleFromSlug(slug: string): string {
@@ -57,9 +58,10 @@ export function titleFromSlug(slug: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-const text = (value: Json | undefined): string | null => (typeof value === "string" && value !== "" ? value : null);
-const positive = (value: Json | undefined): number | null => (typeof value === "number" && value > 0 ? value : null);
-const list = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
+const asText = (value: Json | undefined): string | null => (typeof value === "string" && value !== "" ? value : null);
+const asPositiveNumber = (value: Json | undefined): number | null =>
+  typeof value === "number" && value > 0 ? value : null;
+const asArray = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
 
 /** The first heading of level one, without its markup. */
 function headingOf(notebook: Notebook): string | null {
@@ -71,51 +73,52 @@ function headingOf(notebook: Notebook): string | null {
   return null;
 }
 
-function exerciseFrom(entry: Json, chapter: string): ExerciseInfo | null {
+function parseExerciseInfo(entry: Json, chapter: string): ExerciseInfo | null {
   const fields = isObject(entry) ? entry : { id: entry };
-  const name = text(fields["id"]) ?? text(fields["name"]);
+  const name = asText(fields["id"]) ?? asText(fields["name"]);
   if (name === null) return null;
   const id = name.includes("/") ? name : `${chapter}/${name}`;
   const slug = id.slice(id.indexOf("/") + 1);
-  return { id, title: text(fields["title"]) ?? titleFromSlug(slug), points: positive(fields["points"]) };
+  return { id, title: asText(fields["title"]) ?? titleFromSlug(slug), points: asPositiveNumber(fields["points"]) };
 }
 
-/** Names of files with this ending in a folder, in order; none when the folder is missing. */
-async function names(folder: string, ending: string): Promise<string[]> {
+/** The sorted names, without the extension, of a folder's files with that extension. Empty if the folder is missing. */
+async function listBaseNames(folder: string, extension: string): Promise<string[]> {
   const entries = await readdir(folder).catch(() => []);
-  const wanted = entries.filter((name) => name.endsWith(ending) && !name.startsWith("."));
-  return wanted.map((name) => name.slice(0, -ending.length)).toSorted();
+  const fileNames = entries.filter((name) => name.endsWith(extension) && !name.startsWith("."));
+  return fileNames.map((name) => name.slice(0, -extension.length)).toSorted();
 }
 
-/** Chapters say in their metadata which they are; a copy of a chapter under another name is the reader's own. */
-export const isOwn = (id: string, about: Json | undefined): boolean => !isObject(about) || (about["id"] ?? id) !== id;
+/** Whether the reader created a notebook: it has no distlab metadata, or is a chapter's copy under another name. */
+export const isOwn = (id: string, metadata: Json | undefined): boolean =>
+  !isObject(metadata) || (metadata["id"] ?? id) !== id;
 
-function chapterFrom(id: string, notebook: Notebook, scope: Scope): ChapterInfo {
+function chapterInfoOf(id: string, notebook: Notebook, scope: ReadScope): ChapterInfo {
   const metadata = notebook.metadata["distlab"];
   const fields = isObject(metadata) ? metadata : {};
-  const read = readNotebook(notebook);
+  const model = readNotebook(notebook);
   return {
     id,
     path: `notebooks/${id}.ipynb`,
-    title: text(fields["title"]) ?? headingOf(notebook) ?? titleFromSlug(id),
-    question: text(fields["question"]),
-    description: text(fields["description"]) ?? undefined,
-    minutes: positive(fields["minutes"]),
-    prerequisites: list(fields["prerequisites"] ?? fields["chapters"]).map(String),
-    exercises: list(fields["exercises"]).flatMap((entry) => exerciseFrom(entry, id) ?? []),
-    cells: notebook.cells.flatMap((cell) => (cell.cell_type === "code" ? (text(cell["id"]) ?? []) : [])),
-    questions: questionsIn(read),
-    places: scope === "all" ? placesIn(read) : [],
+    title: asText(fields["title"]) ?? headingOf(notebook) ?? titleFromSlug(id),
+    question: asText(fields["question"]),
+    description: asText(fields["description"]) ?? undefined,
+    minutes: asPositiveNumber(fields["minutes"]),
+    prerequisites: asArray(fields["prerequisites"] ?? fields["chapters"]).map(String),
+    exercises: asArray(fields["exercises"]).flatMap((entry) => parseExerciseInfo(entry, id) ?? []),
+    cells: notebook.cells.flatMap((cell) => (cell.cell_type === "code" ? (asText(cell["id"]) ?? []) : [])),
+    questions: questionsIn(model),
+    places: scope === "all" ? placesIn(model) : [],
     own: isOwn(id, metadata),
     fault: null,
   };
 }
 
-async function readChapter(path: string, id: string, scope: Scope): Promise<ChapterInfo> {
+async function readChapter(path: string, id: string, scope: ReadScope): Promise<ChapterInfo> {
   try {
-    return chapterFrom(id, parseNotebook(await readFile(path, "utf8")), scope);
+    return chapterInfoOf(id, parseNotebook(await readFile(path, "utf8")), scope);
   } catch (error) {
-    const nothing = {
+    const emptyFields = {
       question: null,
       minutes: null,
       prerequisites: [],
@@ -124,13 +127,23 @@ async function readChapter(path: string, id: string, scope: Scope): Promise<Chap
       questions: [],
       places: [],
     };
-    const fault = error instanceof Error ? error.message : String(error);
-    return { id, path: `notebooks/${id}.ipynb`, title: titleFromSlug(id), ...nothing, own: !hasPage(id), fault };
+    const message = error instanceof Error ? error.message : String(error);
+    return {
+      id,
+      path: `notebooks/${id}.ipynb`,
+      title: titleFromSlug(id),
+      ...emptyFields,
+      own: !hasPage(id),
+      fault: message,
+    };
   }
 }
 
-/** Reads only the metadata at the end of a notebook in canonical form. False for a notebook in any other form. */
-async function isCoursesShortAnswer(folder: string, id: string): Promise<boolean> {
+/**
+ * Whether a notebook is one of the course's short answers. For speed, this reads only the metadata at the file's end,
+ * and returns false if the file is not formatted as Jupyter writes it.
+ */
+async function isBuiltInShortAnswer(folder: string, id: string): Promise<boolean> {
   if (!isShortAnswer(id)) return false;
   const file = await open(join(folder, `${id}.ipynb`)).catch(() => undefined);
   if (file === undefined) return false;
@@ -156,29 +169,29 @@ export class CourseReader {
 
   constructor(
     private readonly places: Places,
-    private readonly scope: Scope = "all",
+    private readonly scope: ReadScope = "all",
   ) {
     const { learner, course } = places;
     this.copies = join(learner, copiesFolder);
     this.folders = [join(learner, "notebooks"), join(course, "notebooks"), this.copies];
   }
 
-  /** All chapters in reading order. A notebook that cannot be read is listed with its fault. */
+  /** All chapters in reading order. A notebook that cannot be read is listed with its error message. */
   async chapters(): Promise<ChapterInfo[]> {
-    const found = await Promise.all(this.folders.map((folder) => names(folder, ".ipynb")));
-    const ids = inReadingOrder([...new Set(found.flat())]);
+    const namesByFolder = await Promise.all(this.folders.map((folder) => listBaseNames(folder, ".ipynb")));
+    const ids = inReadingOrder([...new Set(namesByFolder.flat())]);
     const chapters = await Promise.all(
       ids.map(async (id) => {
-        const folder = this.folders[found.findIndex((some) => some.includes(id))]!;
+        const folder = this.folders[namesByFolder.findIndex((folderIds) => folderIds.includes(id))]!;
         if (this.scope === "all") return this.chapter(id, folder);
-        if (await isCoursesShortAnswer(folder, id)) return [];
+        if (await isBuiltInShortAnswer(folder, id)) return [];
         const chapter = await this.chapter(id, folder);
         return chapter.own || !isShortAnswer(id) ? chapter : [];
       }),
     );
     return chapters.flat().map((chapter) => ({
       ...chapter,
-      prerequisites: chapter.prerequisites.map((wanted) => ids.find((id) => id.startsWith(`${wanted}-`)) ?? wanted),
+      prerequisites: chapter.prerequisites.map((prefix) => ids.find((id) => id.startsWith(`${prefix}-`)) ?? prefix),
     }));
   }
 
@@ -195,22 +208,24 @@ export class CourseReader {
     const path = join(folder, `${id}.ipynb`);
     const { mtimeMs, size } = await stat(path).catch(() => ({ mtimeMs: 0, size: 0 }));
     const stamp = `${mtimeMs} ${size}`;
-    const known = this.known.get(path);
-    const chapter = known?.stamp === stamp ? known.chapter : await readChapter(path, id, this.scope);
+    const cached = this.known.get(path);
+    const chapter = cached?.stamp === stamp ? cached.chapter : await readChapter(path, id, this.scope);
     this.known.set(path, { stamp, chapter });
     return chapter;
   }
 
-  /** The exercises that the notebook names, then those that only have a file. */
+  /** The exercises in the notebook's metadata, followed by any others that have a file in exercises/. */
   private async withFiles(chapter: ChapterInfo): Promise<readonly ExerciseInfo[]> {
     const { course, learner } = this.places;
-    const found = [course, learner].map((folder) => names(join(folder, "exercises", chapter.id), ".ts"));
-    const files = [...new Set((await Promise.all(found)).flat())].toSorted();
-    const listed = new Set(chapter.exercises.map((exercise) => exercise.id));
-    const others = files.filter((name) => !listed.has(`${chapter.id}/${name}`));
+    const namesByFolder = [course, learner].map((folder) =>
+      listBaseNames(join(folder, "exercises", chapter.id), ".ts"),
+    );
+    const files = [...new Set((await Promise.all(namesByFolder)).flat())].toSorted();
+    const listedIds = new Set(chapter.exercises.map((exercise) => exercise.id));
+    const unlistedNames = files.filter((name) => !listedIds.has(`${chapter.id}/${name}`));
     return [
       ...chapter.exercises,
-      ...others.map((name) => ({ id: `${chapter.id}/${name}`, title: titleFromSlug(name), points: null })),
+      ...unlistedNames.map((name) => ({ id: `${chapter.id}/${name}`, title: titleFromSlug(name), points: null })),
     ];
   }
 }

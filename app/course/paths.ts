@@ -1,4 +1,4 @@
-/** Where the course, its library and the built launcher are, found from this file, whether it runs built or not. */
+/** Locates the course's root, its library and the kernel's launcher. Works both from source and from the build. */
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
@@ -21,7 +21,10 @@ export function courseRoot(): string {
   }
 }
 
-/** The built launcher. @throws Error when the course has not been built */
+/**
+ * The path of the built script that starts a kernel.
+ * @throws Error if the course has not been built
+ */
 export function launcherPath(): string {
   const path = join(courseRoot(), "app/dist/kernel/launcher.js");
   if (!existsSync(path)) throw new Error(`the kernel is not built: ${path} is missing (npm run build makes it)`);
@@ -33,7 +36,7 @@ export function libraryFolder(): string {
   return join(courseRoot(), "lib");
 }
 
-/** The folder with the types of Node that cells are checked with. */
+/** The `@types` folder with Node's type declarations, against which cells are type-checked. */
 export function nodeTypesFolder(): string {
   return dirname(dirname(createRequire(import.meta.url).resolve("@types/node/package.json")));
 }

@@ -9,76 +9,83 @@ import { courseRoot } from "./paths";
 import { isSamePlace } from "./same-place";
 
 export interface Places {
-  /** The course's own files. Absolute. */
+  /** The absolute path of the course's own files. */
   readonly course: string;
-  /** The learner's folder. Absolute; it need not exist yet. */
+  /** The absolute path of the learner's folder, which need not exist yet. */
   readonly learner: string;
 }
 
 export interface Whereabouts {
-  /** Default: the course that this program belongs to. */
+  /** The course's folder. Default: the course that this program belongs to. */
   readonly course?: string;
   /** The working directory. Default: this process's. */
   readonly cwd?: string;
-  /** `DISTLAB_HOME` names the learner's folder. Default: this process's. */
+  /** The environment variables, of which only `DISTLAB_HOME` is read. Default: this process's. */
   readonly environment?: { readonly [name: string]: string | undefined };
-  /** Default: the home folder. */
+  /** The user's home folder. Default: the one that the operating system reports. */
   readonly home?: string;
 }
 
-/** The variable that names the learner's folder. */
+/** The environment variable that sets the learner's folder. */
 export const homeVariable = "DISTLAB_HOME";
 
 /** The folder for the learner's state. Its presence marks a learner's folder. */
 export const stateFolder = ".distlab";
 
-/** Where the learner's copies are, below the learner's folder. */
+/** The folder of the learner's copies of chapters, relative to the learner's folder. */
 export const copiesFolder = ".distlab/notebooks";
 
-/** The marker file of a project. This file is committed, and keeps the rest of its folder out of git. */
+/**
+ * The file that marks a project made by `distlab new`. It is committed, and keeps the rest of its folder out of git.
+ */
 export const projectMark = `${stateFolder}/.gitignore`;
 
-/** Where the course is among a folder's packages: under its own name or, as the manual installs it, as `distlab`. */
+/** The course's path in a folder's node_modules, where it is installed as `distlab-course` or aliased as `distlab`. */
 export function installedCourse(folder: string): string | undefined {
-  const own = join(folder, "node_modules", "distlab-course");
-  if (existsSync(own)) return own;
-  const short = join(folder, "node_modules", "distlab");
-  // Without chapters it is the library alone.
-  return existsSync(join(short, "notebooks")) ? short : undefined;
+  const packagePath = join(folder, "node_modules", "distlab-course");
+  if (existsSync(packagePath)) return packagePath;
+  const aliasPath = join(folder, "node_modules", "distlab");
+  // A `distlab` package without notebooks/ is only the library.
+  return existsSync(join(aliasPath, "notebooks")) ? aliasPath : undefined;
 }
 
 /**
- * Finds the course and the learner's folder: the one that `DISTLAB_HOME` names; for a checkout of this user, or one
- * that can be written, the checkout; else the nearest folder at or above the current one that already is a learner's,
- * or whose project has the course among its packages; else the current folder where it is empty; else `distlab` in the
- * home folder.
+ * Finds the course's folder and the learner's. The learner's folder is the first of these that applies:
+ * 1. the folder in `DISTLAB_HOME`;
+ * 2. the course's checkout, if this user owns it or can write to it;
+ * 3. the nearest folder at or above the current one that has `.distlab/`, or the course in its node_modules;
+ * 4. the current folder, if it is empty;
+ * 5. `distlab` in the home folder.
  */
-export function findPlaces(whereabouts: Whereabouts = {}): Places {
-  const { course = courseRoot(), cwd = process.cwd(), environment = process.env, home = homedir() } = whereabouts;
-  const named = environment[homeVariable];
-  if (named !== undefined && named !== "") return { course, learner: resolve(cwd, named) };
-  if (!isInstalled(course) && (isWritable(course) || isOwn(course))) return { course, learner: course };
-  const known = upwards(cwd).find((folder) => isLearners(folder) || installedCourse(folder) !== undefined);
-  return { course, learner: known ?? (isEmpty(cwd) ? resolve(cwd) : join(home, "distlab")) };
+export function findPlaces(options: Whereabouts = {}): Places {
+  const { course = courseRoot(), cwd = process.cwd(), environment = process.env, home = homedir() } = options;
+  const configuredFolder = environment[homeVariable];
+  if (configuredFolder !== undefined && configuredFolder !== "")
+    return { course, learner: resolve(cwd, configuredFolder) };
+  if (!isInstalled(course) && (isWritable(course) || isOwnedByUser(course))) return { course, learner: course };
+  const existingFolder = selfAndAncestors(cwd).find(
+    (folder) => isLearnerFolder(folder) || installedCourse(folder) !== undefined,
+  );
+  return { course, learner: existingFolder ?? (isEmpty(cwd) ? resolve(cwd) : join(home, "distlab")) };
 }
 
-/** Where cells run and from where they import: the learner's folder, once there is one. */
+/** The default working directory of cells: the learner's folder if it exists, or else the course's. */
 export const workingFolder = ({ course, learner }: Places): string => (existsSync(learner) ? learner : course);
 
 /**
- * Where the cells of a notebook in this folder run and import from: those of chapters and of the learner's notebooks in
- * the learner's folder, where the answers are; those in the `notebooks/` of a project (`distlab new`) in that project;
- * those of any other notebook beside it, as in Jupyter.
+ * The working directory, also used for imports, of a notebook in `folder`. Chapters and the learner's notebooks run in
+ * the learner's folder, where the answers are. Notebooks in a project's `notebooks/` (`distlab new`) run in that
+ * project. Any other notebook runs in its own folder, as in Jupyter.
  */
-export function cellsFolder(places: Places, folder: string): string {
-  const own = [places.learner, places.course].flatMap((place) => [
-    place,
-    join(place, "notebooks"),
-    join(place, stateFolder, "notebooks"),
+export function cellsFolder(folders: Places, folder: string): string {
+  const standardFolders = [folders.learner, folders.course].flatMap((path) => [
+    path,
+    join(path, "notebooks"),
+    join(path, stateFolder, "notebooks"),
   ]);
-  if (own.some((place) => isSamePlace(place, folder))) return workingFolder(places);
-  const isOfProject = basename(folder) === "notebooks" && existsSync(join(dirname(folder), projectMark));
-  return isOfProject ? dirname(folder) : folder;
+  if (standardFolders.some((path) => isSamePlace(path, folder))) return workingFolder(folders);
+  const isInProject = basename(folder) === "notebooks" && existsSync(join(dirname(folder), projectMark));
+  return isInProject ? dirname(folder) : folder;
 }
 
 /** Whether the course is inside node_modules, where the next install replaces all its files. */
@@ -87,22 +94,24 @@ export function isInstalled(course: string): boolean {
 }
 
 /** The folder and its ancestors, nearest first. */
-function upwards(folder: string): string[] {
-  const here = resolve(folder);
-  return here === dirname(here) ? [here] : [here, ...upwards(dirname(here))];
+function selfAndAncestors(folder: string): string[] {
+  const absolutePath = resolve(folder);
+  return absolutePath === dirname(absolutePath)
+    ? [absolutePath]
+    : [absolutePath, ...selfAndAncestors(dirname(absolutePath))];
 }
 
-function isLearners(folder: string): boolean {
+function isLearnerFolder(folder: string): boolean {
   const state = join(folder, stateFolder);
-  return existsSync(state) && (isOwn(state) || isWritable(state));
+  return existsSync(state) && (isOwnedByUser(state) || isWritable(state));
 }
 
-/** Whether this user owns the folder. It then holds the user's answers, even on a read-only disk. */
-function isOwn(folder: string): boolean {
+/** Ownership identifies the folder with this user's answers even on a read-only disk, where `isWritable` fails. */
+function isOwnedByUser(folder: string): boolean {
   return statSync(folder).uid === process.getuid?.();
 }
 
-/** Whether something can be made in a folder, or a file changed, as far as permissions say. */
+/** Whether this process has write permission for a file or folder. */
 export function isWritable(path: string): boolean {
   try {
     accessSync(path, constants.W_OK);

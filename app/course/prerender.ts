@@ -1,14 +1,15 @@
-// Prerenders chapters to HTML with the page's own components (app/page/prerender/main.tsx). It uses a worker thread,
-// because they need browser globals and must not block the caller.
+// Prerenders chapters to HTML with the page's own components (app/page/prerender/main.tsx), for the server and for
+// static sites. Rendering runs in a worker thread, because it needs browser globals and must not block the caller.
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { courseRoot } from "./paths";
 import type { KnownChapter } from "./contract";
 
 export interface PageWriter {
-  chapterPage(index: string, known: KnownChapter, notebook: unknown): Promise<string | null>;
+  chapterPage(indexHtml: string, hydration: KnownChapter, notebook: unknown): Promise<string | null>;
 }
 
+/** A message to the worker thread. The response has the same `number`. A null `notebook` requests the cached page. */
 export interface PageQuestion {
   readonly number: number;
   readonly index: string;
@@ -20,7 +21,7 @@ export type PageAnswer =
   | { readonly number: number; readonly page: string | null }
   | { readonly number: number; readonly fault: string };
 
-interface Waiting {
+interface PendingRequest {
   resolve(page: string | null): void;
   reject(error: Error): void;
 }
@@ -28,8 +29,8 @@ interface Waiting {
 /** Renders pages. The thread starts with the first page or `prepare`, and does not keep the process alive when idle. */
 export class Prerenderer {
   #thread: Worker | null = null;
-  #count = 0;
-  readonly #waiting = new Map<number, Waiting>();
+  #requestCount = 0;
+  readonly #pendingRequests = new Map<number, PendingRequest>();
 
   /** Starts the thread early, so that the first page need not wait for it. */
   prepare(): void {
@@ -40,46 +41,47 @@ export class Prerenderer {
     // No inherited Node options: some are not allowed in a worker.
     const thread = new Worker(join(courseRoot(), "app/dist/course/prerender-thread.js"), { execArgv: [] });
     thread.unref();
-    thread.on("message", (answer: PageAnswer) => {
-      const waiting = this.#waiting.get(answer.number);
-      this.#waiting.delete(answer.number);
-      if (this.#waiting.size === 0) thread.unref();
-      if ("page" in answer) waiting?.resolve(answer.page);
-      else waiting?.reject(new Error(answer.fault));
+    thread.on("message", (response: PageAnswer) => {
+      const request = this.#pendingRequests.get(response.number);
+      this.#pendingRequests.delete(response.number);
+      if (this.#pendingRequests.size === 0) thread.unref();
+      if ("page" in response) request?.resolve(response.page);
+      else request?.reject(new Error(response.fault));
     });
-    const end = (reason: unknown): void => {
+    const rejectAll = (reason: unknown): void => {
       this.#thread = null;
-      for (const { reject } of this.#waiting.values()) reject(new Error(`no page was written: ${String(reason)}`));
-      this.#waiting.clear();
+      for (const { reject } of this.#pendingRequests.values())
+        reject(new Error(`no page was written: ${String(reason)}`));
+      this.#pendingRequests.clear();
     };
-    thread.on("error", end);
-    thread.on("exit", (code) => end(`the thread ended with ${code}`));
+    thread.on("error", rejectAll);
+    thread.on("exit", (code) => rejectAll(`the thread ended with ${code}`));
     return thread;
   }
 
   /**
-   * @param index the text of app/dist/page/index.html
-   * @param known the hydration data about the course and its reader
-   * @param notebook the chapter's notebook, as it stands in its file
-   * @returns the text of the chapter's own page, to be served beside that index.html
+   * @param indexHtml the text of app/dist/page/index.html
+   * @param hydration the data about the course and its reader that is embedded in the page
+   * @param notebook the parsed JSON of the chapter's file
+   * @returns the HTML of the chapter's page, to be served beside that index.html
    */
-  async chapterPage(index: string, known: KnownChapter, notebook: object): Promise<string> {
-    return (await this.#ask(index, known, notebook))!;
+  async chapterPage(indexHtml: string, hydration: KnownChapter, notebook: object): Promise<string> {
+    return (await this.#sendRequest(indexHtml, hydration, notebook))!;
   }
 
   /** The cached page, or null if it is missing or outdated. Needs no notebook, and takes a tenth of the time. */
-  keptPage(index: string, known: KnownChapter): Promise<string | null> {
-    return this.#ask(index, known, null);
+  keptPage(indexHtml: string, hydration: KnownChapter): Promise<string | null> {
+    return this.#sendRequest(indexHtml, hydration, null);
   }
 
-  #ask(index: string, known: KnownChapter, notebook: object | null): Promise<string | null> {
+  #sendRequest(indexHtml: string, hydration: KnownChapter, notebook: object | null): Promise<string | null> {
     this.prepare();
-    this.#count += 1;
-    const number = this.#count;
+    this.#requestCount += 1;
+    const number = this.#requestCount;
     return new Promise((resolve, reject) => {
-      this.#waiting.set(number, { resolve, reject });
+      this.#pendingRequests.set(number, { resolve, reject });
       this.#thread!.ref();
-      this.#thread!.postMessage({ number, index, known, notebook } satisfies PageQuestion, []);
+      this.#thread!.postMessage({ number, index: indexHtml, known: hydration, notebook } satisfies PageQuestion, []);
     });
   }
 
@@ -89,5 +91,5 @@ export class Prerenderer {
 }
 
 /** A chapter's page without prerendered content. The page's script renders the chapter. */
-export const withoutChapter = (index: string, id: string): string =>
-  index.replace('<html lang="en">', `<html lang="en" data-chapter="${id}">`);
+export const withoutChapter = (indexHtml: string, id: string): string =>
+  indexHtml.replace('<html lang="en">', `<html lang="en" data-chapter="${id}">`);

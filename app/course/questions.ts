@@ -1,31 +1,41 @@
-// A chapter's predictions, with their correct answers.
+// Extracts a chapter's prediction questions, which ask the reader to guess a cell's result, and matches the reader's
+// answers with the correct ones.
 import type { Cell, Notebook } from "../notebook/notebook";
 import { questionOf, settlementOf, todaysWords } from "../notebook/prediction";
 import type { Settlement } from "../notebook/prediction";
 import type { Prediction, SettledPrediction } from "./contract";
 
 export interface ChapterQuestion {
-  /** "05-two-generals/one-more-messenger". */
+  /** The chapter's id and the question's name, such as "05-two-generals/one-more-messenger". */
   readonly id: string;
   readonly question: string;
-  /** The id of the cell that asks. */
+  /** The id of the cell that asks the question. */
   readonly cell: string;
+  /** The correct answer and its explanation. */
   readonly settlement: Settlement;
-  /** The answer written in the cell's code, as in Jupyter; null if there is none. */
+  /** The reader's answer if it is written in the cell's code, as is done in Jupyter; otherwise null. */
   readonly mine: { readonly answer: string; readonly confidence: number | null } | null;
 }
 
 export function questionsIn(notebook: Notebook): ChapterQuestion[] {
   return notebook.cells.flatMap((cell) => {
     const settlement = cell.kind === "code" ? settlementOf(cell) : null;
-    const asked = questionOf(cell) ?? questionInCode(cell);
-    if (settlement === null || asked === null) return [];
-    const { id, question, mine = null, confidence = null } = asked;
-    return [{ id, question, cell: cell.id, settlement, mine: mine === null ? null : { answer: mine, confidence } }];
+    const parsed = questionOf(cell) ?? questionInCode(cell);
+    if (settlement === null || parsed === null) return [];
+    const { id, question, mine: answerInCode = null, confidence = null } = parsed;
+    return [
+      {
+        id,
+        question,
+        cell: cell.id,
+        settlement,
+        mine: answerInCode === null ? null : { answer: answerInCode, confidence },
+      },
+    ];
   });
 }
 
-interface Asked {
+interface ParsedQuestion {
   readonly id: string;
   readonly question: string;
   readonly mine?: string | null;
@@ -33,12 +43,12 @@ interface Asked {
 }
 
 /** Reads the question from the call of `predict`, in case the outputs were cleared. */
-function questionInCode({ source }: Cell): Asked | null {
+function questionInCode({ source }: Cell): ParsedQuestion | null {
   const id = /\bid:\s*"([^"]+)"/.exec(source)?.[1];
-  const words = /\bquestion:((?:\s*\+?\s*"(?:[^"\\]|\\.)*")+)/.exec(source)?.[1];
-  if (id === undefined || words === undefined) return null;
-  const texts = words.match(/"(?:[^"\\]|\\.)*"/g) ?? [];
-  return { id, question: texts.map((text) => String(JSON.parse(text))).join("") };
+  const expression = /\bquestion:((?:\s*\+?\s*"(?:[^"\\]|\\.)*")+)/.exec(source)?.[1];
+  if (id === undefined || expression === undefined) return null;
+  const literals = expression.match(/"(?:[^"\\]|\\.)*"/g) ?? [];
+  return { id, question: literals.map((text) => String(JSON.parse(text))).join("") };
 }
 
 /** A chapter's questions, with the answers that the reader has written into the cells of a copy. */
@@ -46,37 +56,41 @@ export function withAnswersOf(
   copy: readonly ChapterQuestion[],
   questions: readonly ChapterQuestion[],
 ): readonly ChapterQuestion[] {
-  const mine = new Map(copy.map((question) => [question.id, question.mine]));
-  return questions.map((question) => ({ ...question, mine: question.mine ?? mine.get(question.id) ?? null }));
+  const answersById = new Map(copy.map((question) => [question.id, question.mine]));
+  return questions.map((question) => ({ ...question, mine: question.mine ?? answersById.get(question.id) ?? null }));
 }
 
 /** Which of a chapter's questions are answered. Does not reveal the correct answers. */
 export function answeredOf(
   questions: readonly ChapterQuestion[],
-  made: readonly Prediction[],
+  predictions: readonly Prediction[],
 ): { readonly id: string; readonly answered: boolean }[] {
-  const known = new Set(made.map(({ id }) => id));
-  return questions.map(({ id, mine }) => ({ id, answered: mine !== null || known.has(id) }));
+  const answeredIds = new Set(predictions.map(({ id }) => id));
+  return questions.map(({ id, mine: answerInCode }) => ({
+    id,
+    answered: answerInCode !== null || answeredIds.has(id),
+  }));
 }
 
 /**
- * The answers that were given, in the order of the course, each with what was right. A question that has no answer yet
- * is left out, since its right answer would spoil it.
+ * The reader's answers in the order of the course, each with the correct answer. Unanswered questions are left out, so
+ * that their correct answers are not revealed.
  */
 export function settledPredictions(
   chapters: readonly { readonly id: string; readonly questions: readonly ChapterQuestion[] }[],
-  made: readonly Prediction[],
+  predictions: readonly Prediction[],
 ): SettledPrediction[] {
-  const byId = new Map(made.map((one) => [one.id, one]));
+  const byId = new Map(predictions.map((prediction) => [prediction.id, prediction]));
   return chapters.flatMap(({ id: chapter, questions }) =>
-    questions.flatMap(({ id, question, cell, settlement, mine }) => {
-      const known = byId.get(id);
-      const given = known === undefined ? mine : { answer: String(known.answer), confidence: known.confidence };
-      if (given === null) return [];
-      const answer = todaysWords(given.answer, settlement);
+    questions.flatMap(({ id, question, cell, settlement, mine: answerInCode }) => {
+      const stored = byId.get(id);
+      const response =
+        stored === undefined ? answerInCode : { answer: String(stored.answer), confidence: stored.confidence };
+      if (response === null) return [];
+      const answer = todaysWords(response.answer, settlement);
       const { right, why } = settlement;
       return [
-        { id, chapter, cell, question, answer, confidence: given.confidence, right, why, isRight: answer === right },
+        { id, chapter, cell, question, answer, confidence: response.confidence, right, why, isRight: answer === right },
       ];
     }),
   );

@@ -1,6 +1,4 @@
-/**
- * The course is read in the order of its chapters' numbers, in these parts. Each begins with the chapter that it names.
- */
+/** The order and grouping of the course's notebooks. Chapters are read by number, and are grouped into these parts. */
 const parts: readonly { readonly title: string; readonly first: number }[] = [
   { title: "Why distribute, and what goes wrong", first: 1 },
   { title: "What can be known", first: 5 },
@@ -12,7 +10,7 @@ const parts: readonly { readonly title: string; readonly first: number }[] = [
   { title: "Build it yourself", first: 24 },
 ];
 
-/** The subjects of the short answers, in the order in which they are listed. */
+/** The subjects by which short answers (brief notebooks on one question) are grouped, in display order. */
 export const subjects: readonly string[] = [
   "Deploying and changing",
   "Seeing what a system does",
@@ -26,28 +24,26 @@ export const subjects: readonly string[] = [
   "Testing",
 ];
 
-/** @param id of a notebook, or anything that begins with one: "05-two-generals/idempotent-receiver" */
-const numberIn = (id: string): number => Number(/^\d\d(?=-)/.exec(id)?.[0] ?? 0) || 100;
+/** The chapter number that an id such as "05-two-generals/idempotent-receiver" begins with, or 100 to sort last. */
+const chapterNumberOf = (id: string): number => Number(/^\d\d(?=-)/.exec(id)?.[0] ?? 0) || 100;
 
-/**
- * Ids of notebooks or exercises, or names of files: by chapter, and by name within one. Those without a number come
- * last.
- */
+/** Sorts notebook ids, exercise ids or file names by chapter, then by name. Ids without a number come last. */
 export const inReadingOrder = (ids: readonly string[]): string[] =>
-  ids.toSorted((one, other) => numberIn(one) - numberIn(other) || (one < other ? -1 : 1));
+  ids.toSorted((left, right) => chapterNumberOf(left) - chapterNumberOf(right) || (left < right ? -1 : 1));
 
 /** The title of the part that a chapter belongs to. */
-export const partOf = (id: string): string => parts.findLast(({ first }) => first <= numberIn(id))!.title;
+export const partOf = (id: string): string =>
+  parts.findLast(({ first: firstChapter }) => firstChapter <= chapterNumberOf(id))!.title;
 
-/** A chapter's minutes are for reading. In a lab, that is the smallest part of the work. */
-const labs = new Map([
+/** The time needed to build each lab's system, in addition to the chapter's reading time. */
+const labDurations = new Map([
   ["24-build-a-store", "several evenings"],
   ["25-four-challenges", "four evenings"],
   ["26-a-checkout", "two evenings"],
   ["27-shards-that-move", "two evenings"],
 ]);
 
-/** Advice on choosing a lab. The first page shows it after the chapter's question. */
+/** Advice on choosing a lab. The home page shows it after the chapter's question. */
 export const labAdvice: ReadonlyMap<string, string> = new Map([
   ["24-build-a-store", "Choose this lab to write consensus yourself."],
   ["25-four-challenges", "Choose this lab for small tasks with a score."],
@@ -57,4 +53,4 @@ export const labAdvice: ReadonlyMap<string, string> = new Map([
 
 /** How long a chapter takes, for a list of chapters. */
 export const timeFor = (id: string, minutes: number): string =>
-  `${minutes} min${labs.has(id) ? ` + ${labs.get(id)}` : ""}`;
+  `${minutes} min${labDurations.has(id) ? ` + ${labDurations.get(id)}` : ""}`;

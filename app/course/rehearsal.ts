@@ -1,4 +1,7 @@
-/** Finds what a rehearsal in Jupyter has left in the chapters' own files, from which handouts and sites are made. */
+/**
+ * Finds answers, points, widgets and edits that a teacher left in the chapters' files while trying them in Jupyter.
+ * Handouts and sites are built from those files, and would publish the leftovers.
+ */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isObject } from "../notebook/json";
@@ -7,31 +10,35 @@ import { questionOf } from "../notebook/prediction";
 import { Checkout } from "./git";
 
 /**
- * One line for each notebook with such traces.
- * @param only absolute paths of notebooks. Default: all
+ * Returns one line for each notebook with leftovers.
+ * @param onlyPaths the absolute paths of the notebooks to inspect. Default: all
  */
-export async function rehearsalTraces(root: string, only?: readonly string[]): Promise<readonly string[]> {
+export async function rehearsalTraces(root: string, onlyPaths?: readonly string[]): Promise<readonly string[]> {
   const git = new Checkout(root);
-  const edited = ((await git.ask("diff", "--name-only", "--relative", "-z", "HEAD", "--", "notebooks")) ?? "").split(
-    "\0",
-  );
+  const editedPaths = (
+    (await git.ask("diff", "--name-only", "--relative", "-z", "HEAD", "--", "notebooks")) ?? ""
+  ).split("\0");
   const paths = (await readdir(join(root, "notebooks")).catch(() => [])).map((name) => `notebooks/${name}`);
   const lines: string[] = [];
-  for (const path of paths.filter((one) => one.endsWith(".ipynb") && only?.includes(join(root, one)) !== false)) {
+  for (const path of paths.filter(
+    (candidate) => candidate.endsWith(".ipynb") && onlyPaths?.includes(join(root, candidate)) !== false,
+  )) {
     const cells = chapterCells(await readFile(join(root, path)));
-    const committed = edited.includes(path) ? await git.fileAt("HEAD", `./${path}`) : null;
-    const sources = new Set((committed === null ? cells : chapterCells(committed)).map(({ source }) => source));
-    const kinds: readonly (readonly [string, (cell: Cell) => boolean])[] = [
+    const committed = editedPaths.includes(path) ? await git.fileAt("HEAD", `./${path}`) : null;
+    const committedSources = new Set(
+      (committed === null ? cells : chapterCells(committed)).map(({ source }) => source),
+    );
+    const detectors: readonly (readonly [string, (cell: Cell) => boolean])[] = [
       ["an answered prediction", (cell) => typeof questionOf(cell)?.mine === "string"],
       ["points for an exercise", hasPoints],
       ["a Jupyter widget", (cell) => outputsOf(cell, "application/vnd.jupyter.widget-view+json").length > 0],
-      ["an edit that is not committed", ({ source }) => !sources.has(source)],
+      ["an edit that is not committed", ({ source }) => !committedSources.has(source)],
     ];
-    const found = kinds.flatMap(([what, isIn]) => {
-      const [first, ...others] = cells.filter(isIn);
-      return first ? [`${what} (cell ${first.id}${others.length > 0 ? ` and ${others.length} more` : ""})`] : [];
+    const findings = detectors.flatMap(([label, matches]) => {
+      const [first, ...others] = cells.filter(matches);
+      return first ? [`${label} (cell ${first.id}${others.length > 0 ? ` and ${others.length} more` : ""})`] : [];
     });
-    if (found.length > 0) lines.push(`${path}: ${found.join(", ")}`);
+    if (findings.length > 0) lines.push(`${path}: ${findings.join(", ")}`);
   }
   return lines;
 }
@@ -41,7 +48,7 @@ function chapterCells(bytes: Buffer): readonly Cell[] {
     const { cells, metadata } = readNotebook(JSON.parse(bytes.toString("utf8")));
     return metadata["distlab"] === undefined ? [] : cells;
   } catch {
-    // A chapter that cannot be read says so on its own page.
+    // Skip an unreadable chapter. Its own page reports the error.
     return [];
   }
 }

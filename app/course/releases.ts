@@ -3,7 +3,7 @@
 /** By exercise: the last stage whose solution is released, or Infinity for the whole solution. */
 export type Releases = ReadonlyMap<string, number>;
 
-/** @param stage left out for the whole solution */
+/** Whether a stage's solution is released. Without `stage`, whether the exercise's whole solution is. */
 export const isReleased = (releases: Releases | undefined, id: string, stage = Infinity): boolean =>
   stage <= (releases?.get(id) ?? 0);
 

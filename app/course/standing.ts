@@ -1,5 +1,5 @@
-// What makes a chapter done: its exercises have passed and its predictions are answered. This is the one place that
-// decides; the page and the command line both ask it.
+// Computes how much of a chapter the learner has completed, for the page and the command line. A chapter is done when
+// its exercises are passed and its predictions are answered.
 
 /** A chapter's exercises and predictions, with the learner's results. */
 export interface Tasks {
@@ -8,9 +8,10 @@ export interface Tasks {
 }
 
 export interface Standing {
-  /** Exercises that have all their points, and how many there are. */
+  /** The number of exercises with full points, out of `exercises`. */
   readonly passed: number;
   readonly exercises: number;
+  /** The number of answered questions, out of `predictions`. */
   readonly answered: number;
   readonly predictions: number;
   /** How much is done, from 0 to 1. */
@@ -19,26 +20,26 @@ export interface Standing {
 }
 
 export function standingOf({ exercises, predictions }: Tasks): Standing {
-  // A file that nothing checks is the reader's own and cannot pass.
-  const checked = exercises.flatMap(({ points, best }) => (points === null ? [] : [best >= points]));
-  const passed = checked.filter(Boolean).length;
-  const answered = predictions.filter((one) => one.answered).length;
-  const all = checked.length + predictions.length;
-  const share = all === 0 ? 0 : (passed + answered) / all;
+  // An exercise without points is a file that the reader added. It has no checks, so it is not counted.
+  const passFlags = exercises.flatMap(({ points, best }) => (points === null ? [] : [best >= points]));
+  const passed = passFlags.filter(Boolean).length;
+  const answered = predictions.filter((prediction) => prediction.answered).length;
+  const taskCount = passFlags.length + predictions.length;
+  const fraction = taskCount === 0 ? 0 : (passed + answered) / taskCount;
   return {
     passed,
-    exercises: checked.length,
+    exercises: passFlags.length,
     answered,
     predictions: predictions.length,
-    share,
-    done: all > 0 && share === 1,
+    share: fraction,
+    done: taskCount > 0 && fraction === 1,
   };
 }
 
-/** "40% done". @param begun whether the chapter was opened */
-export function standingInWords({ share, done }: Standing, begun: boolean): string {
+/** A label such as "40% done" or "not begun". */
+export function standingInWords({ share: fraction, done }: Standing, wasOpened: boolean): string {
   if (done) return "done";
   // Partial progress is never rounded to 0% or 100%.
-  if (share > 0) return `${Math.min(99, Math.max(1, Math.round(share * 100)))}% done`;
-  return begun ? "begun" : "not begun";
+  if (fraction > 0) return `${Math.min(99, Math.max(1, Math.round(fraction * 100)))}% done`;
+  return wasOpened ? "begun" : "not begun";
 }

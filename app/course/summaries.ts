@@ -1,6 +1,6 @@
 /**
- * Reads the chapters' summaries for the page that shows them all, and leaves out their answers where solutions are
- * withheld.
+ * Reads each chapter's "Summary" section, for the page that shows them all. Where solutions are withheld, also removes
+ * the cells that give away the answers to exercises.
  */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ import { answeredBy, summaryIn } from "../notebook/summary";
 import type { ChapterSummary } from "./contract";
 import { isNumbered } from "./numbered";
 
-/** A notebook's text without the cells that answer exercises. If it has none, it stays the same to the byte. */
+/** A notebook's text without the cells that answer exercises. Without such cells, the text is returned unchanged. */
 export function withoutAnswers(text: string): string {
   if (!text.includes('"answers"')) return text;
   const notebook = parseNotebook(text);
@@ -17,7 +17,7 @@ export function withoutAnswers(text: string): string {
   return cells.length === notebook.cells.length ? text : formatNotebook({ ...notebook, cells });
 }
 
-/** A notebook's text as a site or a handout has it. */
+/** Reads a notebook's text for publishing in a site or a handout. */
 export async function readPublished(path: string, withSolutions: boolean): Promise<string> {
   const text = await readFile(path, "utf8");
   return withSolutions ? text : withoutAnswers(text);
@@ -31,7 +31,7 @@ export async function readSummaries(
 ): Promise<readonly ChapterSummary[]> {
   const summaries: ChapterSummary[] = [];
   for (const { id, path, title } of chapters.filter((chapter) => isNumbered(chapter.id))) {
-    // A chapter that cannot be read says so on its own page.
+    // Skip an unreadable chapter. Its own page reports the error.
     const notebook = await readPublished(join(root, path), withSolutions)
       .then(parseNotebook)
       .catch(() => null);

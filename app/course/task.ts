@@ -1,4 +1,4 @@
-// The comment with which an exercise's file, or its solution, begins. The page shows it as text beside the code.
+// Extracts the opening comment of an exercise's stub or solution, which the page shows as text beside the code.
 
 export interface Opened {
   /** The comment's paragraphs, as Markdown. */

@@ -18,15 +18,15 @@ const policy = [
   "form-action 'none'",
 ].join("; ");
 
-/** Unpacks the page's script and runs it. */
-const starter = `
+/** The inline script that decompresses the page's embedded script and runs it. */
+const bootstrapScript = `
 const letters = document.querySelector('[data-file="page.js"]').textContent;
 const packed = new Blob([Uint8Array.from(atob(letters), (letter) => letter.codePointAt(0))]);
 new Response(packed.stream().pipeThrough(new DecompressionStream("gzip"))).text().then(eval);
 `;
 
 /** An esbuild plugin that leaves out the modules needed only with a server. */
-const withoutServer: Plugin = {
+const omitServerPlugin: Plugin = {
   name: "without-server",
   setup({ onLoad, onResolve }) {
     onResolve({ filter: /^\.\/(?:server|own-vega)-\w+\.js$/ }, ({ path }) => ({ path, namespace: "none" }));
@@ -34,15 +34,15 @@ const withoutServer: Plugin = {
   },
 };
 
-/** The page's modules as one script. */
-async function pageScript(page: string, entry: string): Promise<string> {
+/** Bundles the page's modules into one script. */
+async function bundlePageScript(pageFolder: string, entry: string): Promise<string> {
   const { outputFiles } = await build({
-    entryPoints: [join(page, entry)],
+    entryPoints: [join(pageFolder, entry)],
     bundle: true,
     minify: true,
     format: "iife",
     target: ["es2023", ...Object.entries(browsers).map(([name, version]) => name + version)],
-    plugins: [withoutServer],
+    plugins: [omitServerPlugin],
     legalComments: "none",
     write: false,
     logLevel: "warning",
@@ -50,31 +50,32 @@ async function pageScript(page: string, entry: string): Promise<string> {
   return outputFiles[0]!.text;
 }
 
-const dataAddress = (type: string, content: Buffer | string): string =>
+const dataUrl = (type: string, content: Buffer | string): string =>
   `data:${type};base64,${Buffer.from(content).toString("base64")}`;
 
 /**
- * @param page the folder of the built page
- * @param frame the document in which outputs with scripts run
- * @returns HTML with the placeholders that `oneFile` fills
+ * @param pageFolder the folder of the built page
+ * @param frameHtml the document of the iframe in which outputs with scripts run
+ * @returns HTML with the placeholders that `assembleSingleFile` fills
  */
-export async function blankPage(page: string, frame: string): Promise<string> {
-  const names = await readdir(page);
-  const read = (beginning: string, ending: string): Promise<Buffer> => readFile(join(page, named(beginning, ending)));
-  const named = (beginning: string, ending: string): string =>
-    names.find((name) => name.startsWith(beginning) && name.endsWith(ending))!;
+export async function blankPage(pageFolder: string, frameHtml: string): Promise<string> {
+  const names = await readdir(pageFolder);
+  const readAsset = (prefix: string, suffix: string): Promise<Buffer> =>
+    readFile(join(pageFolder, findAsset(prefix, suffix)));
+  const findAsset = (prefix: string, suffix: string): string =>
+    names.find((name) => name.startsWith(prefix) && name.endsWith(suffix))!;
   const fonts = new Map(
     await Promise.all(
       names
         .filter((name) => name.endsWith(".woff2"))
-        .map(async (name) => [name, dataAddress("font/woff2", await readFile(join(page, name)))] as const),
+        .map(async (name) => [name, dataUrl("font/woff2", await readFile(join(pageFolder, name)))] as const),
     ),
   );
-  const style = String(await read("main-", ".css")).replaceAll(
+  const style = String(await readAsset("main-", ".css")).replaceAll(
     /url\("?(?:\.\/)?([\w-]+\.woff2)"?\)/g,
     (_, name: string) => `url(${fonts.get(name)})`,
   );
-  const script = await pageScript(page, named("main-", ".js"));
+  const script = await bundlePageScript(pageFolder, findAsset("main-", ".js"));
   return `<!doctype html>
 <html lang="en" data-alone="${places.id}" data-opens="${places.opens}">
   <head>
@@ -84,10 +85,10 @@ export async function blankPage(page: string, frame: string): Promise<string> {
     <meta http-equiv="Content-Security-Policy" content="${policy}" />
     <meta name="referrer" content="no-referrer" />
     <meta name="distlab-site" content="list.json" />
-    <meta name="distlab-frame" content="${dataAddress("text/html", frame)}" />
+    <meta name="distlab-frame" content="${dataUrl("text/html", frameHtml)}" />
     <title>${places.title}</title>
-    <link rel="icon" href="${dataAddress("image/svg+xml", await read("icon-", ".svg"))}" />
-    <script>${String(await read("early-", ".js"))}</script>
+    <link rel="icon" href="${dataUrl("image/svg+xml", await readAsset("icon-", ".svg"))}" />
+    <script>${String(await readAsset("early-", ".js"))}</script>
     <style>${style}</style>
   </head>
   <body>
@@ -97,7 +98,7 @@ export async function blankPage(page: string, frame: string): Promise<string> {
     <noscript><p>To read this chapter, turn on JavaScript in your browser.</p></noscript>
     ${places.files}
     ${await carrying("page.js", script)}
-    <script>${starter}</script>
+    <script>${bootstrapScript}</script>
   </body>
 </html>
 `;

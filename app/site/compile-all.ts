@@ -6,7 +6,7 @@ import { Worker } from "node:worker_threads";
 import type { SourceCell } from "./compile";
 
 /** Each thread has its own compiler, which takes about 400 MB. */
-const threadsMax = 4;
+const maxThreads = 4;
 
 /** @returns for each chapter its `CompiledChapter`, as JSON */
 export async function compileAll(
@@ -14,21 +14,21 @@ export async function compileAll(
   chapters: readonly (readonly SourceCell[])[],
 ): Promise<readonly string[]> {
   const compiled: string[] = [];
-  // The longest first, so that no thread is left alone with one at the end.
-  const waiting = [...chapters.keys()].toSorted((one, other) => chapters[other]!.length - chapters[one]!.length);
+  // Start with the longest chapters, so that the threads finish at about the same time.
+  const queue = [...chapters.keys()].toSorted((left, right) => chapters[right]!.length - chapters[left]!.length);
   const options = { workerData: join(root, "app/dist/browser-kernel"), execArgv: [] };
   const threads = Array.from(
-    { length: Math.min(availableParallelism(), threadsMax, chapters.length) },
+    { length: Math.min(availableParallelism(), maxThreads, chapters.length) },
     () => new Worker(join(root, "app/dist/site/compile-thread.js"), options),
   );
-  const work = async (thread: Worker): Promise<void> => {
-    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+  const drainQueue = async (thread: Worker): Promise<void> => {
+    for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       thread.postMessage(chapters[next], []);
       [compiled[next]] = (await once(thread, "message")) as [string];
     }
   };
   try {
-    await Promise.all(threads.map(work));
+    await Promise.all(threads.map(drainQueue));
     return compiled;
   } finally {
     await Promise.all(threads.map((thread) => thread.terminate()));

@@ -1,4 +1,4 @@
-/** The thread's side of compile-all.ts: one chapter for each message. */
+/** The worker thread of compile-all.ts: compiles one chapter per message, and replies with the result as JSON. */
 import { parentPort, workerData } from "node:worker_threads";
 import { compileChapter, openCompiler, type SourceCell } from "./compile";
 

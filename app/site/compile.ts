@@ -1,4 +1,7 @@
-/** Compiles a chapter's cells with the compiler that readers' browsers have, so that they run there without it. */
+/**
+ * Precompiles a chapter's cells for a static site, using the browser kernel's compiler. Readers can then run unedited
+ * cells without loading that compiler.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { constants, createContext, runInContext } from "node:vm";
@@ -8,16 +11,30 @@ import type { PreparedCell } from "../kernel/prepared";
 import { differenceOf } from "./contents";
 import type { CompiledChapter, RecordedOutput } from "./contents";
 
+/** Compiles a cell's code, given the type declarations of the cells before it. */
 export type Compile = (code: string, declarations: string) => PreparedCell;
 
 /** The worker globals that the compiler uses. */
-const scope = { atob, btoa, clearTimeout, performance, queueMicrotask, setTimeout, TextDecoder, TextEncoder, URL };
+const workerGlobals = {
+  atob,
+  btoa,
+  clearTimeout,
+  performance,
+  queueMicrotask,
+  setTimeout,
+  TextDecoder,
+  TextEncoder,
+  URL,
+};
 
-/** Takes cells from the cache, and starts the compiler at the first miss. @param folder the built kernel for tabs */
+/**
+ * Returns a compile function that uses the cell cache, and starts the compiler at the first miss.
+ * @param folder the folder of the built browser kernel
+ */
 export function openCompiler(folder: string): Compile {
   const read = (name: string): string => readFileSync(join(folder, name), "utf8");
   const [program, types] = [read("compile.js"), read("types.json")];
-  // This compiler sees no other file, so every result can be cached.
+  // This compiler cannot read files, so a result depends only on the cache key and can always be cached.
   const cache = new CellCache(cacheFolder(), hashOf([program, types]));
   let compile: Compile | undefined;
   return (code, declarations) =>
@@ -27,30 +44,30 @@ export function openCompiler(folder: string): Compile {
     });
 }
 
-/** Runs the worker's program in a context of its own, where it answers synchronously. */
+/** Runs the compiler's web worker script in a VM context, where it replies to messages synchronously. */
 function startCompiler(program: string, types: string): Compile {
-  let told: FromCompiler | undefined;
+  let reply: FromCompiler | undefined;
   // Use an ordinary global object: in a contextified one, every access to a global is slow.
   const context = Object.assign(createContext(constants.DONT_CONTEXTIFY), {
-    ...scope,
+    ...workerGlobals,
     console,
     postMessage: (message: FromCompiler) => {
-      told = message;
+      reply = message;
     },
   }) as { onmessage?: (event: { readonly data: unknown }) => void };
   runInContext(program, context, { filename: "compile.js" });
   context.onmessage!({ data: types });
   return (code, declarations) => {
-    const question: ToCompiler = { number: 0, question: { kind: "prepare", code, declarations, repeats: false } };
-    context.onmessage!({ data: question });
-    if (told?.failure !== undefined) throw new Error(told.failure);
+    const request: ToCompiler = { number: 0, question: { kind: "prepare", code, declarations, repeats: false } };
+    context.onmessage!({ data: request });
+    if (reply?.failure !== undefined) throw new Error(reply.failure);
     // Copy the result out of the other context as JSON, which is also how the browser receives it.
-    return JSON.parse(JSON.stringify(told?.answer)) as PreparedCell;
+    return JSON.parse(JSON.stringify(reply?.answer)) as PreparedCell;
   };
 }
 
 /** Matches cells that start processes, which a browser cannot do. */
-const needsProcesses = /\b(?:measureCluster|measureEtcd|child_process)\b/;
+const startsProcessesPattern = /\b(?:measureCluster|measureEtcd|child_process)\b/;
 
 /** A code cell of a notebook. */
 export interface SourceCell {
@@ -60,16 +77,18 @@ export interface SourceCell {
 
 /** @param sources the chapter's code cells, in order */
 export function compileChapter(compile: Compile, sources: readonly SourceCell[]): CompiledChapter {
-  let before = "";
+  let declarationsBefore = "";
   const cells = sources.flatMap(({ code, outputs }) => {
-    const cell = compile(code, before);
+    const cell = compile(code, declarationsBefore);
     // Skip a cell with compile errors. The browser compiles it and reports them.
     if (cell.kind === "diagnostics") return [];
-    const after = cell.kind === "code" ? cell.declarations : before;
-    const declarations = differenceOf(before, after);
-    before = after;
-    const recorded = needsProcesses.test(code) ? { recorded: outputs } : {};
-    return [{ code, cell: cell.kind === "code" ? { ...cell, declarations: "" } : cell, declarations, ...recorded }];
+    const declarationsAfter = cell.kind === "code" ? cell.declarations : declarationsBefore;
+    const declarations = differenceOf(declarationsBefore, declarationsAfter);
+    declarationsBefore = declarationsAfter;
+    const recordedOutputs = startsProcessesPattern.test(code) ? { recorded: outputs } : {};
+    return [
+      { code, cell: cell.kind === "code" ? { ...cell, declarations: "" } : cell, declarations, ...recordedOutputs },
+    ];
   });
   return { cells };
 }

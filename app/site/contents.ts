@@ -11,24 +11,25 @@ export const courseId = "distributed-systems";
 export interface SiteList {
   /** The course's id in browser storage, independent of the site's path and version. */
   readonly id: string;
-  /** URLs by build name: "cells.js", "course.json", "notebooks/05-two-generals.ipynb" … */
+  /** Each file's URL, by its name without a content hash: "cells.js", "notebooks/05-two-generals.ipynb" … */
   readonly files: { readonly [name: string]: string };
-  /** The URLs of the page's own assets, and of the famous failures' pages. */
+  /** The URLs of the page's own assets, and of the pages of the "Famous failures" gallery. */
   readonly page: readonly string[];
 }
 
 /** An exercise, including the hints and solutions that a server would send only on request. */
 export interface SiteExercise {
-  /** Null for an exercise without a file. */
+  /** The code that the reader starts from; null for an exercise without a file. */
   readonly stub: string | null;
   readonly task: string | null;
   readonly kind: ExerciseState["kind"];
   readonly maxScore: number;
   readonly hints: readonly string[];
+  /** A note shown with the solution: how it may differ from other correct answers. */
   readonly difference: string;
   /** The choices of a prediction exercise. */
   readonly choices?: readonly string[] | undefined;
-  /** Null where the site was made without solutions. */
+  /** The reference solution; null if the site was built without it. */
   readonly solution: string | null;
   readonly stages?: readonly Stage[] | undefined;
   /** Each stage's solution; null for a stage without one. */
@@ -37,7 +38,7 @@ export interface SiteExercise {
 
 /** The course data that every page needs: "course.json". */
 export interface SiteCourse {
-  /** The course map, without any progress. */
+  /** The table of contents, without any progress. */
   readonly map: CourseMap;
   readonly chapters: readonly { readonly id: string; readonly questions: readonly ChapterQuestion[] }[];
 }
@@ -50,10 +51,10 @@ export interface SiteExercises {
   readonly [id: string]: SiteExercise;
 }
 
-/** The file with the exercises of a chapter. */
+/** The name of the file that holds a chapter's exercises. */
 export const exercisesFile = (chapter: string): string => `notebooks/${chapter}.exercises.json`;
 
-/** An output as nbformat has it. */
+/** A cell's saved output, in nbformat. */
 export type RecordedOutput = { readonly output_type: string; readonly [field: string]: unknown };
 
 /**
@@ -72,17 +73,17 @@ export interface CompiledChapter {
 
 /** A diff of two texts: the lengths of their common prefix and suffix, and the new text in between. */
 export function differenceOf(before: string, text: string): CompiledChapter["cells"][number]["declarations"] {
-  const most = Math.min(before.length, text.length);
+  const maxCommonLength = Math.min(before.length, text.length);
   let head = 0;
-  while (head < most && before[head] === text[head]) head += 1;
+  while (head < maxCommonLength && before[head] === text[head]) head += 1;
   let tail = 0;
-  while (tail < most - head && before.at(-1 - tail) === text.at(-1 - tail)) tail += 1;
+  while (tail < maxCommonLength - head && before.at(-1 - tail) === text.at(-1 - tail)) tail += 1;
   return { head, text: text.slice(head, text.length - tail), tail };
 }
 
-/** Cells that were compiled when the site was made. */
+/** Looks up the cells that were compiled when the site was built. */
 export interface PublishedCells {
-  /** @param declarations what the cells before it have declared */
+  /** @param declarations the type declarations of the preceding cells */
   find(code: string, declarations: string): Promise<PublishedCell | undefined>;
 }
 

@@ -1,4 +1,4 @@
-/** Collects a site's course data: what the server would return for a new reader. */
+/** Collects a static site's table of contents, exercises and search index, as the server would for a new reader. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { grading } from "distlab";
@@ -12,12 +12,12 @@ import type { Chapter } from "../course/contract";
 import type { SiteCourse, SiteExercise, SiteExercises, SiteFindables } from "./contents";
 
 /** Normalizes line endings, so that a site built on Windows is identical. */
-const textOf = (path: string): string => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
+const readText = (path: string): string => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 
-function exerciseFrom(root: string, id: string, withSolutions: boolean, releases?: Releases): SiteExercise {
+function readExercise(root: string, id: string, withSolutions: boolean, releases?: Releases): SiteExercise {
   const { checks, kind, hints, difference, choices, stages } = grading.loadExercise(root, id);
   const { stub, solution } = grading.exerciseFiles(root, id);
-  const text = existsSync(stub) ? textOf(stub) : null;
+  const text = existsSync(stub) ? readText(stub) : null;
   return {
     stub: text,
     task: text === null ? null : taskOf(text),
@@ -26,25 +26,28 @@ function exerciseFrom(root: string, id: string, withSolutions: boolean, releases
     hints,
     difference,
     choices,
-    solution: withSolutions || isReleased(releases, id) ? textOf(solution) : null,
+    solution: withSolutions || isReleased(releases, id) ? readText(solution) : null,
     stages,
     stageSolutions: stages
-      ?.map((_stage, at) => grading.stageSolution(root, id, at + 1))
-      .map((path, at) =>
-        (withSolutions || isReleased(releases, id, at + 1)) && existsSync(path) ? textOf(path) : null,
+      ?.map((_stage, index) => grading.stageSolution(root, id, index + 1))
+      .map((path, index) =>
+        (withSolutions || isReleased(releases, id, index + 1)) && existsSync(path) ? readText(path) : null,
       ),
   };
 }
 
-/** A chapter's entry in the map. Every page embeds the map, so unused fields are dropped. */
-const chapterFrom = ({ questions, places: _places, ...info }: ChapterInfo, exercises: SiteExercises): Chapter => ({
+/** A chapter's entry in the table of contents. Every page embeds that table, so unused fields are dropped. */
+const toMapEntry = (
+  { questions, places: _searchEntries, ...info }: ChapterInfo,
+  exercises: SiteExercises,
+): Chapter => ({
   ...info,
   description: undefined,
   cells: [],
-  exercises: info.exercises.map((one) => ({
-    ...one,
+  exercises: info.exercises.map((exercise) => ({
+    ...exercise,
     started: false,
-    hasFile: (exercises[one.id]?.stub ?? null) !== null,
+    hasFile: (exercises[exercise.id]?.stub ?? null) !== null,
     best: 0,
   })),
   predictions: questions.map(({ id }) => ({ id, answered: false })),
@@ -60,23 +63,27 @@ export interface WholeCourse {
   readonly descriptions: ReadonlyMap<string, string | null>;
 }
 
-/** @param root the course's folder  @param paths of the chapters' notebooks; all of them by default */
+/**
+ * @param root the course's folder
+ * @param paths the absolute paths of the notebooks to include; default: all
+ * @param releases the solutions that are included even if `withSolutions` is false
+ */
 export async function wholeCourse(
   root: string,
   withSolutions: boolean,
   paths?: readonly string[],
   releases?: Releases,
 ): Promise<WholeCourse> {
-  const all = await new CourseReader({ course: root, learner: join(root, "app/dist/nobody") }).chapters();
-  const chapters = all.filter(({ own, path }) => !own && paths?.includes(join(root, path)) !== false);
-  const isThere = (id: string): boolean => chapters.some((chapter) => chapter.id === id);
-  const ids = grading.exerciseIds(root).filter((id) => isThere(id.split("/")[0] ?? ""));
-  const exercises = Object.fromEntries(ids.map((id) => [id, exerciseFrom(root, id, withSolutions, releases)]));
+  const notebooks = await new CourseReader({ course: root, learner: join(root, "app/dist/nobody") }).chapters();
+  const chapters = notebooks.filter(({ own, path }) => !own && paths?.includes(join(root, path)) !== false);
+  const isIncluded = (id: string): boolean => chapters.some((chapter) => chapter.id === id);
+  const ids = grading.exerciseIds(root).filter((id) => isIncluded(id.split("/")[0] ?? ""));
+  const exercises = Object.fromEntries(ids.map((id) => [id, readExercise(root, id, withSolutions, releases)]));
   const map = {
     title: "Distributed systems",
     homepage: homepageOf(root),
     chapters: chapters.map((chapter) =>
-      chapterFrom({ ...chapter, prerequisites: chapter.prerequisites.filter(isThere) }, exercises),
+      toMapEntry({ ...chapter, prerequisites: chapter.prerequisites.filter(isIncluded) }, exercises),
     ),
     leftOff: null,
   };

@@ -1,4 +1,7 @@
-/** Writes a page for each famous failure, with a title, description and image for link previews. */
+/**
+ * Writes a static site's page for each incident in the "Famous failures" gallery, with a title, description and image
+ * for link previews.
+ */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { failuresIn, withFailure, type Failure } from "../course/failures";
@@ -7,25 +10,25 @@ import { xml } from "../course/xml";
 import { readNotebook } from "../notebook/notebook";
 import { openPainter, previewSvg, withPreview } from "./link-preview";
 
-const question = "Could you have prevented it?";
+const tagline = "Could you have prevented it?";
 
-/** A paragraph without its Markdown, and without the source that it names. */
-const plainWords = (markdown: string): string =>
+/** Strips a paragraph's Markdown and its parenthesised citations. */
+const stripMarkdown = (markdown: string): string =>
   markdown
     .replaceAll(/ \(\[[^\]]*\]\([^)]*\)[^)]*\)/g, "")
     .replaceAll(/\[([^\]]*)\]\([^)]*\)/g, "$1")
     .replaceAll(/[*`]/g, "");
 
-function pageOf(index: string, { id, title, story }: Failure, homepage: string | null): string {
-  const words = story.map((paragraph) => plainWords(paragraph));
-  const description = words[0] ?? question;
+function renderFailurePage(indexHtml: string, { id, title, story }: Failure, homepage: string | null): string {
+  const plainStory = story.map((paragraph) => stripMarkdown(paragraph));
+  const description = plainStory[0] ?? tagline;
   const image = `${failureName(id)}.png`;
-  const imageText = `${title}: the messages up to the moment before the failure`;
-  const paragraphs = words.map((paragraph) => `<p>${xml(paragraph)}</p>`).join("");
-  const still = `<h1>${xml(title)}</h1>${paragraphs}<p><a href="${galleryId}.html">All famous failures</a></p>`;
-  return withPreview(withFailure(index, id), { title, description, image, imageText }, homepage)
+  const imageAlt = `${title}: the messages up to the moment before the failure`;
+  const paragraphs = plainStory.map((paragraph) => `<p>${xml(paragraph)}</p>`).join("");
+  const staticHtml = `<h1>${xml(title)}</h1>${paragraphs}<p><a href="${galleryId}.html">All famous failures</a></p>`;
+  return withPreview(withFailure(indexHtml, id), { title, description, image, imageText: imageAlt }, homepage)
     .replace("<title>distlab</title>", () => `<title>${xml(title)} · distlab</title>`)
-    .replace("</noscript>", () => `<main class="prose" style="padding: 16px">${still}</main>\n</noscript>`);
+    .replace("</noscript>", () => `<main class="prose" style="padding: 16px">${staticHtml}</main>\n</noscript>`);
 }
 
 /** @param root the course's folder */
@@ -35,23 +38,23 @@ export async function readFailures(root: string): Promise<readonly Failure[]> {
 }
 
 /**
- * Writes `failure-github.html`, `failure-github.png` and their like beside the site's index.
- * @param index the text of the site's index.html
- * @param homepage the site's address: most chat programs show a picture only if its address is complete
+ * Writes a page and a preview image for each failure, such as `failure-github.html` and `failure-github.png`.
+ * @param indexHtml the text of the site's index.html
+ * @param homepage the site's URL: most chat programs show an image only if its URL is absolute
  */
 export async function writeFailurePages(
   folder: string,
   root: string,
-  index: string,
+  indexHtml: string,
   homepage: string | null,
 ): Promise<void> {
-  const paint = await openPainter(root);
+  const renderPng = await openPainter(root);
   for (const failure of await readFailures(root)) {
     const path = join(folder, failureName(failure.id));
     await writeFile(
       `${path}.png`,
-      paint(previewSvg("distlab · Famous failures", failure.title, question, failure.picture)),
+      renderPng(previewSvg("distlab · Famous failures", failure.title, tagline, failure.picture)),
     );
-    await writeFile(`${path}.html`, pageOf(index, failure, homepage));
+    await writeFile(`${path}.html`, renderFailurePage(indexHtml, failure, homepage));
   }
 }

@@ -49,7 +49,10 @@ export const framePolicy = [
   "frame-ancestors 'self'",
 ].join("; ");
 
-/** The policy of /course/worker-frame: code from links runs in a worker with an opaque origin and no network access. */
+/**
+ * The content security policy of /course/worker-frame: code from shared links runs in a worker with an opaque origin
+ * and no network access.
+ */
 export const workerFramePolicy = [
   "sandbox allow-scripts",
   "default-src 'none'",

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { oneFile, type OneFile, type SiteSource } from "./one-file";
 import { addParts, type Parts } from "./parts";
 
-class PartsInMemory implements Parts, SiteSource {
+class InMemoryAssets implements Parts, SiteSource {
   readonly #files = new Map<string, Buffer>();
 
   async add(name: string, content: string | Buffer): Promise<void> {
@@ -20,13 +20,17 @@ class PartsInMemory implements Parts, SiteSource {
   }
 }
 
-/** @param solutions whether to include the solutions; default: if the course has them */
+/** @param withSolutions whether to include the solutions; default: if the course has them */
 export async function makeOneFile(
   root: string,
   options: Omit<OneFile, "source">,
-  solutions = existsSync(join(root, "solutions")),
+  withSolutions = existsSync(join(root, "solutions")),
 ): Promise<string> {
-  const source = new PartsInMemory();
-  await addParts(source, { root, solutions, paths: [join(root, "notebooks", `${options.chapter}.ipynb`)] });
+  const source = new InMemoryAssets();
+  await addParts(source, {
+    root,
+    solutions: withSolutions,
+    paths: [join(root, "notebooks", `${options.chapter}.ipynb`)],
+  });
   return oneFile({ source, ...options });
 }

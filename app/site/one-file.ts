@@ -1,17 +1,17 @@
 /**
- * A chapter as one HTML file that opens by double-click: the page, the kernel and the chapter are in it. The command
- * line and the site's page make it in the same way, from the files of a site.
+ * Exports a chapter as one HTML file that opens by double-click and contains the page, the kernel and the notebook. The
+ * command line and the site's page both assemble it here, from the files of a static site.
  */
 import { fingerprintOf } from "../notebook/needs/fingerprint";
 import { courseId, exercisesFile, type SiteCourse, type SiteFindables, type SiteList } from "./contents";
 
-/** The page without a chapter, as `distlab site` writes it. */
+/** The file name of the export's template: the page without a chapter, which `distlab site` writes. */
 export const blankFile = "one-file.html";
 
 /** The placeholders in the template. */
 export const places = { files: "<!-- files -->", id: "{{chapter}}", opens: "{{opens}}", title: "{{title}}" };
 
-/** The files of a site, by their names in `SiteList`. */
+/** Reads a site's files, by their names in its manifest. */
 export interface SiteSource {
   text(name: string): Promise<string>;
   bytes(name: string): Promise<ArrayBuffer>;
@@ -23,61 +23,63 @@ export interface OneFile {
   readonly chapter: string;
   /** The URL fragment to open with, such as a link to a cell's code. */
   readonly opens?: string;
-  /** The notebook's text, if it is not the course's own. */
+  /** An edited notebook's text, to embed instead of the course's version. */
   readonly notebook?: string | undefined;
 }
 
 /** Files that only some chapters need, each with the pattern of code that needs them. */
-const rarelyNeeded: readonly (readonly [word: RegExp, names: readonly string[]])[] = [
+const optionalFiles: readonly (readonly [word: RegExp, names: readonly string[]])[] = [
   [/\bopenPostgres\b|electric-sql\/pglite/, ["pglite.js", "pglite.wasm", "initdb.wasm", "pglite.data"]],
   [/\bcapstone\s*\(/, ["solutions.json"]],
 ];
 
-const chunk = 0x80_00;
+const chunkSize = 0x80_00;
 /** The offset of gzip's OS header byte, and the value for Unix. It is fixed so that builds are reproducible. */
-const system = { at: 9, unix: 3 } as const;
+const gzipOsByte = { at: 9, unix: 3 } as const;
 
-async function packed(content: string | ArrayBuffer): Promise<string> {
+async function gzipToBase64(content: string | ArrayBuffer): Promise<string> {
   const zipped = new Blob([content]).stream().pipeThrough(new CompressionStream("gzip"));
   const bytes = new Uint8Array(await new Response(zipped).arrayBuffer());
-  bytes[system.at] = system.unix;
-  let letters = "";
-  for (let at = 0; at < bytes.length; at += chunk) letters += String.fromCodePoint(...bytes.subarray(at, at + chunk));
-  return btoa(letters);
+  bytes[gzipOsByte.at] = gzipOsByte.unix;
+  let binaryString = "";
+  for (let offset = 0; offset < bytes.length; offset += chunkSize)
+    binaryString += String.fromCodePoint(...bytes.subarray(offset, offset + chunkSize));
+  return btoa(binaryString);
 }
 
 /** Embeds a file in a script element, gzipped and base64-encoded. */
 export const carrying = async (name: string, content: string | ArrayBuffer): Promise<string> =>
-  `<script type="application/gzip" data-file="${name}">${await packed(content)}</script>\n`;
+  `<script type="application/gzip" data-file="${name}">${await gzipToBase64(content)}</script>\n`;
 
-const escaped = (text: string): string => text.replaceAll(/[&<>"]/g, (letter) => `&#${letter.codePointAt(0)!};`);
+const escapeHtml = (text: string): string =>
+  text.replaceAll(/[&<>"]/g, (character) => `&#${character.codePointAt(0)!};`);
 
 /** The course data, reduced to this chapter. */
-async function aloneIn(source: SiteSource, chapter: string): Promise<SiteCourse> {
+async function singleChapterCourse(source: SiteSource, chapter: string): Promise<SiteCourse> {
   const { map, chapters } = JSON.parse(await source.text("course.json")) as SiteCourse;
-  const isThis = ({ id }: { readonly id: string }): boolean => id === chapter;
-  const alone = map.chapters.filter(isThis).map((one) => ({ ...one, prerequisites: [] }));
-  return { map: { ...map, chapters: alone }, chapters: chapters.filter(isThis) };
+  const isThisChapter = ({ id }: { readonly id: string }): boolean => id === chapter;
+  const mapEntries = map.chapters.filter(isThisChapter).map((entry) => ({ ...entry, prerequisites: [] }));
+  return { map: { ...map, chapters: mapEntries }, chapters: chapters.filter(isThisChapter) };
 }
 
-/** @returns the file's text */
-export async function oneFile({ source, chapter, opens = "", notebook }: OneFile): Promise<string> {
+/** @returns the HTML of the exported chapter */
+export async function oneFile({ source, chapter, opens: fragment = "", notebook }: OneFile): Promise<string> {
   const path = `notebooks/${chapter}.ipynb`;
-  const course = await aloneIn(source, chapter);
+  const course = await singleChapterCourse(source, chapter);
   const text = notebook ?? (await source.text(path));
-  const findables = JSON.parse(await source.text("findables.json")) as SiteFindables;
+  const searchEntries = JSON.parse(await source.text("findables.json")) as SiteFindables;
   const exercises = Object.entries(JSON.parse(await source.text("exercises.json")) as object);
-  const own = exercises.filter(([id]) => id.startsWith(`${chapter}/`));
-  // The file has the whole library, so it needs no smaller parts of it.
-  const later = Object.values(JSON.parse(await source.text("library-parts.json")) as object).flat();
-  const made = new Map([
-    ["library-parts.json", JSON.stringify({ library: later })],
-    ["exercises.json", JSON.stringify(Object.fromEntries(own))],
+  const chapterExercises = exercises.filter(([id]) => id.startsWith(`${chapter}/`));
+  // A site loads the library in parts, by exported name. The export embeds it whole, so all names map to library.js.
+  const lazyExportNames = Object.values(JSON.parse(await source.text("library-parts.json")) as object).flat();
+  const generatedFiles = new Map([
+    ["library-parts.json", JSON.stringify({ library: lazyExportNames })],
+    ["exercises.json", JSON.stringify(Object.fromEntries(chapterExercises))],
     ["course.json", JSON.stringify(course)],
-    ["findables.json", JSON.stringify(findables.filter((one) => one.chapter === chapter))],
+    ["findables.json", JSON.stringify(searchEntries.filter((entry) => entry.chapter === chapter))],
     [path, text],
   ]);
-  const names = [
+  const copiedNames = [
     "cells.js",
     "library.js",
     "compile.js",
@@ -85,21 +87,21 @@ export async function oneFile({ source, chapter, opens = "", notebook }: OneFile
     "vega.js",
     exercisesFile(chapter),
     `notebooks/${chapter}.cells.json`,
-    ...rarelyNeeded.flatMap(([word, wanted]) => (word.test(text) ? wanted : [])),
+    ...optionalFiles.flatMap(([pattern, fileNames]) => (pattern.test(text) ? fileNames : [])),
   ];
   // The page uses a notebook's URL as its version, so different exports of a chapter need different URLs.
-  const addressOf = (name: string): string => (name === path ? `${fingerprintOf(text)}.ipynb` : name);
-  const all = [...made.keys(), ...names].map((name) => [name, addressOf(name)]);
-  const list: SiteList = { id: courseId, files: Object.fromEntries(all), page: [] };
+  const urlOf = (name: string): string => (name === path ? `${fingerprintOf(text)}.ipynb` : name);
+  const urlEntries = [...generatedFiles.keys(), ...copiedNames].map((name) => [name, urlOf(name)]);
+  const manifest: SiteList = { id: courseId, files: Object.fromEntries(urlEntries), page: [] };
   const files = await Promise.all([
-    carrying("list.json", JSON.stringify(list)),
-    ...[...made].map(([name, content]) => carrying(addressOf(name), content)),
-    ...names.map(async (name) => carrying(name, await source.bytes(name))),
+    carrying("list.json", JSON.stringify(manifest)),
+    ...[...generatedFiles].map(([name, content]) => carrying(urlOf(name), content)),
+    ...copiedNames.map(async (name) => carrying(name, await source.bytes(name))),
   ]);
   const title = course.map.chapters[0]?.title ?? chapter;
   return (await source.text(blankFile))
-    .replace(places.id, () => escaped(chapter))
-    .replace(places.opens, () => escaped(opens))
-    .replace(places.title, () => escaped(title))
+    .replace(places.id, () => escapeHtml(chapter))
+    .replace(places.opens, () => escapeHtml(fragment))
+    .replace(places.title, () => escapeHtml(title))
     .replace(places.files, () => files.join(""));
 }

@@ -1,4 +1,4 @@
-/** The site's chapters as pages that can be read before any script has run. */
+/** Writes a static site's HTML: prerendered chapters and a home page, which can be read before any script has run. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Prerenderer, withoutChapter } from "../course/prerender";
@@ -12,7 +12,7 @@ import type { WholeCourse } from "./course";
 import { coursePicture, withPreview } from "./link-preview";
 
 /** An exercise's initial state, for a new reader. */
-function untouched(
+function initialExerciseState(
   id: string,
   { stub, task, kind, maxScore, hints, choices, stages }: SiteExercise,
 ): KnownChapter["exercises"] {
@@ -33,79 +33,79 @@ function untouched(
 }
 
 /** Preload links for the files that a chapter's first run needs, so that they load in parallel. */
-function firstLinks(path: string, files: SiteList["files"]): string {
-  const own = path.replace(/\.ipynb$/, "");
-  const wanted = ["list.json", "course.json", path, `${own}.cells.json`, "cells.js", "library-parts.json"];
-  return wanted.map((name) => `<link rel="preload" href="${files[name]!}" as="fetch" crossorigin />`).join("\n      ");
+function preloadLinks(path: string, files: SiteList["files"]): string {
+  const basePath = path.replace(/\.ipynb$/, "");
+  const names = ["list.json", "course.json", path, `${basePath}.cells.json`, "cells.js", "library-parts.json"];
+  return names.map((name) => `<link rel="preload" href="${files[name]!}" as="fetch" crossorigin />`).join("\n      ");
 }
 
-const summary = "A runnable course in distributed systems: every claim is a cell that runs.";
+const courseDescription = "A runnable course in distributed systems: every claim is a cell that runs.";
 
-function linkItem({ chapter, place, title, why }: Link, note = ""): string {
-  const anchor = place === null ? "" : "section" in place ? `#section-${place.section}` : `#cell-${place.cell}`;
-  return `<li><a href="${chapter}.html${anchor}">${xml(title)}</a><br />${xml(`${why} ${note}`.trim())}</li>`;
+function renderLinkItem({ chapter, place: target, title, why: description }: Link, note = ""): string {
+  const anchor = target === null ? "" : "section" in target ? `#section-${target.section}` : `#cell-${target.cell}`;
+  return `<li><a href="${chapter}.html${anchor}">${xml(title)}</a><br />${xml(`${description} ${note}`.trim())}</li>`;
 }
 
-const eveningWithoutScripts = (): string =>
+const renderEveningTour = (): string =>
   [
     `<h2>${xml(evening.title)}</h2>`,
     `<p>${xml(evening.summary)}</p>`,
-    `<ol>${evening.stops.map((stop) => linkItem(stop, `${stop.minutes} min. ${whenToReturn(stop)}`)).join("\n")}</ol>`,
+    `<ol>${evening.stops.map((stop) => renderLinkItem(stop, `${stop.minutes} min. ${whenToReturn(stop)}`)).join("\n")}</ol>`,
     `<p>${xml(evening.ending)}</p>`,
-    `<ul>${evening.next.map((link) => linkItem(link)).join("\n")}</ul>`,
+    `<ul>${evening.next.map((link) => renderLinkItem(link)).join("\n")}</ul>`,
   ].join("\n");
 
 /** The site's home page, with a chapter list for search engines and readers without JavaScript. */
-export function withChapters(index: string, { course: { map }, descriptions }: WholeCourse): string {
+export function withChapters(indexHtml: string, { course: { map }, descriptions }: WholeCourse): string {
   const chapters = map.chapters.map(
     ({ id, title }) => `<li><a href="${id}.html">${xml(title)}</a><br />${xml(descriptions.get(id) ?? "")}</li>`,
   );
   const list = `<h1>${xml(map.title)}</h1>\n<ul>\n${chapters.join("\n")}\n</ul>`;
-  const route = hasEvening(map.chapters) ? eveningWithoutScripts() : "";
-  const preview = { title: map.title, description: summary, ...coursePicture, file: "" };
-  return withPreview(index, preview, map.homepage ?? null).replace(
+  const tour = hasEvening(map.chapters) ? renderEveningTour() : "";
+  const preview = { title: map.title, description: courseDescription, ...coursePicture, file: "" };
+  return withPreview(indexHtml, preview, map.homepage ?? null).replace(
     "</noscript>",
-    () => `<main class="prose" style="padding: 16px">\n${list}\n${route}\n</main>\n</noscript>`,
+    () => `<main class="prose" style="padding: 16px">\n${list}\n${tour}\n</main>\n</noscript>`,
   );
 }
 
 /**
- * Writes `15-raft-log.html` and its like beside the site's index.
- * @param root where the notebooks are
- * @param index the text of the site's index.html
- * @param files the site's parts by their names in the build
+ * Writes each chapter's page, such as `15-raft-log.html`, into the site's `folder`.
+ * @param root the course's folder
+ * @param indexHtml the text of the site's index.html
+ * @param files the URLs of the site's files, by name
  */
 export async function writePages(
   folder: string,
   root: string,
-  index: string,
-  { course, exercises: all, descriptions, withSolutions }: WholeCourse,
+  indexHtml: string,
+  { course, exercises: allExercises, descriptions, withSolutions }: WholeCourse,
   files: SiteList["files"],
-  report: (words: string) => void,
+  report: (message: string) => void,
 ): Promise<void> {
-  const writer = new Prerenderer();
+  const prerenderer = new Prerenderer();
   try {
     for (const { id, path, title } of course.map.chapters) {
       const notebook = JSON.parse(await readPublished(join(root, path), withSolutions)) as object;
-      const exercises = Object.entries(all).filter(([exercise]) => exercise.startsWith(`${id}/`));
-      const known = {
+      const exercises = Object.entries(allExercises).filter(([exercise]) => exercise.startsWith(`${id}/`));
+      const hydration = {
         chapter: id,
         // Must match the version that the page computes when it loads the notebook.
         version: fingerprintOf(JSON.stringify(notebook)),
         map: course.map,
         predictions: [],
-        exercises: exercises.flatMap(([exercise, about]) => untouched(exercise, about)),
+        exercises: exercises.flatMap(([exercise, definition]) => initialExerciseState(exercise, definition)),
       };
-      const own = index.replace("</template>", () => `${firstLinks(path, files)}\n    </template>`);
+      const template = indexHtml.replace("</template>", () => `${preloadLinks(path, files)}\n    </template>`);
       // If prerendering fails, fall back to rendering in the browser, as the server does.
-      const page = await writer.chapterPage(own, known, notebook).catch((error: unknown) => {
+      const page = await prerenderer.chapterPage(template, hydration, notebook).catch((error: unknown) => {
         report(`${id}.html shows its text only with JavaScript: ${String(error)}`);
-        return withoutChapter(own, id);
+        return withoutChapter(template, id);
       });
-      const preview = { title, description: descriptions.get(id) ?? summary, ...coursePicture };
+      const preview = { title, description: descriptions.get(id) ?? courseDescription, ...coursePicture };
       await writeFile(join(folder, `${id}.html`), withPreview(page, preview, course.map.homepage ?? null));
     }
   } finally {
-    await writer.close();
+    await prerenderer.close();
   }
 }

@@ -25,12 +25,13 @@ export interface WantedParts {
   readonly solutions: boolean;
   /** The solutions that are included even if `solutions` is false. */
   readonly releases?: Releases | undefined;
-  /** The chapters' notebooks, absolute. Default: all. */
+  /** The absolute paths of the notebooks to include. Default: all. */
   readonly paths?: readonly string[] | undefined;
 }
 
 /**
- * The output iframe's document. Static hosts send no policy header, so it has a meta tag; the page sets the sandbox.
+ * The document of the iframe for outputs with scripts. Static hosts send no Content-Security-Policy header, so the
+ * policy is in a meta tag, and the page sets the iframe's `sandbox` attribute.
  */
 export function siteFrame(): string {
   // These directives are ignored in a meta tag.
@@ -40,24 +41,24 @@ export function siteFrame(): string {
 }
 
 /** Adds the course data. Exercises are split by chapter, so that a reader loads only the open chapter's. */
-async function addCourse(parts: Parts, { course, findables, exercises }: WholeCourse): Promise<void> {
-  await parts.add("course.json", JSON.stringify(course));
-  await parts.add("findables.json", JSON.stringify(findables));
+async function addCourse(assets: Parts, { course, findables: searchEntries, exercises }: WholeCourse): Promise<void> {
+  await assets.add("course.json", JSON.stringify(course));
+  await assets.add("findables.json", JSON.stringify(searchEntries));
   for (const { id } of course.map.chapters) {
-    const own = Object.entries(exercises).filter(([exercise]) => exercise.startsWith(`${id}/`));
-    await parts.add(exercisesFile(id), JSON.stringify(Object.fromEntries(own)));
+    const chapterExercises = Object.entries(exercises).filter(([exercise]) => exercise.startsWith(`${id}/`));
+    await assets.add(exercisesFile(id), JSON.stringify(Object.fromEntries(chapterExercises)));
   }
 }
 
-async function addChapters(parts: Parts, root: string, { course, withSolutions }: WholeCourse): Promise<void> {
-  await parts.add("summaries.json", JSON.stringify(await readSummaries(root, course.map.chapters, withSolutions)));
+async function addChapters(assets: Parts, root: string, { course, withSolutions }: WholeCourse): Promise<void> {
+  await assets.add("summaries.json", JSON.stringify(await readSummaries(root, course.map.chapters, withSolutions)));
   const names = course.map.chapters.map(({ path }) => path);
   const notebooks = await Promise.all(names.map((name) => readPublished(join(root, name), withSolutions)));
   const compiled = await compileAll(root, notebooks.map(codeCellsOf));
-  for (const [at, name] of names.entries()) {
+  for (const [index, name] of names.entries()) {
     // Minify the notebook's JSON.
-    await parts.add(name, JSON.stringify(JSON.parse(notebooks[at]!)));
-    await parts.add(name.replace(/\.ipynb$/, ".cells.json"), compiled[at]!);
+    await assets.add(name, JSON.stringify(JSON.parse(notebooks[index]!)));
+    await assets.add(name.replace(/\.ipynb$/, ".cells.json"), compiled[index]!);
   }
 }
 
@@ -67,15 +68,15 @@ const codeCellsOf = (notebook: string): readonly SourceCell[] =>
     .map(({ source, outputs }) => ({ code: text(source), outputs: (outputs ?? []) as RecordedOutput[] }));
 
 /** @returns the site's course data */
-export async function addParts(parts: Parts, { root, solutions, releases, paths }: WantedParts): Promise<WholeCourse> {
-  const kernel = join(root, "app/dist/browser-kernel");
-  for (const name of await readdir(kernel)) {
-    const isLeftOut = name === "solutions.json" && !solutions;
-    if (name !== "tab.js") await parts.add(name, isLeftOut ? "{}" : await readFile(join(kernel, name)));
+export async function addParts(assets: Parts, { root, solutions, releases, paths }: WantedParts): Promise<WholeCourse> {
+  const kernelFolder = join(root, "app/dist/browser-kernel");
+  for (const name of await readdir(kernelFolder)) {
+    const isWithheld = name === "solutions.json" && !solutions;
+    if (name !== "tab.js") await assets.add(name, isWithheld ? "{}" : await readFile(join(kernelFolder, name)));
   }
-  await parts.add(blankFile, await blankPage(join(root, "app/dist/page"), siteFrame()));
-  const whole = await wholeCourse(root, solutions, paths, releases);
-  await addCourse(parts, whole);
-  await addChapters(parts, root, whole);
-  return whole;
+  await assets.add(blankFile, await blankPage(join(root, "app/dist/page"), siteFrame()));
+  const courseData = await wholeCourse(root, solutions, paths, releases);
+  await addCourse(assets, courseData);
+  await addChapters(assets, root, courseData);
+  return courseData;
 }

@@ -1,6 +1,6 @@
 /**
- * The reader's answers to exercises, `exercises/NN-slug/name.ts`: opened, saved, reset. No text is lost by any of
- * these.
+ * Opens, saves and resets the reader's answers to exercises, `exercises/NN-slug/name.ts`, for the page, the server and
+ * the command line. An edited answer is backed up before a reset replaces it.
  */
 import { taskOf } from "../course/task";
 import type { ExerciseFile, ExerciseReset, KeptText } from "../course/contract";
@@ -16,47 +16,50 @@ const idPattern = /^[a-z0-9]+(?:-[a-z0-9]+)*\/[a-z0-9]+(?:-[a-z0-9]+)*$/;
 
 /**
  * The path of an exercise's answer.
- * @throws Missing if the id is malformed
+ * @throws NotFoundError if the id is malformed
  */
 export function exercisePath(id: string): string {
   if (!idPattern.test(id)) throw new Missing(`"${id}" is not an exercise's id.`);
   return `exercises/${id}.ts`;
 }
 
-/** Normalizes line endings, since the page's editor uses only LF. */
-const unixLines = (text: string): string => text.replaceAll("\r\n", "\n");
+/** Converts CRLF to LF, since the page's editor uses only LF. */
+const normaliseLineEndings = (text: string): string => text.replaceAll("\r\n", "\n");
 
 /** Thrown to abort a save when the file has changed. */
-class Newer extends Error {}
+class VersionConflictError extends Error {}
 
 export class Answers {
-  /** @param stubOf returns an exercise's stub; null if the exercise has no file */
+  /** @param readStub returns an exercise's stub, the code that the reader starts from; null if it has no file */
   constructor(
     private readonly store: Store,
     private readonly stubOf: (id: string) => Promise<string | null>,
   ) {}
 
-  /** @throws Missing */
+  /**
+   * Reads an answer, with its version and its task.
+   * @throws NotFoundError if there is neither an answer nor a stub
+   */
   async file(id: string): Promise<ExerciseFile> {
     const path = exercisePath(id);
-    const [given, mine, kept] = await Promise.all([
+    const [rawStub, savedFile, backupPaths] = await Promise.all([
       this.stubOf(id),
       this.store.read(path),
       keptPlaces(this.store, path),
     ]);
-    const stub = given === null ? null : unixLines(given);
+    const stub = rawStub === null ? null : normaliseLineEndings(rawStub);
     // A file that was deleted counts as untouched: the stub is shown, and the first save brings the file back.
-    const text = mine?.text ?? stub;
+    const text = savedFile?.text ?? stub;
     if (text === null) throw new Missing(`There is no exercise "${id}" with a file.`);
-    const content = unixLines(text);
+    const content = normaliseLineEndings(text);
     return {
       id,
       path,
       content,
-      version: mine?.version ?? this.store.versionOf(content),
+      version: savedFile?.version ?? this.store.versionOf(content),
       pristine: content === stub,
       task: stub === null ? null : taskOf(stub),
-      keptCount: kept.length,
+      keptCount: backupPaths.length,
     };
   }
 
@@ -72,18 +75,18 @@ export class Answers {
     return file === null ? null : !file.pristine;
   }
 
-  /** @param base the version that the edit is based on */
-  save(id: string, content: string, base: string): Promise<ExerciseSave> {
-    const verify = async (): Promise<void> => {
-      if ((await this.file(id)).version !== base) throw new Newer();
+  /** Saves an edit, unless the file has changed since `baseVersion`, the version that the edit is based on. */
+  save(id: string, content: string, baseVersion: string): Promise<ExerciseSave> {
+    const verifyVersion = async (): Promise<void> => {
+      if ((await this.file(id)).version !== baseVersion) throw new VersionConflictError();
     };
     return this.store.inTurn(async () => {
       try {
-        await verify();
-        await this.store.write(exercisePath(id), content, undefined, verify);
+        await verifyVersion();
+        await this.store.write(exercisePath(id), content, undefined, verifyVersion);
         return { kind: "saved", file: await this.file(id) };
       } catch (error) {
-        if (!(error instanceof Newer)) throw error;
+        if (!(error instanceof VersionConflictError)) throw error;
         return { kind: "newer", file: await this.file(id) };
       }
     });
@@ -101,11 +104,11 @@ export class Answers {
   replace(id: string, text?: string): Promise<ExerciseReset> {
     return this.store.inTurn(async () => {
       const { path, pristine } = await this.file(id);
-      const next = text ?? (await this.stubOf(id));
-      if (next === null) throw new Missing(`There is no stub of "${id}" to go back to.`);
-      const kept = pristine ? null : await keepFile(this.store, path);
-      await this.store.write(path, next);
-      return { ...(await this.file(id)), kept };
+      const newText = text ?? (await this.stubOf(id));
+      if (newText === null) throw new Missing(`There is no stub of "${id}" to go back to.`);
+      const backupPath = pristine ? null : await keepFile(this.store, path);
+      await this.store.write(path, newText);
+      return { ...(await this.file(id)), kept: backupPath };
     });
   }
 

@@ -1,4 +1,7 @@
-/** The record of each exercise: points, the last result, opened hints, and whether the solution was shown. */
+/**
+ * Checks the reader's answers, and stores a record for each exercise: points, the last result, opened hints, and
+ * whether the solution was shown. The server, the command line and a static site's page all use this class.
+ */
 import type { StagedHow } from "../../lib/grade/processes/messages";
 import type { MeasuredAttempt } from "../../lib/grade/result";
 import { continuedFrom, stageReached, type Stage } from "../../lib/grade/stages";
@@ -13,7 +16,7 @@ export const attemptsPath = ".distlab/exercises.json";
 
 /** The stored record of one exercise. */
 export interface AttemptRecord {
-  /** The points of the last check, and the most so far. */
+  /** The points of the last check. `best` is the highest score so far. */
   readonly score: number;
   readonly best: number;
   /** The maximum score at the last check. The course's current maximum may differ. */
@@ -24,40 +27,38 @@ export interface AttemptRecord {
   /** In a staged exercise, the stage that the last check reached. `stageHints` counts each stage's opened hints. */
   readonly stage?: number;
   readonly stageHints?: { readonly [stage: string]: number };
-  /** Each check's last failing run, by check name. */
+  /** Each check's last failing run, by check name. The grader gets these runs back at the next check. */
   readonly kept?: StagedHow["kept"];
   /** The measurements of each answer version that had any, oldest first. */
   readonly attempts?: readonly (MeasuredAttempt & { readonly version: string })[];
+  /** Each checked version of the answer, with the number of stages that it passed, oldest first. */
   readonly checked?: readonly CheckedVersion[];
 }
 
-const attemptsMost = 50;
+const maxStoredAttempts = 50;
 
-const noAttempt: AttemptRecord = { score: 0, best: 0, maxScore: 0, hintsShown: 0, solutionShown: false };
+const emptyRecord: AttemptRecord = { score: 0, best: 0, maxScore: 0, hintsShown: 0, solutionShown: false };
 
 /** The metadata of an exercise that has checks. */
 export interface CheckedExercise {
   readonly kind: ExerciseState["kind"];
   readonly maxScore: number;
   readonly hints: readonly string[];
-  /** What the solution does that other right answers need not do. */
+  /** A note shown with the solution: how it may differ from other correct answers. */
   readonly difference: string;
   /** The choices of a prediction exercise. */
   readonly choices?: readonly string[] | undefined;
   readonly stages?: readonly Stage[] | undefined;
 }
 
-/**
- * Access to the course's exercises, solutions and checks.
- * @typeParam How the options of a check
- */
-export interface Checks<How = void> {
+/** Access to the course's exercises, solutions and checks, on disk or on a static site. */
+export interface Checks<CheckOptions = void> {
   about(id: string): Promise<CheckedExercise>;
-  /** Null in a copy of the course without solutions. */
+  /** The reference solution; null in a copy of the course without solutions. */
   solution(id: string): Promise<string | null>;
   /** A stage's solution; null if the stage or the course has none. */
   stageSolution?(id: string, stage: number): Promise<string | null>;
-  check(id: string, answer: string, how: How, kept: StagedHow["kept"]): Promise<ExerciseResult>;
+  check(id: string, answer: string, options: CheckOptions, failingRuns: StagedHow["kept"]): Promise<ExerciseResult>;
 }
 
 /** Attempt records by exercise id. */
@@ -67,16 +68,16 @@ export type AllAttempts = { readonly [id: string]: AttemptRecord };
 export const attemptsIn = async (store: Store): Promise<AllAttempts> =>
   (fieldsIn((await store.read(attemptsPath))?.text) ?? {}) as AllAttempts;
 
-export class Attempts<How = void> {
+export class Attempts<CheckOptions = void> {
   private readonly record: WorkRecord;
 
   constructor(
     private readonly store: Store,
     private readonly answers: Answers,
-    private readonly checks: Checks<How>,
-    unsaved: Unsaved = () => {},
+    private readonly checks: Checks<CheckOptions>,
+    onSaveError: Unsaved = () => {},
   ) {
-    this.record = new WorkRecord(store, attemptsPath, unsaved);
+    this.record = new WorkRecord(store, attemptsPath, onSaveError);
   }
 
   async all(): Promise<AllAttempts> {
@@ -84,81 +85,88 @@ export class Attempts<How = void> {
   }
 
   async state(id: string): Promise<ExerciseState> {
-    const about = await this.checks.about(id);
-    const { kind, maxScore, choices } = about;
-    const record = { ...noAttempt, ...(await this.all())[id] };
+    const metadata = await this.checks.about(id);
+    const { kind, maxScore, choices } = metadata;
+    const record = { ...emptyRecord, ...(await this.all())[id] };
     const { best, solutionShown, last = null } = record;
-    const { hints, hintsShown, stage } = helpFor(about, record);
-    const shown = { hints: hints.slice(0, hintsShown), hintCount: hints.length, solutionShown, last };
-    const isThere = ((await this.stageSolution(id, stage)) ?? (await this.checks.solution(id))) !== null;
-    const more = { ...(isThere ? {} : { hasSolution: false }), ...(choices === undefined ? {} : { choices }) };
-    const staged = stage && {
+    const { hints, hintsShown, stage } = currentHints(metadata, record);
+    const hintFields = { hints: hints.slice(0, hintsShown), hintCount: hints.length, solutionShown, last };
+    const hasSolution = ((await this.stageSolution(id, stage)) ?? (await this.checks.solution(id))) !== null;
+    const optionalFields = {
+      ...(hasSolution ? {} : { hasSolution: false }),
+      ...(choices === undefined ? {} : { choices }),
+    };
+    const stageFields = stage && {
       stage,
-      stageTitles: about.stages!.map(({ title }) => title),
+      stageTitles: metadata.stages!.map(({ title }) => title),
       checked: record.checked ?? [],
     };
-    return { id, kind, best, maxScore, passed: best >= maxScore, ...shown, ...more, ...staged };
+    return { id, kind, best, maxScore, passed: best >= maxScore, ...hintFields, ...optionalFields, ...stageFields };
   }
 
   /** Checks the answer and records the result. */
-  async check(id: string, how: How): Promise<ExerciseResult> {
+  async check(id: string, options: CheckOptions): Promise<ExerciseResult> {
     const { path, content, version, pristine } = await this.answers.file(id);
-    const result = await this.checks.check(id, content, how, (await this.all())[id]?.kept);
+    const result = await this.checks.check(id, content, options, (await this.all())[id]?.kept);
     const { score, maxScore, checks, stages, isQuick } = result;
     // Failing runs are not stored, since another check reproduces them.
-    const told = checks.map(({ run: _run, replay: _replay, stepped: _stepped, keep: _keep, ...rest }) => rest);
+    const storedChecks = checks.map(({ run: _run, replay: _replay, stepped: _stepped, keep: _keep, ...rest }) => rest);
     const at = new Date().toISOString();
     if (stages !== undefined && !pristine) await this.keepVersion(path, content);
-    let measured: Pick<ExerciseResult, "attempts"> = {};
+    let measurements: Pick<ExerciseResult, "attempts"> = {};
     await this.change(id, (old) => {
-      const staged = stages === undefined ? {} : stagesAfter(old, result, { at, version }, content);
-      if (staged.attempts?.length) measured = { attempts: staged.attempts.map(({ version: _version, ...one }) => one) };
-      const last = { at, version, result: { ...result, ...measured, checks: told } };
-      const counted = result.unjudged ? Math.max(old.score, score) : score;
+      const stageFields = stages === undefined ? {} : updatedStageFields(old, result, { at, version }, content);
+      if (stageFields.attempts?.length)
+        measurements = { attempts: stageFields.attempts.map(({ version: _version, ...attempt }) => attempt) };
+      const last = { at, version, result: { ...result, ...measurements, checks: storedChecks } };
+      const recordedScore = result.unjudged ? Math.max(old.score, score) : score;
       return {
-        ...staged,
+        ...stageFields,
         maxScore,
         last,
-        ...(isQuick === true ? {} : { score: counted, best: Math.max(old.best, score) }),
+        ...(isQuick === true ? {} : { score: recordedScore, best: Math.max(old.best, score) }),
       };
     });
-    return { ...result, ...measured };
+    return { ...result, ...measurements };
   }
 
-  /** Checks an answer for a cell. Returns null for an unedited stub, so that running a chapter is not an attempt. */
-  async checkIfEdited(id: string, how: How): Promise<ExerciseResult | null> {
-    return (await this.answers.file(id)).pristine ? null : this.check(id, how);
+  /**
+   * Checks an answer when a notebook cell requests it. Returns null for an unedited stub, so that running a chapter
+   * does not count as an attempt.
+   */
+  async checkIfEdited(id: string, options: CheckOptions): Promise<ExerciseResult | null> {
+    return (await this.answers.file(id)).pristine ? null : this.check(id, options);
   }
 
   private async keepVersion(path: string, content: string): Promise<void> {
     try {
       await this.store.inTurn(() => keepText(this.store, path, content));
     } catch (error) {
-      // The result counts on a full or read-only disk, too. Saving the record reports that problem.
+      // A full or read-only disk must not fail the check. The problem is reported when the record is saved.
       if (errorCode(error) === null) throw error;
     }
   }
 
-  /** Opens the next hint, or all. */
-  async hint(id: string, all = false): Promise<ExerciseState> {
-    const about = await this.checks.about(id);
+  /** Opens the next hint, or all hints. */
+  async hint(id: string, opensAll = false): Promise<ExerciseState> {
+    const metadata = await this.checks.about(id);
     await this.change(id, (old) => {
-      const { hints, hintsShown: before, stage } = helpFor(about, old);
-      const hintsShown = all ? hints.length : Math.min(before + 1, hints.length);
+      const { hints, hintsShown: openCount, stage } = currentHints(metadata, old);
+      const hintsShown = opensAll ? hints.length : Math.min(openCount + 1, hints.length);
       return stage === undefined ? { hintsShown } : { stageHints: { ...old.stageHints, [stage.number]: hintsShown } };
     });
     return this.state(id);
   }
 
-  /** The solution. Returns null unless the exercise is passed or the reader has explicitly `asked` for it. */
-  async solution(id: string, asked: boolean): Promise<ShownSolution | null> {
+  /** The reference solution. Returns null unless the exercise is passed or the reader has explicitly requested it. */
+  async solution(id: string, isRequested: boolean): Promise<ShownSolution | null> {
     const { passed, stage } = await this.state(id);
-    if (!passed && !asked) return null;
-    const ofStage = passed ? null : await this.stageSolution(id, stage);
-    const content = ofStage ?? (await this.checks.solution(id));
+    if (!passed && !isRequested) return null;
+    const stageSolution = passed ? null : await this.stageSolution(id, stage);
+    const content = stageSolution ?? (await this.checks.solution(id));
     if (content === null) throw new Missing("This copy of the course has no solutions.");
     if (!passed) await this.change(id, () => ({ solutionShown: true }));
-    if (ofStage === null) return { id, content, difference: (await this.checks.about(id)).difference };
+    if (stageSolution === null) return { id, content, difference: (await this.checks.about(id)).difference };
     const { number } = stage!;
     return { id, content, difference: "", stage: { number, continued: continuedFrom(number, content) } };
   }
@@ -169,42 +177,46 @@ export class Attempts<How = void> {
   }
 
   private change(id: string, change: (old: AttemptRecord) => Partial<AttemptRecord>): Promise<void> {
-    return this.record.change((all) => {
-      const old = { ...noAttempt, ...(all[id] as Partial<AttemptRecord> | undefined) };
-      return { next: { ...all, [id]: { ...old, ...change(old) } }, result: undefined };
+    return this.record.change((records) => {
+      const old = { ...emptyRecord, ...(records[id] as Partial<AttemptRecord> | undefined) };
+      return { next: { ...records, [id]: { ...old, ...change(old) } }, result: undefined };
     });
   }
 }
 
 /** The hints of the exercise or its current stage, and how many of them are open. */
-function helpFor(
+function currentHints(
   { hints, stages }: CheckedExercise,
   { hintsShown, stage = 1, stageHints = {} }: AttemptRecord,
 ): Pick<CheckedExercise, "hints"> & Pick<AttemptRecord, "hintsShown"> & Pick<ExerciseState, "stage"> {
   if (stages === undefined) return { hints, hintsShown };
   const number = stages[stage - 1] === undefined ? 1 : stage;
-  const { title, hints: own } = stages[number - 1]!;
-  return { hints: own, hintsShown: stageHints[number] ?? 0, stage: { number, count: stages.length, title } };
+  const { title, hints: hintsOfStage } = stages[number - 1]!;
+  return { hints: hintsOfStage, hintsShown: stageHints[number] ?? 0, stage: { number, count: stages.length, title } };
 }
 
-/** What a check of an exercise with stages adds to its record. */
-function stagesAfter(
+/** The stage-related fields of an exercise's record, updated with the result of a check. */
+function updatedStageFields(
   old: AttemptRecord,
   result: ExerciseResult,
-  now: Pick<LastCheck, "at" | "version">,
+  currentCheck: Pick<LastCheck, "at" | "version">,
   content: string,
 ): Pick<AttemptRecord, "stage" | "kept" | "attempts" | "checked"> {
   const stagesPassed = result.stages!.filter(({ passed }) => passed).length;
   const checked = [...(old.checked ?? []), { fingerprint: fingerprintOf(content), stagesPassed }];
-  const failing = result.checks.flatMap(({ name, keep }) => (keep === undefined ? [] : [[name, keep] as const]));
+  const failingEntries = result.checks.flatMap(({ name, keep }) => (keep === undefined ? [] : [[name, keep] as const]));
   const measures = result.checks.flatMap((check) => check.measures ?? []);
-  const { attempts: earlier = [] } = old;
+  const { attempts: previousAttempts = [] } = old;
   // The same text, checked again, is the same attempt.
-  const before = earlier.at(-1)?.version === now.version ? earlier.slice(0, -1) : earlier;
+  const otherAttempts =
+    previousAttempts.at(-1)?.version === currentCheck.version ? previousAttempts.slice(0, -1) : previousAttempts;
   return {
-    // An answer that does not load, or a check that was stopped, says nothing of the stage.
+    // The stage is unchanged if the answer did not load or the check was stopped.
     ...(result.problems.length > 0 ? {} : { stage: stageReached(result), checked }),
-    kept: { ...old.kept, ...Object.fromEntries(failing) },
-    attempts: measures.length === 0 ? earlier : [...before, { ...now, measures }].slice(-attemptsMost),
+    kept: { ...old.kept, ...Object.fromEntries(failingEntries) },
+    attempts:
+      measures.length === 0
+        ? previousAttempts
+        : [...otherAttempts, { ...currentCheck, measures }].slice(-maxStoredAttempts),
   };
 }

@@ -1,10 +1,11 @@
-// The merge base of a learner's chapter copy, as digests of its cells. When the chapter changes, they show which cells
-// the learner has edited or run, without storing the whole chapter twice.
+// The merge base of a learner's chapter copy, as digests of its cells. When the course updates the chapter, the digests
+// show which cells the learner has edited or run, without storing the whole chapter twice.
 import { readNotebook } from "../notebook/notebook";
 import type { Notebook } from "../notebook/nbformat";
 import type { Json } from "../notebook/json";
 import { isObject } from "../notebook/json";
 
+/** The digests of one version of a chapter. */
 export interface ChapterBase {
   /** The file's version: its SHA-256, or on a site its URL. */
   readonly file: string;
@@ -18,24 +19,27 @@ export function marksOf({ cells }: ChapterBase, id: string): { readonly text?: s
   return { ...(text === undefined ? {} : { text }), ...(output === undefined ? {} : { output }) };
 }
 
-/** @param digestOf makes a short digest of a text */
-export function cellMarks(saved: Notebook, digestOf: (text: string) => string): ChapterBase["cells"] {
+/** Computes the digests of a notebook's cells. `digestOf` makes a short digest of a text. */
+export function cellMarks(notebook: Notebook, digestOf: (text: string) => string): ChapterBase["cells"] {
   // Digests are stored for years, so hash the nbformat data rather than the page's internal model.
-  const cells = readNotebook(saved).cells.map(({ id, kind, source }, index) => {
+  const cells = readNotebook(notebook).cells.map(({ id, kind, source }, index) => {
     const text = digestOf(`${kind}\n${source}`);
-    return [id, kind === "code" ? `${text}/${digestOf(sorted(saved.cells[index]?.["outputs"]))}` : text] as const;
+    return [
+      id,
+      kind === "code" ? `${text}/${digestOf(canonicalJson(notebook.cells[index]?.["outputs"]))}` : text,
+    ] as const;
   });
   return Object.fromEntries(cells);
 }
 
 /** Canonical JSON: keys are sorted, and `execution_count`, which changes with every run, is left out. */
-function sorted(value: Json | undefined): string {
-  if (Array.isArray(value)) return `[${value.map(sorted).join()}]`;
+function canonicalJson(value: Json | undefined): string {
+  if (Array.isArray(value)) return `[${value.map(canonicalJson).join()}]`;
   if (!isObject(value)) return JSON.stringify(value ?? null);
   const fields = Object.keys(value).filter((field) => field !== "execution_count");
   return `{${fields
     .toSorted()
-    .map((field) => `${JSON.stringify(field)}:${sorted(value[field])}`)
+    .map((field) => `${JSON.stringify(field)}:${canonicalJson(value[field])}`)
     .join()}}`;
 }
 

@@ -1,17 +1,17 @@
-/** Combines the course map with a reader's progress. */
+/** Adds a reader's progress to the course map, the table of contents that the home page shows. */
 import { answeredOf, type ChapterQuestion } from "../course/questions";
 import type { Chapter, CourseMap, Exercise } from "../course/contract";
 import type { Answers } from "./answers";
 import type { Records } from "./records";
 
-/** A chapter as the course has it; sites also know which exercises have files. */
+/** A chapter's metadata, without the reader's progress. Only static sites provide `hasFile`. */
 export interface MappedChapter extends Omit<Chapter, "exercises" | "predictions" | "progress"> {
   readonly exercises: readonly (Pick<Exercise, "id" | "title" | "points"> & { readonly hasFile?: boolean })[];
-  /** The chapter's questions. Their correct answers are not copied into the map. */
+  /** The chapter's prediction questions. Their correct answers are not copied into the map. */
   readonly questions: readonly ChapterQuestion[];
 }
 
-interface Work {
+interface ProgressSources {
   readonly answers: Answers;
   readonly records: Records;
   /** The best score so far, by exercise. */
@@ -19,20 +19,20 @@ interface Work {
 }
 
 export async function readersMap(
-  about: Pick<CourseMap, "title" | "homepage">,
-  infos: readonly MappedChapter[],
-  { answers, records, earned }: Work,
+  course: Pick<CourseMap, "title" | "homepage">,
+  chapterInfos: readonly MappedChapter[],
+  { answers, records, earned: scores }: ProgressSources,
 ): Promise<CourseMap> {
-  const [progress, made] = await Promise.all([records.progress(), records.predictions()]);
-  const exercise = async ({ hasFile, ...info }: MappedChapter["exercises"][number]): Promise<Exercise> => {
+  const [progress, predictions] = await Promise.all([records.progress(), records.predictions()]);
+  const exerciseWithProgress = async ({ hasFile, ...info }: MappedChapter["exercises"][number]): Promise<Exercise> => {
     const started = await answers.started(info.id, hasFile);
-    return { ...info, started: started ?? false, hasFile: started !== null, best: earned[info.id]?.best ?? 0 };
+    return { ...info, started: started ?? false, hasFile: started !== null, best: scores[info.id]?.best ?? 0 };
   };
-  const chapters = infos.map(async ({ questions, ...info }) => ({
+  const chapters = chapterInfos.map(async ({ questions, ...info }) => ({
     ...info,
-    exercises: await Promise.all(info.exercises.map(exercise)),
-    predictions: answeredOf(questions, made),
+    exercises: await Promise.all(info.exercises.map(exerciseWithProgress)),
+    predictions: answeredOf(questions, predictions),
     progress: progress.chapters[info.id] ?? null,
   }));
-  return { ...about, chapters: await Promise.all(chapters), leftOff: progress.leftOff };
+  return { ...course, chapters: await Promise.all(chapters), leftOff: progress.leftOff };
 }

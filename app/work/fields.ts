@@ -1,4 +1,4 @@
-/** A JSON object with unknown fields. */
+/** A parsed JSON object whose fields are not validated yet, as read from the reader's stored files. */
 export type Fields = Readonly<Record<string, unknown>>;
 
 export const isFields = (value: unknown): value is Fields =>

@@ -5,20 +5,20 @@ import { keepText } from "./kept";
 import { fieldsIn } from "./record";
 import type { Store } from "./store";
 
-const formerPath = ".distlab/kept-answers.json";
+const legacyPath = ".distlab/kept-answers.json";
 
-const isKeptText = (value: unknown): value is KeptText =>
+const isBackup = (value: unknown): value is KeptText =>
   isFields(value) && typeof value["content"] === "string" && !Number.isNaN(Date.parse(String(value["at"])));
 
 /** Converts the legacy record, if any. Invalid entries are skipped, and an unparsable record is left as it is. */
 export async function moveKeptAnswers(store: Store): Promise<void> {
-  const record = fieldsIn((await store.read(formerPath))?.text);
+  const record = fieldsIn((await store.read(legacyPath))?.text);
   if (record === null) return;
   for (const [id, texts] of Object.entries(record)) {
     if (!/^[\w-]+\/[\w-]+$/.test(id) || !Array.isArray(texts)) continue;
-    for (const { at, content } of texts.filter(isKeptText)) {
+    for (const { at, content } of texts.filter(isBackup)) {
       await keepText(store, `exercises/${id}.ts`, content, new Date(at).toISOString());
     }
   }
-  await store.remove(formerPath);
+  await store.remove(legacyPath);
 }

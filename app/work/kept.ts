@@ -1,70 +1,76 @@
-/** Backups of texts that are about to be replaced, in `.distlab/kept/` under the original path and a timestamp. */
+/**
+ * Backups of the reader's answers and notebooks, made before they are replaced. Each is a file in `.distlab/kept/`,
+ * named after the original path and a timestamp.
+ */
 import type { KeptText } from "../course/contract";
 import type { Store } from "./store";
 
 /** The length of a timestamp such as "2026-01-31T12-00-00.000Z". */
-const stampLength = 24;
+const timestampLength = 24;
 
-const nameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
+const fileNameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
 
 /**
  * The path of a file's backup.
- * @param at the backup's timestamp (ISO 8601)
+ * @param time the backup's timestamp (ISO 8601)
  */
-export const keptPlace = (path: string, at: string): string =>
-  `.distlab/kept/${path.slice(0, -nameOf(path).length)}${at.replaceAll(":", "-")}-${nameOf(path)}`;
+export const keptPlace = (path: string, time: string): string =>
+  `.distlab/kept/${path.slice(0, -fileNameOf(path).length)}${time.replaceAll(":", "-")}-${fileNameOf(path)}`;
 
 /** The original path of a backup. */
-export const keptFrom = (place: string): string =>
-  place.slice(".distlab/kept/".length, -nameOf(place).length) + nameOf(place).slice(stampLength + 1);
+export const keptFrom = (backupPath: string): string =>
+  backupPath.slice(".distlab/kept/".length, -fileNameOf(backupPath).length) +
+  fileNameOf(backupPath).slice(timestampLength + 1);
 
 /** Whether the file `name` in the backup folder is a backup of `path`. */
-export const isVersionOf = (path: string, name: string): boolean => name.slice(stampLength) === `-${nameOf(path)}`;
+export const isVersionOf = (path: string, name: string): boolean =>
+  name.slice(timestampLength) === `-${fileNameOf(path)}`;
 
 /** The paths of a file's backups, newest first. */
 export async function keptPlaces(store: Store, path: string): Promise<readonly string[]> {
-  const places = await store.list(`.distlab/kept/${path.slice(0, path.lastIndexOf("/"))}`);
-  return places
-    .filter((place) => isVersionOf(path, nameOf(place)))
+  const paths = await store.list(`.distlab/kept/${path.slice(0, path.lastIndexOf("/"))}`);
+  return paths
+    .filter((backupPath) => isVersionOf(path, fileNameOf(backupPath)))
     .toSorted()
     .toReversed();
 }
 
+/** Reads all backups of a file, newest first. */
 export async function keptTexts(store: Store, path: string): Promise<readonly KeptText[]> {
-  const texts = (await keptPlaces(store, path)).map(async (place): Promise<KeptText[]> => {
-    const file = await store.read(place);
-    const stamp = nameOf(place).slice(0, stampLength);
-    return file === null ? [] : [{ at: stamp.replace(/T(\d\d)-(\d\d)-/, "T$1:$2:"), content: file.text }];
+  const texts = (await keptPlaces(store, path)).map(async (backupPath): Promise<KeptText[]> => {
+    const file = await store.read(backupPath);
+    const timestamp = fileNameOf(backupPath).slice(0, timestampLength);
+    return file === null ? [] : [{ at: timestamp.replace(/T(\d\d)-(\d\d)-/, "T$1:$2:"), content: file.text }];
   });
   return (await Promise.all(texts)).flat();
 }
 
-/** The path of an existing backup with this content, or null. */
-async function knownPlace(store: Store, path: string, version: string): Promise<string | null> {
-  for (const place of await keptPlaces(store, path)) {
-    if ((await store.read(place))?.version === version) return place;
+/** The path of an existing backup whose content hash is `version`, or null. */
+async function findIdenticalBackup(store: Store, path: string, version: string): Promise<string | null> {
+  for (const backupPath of await keptPlaces(store, path)) {
+    if ((await store.read(backupPath))?.version === version) return backupPath;
   }
   return null;
 }
 
 /** An unused backup path for this time, or for the next free millisecond. */
-async function freePlace(store: Store, path: string, at: string): Promise<string> {
-  const place = keptPlace(path, at);
-  return (await store.read(place)) === null
-    ? place
-    : freePlace(store, path, new Date(Date.parse(at) + 1).toISOString());
+async function unusedBackupPath(store: Store, path: string, time: string): Promise<string> {
+  const backupPath = keptPlace(path, time);
+  return (await store.read(backupPath)) === null
+    ? backupPath
+    : unusedBackupPath(store, path, new Date(Date.parse(time) + 1).toISOString());
 }
 
 /**
  * Backs up a text of a file, unless an identical backup exists.
- * @param at the backup's timestamp
+ * @param time the backup's timestamp
  * @returns the backup's path
  */
-export async function keepText(store: Store, path: string, text: string, at = new Date().toISOString()) {
-  const known = await knownPlace(store, path, store.versionOf(text));
-  const place = known ?? (await freePlace(store, path, at));
-  if (known === null) await store.write(place, text, at);
-  return place;
+export async function keepText(store: Store, path: string, text: string, time = new Date().toISOString()) {
+  const existingPath = await findIdenticalBackup(store, path, store.versionOf(text));
+  const backupPath = existingPath ?? (await unusedBackupPath(store, path, time));
+  if (existingPath === null) await store.write(backupPath, text, time);
+  return backupPath;
 }
 
 /**
@@ -74,8 +80,8 @@ export async function keepText(store: Store, path: string, text: string, at = ne
 export async function keepFile(store: Store, path: string): Promise<string | null> {
   const file = await store.read(path);
   if (file === null) return null;
-  const known = await knownPlace(store, path, file.version);
-  const place = known ?? (await freePlace(store, path, new Date().toISOString()));
-  if (known === null) await store.copy(path, place);
-  return place;
+  const existingPath = await findIdenticalBackup(store, path, file.version);
+  const backupPath = existingPath ?? (await unusedBackupPath(store, path, new Date().toISOString()));
+  if (existingPath === null) await store.copy(path, backupPath);
+  return backupPath;
 }

@@ -4,17 +4,17 @@ import type { ChapterProgress, Prediction, Progress, ProgressChange } from "../c
 import { isFields } from "./fields";
 import type { Fields } from "./fields";
 
-const strings = (value: unknown): string[] =>
+const stringsIn = (value: unknown): string[] =>
   Array.isArray(value) ? value.filter((item): item is string => typeof item === "string") : [];
 
-function chapterProgress(value: unknown): ChapterProgress | null {
+function parseChapterProgress(value: unknown): ChapterProgress | null {
   if (!isFields(value) || typeof value["openedAt"] !== "string") return null;
   const { openedAt, lastAt, cell } = value;
   return {
     openedAt,
     lastAt: typeof lastAt === "string" ? lastAt : openedAt,
     cell: typeof cell === "string" ? cell : null,
-    ran: strings(value["ran"]),
+    ran: stringsIn(value["ran"]),
     finished: value["finished"] === true,
   };
 }
@@ -22,13 +22,13 @@ function chapterProgress(value: unknown): ChapterProgress | null {
 export function progressFrom(value: Fields): Progress {
   const chapters: Record<string, ChapterProgress> = {};
   for (const [id, entry] of Object.entries(isFields(value["chapters"]) ? value["chapters"] : {})) {
-    const progress = chapterProgress(entry);
+    const progress = parseChapterProgress(entry);
     if (progress !== null) chapters[id] = progress;
   }
-  const left = value["leftOff"];
-  const known = isFields(left) && typeof left["chapter"] === "string" && typeof left["at"] === "string";
-  if (!known) return { chapters, leftOff: null };
-  const { chapter, cell, at } = left;
+  const leftOff = value["leftOff"];
+  const isValid = isFields(leftOff) && typeof leftOff["chapter"] === "string" && typeof leftOff["at"] === "string";
+  if (!isValid) return { chapters, leftOff: null };
+  const { chapter, cell, at } = leftOff;
   return {
     chapters,
     leftOff: { chapter: String(chapter), cell: typeof cell === "string" ? cell : null, at: String(at) },
@@ -37,15 +37,16 @@ export function progressFrom(value: Fields): Progress {
 
 /** The progress after a change in a chapter at time `at`. */
 export function progressAfter(old: Progress, chapter: string, change: ProgressChange, at: string): Progress {
-  const before = old.chapters[chapter];
+  const previous = old.chapters[chapter];
   const result: ChapterProgress = {
-    openedAt: before?.openedAt ?? at,
+    openedAt: previous?.openedAt ?? at,
     lastAt: at,
-    cell: change.cell === undefined ? (before?.cell ?? null) : change.cell,
-    ran: [...new Set([...(before?.ran ?? []), ...(change.ran ?? [])])],
-    finished: change.finished ?? before?.finished ?? false,
+    cell: change.cell === undefined ? (previous?.cell ?? null) : change.cell,
+    ran: [...new Set([...(previous?.ran ?? []), ...(change.ran ?? [])])],
+    finished: change.finished ?? previous?.finished ?? false,
   };
-  // Looking something up does not move the reader's place in the course.
+  // A short answer (a brief notebook on one question) is for reference, so it does not change where the reader left
+  // off.
   const leftOff = isShortAnswer(chapter) ? old.leftOff : { chapter, cell: result.cell, at };
   return { chapters: { ...old.chapters, [chapter]: result }, leftOff };
 }

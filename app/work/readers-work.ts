@@ -25,7 +25,7 @@ import type { ExerciseSave } from "./answers";
 
 /** A notebook as Jupyter's contents service gives it. */
 export interface NotebookModel {
-  /** In nbformat 4; null where it was not asked for. */
+  /** The notebook in nbformat 4; null if the content was not requested. */
   readonly content: unknown;
   /** A digest of the content; Jupyter servers may give none. */
   readonly hash?: string;
@@ -34,8 +34,9 @@ export interface NotebookModel {
 }
 
 export interface ReadersWork {
-  /** The map, and whether there are exercises, progress and predictions: a Jupyter server has none. */
+  /** Loads the table of contents. `isCourse` is false on a Jupyter server, which has no exercises or progress. */
   loadMap(): Promise<{ readonly map: CourseMap; readonly isCourse: boolean }>;
+  /** Loads the search index. */
   findables(): Promise<readonly Findable[]>;
   summaries(): Promise<readonly ChapterSummary[]>;
   changeProgress(chapter: string, change: ProgressChange): Promise<ChapterProgress>;
@@ -47,10 +48,10 @@ export interface ReadersWork {
   predict(id: string, prediction: NewPrediction): Promise<Prediction>;
 
   loadExercise(id: string): Promise<ExerciseFile>;
-  /** @param base the version that the edit is based on */
-  saveExercise(id: string, content: string, base: string): Promise<ExerciseSave>;
+  /** @param baseVersion the version that the edit is based on */
+  saveExercise(id: string, content: string, baseVersion: string): Promise<ExerciseSave>;
   resetExercise(id: string): Promise<ExerciseReset>;
-  /** Versions of the answer that were replaced, newest first. */
+  /** The backups of an answer, newest first. */
   keptTexts(id: string): Promise<readonly KeptText[]>;
   /** Backs up a text of the answer, and returns all its backups. */
   keepText(id: string, content: string): Promise<readonly KeptText[]>;
@@ -62,22 +63,24 @@ export interface ReadersWork {
   openHint(id: string): Promise<ExerciseState | null>;
   /** The reference solution, for a reader who has passed or explicitly asked for it. */
   showSolution(id: string): Promise<ShownSolution | null>;
+  /** Type-checks a text of the answer, which need not be saved. */
   typeFaults(id: string, content: string): Promise<readonly TypeFault[] | null>;
 
   /** A chapter's original text. Also backs up the reader's version. */
   originalChapter(id: string): Promise<OriginalChapter>;
   /** A chapter's original text, without side effects. */
   courseText(id: string): Promise<unknown>;
-  /** The reader's copy of a chapter, or the chapter; or a notebook of the reader's own. */
+  /** Loads a chapter (the reader's copy, if there is one) or one of the reader's own notebooks. */
   loadNotebook(path: string, withContent: boolean): Promise<NotebookModel>;
   /**
-   * @param base the `hash` of the version that the edit is based on; null when there must be none yet, undefined where
-   *   the server gives none  @returns null when the notebook has changed since: nothing was written
+   * @param baseVersion the `hash` of the version that the edit is based on; null if the file must not exist yet,
+   * undefined if the server provides no hashes
+   * @returns null, without writing, if the notebook has changed since that version
    */
   saveNotebook(
     path: string,
     content: unknown,
-    base: string | null | undefined,
+    baseVersion: string | null | undefined,
     options?: { readonly keepalive?: boolean },
   ): Promise<NotebookModel | null>;
   /** Deletes one of the reader's own notebooks, after backing it up in `.distlab/kept/`. */

@@ -1,6 +1,6 @@
 /**
- * A JSON object in one of the reader's files: progress, predictions or points. If writing fails, the value stays in
- * memory and a callback is notified, so a result still counts.
+ * A JSON object in one of the reader's files: progress, predictions or points. If writing fails, a callback is notified
+ * and the value stays in memory, so that the reader can go on working.
  */
 import { isFields, type Fields } from "./fields";
 import { errorCode, type Store } from "./store";
@@ -22,11 +22,11 @@ export class WorkRecord {
   }
 
   /** An atomic read-modify-write. A damaged file is backed up first. */
-  change<Result>(task: (old: Fields) => { readonly next: object; readonly result: Result }): Promise<Result> {
+  change<Result>(update: (old: Fields) => { readonly next: object; readonly result: Result }): Promise<Result> {
     return this.store.inTurn(async () => {
       const text = (await this.store.read(this.path))?.text;
-      const known = this.unwritten ?? fieldsIn(text);
-      const { next, result } = task(known ?? {});
+      const current = this.unwritten ?? fieldsIn(text);
+      const { next, result } = update(current ?? {});
       try {
         if (text !== undefined && fieldsIn(text) === null) {
           await this.store.copy(this.path, `${this.path}.unreadable-${Date.now()}`);

@@ -1,4 +1,4 @@
-/** Stores the reader's chapter progress and predictions. */
+/** Stores the reader's chapter progress and predictions (answers to the questions asked before a cell runs). */
 import type { ChapterProgress, NewPrediction, Prediction, Progress, ProgressChange } from "../course/contract";
 import { isPrediction, progressAfter, progressFrom } from "./progress";
 import { WorkRecord, type Unsaved } from "./record";
@@ -11,16 +11,16 @@ export class Records {
   private readonly progressRecord: WorkRecord;
   private readonly predictionRecord: WorkRecord;
 
-  constructor(store: Store, unsaved: Unsaved = () => {}) {
-    this.progressRecord = new WorkRecord(store, progressPath, unsaved);
-    this.predictionRecord = new WorkRecord(store, predictionsPath, unsaved);
+  constructor(store: Store, onSaveError: Unsaved = () => {}) {
+    this.progressRecord = new WorkRecord(store, progressPath, onSaveError);
+    this.predictionRecord = new WorkRecord(store, predictionsPath, onSaveError);
   }
 
   async progress(): Promise<Progress> {
     return progressFrom(await this.progressRecord.read());
   }
 
-  /** Notes that the reader is in this chapter now, and what changed there. */
+  /** Records a visit to a chapter now, and applies a change to its progress. */
   changeProgress(chapter: string, change: ProgressChange): Promise<ChapterProgress> {
     const at = new Date().toISOString();
     return this.progressRecord.change((fields) => {
@@ -33,26 +33,26 @@ export class Records {
     return Object.values(await this.predictionRecord.read()).filter(isPrediction);
   }
 
-  /** Records a prediction. The first answer stands: a second one changes nothing. @returns the one that stands */
+  /** Records a prediction, unless its question is already answered. Returns the stored prediction. */
   predict(id: string, prediction: NewPrediction): Promise<Prediction> {
     const at = new Date().toISOString();
     return this.predictionRecord.change((old) => {
-      const known = old[id];
-      if (isPrediction(known)) return { next: old, result: known };
+      const existing = old[id];
+      if (isPrediction(existing)) return { next: old, result: existing };
       const result: Prediction = { id, ...prediction, at };
       return { next: { ...old, [id]: result }, result };
     });
   }
 
   /**
-   * Deletes the predictions that match `which`, so that their questions can be answered again.
+   * Deletes the predictions that match `predicate`, so that their questions can be answered again.
    * @returns the deleted predictions
    */
-  forgetPredictions(which: (prediction: Prediction) => boolean): Promise<readonly Prediction[]> {
+  forgetPredictions(predicate: (prediction: Prediction) => boolean): Promise<readonly Prediction[]> {
     return this.predictionRecord.change((old) => {
-      const forgotten = Object.values(old).filter(isPrediction).filter(which);
-      const ids = new Set(forgotten.map(({ id }) => id));
-      return { next: Object.fromEntries(Object.entries(old).filter(([id]) => !ids.has(id))), result: forgotten };
+      const deleted = Object.values(old).filter(isPrediction).filter(predicate);
+      const ids = new Set(deleted.map(({ id }) => id));
+      return { next: Object.fromEntries(Object.entries(old).filter(([id]) => !ids.has(id))), result: deleted };
     });
   }
 }

@@ -14,7 +14,7 @@ export interface RenewedChapter {
   readonly conflicts: number;
 }
 
-/** The learner's copy, or the course's new chapter. */
+/** One side of the merge: the learner's copy, or the course's new chapter. */
 export interface ChapterSide {
   readonly notebook: Notebook;
   readonly marks: ChapterBase;
@@ -24,41 +24,53 @@ export interface ChapterSide {
 export function renewChapter(base: ChapterBase, mine: ChapterSide, theirs: ChapterSide): RenewedChapter | null {
   const { edited, ran } = changesSince(base, mine.marks);
   if (edited.length === 0 && ran.length === 0) return null;
-  const merged = merge(ancestors(base, mine, theirs, new Set(ran)), mine.notebook, theirs.notebook);
-  // An update that was interrupted between its two writes is repeated. Do not add the same conflict twice.
-  const known = new Set(mine.notebook.cells.filter((cell) => otherVersionOf(cell) !== null).map(versionKey));
-  const isAsked = (cell: Cell): boolean => merged.conflicts.includes(cell.id) && known.has(versionKey(cell));
-  const cells = merged.notebook.cells.filter((cell) => !isAsked(cell));
-  const asked = merged.notebook.cells.length - cells.length;
-  return { notebook: { ...merged.notebook, cells }, conflicts: merged.conflicts.length - asked };
+  const merged = merge(reconstructBase(base, mine, theirs, new Set(ran)), mine.notebook, theirs.notebook);
+  // A merge is repeated after a crash between writing the copy and its base. Do not add the same conflict twice.
+  const existingConflicts = new Set(
+    mine.notebook.cells.filter((cell) => otherVersionOf(cell) !== null).map(conflictKey),
+  );
+  const isDuplicateConflict = (cell: Cell): boolean =>
+    merged.conflicts.includes(cell.id) && existingConflicts.has(conflictKey(cell));
+  const cells = merged.notebook.cells.filter((cell) => !isDuplicateConflict(cell));
+  const duplicateCount = merged.notebook.cells.length - cells.length;
+  return { notebook: { ...merged.notebook, cells }, conflicts: merged.conflicts.length - duplicateCount };
 }
 
-const versionKey = (cell: Cell): string => `${otherVersionOf(cell)}\n${cell.kind}\n${cell.source}`;
+const conflictKey = (cell: Cell): string => `${otherVersionOf(cell)}\n${cell.kind}\n${cell.source}`;
 
-/** The notebook's file, in the form in which Jupyter writes it. */
+/** The text of the notebook's file, formatted as Jupyter writes it. */
 export const textOf = (notebook: Notebook): string => formatNotebook(checkNotebook(writeNotebook(notebook)));
 
 /** Reconstructs the merge base. Only its digests are stored, so the texts are looked up on both sides. */
-function ancestors(base: ChapterBase, mine: ChapterSide, theirs: ChapterSide, ran: ReadonlySet<string>): Ancestor[] {
+function reconstructBase(
+  base: ChapterBase,
+  mine: ChapterSide,
+  theirs: ChapterSide,
+  ranCellIds: ReadonlySet<string>,
+): Ancestor[] {
   return Object.keys(base.cells).map((id) => {
     const { text } = marksOf(base, id);
-    const same = [mine, theirs].find(({ marks }) => marksOf(marks, id).text === text);
+    const unchangedSide = [mine, theirs].find(({ marks: digests }) => marksOf(digests, id).text === text);
     const cellOf = ({ notebook }: ChapterSide): Cell | undefined => notebook.cells.find((cell) => cell.id === id);
     // If neither side has the text any more, use a placeholder that differs from both.
-    const { kind, source } = (same && cellOf(same)) ?? { kind: "raw" as const, source: `\u0000${text}` };
-    return { id, kind, source, outputs: ran.has(id) ? [] : (cellOf(mine)?.outputs ?? []) };
+    const { kind, source } = (unchangedSide && cellOf(unchangedSide)) ?? {
+      kind: "raw" as const,
+      source: `\u0000${text}`,
+    };
+    return { id, kind, source, outputs: ranCellIds.has(id) ? [] : (cellOf(mine)?.outputs ?? []) };
   });
 }
 
 /**
  * The one-time notice about an updated chapter.
- * @param kept the location of the old copy's backup; null if the reader had edited nothing
+ * @param backupLocation where the old copy was backed up; null if the reader had edited nothing
  */
-export function newsOf(conflicts: number, kept: string | null): string {
+export function newsOf(conflicts: number, backupLocation: string | null): string {
   const cells = conflicts === 1 ? "One cell was" : `${conflicts} cells were`;
-  const both = conflicts === 0 ? "" : ` ${cells} changed by both you and the course: choose which version to keep.`;
+  const conflictNotice =
+    conflicts === 0 ? "" : ` ${cells} changed by both you and the course: choose which version to keep.`;
   return (
     "The course has a newer version of this chapter. Cells that you had not changed were updated; the others are as " +
-    `you left them.${both}${kept === null ? "" : ` Your earlier copy is in ${kept}.`}`
+    `you left them.${conflictNotice}${backupLocation === null ? "" : ` Your earlier copy is in ${backupLocation}.`}`
   );
 }

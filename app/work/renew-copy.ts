@@ -5,6 +5,7 @@ import { newsOf, renewChapter, textOf, type ChapterSide } from "./renew-chapter"
 import { withNews } from "../notebook/news";
 import { readNotebook } from "../notebook/notebook";
 
+/** A copy's merge base: the digests of the chapter version that the copy was last updated to. */
 export interface CopyBase extends ChapterBase {
   /** The chapter's earlier versions, so that an outdated tab or server cannot downgrade the copy. */
   readonly earlier?: readonly string[];
@@ -34,24 +35,32 @@ export interface CopyPlace {
   mark(text: string): string;
 }
 
-/** @throws Error when the text is not a notebook */
-export function sideOf({ text, version }: ChapterText, mark: (text: string) => string): ChapterSide {
-  const saved = parseNotebook(text);
-  return { notebook: readNotebook(saved), marks: { file: version, cells: cellMarks(saved, mark) } };
+/**
+ * Parses a chapter and computes its cells' digests, as input for the merge.
+ * @throws Error if the text is not a notebook
+ */
+export function sideOf({ text, version }: ChapterText, digest: (text: string) => string): ChapterSide {
+  const notebookJson = parseNotebook(text);
+  return { notebook: readNotebook(notebookJson), marks: { file: version, cells: cellMarks(notebookJson, digest) } };
 }
 
-export async function renewCopy(name: string, place: CopyPlace): Promise<void> {
-  const [chapter, copy, known] = await Promise.all([place.chapter(name), place.copy(name), place.base(name)]);
-  const { earlier = [], ...base } = known ?? { file: "", cells: {} };
-  if (chapter === null || copy === null || [base.file, ...earlier].includes(chapter.version)) return;
-  const mine = sideOf({ text: copy, version: "" }, place.mark);
-  const theirs = sideOf(chapter, place.mark);
-  const renewed = renewChapter(base, mine, theirs);
+/** Merges the course's current chapter into the reader's copy. Does nothing if the copy is missing or up to date. */
+export async function renewCopy(name: string, storage: CopyPlace): Promise<void> {
+  const [chapter, copy, storedBase] = await Promise.all([
+    storage.chapter(name),
+    storage.copy(name),
+    storage.base(name),
+  ]);
+  const { earlier: previousVersions = [], ...base } = storedBase ?? { file: "", cells: {} };
+  if (chapter === null || copy === null || [base.file, ...previousVersions].includes(chapter.version)) return;
+  const mine = sideOf({ text: copy, version: "" }, storage.mark);
+  const theirs = sideOf(chapter, storage.mark);
+  const merged = renewChapter(base, mine, theirs);
   let text = chapter.text;
-  if (renewed !== null) {
+  if (merged !== null) {
     const isEdited = changesSince(base, mine.marks).edited.length > 0;
-    const news = newsOf(renewed.conflicts, isEdited ? await place.keep(name) : null);
-    text = textOf(withNews(renewed.notebook, news));
+    const notice = newsOf(merged.conflicts, isEdited ? await storage.keep(name) : null);
+    text = textOf(withNews(merged.notebook, notice));
   }
-  await place.write(name, text, { ...theirs.marks, earlier: [...earlier, base.file] });
+  await storage.write(name, text, { ...theirs.marks, earlier: [...previousVersions, base.file] });
 }

@@ -4,7 +4,7 @@
  */
 export interface StoredFile {
   readonly text: string;
-  /** When it was written (ISO 8601). */
+  /** The modification time (ISO 8601). */
   readonly at: string;
   /** A hash of the content. */
   readonly version: string;
@@ -18,10 +18,10 @@ export interface Store {
    * @param verify runs just before the replacement; if it throws, the old text stays
    */
   write(path: string, text: string, at?: string, verify?: () => Promise<void>): Promise<void>;
-  /** Copies a file as it is, whatever its encoding. */
+  /** Copies a file byte for byte, whatever its encoding. */
   copy(from: string, to: string): Promise<void>;
   remove(path: string): Promise<void>;
-  /** The paths of all files below a folder, in order. */
+  /** The paths of all files below a folder, sorted. */
   list(folder: string): Promise<readonly string[]>;
   /** Serializes read-modify-write operations. Not reentrant: a nested call deadlocks. */
   inTurn<Result>(change: () => Promise<Result>): Promise<Result>;
@@ -34,7 +34,7 @@ export class Missing extends Error {
   override readonly name = "Missing";
 }
 
-/** The `code` of a system's error ("ENOSPC"), also of a browser's storage; null for anything else that was thrown. */
+/** The `code` of a file system or browser storage error, such as "ENOSPC"; null for any other thrown value. */
 export function errorCode(error: unknown): string | null {
   if (!(error instanceof Error) || !("code" in error)) return null;
   return typeof error.code === "string" ? error.code : null;

@@ -1,4 +1,4 @@
-/** The base class of the browser and in-memory stores, which hold texts and use fingerprints as versions. */
+/** The base class of the browser and in-memory stores of the reader's files. A file's version is a hash of its text. */
 import { fingerprintOf } from "../notebook/needs/fingerprint";
 import type { Store, StoredFile } from "./store";
 
@@ -33,9 +33,9 @@ export abstract class TextStore implements Store {
   }
 
   inTurn<Result>(change: () => Promise<Result>): Promise<Result> {
-    const done = this.last.then(change);
-    this.last = done.catch(() => undefined);
-    return done;
+    const result = this.last.then(change);
+    this.last = result.catch(() => undefined);
+    return result;
   }
 
   versionOf(text: string): string {
@@ -43,7 +43,7 @@ export abstract class TextStore implements Store {
   }
 }
 
-/** An in-memory store, for a browser without storage or for an imported work file. */
+/** An in-memory store, for a browser without storage or for exported work that is being imported. */
 export class MemoryStore extends TextStore {
   private readonly files: Map<string, TextFile>;
 

@@ -7,14 +7,17 @@ import { isFields } from "./fields";
 export interface WorkFile {
   /** The format's version. Later releases must still read it. */
   readonly distlabWork: 1;
-  /** By path: "exercises/05-two-generals/find-disagreement.ts". `at` says when it was written (ISO 8601). */
+  /**
+   * The files by path, such as "exercises/05-two-generals/find-disagreement.ts". `at` is the modification time (ISO
+   * 8601).
+   */
   readonly files: { readonly [path: string]: { readonly text: string; readonly at: string } };
 }
 
 /** Accepts only paths inside the learner's folders, which prevents path traversal. */
-const isPath = (path: string): boolean =>
+const isSafePath = (path: string): boolean =>
   /^(?:exercises|notebooks|\.distlab)\/[^\\:]+$/.test(path) &&
-  !path.split("/").some((part) => part === ".." || part === "");
+  !path.split("/").some((segment) => segment === ".." || segment === "");
 
 /** @throws Error that says what is wrong with the text */
 export function readWork(text: string): WorkFile {
@@ -22,14 +25,16 @@ export function readWork(text: string): WorkFile {
   try {
     value = JSON.parse(text);
   } catch {
-    // Reported below.
+    // Invalid JSON leaves `value` null, which the next check rejects.
   }
   if (!isFields(value) || value["distlabWork"] === undefined) throw new Error("this is no file of saved work");
   if (value["distlabWork"] !== 1) throw new Error("a newer version of the course has saved this file; use that one");
   const files = isFields(value["files"]) ? value["files"] : {};
   for (const [path, file] of Object.entries(files)) {
-    const isFile = isFields(file) && typeof file["text"] === "string" && !Number.isNaN(Date.parse(String(file["at"])));
-    if (!isPath(path) || !isFile) throw new Error(`this file of saved work is damaged at ${JSON.stringify(path)}`);
+    const isValidFile =
+      isFields(file) && typeof file["text"] === "string" && !Number.isNaN(Date.parse(String(file["at"])));
+    if (!isSafePath(path) || !isValidFile)
+      throw new Error(`this file of saved work is damaged at ${JSON.stringify(path)}`);
   }
   return { distlabWork: 1, files: files as WorkFile["files"] };
 }

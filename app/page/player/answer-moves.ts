@@ -1,27 +1,30 @@
-/** The list of moves in an exercise's file: read from its text, and written into it. */
+/**
+ * Reads and writes the list of moves (deliveries, crashes and so on) in an answer's source code, for exercises that the
+ * reader can solve by playing a run step by step.
+ */
 import type { RunChange } from "../../../lib/what-if/intervention";
 
-/** The list of moves in an answer's file. */
-const schedule = /(export const \w+: (?:readonly )?Move\[\] = )\[[^]*?\n?\](?: as const)?;/;
+/** Matches `export const name: Move[] = […];`, and captures the text before the list. */
+const schedulePattern = /(export const \w+: (?:readonly )?Move\[\] = )\[[^]*?\n?\](?: as const)?;/;
 
 /** Whether the answer in this file is one list of moves. */
-export const isSchedule = (text: string): boolean => text.match(new RegExp(schedule, "g"))?.length === 1;
+export const isSchedule = (text: string): boolean => text.match(new RegExp(schedulePattern, "g"))?.length === 1;
 
-/** The file with these moves in it, as `moves: […]` from a run. */
+/** Replaces the list of moves in an answer's text. `code` is a run's moves, in the form `moves: […]`. */
 export const withMoves = (text: string, code: string): string =>
-  text.replace(schedule, (_all, name: string) => `${name}${code.replace(/^moves: /, "")};`);
+  text.replace(schedulePattern, (_all, prefix: string) => `${prefix}${code.replace(/^moves: /, "")};`);
 
 export type Move = Extract<RunChange, { kind: "play" }>["move"];
 
-/** The moves in an answer's file, if they are written out as plain data: nothing of the file is run here. */
+/** Parses an answer's moves without executing the file. Returns null unless they are written as plain literals. */
 export function movesIn(text: string): readonly Move[] | null {
-  const [all = "", name = ""] = schedule.exec(text) ?? [];
-  const json = all
-    .slice(name.length)
+  const [declaration = "", prefix = ""] = schedulePattern.exec(text) ?? [];
+  const json = declaration
+    .slice(prefix.length)
     .replaceAll(
       /"(?:\\.|[^"\\])*"|'([^'\\]*)'|\/\/.*|\/\*[^]*?\*\/|(\w+)(?=\s*:)/g,
-      (found, quoted?: string, field?: string) =>
-        found.startsWith("/") ? "" : found.startsWith('"') ? found : JSON.stringify(quoted ?? field),
+      (token, quoted?: string, field?: string) =>
+        token.startsWith("/") ? "" : token.startsWith('"') ? token : JSON.stringify(quoted ?? field),
     )
     .replaceAll(/,(?=\s*[\]}])|(?: as const)?;$/g, "");
   try {

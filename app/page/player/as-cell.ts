@@ -1,97 +1,101 @@
 /**
- * Turns a what-if run into code: the original cell with the changed faults or moves. Simulation is deterministic, so
- * the new cell reproduces the run.
+ * Generates the code for "Add as a cell": the original cell, with the faults or moves that the reader has changed in
+ * the player. Simulation is deterministic, so the new cell reproduces the changed run.
  */
 
 /** The parts of a changed run that are needed to generate its cell. */
 export interface Changed {
-  /** For example `A crashes at 161 ms`. */
+  /** A description of each change, such as "A crashes at 161 ms". */
   readonly story: readonly string[];
   /** `faults: […]` of a simulation, or `moves: […]` of a run that the reader has played by hand. */
   readonly code: string;
 }
 
-const closing: { readonly [bracket: string]: string } = { "(": ")", "[": "]", "{": "}" };
+const closingBrackets: { readonly [bracket: string]: string } = { "(": ")", "[": "]", "{": "}" };
 /** Matches strings and comments, whose brackets are ignored. */
-const quoted = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|`(?:\\.|[^`\\])*`|\/\/.*|\/\*[^]*?\*\//y;
+const stringOrCommentPattern = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|`(?:\\.|[^`\\])*`|\/\/.*|\/\*[^]*?\*\//y;
 
 /**
  * The source ranges of a call's arguments.
  * @param from the offset after the opening bracket
  */
-function argumentsAt(source: string, from: number): readonly (readonly [begin: number, end: number])[] | null {
-  const found: (readonly [number, number])[] = [];
-  const open: string[] = [];
+function argumentRangesAt(source: string, from: number): readonly (readonly [begin: number, end: number])[] | null {
+  const ranges: (readonly [number, number])[] = [];
+  const expectedBrackets: string[] = [];
   let begin = from;
-  for (let at = from; at < source.length; at++) {
-    quoted.lastIndex = at;
-    const text = quoted.exec(source)?.[0];
-    const letter = source[at]!;
-    if (text !== undefined) at += text.length - 1;
-    else if (closing[letter] !== undefined) open.push(closing[letter]);
-    else if (open.length > 0) {
-      if (letter === open.at(-1)) open.pop();
-    } else if (letter === "," || letter === ")") {
-      if (source.slice(begin, at).trim() !== "") found.push([begin, at]);
-      if (letter === ")") return found;
-      begin = at + 1;
+  for (let offset = from; offset < source.length; offset++) {
+    stringOrCommentPattern.lastIndex = offset;
+    const text = stringOrCommentPattern.exec(source)?.[0];
+    const character = source[offset]!;
+    if (text !== undefined) offset += text.length - 1;
+    else if (closingBrackets[character] !== undefined) expectedBrackets.push(closingBrackets[character]);
+    else if (expectedBrackets.length > 0) {
+      if (character === expectedBrackets.at(-1)) expectedBrackets.pop();
+    } else if (character === "," || character === ")") {
+      if (source.slice(begin, offset).trim() !== "") ranges.push([begin, offset]);
+      if (character === ")") return ranges;
+      begin = offset + 1;
     }
   }
   return null;
 }
 
 /** The name of the function that runs these faults or moves. */
-const makerOf = (code: string): string => (code.startsWith("moves: ") ? "playSchedule" : "simulate");
+const runnerNameOf = (code: string): string => (code.startsWith("moves: ") ? "playSchedule" : "simulate");
 
 /** An import statement for functions that the code calls, such as `partition`, and the cell does not import yet. */
-function importsFor(source: string, code: string): string {
-  const called = [...code.matchAll(/^\s+(\w+)\(/gm)].map(([, name]) => name!);
-  const imported = [...source.matchAll(/import\s*\{([^}]*)\}/g)].map(([, names]) => names!).join(",");
-  const missing = [makerOf(code), ...called].filter((name) => !new RegExp(`\\b${name}\\b`).test(imported));
-  return missing.length === 0 ? "" : `import { ${[...new Set(missing)].toSorted().join(", ")} } from "distlab";\n`;
+function missingImportsFor(source: string, code: string): string {
+  const calledNames = [...code.matchAll(/^\s+(\w+)\(/gm)].map(([, name]) => name!);
+  const importedNames = [...source.matchAll(/import\s*\{([^}]*)\}/g)].map(([, names]) => names!).join(",");
+  const missingNames = [runnerNameOf(code), ...calledNames].filter(
+    (name) => !new RegExp(`\\b${name}\\b`).test(importedNames),
+  );
+  return missingNames.length === 0
+    ? ""
+    : `import { ${[...new Set(missingNames)].toSorted().join(", ")} } from "distlab";\n`;
 }
 
-/** The player's options, with the moment at which it begins instead of the original's. */
-function optionsFrom(options: string, begin: number): string {
-  const others = options
+/** Rewrites the source of the options passed to `player`, setting `begin` to the given moment. */
+function withBeginOption(options: string, begin: number): string {
+  const otherOptions = options
     .replace(/^\{|\}$/g, "")
     .replace(/\bbegin: *(?:[\d.]+|"\w+") *(?:,|$)/, "")
     .trim()
     .replace(/,$/, "");
-  if (others === "") return `{ begin: ${begin} }`;
+  if (otherOptions === "") return `{ begin: ${begin} }`;
   // If `begin` cannot be removed from the options, override it after a spread.
-  const isPlain = options.startsWith("{") && !/\bbegin\b/.test(others);
-  return isPlain ? `{ begin: ${begin}, ${others} }` : `{ ...${options}, begin: ${begin} }`;
+  const isPlain = options.startsWith("{") && !/\bbegin\b/.test(otherOptions);
+  return isPlain ? `{ begin: ${begin}, ${otherOptions} }` : `{ ...${options}, begin: ${begin} }`;
 }
 
 /** The first argument of a `playSchedule` call, or else the expression itself: the system without its moves. */
-function startOf(original: string): string {
+function systemExpressionOf(original: string): string {
   const call = "playSchedule(";
-  const [start] = (original.startsWith(call) && argumentsAt(original, call.length)) || [];
-  return start ? original.slice(...start).trim() : original;
+  const [firstArgument] = (original.startsWith(call) && argumentRangesAt(original, call.length)) || [];
+  return firstArgument ? original.slice(...firstArgument).trim() : original;
 }
 
 /**
- * The cell with another run in its player.
- * @param source the cell that shows the original run
- * @param begin the moment that the player shows at first, in the unit of the run
- * @returns null where the cell does not say `player(run)`
+ * Rewrites a cell so that its player shows the changed run.
+ * @param source the code of the cell that shows the original run
+ * @param begin the moment that the player shows first, in milliseconds or steps
+ * @returns null if the cell does not call `player(run)`, or the change cannot be written as code
  */
 export function cellWith(source: string, { story, code }: Changed, begin: number): string | null {
   const call = [...source.matchAll(/(?<![\w.])player\(/g)].at(-1);
   const from = call && call.index + call[0].length;
-  const [run, options] = (from !== undefined && argumentsAt(source, from)) || [];
-  // The cell may have its protocol in any form, so no code is made that takes a guard out of it.
+  const [run, options] = (from !== undefined && argumentRangesAt(source, from)) || [];
+  // Switching off a guard cannot be written as code, because the cell may define its protocol in any form.
   if (run === undefined || code.includes("\nprotocol: withoutGuards(")) return null;
   const original = source.slice(...run).trim();
-  const isByHand = makerOf(code) === "playSchedule";
+  const isSchedule = runnerNameOf(code) === "playSchedule";
   const lines = code.replaceAll("\n", "\n  ");
-  const before = /^[\w.]+$/.test(original) ? original : `(${original})`;
-  const changed = isByHand
-    ? `playSchedule(${startOf(original)}, {\n  ${lines},\n})`
-    : `simulate({\n  ...${before}.options,\n  ${lines},\n})`;
-  const words = isByHand ? "" : `// What if ${story.join(", then ")}?\n`;
-  const others = optionsFrom(options ? source.slice(...options).trim() : "", begin);
+  const originalExpression = /^[\w.]+$/.test(original) ? original : `(${original})`;
+  const changedExpression = isSchedule
+    ? `playSchedule(${systemExpressionOf(original)}, {\n  ${lines},\n})`
+    : `simulate({\n  ...${originalExpression}.options,\n  ${lines},\n})`;
+  const comment = isSchedule ? "" : `// What if ${story.join(", then ")}?\n`;
+  const playerOptions = withBeginOption(options ? source.slice(...options).trim() : "", begin);
   const end = options?.[1] ?? run[1];
-  return `${importsFor(source, code)}${words}${source.slice(0, run[0])}${changed}, ${others}${source.slice(end)}`;
+  return `${missingImportsFor(source, code)}${comment}${source.slice(0, run[0])}${changedExpression}, ${playerOptions}${source.slice(end)}`;
 }

@@ -1,4 +1,7 @@
-/** The text for a what-if run: its title, and the summary of its result. */
+/**
+ * Formats the title and the result of a run that the reader has changed in the player. `next` is set if the reader
+ * plays the run by hand, step by step, and `before` if there is an original run to compare with.
+ */
 import type { ChangedRun, Difference } from "../../../lib/what-if/messages";
 
 /** A changed run's title. A run played by hand usually gets a count of its choices instead of a question. */
@@ -8,17 +11,18 @@ export function titleOf({ story, next, before }: ChangedRun): string {
   return `What if ${story.join(", then ")}?`;
 }
 
+/** The first difference from the original run, or a sentence that says that there is none. */
 export function firstOf({ differences: [first], changes, next, before }: ChangedRun): string {
   if (first) return first.text;
   if (next && !before) return "So far, no property fails, and there is no new answer, leader or decision.";
   if (next) return "If the other steps stay the same, the result is the same as before.";
-  const same = "The result is the same as before, and every node receives the same messages.";
+  const unchangedText = "The result is the same as before, and every node receives the same messages.";
   return changes.at(-1)?.kind === "without"
-    ? `${same} The guard may matter once a fault occurs: try “What if …”.`
-    : same;
+    ? `${unchangedText} The guard may matter once a fault occurs: try “What if …”.`
+    : unchangedText;
 }
 
-/** The result in the words of the player's `outcome`, if it has one. */
+/** The result as described by the `outcome` option of the cell's `player` call; undefined without that option. */
 export function outcomeWords({
   outcome,
   next,
@@ -32,21 +36,23 @@ export function outcomeWords({
     : { now: `Now: ${after}.`, before: `Before: ${before}.` };
 }
 
-/** The difference that is shown at once. An outcome takes its place, but never hides a failure. */
+/** The difference to show above the player. If the run has an `outcome` text, only a failure is shown beside it. */
 export function leadingDifference({ outcome, differences: [first] }: ChangedRun): Difference | undefined {
   return outcome === undefined || first?.isFailure ? first : undefined;
 }
 
 /** The screen reader announcement for a changed run. */
-export function spokenOf(future: ChangedRun): string {
-  const { verdict, next, story } = future;
-  const broken = next?.standings
+export function spokenOf(changedRun: ChangedRun): string {
+  const { verdict, next, story } = changedRun;
+  const violations = next?.standings
     .filter(({ state }) => state === "broken")
     .map(({ property }) => `${property}: broken.`);
-  const outcome = outcomeWords(future);
+  const outcome = outcomeWords(changedRun);
   const result = outcome
-    ? [`${outcome.now} ${outcome.before}`.trim(), leadingDifference(future)?.text]
-    : [firstOf(future)];
-  const sentences = next ? [story.at(-1), verdict?.text, ...broken!] : [titleOf(future), verdict?.text, ...result];
+    ? [`${outcome.now} ${outcome.before}`.trim(), leadingDifference(changedRun)?.text]
+    : [firstOf(changedRun)];
+  const sentences = next
+    ? [story.at(-1), verdict?.text, ...violations!]
+    : [titleOf(changedRun), verdict?.text, ...result];
   return sentences.flatMap((sentence) => sentence?.replace(/(?<![.?])$/, ".") ?? []).join(" ");
 }

@@ -1,4 +1,7 @@
-/** A run that the reader has changed: the result above the player, and the details in the player's menu. */
+/**
+ * Components for a run that the reader has changed ("What if …"): a header with the result above the player, and the
+ * details in the player's menu.
+ */
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Difference } from "../../../lib/what-if/messages";
@@ -7,18 +10,18 @@ import { cellWith } from "./as-cell";
 import { firstOf, leadingDifference, outcomeWords, titleOf } from "./future-words";
 import type { PagePlayer } from "./page-player";
 
-function partingOf({ partsAt, model }: Future): string {
+function describeDivergence({ partsAt, model }: Future): string {
   return `Both runs are the same until ${model.time === "ms" ? `${partsAt} ms` : `step ${partsAt}`}.`;
 }
 
 /** Buttons that export the changed run, at the current time, as a link or a new cell. */
-function TakeAlong({ future, whatIf }: { future: Future; whatIf: WhatIf }): JSX.Element | null {
+function ExportButtons({ future: changedRun, whatIf }: { future: Future; whatIf: WhatIf }): JSX.Element | null {
   const { home } = whatIf;
   if (home === undefined) return null;
-  const cell = (): string | null => cellWith(home.source?.() ?? "", future, whatIf.at);
-  const add = (): void => {
-    // The reader may have taken the player out of the cell's code meanwhile.
-    const source = cell();
+  const cellSource = (): string | null => cellWith(home.source?.() ?? "", changedRun, whatIf.at);
+  const addCell = (): void => {
+    // The reader may have removed the `player` call from the cell since this button was rendered.
+    const source = cellSource();
     if (source !== null) home.add?.(source);
   };
   return (
@@ -26,8 +29,8 @@ function TakeAlong({ future, whatIf }: { future: Future; whatIf: WhatIf }): JSX.
       <button type="button" class="small" onClick={() => home.copyLink(whatIf)}>
         Copy link
       </button>
-      {home.add && cell() !== null ? (
-        <button type="button" class="small" onClick={add}>
+      {home.add && cellSource() !== null ? (
+        <button type="button" class="small" onClick={addCell}>
           Add as a cell
         </button>
       ) : null}
@@ -37,7 +40,7 @@ function TakeAlong({ future, whatIf }: { future: Future; whatIf: WhatIf }): JSX.
 
 /** Jumps to the time of a difference. Not a `button` element, so that it wraps with the surrounding text. */
 function DifferenceLink({ difference, player }: { difference: Difference; player: PagePlayer }): JSX.Element {
-  const go = (event: Event): void => {
+  const goToDifference = (event: Event): void => {
     event.preventDefault();
     player.go(difference.where);
   };
@@ -47,15 +50,15 @@ function DifferenceLink({ difference, player }: { difference: Difference; player
       tabIndex={0}
       class={difference.isFailure ? "difference is-failure" : "difference"}
       title="Go to this moment"
-      onClick={go}
-      onKeyDown={(event) => (event.key === " " || event.key === "Enter") && go(event)}
+      onClick={goToDifference}
+      onKeyDown={(event) => (event.key === " " || event.key === "Enter") && goToDifference(event)}
     >
       {difference.text}
     </span>
   );
 }
 
-function Sides({ whatIf, player }: { whatIf: WhatIf; player: PagePlayer }): JSX.Element {
+function BeforeAfterToggle({ whatIf, player }: { whatIf: WhatIf; player: PagePlayer }): JSX.Element {
   return (
     <div class="sides" role="group" aria-label="Which run is shown">
       {(["before", "after"] as const).map((side) => (
@@ -81,11 +84,11 @@ interface Properties {
   readonly children?: ComponentChildren;
 }
 
-const isCompared = ({ before, next }: Future): boolean => before !== undefined || !next;
+const hasComparison = ({ before, next }: Future): boolean => before !== undefined || !next;
 
-/** The result in the author's words, or else the most important difference. */
-function Result({ future, player }: Omit<Properties, "whatIf">): JSX.Element {
-  const [outcome, first] = [outcomeWords(future), leadingDifference(future)];
+/** Shows the result from the cell's `outcome` option, or else the most important difference from the original run. */
+function ResultSummary({ future: changedRun, player }: Omit<Properties, "whatIf">): JSX.Element {
+  const [outcome, difference] = [outcomeWords(changedRun), leadingDifference(changedRun)];
   return (
     <p class="future-first">
       {outcome ? (
@@ -93,13 +96,17 @@ function Result({ future, player }: Omit<Properties, "whatIf">): JSX.Element {
           <b class="future-outcome">{outcome.now}</b> <span class="soft">{outcome.before}</span>{" "}
         </>
       ) : null}
-      {first ? <DifferenceLink difference={first} player={player} /> : outcome ? null : <b>{firstOf(future)}</b>}
+      {difference ? (
+        <DifferenceLink difference={difference} player={player} />
+      ) : outcome ? null : (
+        <b>{firstOf(changedRun)}</b>
+      )}
     </p>
   );
 }
 
-export function FutureHead({ future, whatIf, player, children }: Properties): JSX.Element {
-  const { verdict } = future;
+export function FutureHead({ future: changedRun, whatIf, player, children }: Properties): JSX.Element {
+  const { verdict } = changedRun;
   const canUndo = whatIf.undoable > 0;
   return (
     <section
@@ -107,11 +114,13 @@ export function FutureHead({ future, whatIf, player, children }: Properties): JS
       aria-label="What came of the change"
       onKeyDown={(event) => event.key !== "Enter" && event.key !== " " && player.onKey(event)}
     >
-      <h3 tabIndex={-1}>{titleOf(future)}</h3>
+      <h3 tabIndex={-1}>{titleOf(changedRun)}</h3>
       {verdict ? <p class={verdict.good ? "future-verdict is-good" : "future-verdict"}>{verdict.text}</p> : null}
-      {isCompared(future) || future.changes.length > 0 ? <Result future={future} player={player} /> : null}
+      {hasComparison(changedRun) || changedRun.changes.length > 0 ? (
+        <ResultSummary future={changedRun} player={player} />
+      ) : null}
       <div class="future-actions">
-        {isCompared(future) ? <Sides whatIf={whatIf} player={player} /> : null}
+        {hasComparison(changedRun) ? <BeforeAfterToggle whatIf={whatIf} player={player} /> : null}
         <button type="button" class="small" onClick={() => (canUndo ? whatIf.undo() : whatIf.reset())}>
           {canUndo ? "Undo" : "Reset"}
         </button>
@@ -121,10 +130,10 @@ export function FutureHead({ future, whatIf, player, children }: Properties): JS
   );
 }
 
-/** The part of the player's menu that is about the change. */
-export function FutureMenu({ future, whatIf, player }: Properties): JSX.Element {
+/** The changed run's section of the player's menu: export buttons, its code, and the remaining differences. */
+export function FutureMenu({ future: changedRun, whatIf, player }: Properties): JSX.Element {
   const [showsCode, setShowsCode] = useState(false);
-  const others = future.differences.filter((one) => one !== leadingDifference(future));
+  const otherDifferences = changedRun.differences.filter((difference) => difference !== leadingDifference(changedRun));
   return (
     <div
       slot="menu"
@@ -132,7 +141,7 @@ export function FutureMenu({ future, whatIf, player }: Properties): JSX.Element 
       onKeyDown={(event) => (event.key === "Enter" || event.key === " ") && event.stopPropagation()}
     >
       <div class="take-along">
-        <TakeAlong future={future} whatIf={whatIf} />
+        <ExportButtons future={changedRun} whatIf={whatIf} />
         <button type="button" class="small" aria-expanded={showsCode} onClick={() => setShowsCode(!showsCode)}>
           Code
         </button>
@@ -141,12 +150,12 @@ export function FutureMenu({ future, whatIf, player }: Properties): JSX.Element 
             Reset
           </button>
         ) : null}
-        {isCompared(future) ? <span class="soft">{partingOf(future)}</span> : null}
+        {hasComparison(changedRun) ? <span class="soft">{describeDivergence(changedRun)}</span> : null}
       </div>
-      {showsCode ? <pre tabIndex={0}>{future.code}</pre> : null}
-      {others.length > 0 ? (
+      {showsCode ? <pre tabIndex={0}>{changedRun.code}</pre> : null}
+      {otherDifferences.length > 0 ? (
         <ul aria-label="More differences">
-          {others.map((difference) => (
+          {otherDifferences.map((difference) => (
             <li key={difference.text}>
               <DifferenceLink difference={difference} player={player} />
             </li>

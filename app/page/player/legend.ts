@@ -1,16 +1,16 @@
-/** A diagram's legend: the symbols that occur in it, drawn as in the diagram. */
+/** The legend in a player's menu: explains each symbol that occurs in the diagram, and has buttons to save an image. */
 import { asMessages } from "../../../lib/draw/canvas";
 import { element, type Shape } from "../../../lib/draw/element";
 import type { Arrow, Layout, Line, PlacedMark, PlacedWall } from "../../../lib/draw/space/layout";
 import { paintParts } from "../../../lib/draw/space/paint";
 import { html, svgElement } from "../../../lib/draw/player/view/dom";
 
-const size = { width: 34, height: 24 } as const;
+const iconSize = { width: 34, height: 24 } as const;
 
-const empty: Layout = {
-  ...size,
+const emptyLayout: Layout = {
+  ...iconSize,
   top: 0,
-  bottom: size.height,
+  bottom: iconSize.height,
   left: 0,
   title: "",
   description: "",
@@ -27,7 +27,7 @@ const empty: Layout = {
   notes: [],
 };
 
-const lineWords: { readonly [weight in Line["weight"]]: string } = {
+const lineDescriptions: { readonly [weight in Line["weight"]]: string } = {
   thick: "leads: a leader, coordinator or primary",
   dashed: "stands for election",
   thin: "follows, or has no role",
@@ -35,14 +35,14 @@ const lineWords: { readonly [weight in Line["weight"]]: string } = {
   down: "is down",
 };
 
-const arrowWords: { readonly [end in Arrow["end"]]: string } = {
+const arrowDescriptions: { readonly [end in Arrow["end"]]: string } = {
   head: "a message arrives",
   lost: "a message is lost",
   jagged: "a message is corrupted on its way",
   open: "a message is still on its way",
 };
 
-const markWords: { readonly [kind in PlacedMark["kind"]]: string } = {
+const markDescriptions: { readonly [kind in PlacedMark["kind"]]: string } = {
   value: "a value that the node holds",
   timer: "a timer fires",
   restart: "a node restarts",
@@ -56,29 +56,47 @@ const markWords: { readonly [kind in PlacedMark["kind"]]: string } = {
   role: "",
 };
 
-const wallWords = ({ partial, ways }: Pick<PlacedWall, "partial" | "ways">): string =>
+const describePartition = ({ partial, ways }: Pick<PlacedWall, "partial" | "ways">): string =>
   `${partial === true ? "some messages do not get through" : "no message gets through"}${ways === "both" ? "" : ", in the arrow's direction"}`;
 
-/** The first of each kind. */
-const kinds = <Item>(items: readonly Item[], kindOf: (item: Item) => string): readonly Item[] => [
+const firstOfEachKind = <Item>(items: readonly Item[], kindOf: (item: Item) => string): readonly Item[] => [
   ...new Map(items.toReversed().map((item) => [kindOf(item), item])).values(),
 ];
 
-function samples({ lines, arrows, marks, walls, bars, cuts }: Layout): readonly (readonly [Partial<Layout>, string])[] {
-  const [y1, y2] = [2, size.height - 2];
+/** For each kind of symbol in a layout, a miniature layout with only that symbol, and its description. */
+function legendEntries({
+  lines,
+  arrows,
+  marks,
+  walls,
+  bars,
+  cuts,
+}: Layout): readonly (readonly [Partial<Layout>, string])[] {
+  const [y1, y2] = [2, iconSize.height - 2];
   return [
-    ...kinds(lines, ({ weight }) => weight).map(
-      ({ weight }) => [{ lines: [{ lane: 0, weight, y1, y2 }] }, lineWords[weight]] as const,
+    ...firstOfEachKind(lines, ({ weight }) => weight).map(
+      ({ weight }) => [{ lines: [{ lane: 0, weight, y1, y2 }] }, lineDescriptions[weight]] as const,
     ),
-    ...kinds(arrows, ({ end }) => end).map((arrow) => {
-      const shown = { ...arrow, from: 0, to: 1, x1: 3, x2: arrow.end === "lost" ? 24 : 31, y1: 8, y2: 15, title: "" };
-      return [{ arrows: [shown] }, arrowWords[arrow.end]] as const;
+    ...firstOfEachKind(arrows, ({ end }) => end).map((arrow) => {
+      const sampleArrow = {
+        ...arrow,
+        from: 0,
+        to: 1,
+        x1: 3,
+        x2: arrow.end === "lost" ? 24 : 31,
+        y1: 8,
+        y2: 15,
+        title: "",
+      };
+      return [{ arrows: [sampleArrow] }, arrowDescriptions[arrow.end]] as const;
     }),
-    ...kinds(marks, ({ kind }) => kind)
-      .filter(({ kind }) => markWords[kind] !== "")
-      .map((mark) => [{ marks: [{ ...mark, lane: 0, x: 17, y: 12, title: "" }] }, markWords[mark.kind]] as const),
-    ...kinds(walls, wallWords).map(
-      (wall) => [{ walls: [{ ...wall, x: 17, y1, y2, title: "" }] }, wallWords(wall)] as const,
+    ...firstOfEachKind(marks, ({ kind }) => kind)
+      .filter(({ kind }) => markDescriptions[kind] !== "")
+      .map(
+        (mark) => [{ marks: [{ ...mark, lane: 0, x: 17, y: 12, title: "" }] }, markDescriptions[mark.kind]] as const,
+      ),
+    ...firstOfEachKind(walls, describePartition).map(
+      (wall) => [{ walls: [{ ...wall, x: 17, y1, y2, title: "" }] }, describePartition(wall)] as const,
     ),
     ...bars
       .slice(0, 1)
@@ -89,10 +107,10 @@ function samples({ lines, arrows, marks, walls, bars, cuts }: Layout): readonly 
   ];
 }
 
-function drawn(sample: Partial<Layout>): SVGElement {
-  const parts = paintParts({ ...empty, ...sample });
+function drawIcon(sample: Partial<Layout>): SVGElement {
+  const parts = paintParts({ ...emptyLayout, ...sample });
   const shapes: readonly Shape[] = [parts.walls, parts.lines, parts.cuts, parts.bars, parts.marks].flat();
-  const attributes = { viewBox: `0 0 ${size.width} ${size.height}`, ...size, "aria-hidden": "true" };
+  const attributes = { viewBox: `0 0 ${iconSize.width} ${iconSize.height}`, ...iconSize, "aria-hidden": "true" };
   return svgElement(element("svg", attributes, ...shapes, asMessages(parts.arrows)));
 }
 
@@ -101,10 +119,7 @@ export class Legend {
   readonly element = html("details", { class: "dlp-legend" }, html("summary", {}, "Legend and pictures"));
   private readonly content = html("div");
 
-  /**
-   * @param layoutNow returns the diagram's current layout
-   * @param onSave saves the diagram as a file
-   */
+  /** @param onSave saves the diagram as a file */
   constructor(
     private readonly layoutNow: () => Layout,
     onSave: (type: "svg" | "png") => void,
@@ -121,8 +136,8 @@ export class Legend {
   /** Renders the legend again, since another part of the run may have other symbols. */
   refresh(): void {
     if (!this.element.open) return;
-    const items = samples(this.layoutNow()).map(([sample, words]) =>
-      html("li", {}, drawn(sample), html("span", {}, words)),
+    const items = legendEntries(this.layoutNow()).map(([sample, description]) =>
+      html("li", {}, drawIcon(sample), html("span", {}, description)),
     );
     this.content.replaceChildren(html("ul", {}, ...items));
   }

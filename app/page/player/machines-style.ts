@@ -1,4 +1,7 @@
-/** The CSS of the machines view, within the player's shadow root. It also hides the parts that the view replaces. */
+/**
+ * The CSS of the player's machines view (nodes as boxes, messages as moving dots), within the player's shadow root. It
+ * also hides the diagram's legend, notes and side panel.
+ */
 export const machinesStyle = `
 .dlp.dlp[data-machines]:not([data-offer]) .dlp-panes{height:auto;max-height:none;min-height:0}
 [data-code] .dlm-key{display:none}

@@ -4,13 +4,13 @@ import { useState } from "preact/hooks";
 import type { NextStep, Outlook } from "../../../lib/what-if/messages";
 import type { WhatIf } from "../state/what-if";
 
-const signs = { holds: "✓", broken: "✗", "not yet": "…", "not known here": "?" } as const;
+const statusSymbols = { holds: "✓", broken: "✗", "not yet": "…", "not known here": "?" } as const;
 
-function said({ steps, tried }: Outlook): string {
+function describeOutlook({ steps, tried: searchDepth }: Outlook): string {
   if (steps === 0) return "A property has already failed.";
   if (steps !== undefined) return `Yes, in ${steps === 1 ? "1 step" : `${steps} steps`}.`;
-  if (tried === undefined) return "Not without another fault. All other continuations were checked.";
-  return `Not within ${tried === 1 ? "1 step" : `${tried} steps`} without another fault. Longer runs were not checked.`;
+  if (searchDepth === undefined) return "Not without another fault. All other continuations were checked.";
+  return `Not within ${searchDepth === 1 ? "1 step" : `${searchDepth} steps`} without another fault. Longer runs were not checked.`;
 }
 
 interface Properties {
@@ -20,14 +20,14 @@ interface Properties {
 }
 
 export function NextSteps({ next, outlook, whatIf }: Properties): JSX.Element {
-  const [all, setAll] = useState(false);
-  const likely = next.moves.filter(({ isFault, impossible }) => !isFault && impossible === undefined);
-  const others = next.moves.filter((move) => !likely.includes(move));
-  const shown = all ? [...likely, ...others] : likely;
+  const [showsAll, setShowsAll] = useState(false);
+  const ordinaryMoves = next.moves.filter(({ isFault, impossible }) => !isFault && impossible === undefined);
+  const otherMoves = next.moves.filter((move) => !ordinaryMoves.includes(move));
+  const visibleMoves = showsAll ? [...ordinaryMoves, ...otherMoves] : ordinaryMoves;
   return (
     <>
       <ul class="next-steps">
-        {shown.map(({ move, label, text, impossible }) => (
+        {visibleMoves.map(({ move, label, text, impossible }) => (
           <li key={JSON.stringify(move)}>
             <button
               type="button"
@@ -44,12 +44,12 @@ export function NextSteps({ next, outlook, whatIf }: Properties): JSX.Element {
       </ul>
       {next.moves.length === 0 ? <p>Nothing can happen any more.</p> : null}
       <div class="what-if-line">
-        {all || next.moves.length === shown.length ? null : (
-          <button type="button" class="small" onClick={() => setAll(true)}>
+        {showsAll || next.moves.length === visibleMoves.length ? null : (
+          <button type="button" class="small" onClick={() => setShowsAll(true)}>
             Show faults and impossible steps
           </button>
         )}
-        {likely.some(({ move }) => move.kind === "deliver") ? (
+        {ordinaryMoves.some(({ move }) => move.kind === "deliver") ? (
           <button type="button" class="small" onClick={() => void whatIf.change({ kind: "onward" })}>
             Deliver the next messages
           </button>
@@ -59,13 +59,13 @@ export function NextSteps({ next, outlook, whatIf }: Properties): JSX.Element {
             Can a property still fail?
           </button>
         ) : null}
-        {outlook === undefined ? null : <strong role="status">{said(outlook)}</strong>}
+        {outlook === undefined ? null : <strong role="status">{describeOutlook(outlook)}</strong>}
       </div>
       {next.standings.length === 0 ? null : (
         <ul class="standings" aria-label="Properties">
           {next.standings.map(({ property, state }) => (
             <li key={property} class={state === "broken" ? "bad" : ""}>
-              <span aria-hidden="true">{signs[state]}</span> {property}: {state}
+              <span aria-hidden="true">{statusSymbols[state]}</span> {property}: {state}
             </li>
           ))}
         </ul>

@@ -1,6 +1,7 @@
 /**
- * A cell's player output, in a shadow root that isolates its styles. It is rendered lazily. If the run cannot be shown,
- * the output's image or text is the fallback.
+ * The component for a cell's player output. The player is mounted lazily, in a shadow root that isolates its styles.
+ * With a kernel, the reader can change the run ("What if …"). If the run cannot be shown, the output's image or text is
+ * the fallback.
  */
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX, RefObject } from "preact";
@@ -23,33 +24,33 @@ import { ThingMenu, type Clicked } from "./thing-menu";
 import { WhatIfOffer } from "./what-if";
 import { isObject } from "../../notebook/json";
 
-const loadCode = (): Promise<typeof import("../lines/beside")> => import("../lines/beside");
+const loadCodePanel = (): Promise<typeof import("../lines/beside")> => import("../lines/beside");
 /** Preloads the code panel. A failure is reported only when the reader opens it. */
-const loadCodeAhead = (): void => void loadCode().catch(() => undefined);
-const CodeBeside = later(async () => (await loadCode()).CodeBeside);
+const preloadCodePanel = (): void => void loadCodePanel().catch(() => undefined);
+const CodeBeside = later(async () => (await loadCodePanel()).CodeBeside);
 
 const opensWithMachines = (model: unknown): boolean => isObject(model) && model["picture"] === "machines";
 
 /** How high a run's diagram is, in pixels. */
-function heightOf(model: unknown): number {
+function diagramHeightOf(model: unknown): number {
   const { bottom } = isObject(model) && isObject(model["layout"]) ? model["layout"] : {};
   return typeof bottom === "number" ? bottom + 14 : 400;
 }
 
-/** The run behind a player: its name in the kernel, and its what-if state. */
+/** A run that the reader can change: its name in the kernel (`player`), and the state of the reader's changes. */
 export interface Changeable {
   readonly player: string;
   readonly whatIf: WhatIf;
 }
 
 interface Properties {
-  /** A player's model. */
+  /** The output's data: a `PlayerModel` that is not validated yet. */
   readonly value: unknown;
   /** The run to change. Undefined if no kernel has it. */
   readonly run?: Changeable | undefined;
-  /** The lines of its steps, where they are known without a kernel: the player then opens with the code. */
+  /** The lines of code that ran in each step, if precomputed. The player then opens with the code panel. */
   readonly lines?: RunLines | undefined;
-  /** Gets the index of each event that the player shows. */
+  /** Called with the index of each trace event that the player shows. */
   readonly onEvent?: ((event: number) => void) | undefined;
   /** Additional buttons above a changed run. */
   readonly actions?: ComponentChildren;
@@ -58,93 +59,98 @@ interface Properties {
 }
 
 /** The "What if …" or "What next …" button, and the player's callbacks to the what-if state. */
-function additionsFor({ time }: PlayerModel, whatIf: WhatIf): PageAdditions {
-  const control = document.createElement("button");
-  control.type = "button";
-  control.className = "dlp-own";
-  control.textContent = time === "ms" ? "What if …" : "What next …";
-  control.title = "Change what happens from this moment on (Enter)";
-  control.addEventListener("click", () => void whatIf.offerNow());
+function whatIfHooks({ time }: PlayerModel, whatIf: WhatIf): PageAdditions {
+  const whatIfButton = document.createElement("button");
+  whatIfButton.type = "button";
+  whatIfButton.className = "dlp-own";
+  whatIfButton.textContent = time === "ms" ? "What if …" : "What next …";
+  whatIfButton.title = "Change what happens from this moment on (Enter)";
+  whatIfButton.addEventListener("click", () => void whatIf.offerNow());
   return {
-    control,
-    onScale: (scaled) => whatIf.scale(scaled),
+    control: whatIfButton,
+    onScale: (scaling) => whatIf.scale(scaling),
     onSide: (side) => (whatIf.side.value = side),
   };
 }
 
-function longRuns(whatIf: WhatIf, events: LongRuns["events"]): LongRuns {
+function createLongRunSource(whatIf: WhatIf, events: LongRuns["events"]): LongRuns {
   return { events, part: (side, event) => whatIf.part(side, event), find: (side, query) => whatIf.find(side, query) };
 }
 
 function runsOf({ model, before, events, partsAt, differences }: Future, whatIf: WhatIf): Runs {
-  const compared = { partsAt: before ? partsAt : NaN, differences: before ? differences.map(({ at }) => at) : [] };
-  return { models: { before, after: model }, compared, long: longRuns(whatIf, events) };
+  const comparison = { partsAt: before ? partsAt : NaN, differences: before ? differences.map(({ at }) => at) : [] };
+  return { models: { before, after: model }, compared: comparison, long: createLongRunSource(whatIf, events) };
 }
 
 /** In presentation mode, scrolls the player into view after a key press. */
-function revealOnWall(whole: HTMLElement, player: PagePlayer): void {
-  if (document.querySelector("[data-presenting]")) reveal(whole, player, "bottom");
+function revealIfPresenting(container: HTMLElement, player: PagePlayer): void {
+  if (document.querySelector("[data-presenting]")) scrollPlayerIntoView(container, player, "bottom");
 }
 
 /** Mounts the player, and replaces it when the run changes. */
 function usePlayer(
   { value, run }: Properties,
-  whole: RefObject<HTMLDivElement | null>,
+  container: RefObject<HTMLDivElement | null>,
   host: RefObject<HTMLDivElement | null>,
-  onClicked: (clicked: Clicked) => void,
-  told: PageAdditions,
+  onClick: (click: Clicked) => void,
+  codeHooks: PageAdditions,
 ): PagePlayer | "waiting" | "failed" {
-  const near = useNear(whole);
-  const [shown, setShown] = useState<PagePlayer | "waiting" | "failed">("waiting");
+  const isNear = useNear(container);
+  const [playerOrStatus, setPlayerOrStatus] = useState<PagePlayer | "waiting" | "failed">("waiting");
   const restoreScroll = useRef<() => void>(undefined);
-  useLayoutEffect(() => (shown === "failed" ? undefined : restoreScroll.current?.()), [shown]);
-  const ownPlaces = useRef(new Map<string, Place>());
+  useLayoutEffect(() => (playerOrStatus === "failed" ? undefined : restoreScroll.current?.()), [playerOrStatus]);
+  const localStates = useRef(new Map<string, Place>());
   const { player = "", whatIf } = run ?? {};
   useLayoutEffect(() => {
     whatIf?.noteRun(player);
-    if (!near || isPrerendering) return;
-    const places = whatIf?.places ?? ownPlaces.current;
+    if (!isNear || isPrerendering) return;
+    const savedStates = whatIf?.places ?? localStates.current;
     let mounted: PagePlayer | null = null;
     let cancelled = false;
-    const onThing: PageAdditions["onThing"] = (at, model, { clientX, clientY }) => {
-      const box = whole.current!.getBoundingClientRect();
-      onClicked({ at, model, x: clientX - box.left, y: clientY - box.top });
+    const onTargetClick: PageAdditions["onThing"] = (hit, model, { clientX, clientY }) => {
+      const box = container.current!.getBoundingClientRect();
+      onClick({ at: hit, model, x: clientX - box.left, y: clientY - box.top });
     };
     const mount = async (): Promise<void> => {
-      const [page, { readModel }] = await Promise.all([
+      const [playerModule, { readModel }] = await Promise.all([
         import("./page-player"),
         import("../../../lib/draw/player/model"),
       ]);
       const model = readModel(value);
-      if (typeof model !== "string" && model.picture === "machines") await page.loadMachines();
+      if (typeof model !== "string" && model.picture === "machines") await playerModule.loadMachines();
       const element = host.current;
       if (cancelled || element === null) return;
-      if (typeof model === "string") return setShown("failed");
-      restoreScroll.current = holdTextBelow(whole.current!);
-      const place = document.createElement("div");
-      (element.shadowRoot ?? element.attachShadow({ mode: "open" })).replaceChildren(place);
-      // Shown first: the player measures itself.
+      if (typeof model === "string") return setPlayerOrStatus("failed");
+      restoreScroll.current = holdTextBelow(container.current!);
+      const mountPoint = document.createElement("div");
+      (element.shadowRoot ?? element.attachShadow({ mode: "open" })).replaceChildren(mountPoint);
+      // Unhide the host before mounting, because the player measures its own size.
       element.classList.remove("unseen");
-      const onKeyed = (): void => revealOnWall(whole.current!, mounted!);
-      const additions = { ...told, onKeyed, ...(whatIf ? { ...additionsFor(model, whatIf), onThing } : {}) };
-      // A cell rerun for a what-if request shows the same run, although the saved output may name it differently.
-      const isAsked = whatIf && (whatIf.isBusy || whatIf.errands.peek().length > 0 || whatIf.offer.peek() !== null);
-      const left = places.get(player) ?? (isAsked ? places.get("") : undefined);
-      mounted = new page.PagePlayer(place, model, additions, left);
-      setShown(mounted);
+      const onKeyHandled = (): void => revealIfPresenting(container.current!, mounted!);
+      const hooks = {
+        ...codeHooks,
+        onKeyed: onKeyHandled,
+        ...(whatIf ? { ...whatIfHooks(model, whatIf), onThing: onTargetClick } : {}),
+      };
+      // A what-if request may rerun the cell, which gives the same run another name. The key "" has the latest state.
+      const hasWhatIfRequest =
+        whatIf && (whatIf.isBusy || whatIf.errands.peek().length > 0 || whatIf.offer.peek() !== null);
+      const savedState = savedStates.get(player) ?? (hasWhatIfRequest ? savedStates.get("") : undefined);
+      mounted = new playerModule.PagePlayer(mountPoint, model, hooks, savedState);
+      setPlayerOrStatus(mounted);
     };
     mount().catch((error: unknown) => {
-      if (!cancelled) setShown("failed");
-      // Rethrow a load failure, so that ../missing-part.ts shows its banner.
+      if (!cancelled) setPlayerOrStatus("failed");
+      // Rethrow a failed import, so that the page's global handler shows a banner about it.
       if (isNotLoaded(error)) throw error;
     });
     return () => {
       cancelled = true;
-      if (mounted !== null && !whatIf?.future.peek()) places.set(player, mounted.left).set("", mounted.left);
+      if (mounted !== null && !whatIf?.future.peek()) savedStates.set(player, mounted.left).set("", mounted.left);
       mounted?.destroy();
     };
-  }, [near, value, player, whatIf]);
-  return shown;
+  }, [isNear, value, player, whatIf]);
+  return playerOrStatus;
 }
 
 /**
@@ -152,62 +158,72 @@ function usePlayer(
  * @returns a function that runs the cell to load the rest of the run, or null if that is not needed
  */
 function useRuns(player: PagePlayer | null, original: PlayerModel, whatIf: WhatIf | undefined): (() => void) | null {
-  const future = whatIf?.future.value ?? null;
-  const [more, setMore] = useState<(() => void) | null>(null);
-  const compares = useRef<PagePlayer | null>(null);
+  const changedRun = whatIf?.future.value ?? null;
+  const [loadWholeRun, setLoadWholeRun] = useState<(() => void) | null>(null);
+  const comparingPlayer = useRef<PagePlayer | null>(null);
   // A layout effect, so that the change is visible in the next paint.
   useLayoutEffect(() => {
     if (player === null || whatIf === undefined) return;
     let isCurrent = true;
-    const lengthen = async (peeks: boolean): Promise<void> => {
-      const found = await whatIf.part("before", player.event, peeks);
+    const enableWholeRun = async (onlyIfInKernel: boolean): Promise<void> => {
+      const part = await whatIf.part("before", player.event, onlyIfInKernel);
       if (!isCurrent) return;
-      setMore(() => (found === null ? () => void lengthen(false) : null));
-      if (found !== null) player.lengthen(longRuns(whatIf, { before: found.events }));
+      setLoadWholeRun(() => (part === null ? () => void enableWholeRun(false) : null));
+      if (part !== null) player.lengthen(createLongRunSource(whatIf, { before: part.events }));
     };
-    player.showOffer(whatIf.offer.peek() !== null, future === null && compares.current !== player);
-    if (future !== null) {
+    player.showOffer(whatIf.offer.peek() !== null, changedRun === null && comparingPlayer.current !== player);
+    if (changedRun !== null) {
       whatIf.side.value = "after";
-      player.showRuns(runsOf(future, whatIf), "after");
-    } else if (compares.current === player) player.showRuns({ models: { before: original } }, "before");
-    compares.current = future && player;
-    setMore(null);
-    if (future === null && original.beyond !== undefined) void lengthen(true);
+      player.showRuns(runsOf(changedRun, whatIf), "after");
+    } else if (comparingPlayer.current === player) player.showRuns({ models: { before: original } }, "before");
+    comparingPlayer.current = changedRun && player;
+    setLoadWholeRun(null);
+    if (changedRun === null && original.beyond !== undefined) void enableWholeRun(true);
     return () => void (isCurrent = false);
-  }, [player, future]);
-  return more;
+  }, [player, changedRun]);
+  return loadWholeRun;
 }
 
-/** Scrolls as little as it takes to have the answer, the drawing and the choices in the window. */
-function reveal(whole: HTMLElement, player: PagePlayer, prefers: "top" | "bottom"): void {
-  const edge = (bar: string): DOMRect | undefined => document.querySelector(bar)?.getBoundingClientRect();
-  const above = whole.getBoundingClientRect().top - Math.max(0, edge(".toolbar")?.bottom ?? 0) - 4;
-  const below = player.bottom - (edge(".presenter")?.top ?? innerHeight) + 4;
-  const by = below > above ? (prefers === "top" ? above : below) : above < 0 ? above : Math.max(0, below);
-  if (by !== 0) scrollBy({ top: by, behavior: "instant" });
+/**
+ * Scrolls as little as possible to show the result, the drawing and the choices. If they do not all fit in the window,
+ * `preferredEdge` is made visible.
+ */
+function scrollPlayerIntoView(container: HTMLElement, player: PagePlayer, preferredEdge: "top" | "bottom"): void {
+  const rectOf = (selector: string): DOMRect | undefined => document.querySelector(selector)?.getBoundingClientRect();
+  const above = container.getBoundingClientRect().top - Math.max(0, rectOf(".toolbar")?.bottom ?? 0) - 4;
+  const below = player.bottom - (rectOf(".presenter")?.top ?? innerHeight) + 4;
+  const distance = below > above ? (preferredEdge === "top" ? above : below) : above < 0 ? above : Math.max(0, below);
+  if (distance !== 0) scrollBy({ top: distance, behavior: "instant" });
 }
 
-function perform(errand: Errand, whole: HTMLElement, player: PagePlayer, whatIf: WhatIf): void {
-  if (errand.kind === "go") return player.go(errand.to);
-  if (errand.kind === "scaled") {
-    player.goOn(errand);
+/** Executes a command that the what-if state has queued for the player: a jump, a click, or a move of the focus. */
+function executeCommand(command: Errand, container: HTMLElement, player: PagePlayer, whatIf: WhatIf): void {
+  if (command.kind === "go") return player.go(command.to);
+  if (command.kind === "scaled") {
+    player.goOn(command);
     return announce(spokenOf(whatIf.future.peek()!));
   }
-  if (errand.kind === "touch")
-    return player.touchPicture(errand.x, errand.y, errand.byFinger, () => reveal(whole, player, "bottom"));
-  reveal(whole, player, errand.kind === "answer" ? "top" : "bottom");
-  const wanted =
-    errand.kind === "answer" ? [".future-head h3"] : ["[data-first]:enabled", ".what-if li button:enabled", ".what-if"];
-  const target = wanted.map((selector) => whole.querySelector<HTMLElement>(selector)).find((found) => found !== null);
+  if (command.kind === "touch")
+    return player.touchPicture(command.x, command.y, command.byFinger, () =>
+      scrollPlayerIntoView(container, player, "bottom"),
+    );
+  scrollPlayerIntoView(container, player, command.kind === "answer" ? "top" : "bottom");
+  const focusSelectors =
+    command.kind === "answer"
+      ? [".future-head h3"]
+      : ["[data-first]:enabled", ".what-if li button:enabled", ".what-if"];
+  const target = focusSelectors
+    .map((selector) => container.querySelector<HTMLElement>(selector))
+    .find((element) => element !== null);
   if (target) target.focus({ preventScroll: true });
   else player.focus();
-  const future = whatIf.future.peek();
-  if (future !== null) announce(spokenOf(future));
-  if (errand.kind === "answer" && errand.playsOn) player.playOn();
+  const changedRun = whatIf.future.peek();
+  if (changedRun !== null) announce(spokenOf(changedRun));
+  if (command.kind === "answer" && command.playsOn) player.playOn();
 }
 
-/** The code beside a player. */
-interface Code {
+/** The panel beside a player that shows the lines of code that ran in the current step. */
+interface CodePanelState {
   readonly isShown: boolean;
   /** The callbacks through which the player updates the code panel. */
   readonly told: PageAdditions;
@@ -215,55 +231,62 @@ interface Code {
   readonly beside: (player: PagePlayer | null) => JSX.Element | null;
 }
 
-function useCode({ value, run, lines, onEvent: onShown }: Properties, whole: RefObject<HTMLDivElement | null>): Code {
+function useCodePanel(
+  { value, run, lines, onEvent: notifyParent }: Properties,
+  container: RefObject<HTMLDivElement | null>,
+): CodePanelState {
   const whatIf = run?.whatIf;
-  const [shown, ofGiven] = [useSignal(0), useSignal(true)];
-  const showsCode = lines ? ofGiven : whatIf?.showsCode;
+  const [currentEvent, showsPrecomputedCode] = [useSignal(0), useSignal(true)];
+  const showsCode = lines ? showsPrecomputedCode : whatIf?.showsCode;
   const isShown = showsCode?.value === true;
-  const isAsked = useRef(false);
-  useLayoutEffect(() => whatIf && whenIdleAfterRun(loadCodeAhead), [whatIf]);
+  const wasJustOpened = useRef(false);
+  useLayoutEffect(() => whatIf && whenIdleAfterRun(preloadCodePanel), [whatIf]);
   const onEvent = (event: number, at: number): void => {
     whatIf?.noteMoment(event, at);
-    shown.value = event;
-    onShown?.(event);
+    currentEvent.value = event;
+    notifyParent?.(event);
   };
-  const onCode = (): void => {
-    isAsked.current = !showsCode!.peek();
-    if (lines) ofGiven.value = isAsked.current;
-    else whatIf!.showCode(isAsked.current);
-    if (isAsked.current) loadCodeAhead();
+  const onToggleCode = (): void => {
+    wasJustOpened.current = !showsCode!.peek();
+    if (lines) showsPrecomputedCode.value = wasJustOpened.current;
+    else whatIf!.showCode(wasJustOpened.current);
+    if (wasJustOpened.current) preloadCodePanel();
   };
   return {
     isShown,
-    told: { onEvent, ...(showsCode ? { onCode } : {}) },
+    told: { onEvent, ...(showsCode ? { onCode: onToggleCode } : {}) },
     makeRoom(player) {
       player?.showCode(isShown);
-      if (player && isAsked.current) reveal(whole.current!, player, "bottom");
-      isAsked.current = false;
+      if (player && wasJustOpened.current) scrollPlayerIntoView(container.current!, player, "bottom");
+      wasJustOpened.current = false;
     },
     beside: (player) =>
       isShown && player ? (
         <div slot="code" class="code-slot">
-          <CodeBeside {...{ player, whatIf, shown }} given={lines} isSimulated={(value as PlayerModel).time === "ms"} />
+          <CodeBeside
+            {...{ player, whatIf, shown: currentEvent }}
+            given={lines}
+            isSimulated={(value as PlayerModel).time === "ms"}
+          />
         </div>
       ) : null,
   };
 }
 
-/** Takes about the room that the player will need. */
+/** Reserves roughly the player's height until it is mounted, to avoid a layout shift. */
 function Placeholder({ value, children }: Properties): JSX.Element {
   return (
     <div
       class="player-room"
       data-machines={opensWithMachines(value) || undefined}
-      style={{ "--tall": `${heightOf(value)}px` }}
+      style={{ "--tall": `${diagramHeightOf(value)}px` }}
     >
       {children}
     </div>
   );
 }
 
-function WholeRun({ onClick }: { onClick: () => void }): JSX.Element {
+function WholeRunButton({ onClick }: { onClick: () => void }): JSX.Element {
   return (
     <div class="player-more">
       <button type="button" class="small" onClick={onClick}>
@@ -275,30 +298,30 @@ function WholeRun({ onClick }: { onClick: () => void }): JSX.Element {
 
 /** A player, with the result of the reader's changes above it. */
 export function PlayerOutput({ value, run, lines, onEvent, actions, children }: Properties): JSX.Element {
-  const whole = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const host = useRef<HTMLDivElement>(null);
-  const [clicked, setClicked] = useState<Clicked | null>(null);
+  const [click, setClick] = useState<Clicked | null>(null);
   const whatIf = run?.whatIf;
-  const code = useCode({ value, run, lines, onEvent }, whole);
-  const shown = usePlayer({ value, run }, whole, host, setClicked, code.told);
-  const player = typeof shown === "string" ? null : shown;
+  const code = useCodePanel({ value, run, lines, onEvent }, container);
+  const playerOrStatus = usePlayer({ value, run }, container, host, setClick, code.told);
+  const player = typeof playerOrStatus === "string" ? null : playerOrStatus;
   useLayoutEffect(() => code.makeRoom(player), [player, code.isShown]);
-  const more = useRuns(player, value as PlayerModel, whatIf);
-  const [future, offer, errands] = [whatIf?.future.value, whatIf?.offer.value, whatIf?.errands.value];
+  const loadWholeRun = useRuns(player, value as PlayerModel, whatIf);
+  const [changedRun, offer, commands] = [whatIf?.future.value, whatIf?.offer.value, whatIf?.errands.value];
   useLayoutEffect(() => player?.showOffer(Boolean(offer)), [player, Boolean(offer)]);
   useLayoutEffect(() => {
-    if (!player?.isInPage || !whatIf || !errands?.length) return;
+    if (!player?.isInPage || !whatIf || !commands?.length) return;
     whatIf.errands.value = [];
-    for (const errand of errands) perform(errand, whole.current!, player, whatIf);
-  }, [player, errands]);
+    for (const command of commands) executeCommand(command, container.current!, player, whatIf);
+  }, [player, commands]);
   const closeMenu = (): void => {
-    setClicked(null);
+    setClick(null);
     player?.focus();
   };
   return (
-    <div class="player-output" ref={whole}>
-      {future && whatIf && player ? (
-        <FutureHead future={future} whatIf={whatIf} player={player}>
+    <div class="player-output" ref={container}>
+      {changedRun && whatIf && player ? (
+        <FutureHead future={changedRun} whatIf={whatIf} player={player}>
           {actions}
         </FutureHead>
       ) : null}
@@ -307,26 +330,26 @@ export function PlayerOutput({ value, run, lines, onEvent, actions, children }: 
         {offer && whatIf && player ? (
           <WhatIfOffer offer={offer} whatIf={whatIf} onClose={() => player.focus()} />
         ) : null}
-        {future && whatIf && player ? <FutureMenu future={future} whatIf={whatIf} player={player} /> : null}
+        {changedRun && whatIf && player ? <FutureMenu future={changedRun} whatIf={whatIf} player={player} /> : null}
         {code.beside(player)}
       </div>
-      {shown === "waiting" ? <Placeholder value={value}>{children}</Placeholder> : null}
-      {shown === "failed" ? children : null}
-      {whatIf && clicked && player ? (
+      {playerOrStatus === "waiting" ? <Placeholder value={value}>{children}</Placeholder> : null}
+      {playerOrStatus === "failed" ? children : null}
+      {whatIf && click && player ? (
         <ThingMenu
-          key={`${clicked.x} ${clicked.y}`}
-          clicked={clicked}
+          key={`${click.x} ${click.y}`}
+          clicked={click}
           whatIf={whatIf}
           onClose={closeMenu}
           onKey={(event) => player.onKey(event)}
         />
       ) : null}
-      {more === null ? null : <WholeRun onClick={more} />}
+      {loadWholeRun === null ? null : <WholeRunButton onClick={loadWholeRun} />}
     </div>
   );
 }
 
-/** An overlay on the visible part of the drawing that says that the kernel is busy, or why it refused. */
+/** An overlay on the drawing that says that the kernel is busy, or why the kernel refused a change. */
 export function Progress({ whatIf }: { whatIf: WhatIf }): JSX.Element | null {
   const problem = whatIf.problem.value;
   if (problem === null && !whatIf.isBusy) return null;

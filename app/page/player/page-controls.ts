@@ -1,4 +1,7 @@
-/** Extends the library's controls with landmarks on the slider, and a menu with speed, search and filters. */
+/**
+ * Extends the library's player controls with landmarks on the slider (notable events, such as a crash or a new leader),
+ * and a menu with speed, search and filters.
+ */
 import type { Finds } from "../../../lib/draw/player/find";
 import type { Landmark, PlayerModel } from "../../../lib/draw/player/model";
 import { Controls, type Actions } from "../../../lib/draw/player/view/controls";
@@ -6,16 +9,16 @@ import { html } from "../../../lib/draw/player/view/dom";
 import { kindOfArrow } from "./things";
 
 export interface PageActions extends Actions {
-  /** Where the player is: the events of the step that it shows. */
+  /** The range of trace events in the player's current step. */
   here(): { readonly first: number; readonly last: number };
   goToEvent(event: number): void;
   goToOpening(): void;
   find(query: string): Promise<Finds>;
-  /** `hidden` has changed. */
+  /** Called when the reader hides or shows a node or a kind of message. */
   hide(): void;
 }
 
-const kinds = {
+const landmarkNames = {
   crash: "crash",
   pause: "pause",
   leader: "new leader",
@@ -25,25 +28,29 @@ const kinds = {
 } as const;
 
 /** The priority of landmark labels, when there is no room for all. */
-const ranks: readonly Landmark["kind"][] = ["broken", "crash", "pause", "leader", "cut", "decision"];
+const landmarkPriority: readonly Landmark["kind"][] = ["broken", "crash", "pause", "leader", "cut", "decision"];
 
-function button(text: string, onPress: () => void, title?: string): HTMLButtonElement {
-  const made = html("button", { type: "button", title }, text);
-  made.addEventListener("click", onPress);
-  return made;
+function createButton(text: string, onPress: () => void, title?: string): HTMLButtonElement {
+  const element = html("button", { type: "button", title }, text);
+  element.addEventListener("click", onPress);
+  return element;
 }
 
 export class PageControls extends Controls {
   readonly hidden = { kinds: new Set<string>(), lanes: new Set<number>() };
-  /** Everything but playing and stepping. It stays open, because its buttons are pressed repeatedly. */
+  /** The controls other than play and step. A click does not close the menu, since its buttons are used repeatedly. */
   readonly menu = html("div", { class: "dlp-menu", role: "group", "aria-label": "More controls" });
-  readonly menuButton = button("More", () => this.openMenu(this.menu.hidden === true));
+  readonly menuButton = createButton("More", () => this.openMenu(this.menu.hidden === true));
   private readonly marks = html("div", { class: "dlp-marks", "aria-hidden": "true" });
   private readonly moments = html("div", { class: "dlp-moments", "aria-hidden": "true" });
-  private readonly opening = button("", () => this.actions.goToOpening());
-  private readonly previous = button("‹", () => this.jump(-1));
-  private readonly next = button("›", () => this.jump(1));
-  private readonly opener = button("Find", () => this.openFinder(this.finder.hidden === true), "Find and hide (/)");
+  private readonly opening = createButton("", () => this.actions.goToOpening());
+  private readonly previous = createButton("‹", () => this.jump(-1));
+  private readonly next = createButton("›", () => this.jump(1));
+  private readonly opener = createButton(
+    "Find",
+    () => this.openFinder(this.finder.hidden === true),
+    "Find and hide (/)",
+  );
   private readonly query = html("input", {
     type: "search",
     "aria-label": "Find in the run",
@@ -58,18 +65,18 @@ export class PageControls extends Controls {
 
   constructor(
     private readonly actions: PageActions,
-    own?: HTMLElement,
+    extraButton?: HTMLElement,
   ) {
-    super(1, actions, own);
+    super(1, actions, extraButton);
     // Play comes first, so that it does not move when the other buttons appear.
     this.element.prepend(this.element.querySelector(".dlp-play")!);
     const track = html("div", { class: "dlp-track" });
     this.scrub.replaceWith(track);
     track.append(this.marks, this.scrub, this.moments);
-    const ways = html("div", { class: "dlp-ways" }, this.status, this.opening, this.menuButton);
-    const rare = this.element.querySelectorAll('select, [aria-label^="To the "]');
-    this.menu.append(...rare, this.previous, this.next, this.opener);
-    this.element.append(html("div", { class: "dlp-row" }, this.now, ways), this.menu, this.finder);
+    const navigation = html("div", { class: "dlp-ways" }, this.status, this.opening, this.menuButton);
+    const secondaryControls = this.element.querySelectorAll('select, [aria-label^="To the "]');
+    this.menu.append(...secondaryControls, this.previous, this.next, this.opener);
+    this.element.append(html("div", { class: "dlp-row" }, this.now, navigation), this.menu, this.finder);
     this.opener.setAttribute("aria-expanded", "false");
     this.query.addEventListener("input", () => void this.search());
     this.query.addEventListener("keydown", (event) => {
@@ -104,58 +111,65 @@ export class PageControls extends Controls {
   showRun({ landmarks = [], layout }: PlayerModel, length: number): void {
     this.steps = length;
     this.scrub.max = String(length - 1);
-    const chosen = this.kind.value;
-    const present = ranks.filter((kind) => landmarks.some((one) => one.kind === kind));
-    const options = present.map((kind) => html("option", { value: kind }, `Jump to each ${kinds[kind]}`));
+    const selectedKind = this.kind.value;
+    const availableKinds = landmarkPriority.filter((kind) => landmarks.some((landmark) => landmark.kind === kind));
+    const options = availableKinds.map((kind) =>
+      html("option", { value: kind }, `Jump to each ${landmarkNames[kind]}`),
+    );
     this.kind.replaceChildren(html("option", { value: "" }, "Jump to every landmark"), ...options);
-    this.kind.value = present.some((kind) => kind === chosen) ? chosen : "";
+    this.kind.value = availableKinds.some((kind) => kind === selectedKind) ? selectedKind : "";
     this.landmarks = landmarks;
     const messages = new Set([...layout.arrows.map(kindOfArrow), ...this.hidden.kinds]);
     const filters = [
       ...layout.lanes.map(({ name }, lane) => this.filter(name, this.hidden.lanes, lane)),
       ...[...messages].toSorted().map((kind) => this.filter(kind, this.hidden.kinds, kind)),
     ];
-    // A box that has just been ticked keeps the focus.
+    // Replace the checkboxes only if their names have changed, so that a checkbox that was just ticked keeps the focus.
     const names = filters.map(({ textContent }) => textContent).join("");
     if (`Show${names}` !== this.filters.textContent) this.filters.replaceChildren("Show", ...filters);
     this.nameWays();
   }
 
   private filter<Item>(name: string, hidden: Set<Item>, item: Item): HTMLElement {
-    const box = html("input", { type: "checkbox" });
-    box.checked = !hidden.has(item);
-    box.addEventListener("change", () => {
+    const checkbox = html("input", { type: "checkbox" });
+    checkbox.checked = !hidden.has(item);
+    checkbox.addEventListener("change", () => {
       if (!hidden.delete(item)) hidden.add(item);
       this.actions.hide();
     });
-    return html("label", {}, box, name);
+    return html("label", {}, checkbox, name);
   }
 
-  /** @param shareOf where an event is on the slider, from 0 to 1; undefined where it is not to be shown */
-  showLandmarks(shareOf: (event: number) => number | undefined, letterWidth: number): void {
+  /** @param fractionOf returns an event's slider position, from 0 to 1, or undefined to hide its landmark */
+  showLandmarks(fractionOf: (event: number) => number | undefined, characterWidth: number): void {
     const width = this.marks.clientWidth;
-    const taken: (readonly [number, number])[] = [];
-    const byRank = this.landmarks.toSorted((one, other) => ranks.indexOf(one.kind) - ranks.indexOf(other.kind));
-    const shown = byRank.flatMap(({ kind, event, text }) => {
-      const share = shareOf(event);
-      if (share === undefined) return [];
-      const mark = html("span", { class: `dlp-mark is-${kind}`, style: `left:${share * 100}%`, title: text });
+    const occupiedRanges: (readonly [number, number])[] = [];
+    const byPriority = this.landmarks.toSorted(
+      (left, right) => landmarkPriority.indexOf(left.kind) - landmarkPriority.indexOf(right.kind),
+    );
+    const markers = byPriority.flatMap(({ kind, event, text }) => {
+      const fraction = fractionOf(event);
+      if (fraction === undefined) return [];
+      const mark = html("span", { class: `dlp-mark is-${kind}`, style: `left:${fraction * 100}%`, title: text });
       mark.addEventListener("click", () => this.actions.goToEvent(event));
-      const size = text.length * letterWidth;
-      const from = Math.max(-8, Math.min(share * width - size / 2, width + 8 - size));
-      if (size < width && taken.every(([one, other]) => from > other + 6 || from + size < one - 6)) {
-        taken.push([from, from + size]);
-        mark.append(html("b", { style: `left:${from - share * width}px;width:${size}px` }, text));
+      const labelWidth = text.length * characterWidth;
+      const from = Math.max(-8, Math.min(fraction * width - labelWidth / 2, width + 8 - labelWidth));
+      if (
+        labelWidth < width &&
+        occupiedRanges.every(([left, right]) => from > right + 6 || from + labelWidth < left - 6)
+      ) {
+        occupiedRanges.push([from, from + labelWidth]);
+        mark.append(html("b", { style: `left:${from - fraction * width}px;width:${labelWidth}px` }, text));
       }
       return mark;
     });
-    this.marks.replaceChildren(...shown);
+    this.marks.replaceChildren(...markers);
   }
 
-  /** @param shares the slider positions at which the chosen line ran, from 0 to 1 */
-  showMarked(shares: readonly number[]): void {
-    const places = new Set(shares.map((share) => (share * 100).toFixed(1)));
-    this.moments.replaceChildren(...[...places].map((place) => html("span", { style: `left:${place}%` })));
+  /** Marks the slider positions, from 0 to 1, at which the line selected in the code panel ran. */
+  showMarked(fractions: readonly number[]): void {
+    const percents = new Set(fractions.map((fraction) => (fraction * 100).toFixed(1)));
+    this.moments.replaceChildren(...[...percents].map((percent) => html("span", { style: `left:${percent}%` })));
   }
 
   /** @param time the player's initial time, for the "Back to" button; undefined hides the button */
@@ -167,33 +181,30 @@ export class PageControls extends Controls {
   }
 
   /** Jumps to the next or previous search match or, without a query, landmark of the selected kind. */
-  jump(by: 1 | -1): void {
+  jump(direction: 1 | -1): void {
     const { first, last } = this.actions.here();
     const events = this.finds?.events ?? this.chosen().map(({ event }) => event);
-    const found = by > 0 ? events.find((event) => event > last) : events.findLast((event) => event < first);
-    if (found !== undefined) this.actions.goToEvent(found);
-    else this.status.textContent = `No ${by > 0 ? "later" : "earlier"} ${this.sought()}`;
+    const target = direction > 0 ? events.find((event) => event > last) : events.findLast((event) => event < first);
+    if (target !== undefined) this.actions.goToEvent(target);
+    else this.status.textContent = `No ${direction > 0 ? "later" : "earlier"} ${this.sought()}`;
   }
 
-  /**
-   * Runs the search, after the query or the run has changed.
-   * @param moves whether to jump to the first match
-   */
-  async search(moves = true): Promise<void> {
+  /** Runs the search, after the query or the run has changed. */
+  async search(jumpsToFirstMatch = true): Promise<void> {
     const query = this.query.value.trim();
-    const finds = query === "" ? undefined : await this.actions.find(query);
+    const matches = query === "" ? undefined : await this.actions.find(query);
     if (query !== this.query.value.trim()) return;
-    this.finds = finds;
+    this.finds = matches;
     this.nameWays();
-    if (moves && finds?.events[0] !== undefined) this.actions.goToEvent(finds.events[0]);
-    this.status.textContent = finds ? this.place() : "";
+    if (jumpsToFirstMatch && matches?.events[0] !== undefined) this.actions.goToEvent(matches.events[0]);
+    this.status.textContent = matches ? this.place() : "";
   }
 
   private place(): string {
     const { events, count } = this.finds!;
-    const at = events.indexOf(this.actions.here().first);
+    const index = events.indexOf(this.actions.here().first);
     if (count === 0) return "No match";
-    return at >= 0 ? `Match ${at + 1} of ${count}` : `${count} ${count === 1 ? "match" : "matches"}`;
+    return index >= 0 ? `Match ${index + 1} of ${count}` : `${count} ${count === 1 ? "match" : "matches"}`;
   }
 
   private chosen(): readonly Landmark[] {
@@ -201,17 +212,17 @@ export class PageControls extends Controls {
   }
 
   private sought(): string {
-    return this.finds ? "match" : (kinds[this.kind.value as Landmark["kind"]] ?? "landmark");
+    return this.finds ? "match" : (landmarkNames[this.kind.value as Landmark["kind"]] ?? "landmark");
   }
 
   private nameWays(): void {
-    for (const [way, word, key] of [
+    for (const [jumpButton, word, key] of [
       [this.previous, "Previous", "P"],
       [this.next, "Next", "N"],
     ] as const) {
-      way.setAttribute("aria-label", `${word} ${this.sought()}`);
-      way.title = `${word} ${this.sought()} (${key})`;
-      way.hidden = this.finds === undefined && this.landmarks.length === 0;
+      jumpButton.setAttribute("aria-label", `${word} ${this.sought()}`);
+      jumpButton.title = `${word} ${this.sought()} (${key})`;
+      jumpButton.hidden = this.finds === undefined && this.landmarks.length === 0;
     }
   }
 }

@@ -1,4 +1,7 @@
-/** Extends the library's diagram with marks for where two runs diverge and where they differ. */
+/**
+ * Extends the library's space-time diagram for the page's player, with marks for where a changed run diverges and
+ * differs from the original. The "veil" is the overlay that hides the events after the current step.
+ */
 import { element } from "../../../lib/draw/element";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { Diagram, type Moment } from "../../../lib/draw/player/view/diagram";
@@ -16,9 +19,9 @@ export interface Comparison {
 
 export class PageDiagram extends Diagram {
   private readonly words: readonly SVGElement[];
-  /** Each part of the drawing with the step that it belongs to. */
+  /** Each arrow, mark and label, with the index of its step. */
   private readonly parts: readonly (readonly [Element, number])[];
-  /** The labels of messages in flight, drawn above the overlay that hides later events (the veil). */
+  /** The labels of messages in flight, drawn on top of the veil. */
   private readonly ahead = svgElement(element("g", { class: "halo dlp-line" }));
   private readonly moments = svgElement(element("g", { class: "dlp-line dlp-ran" }));
 
@@ -29,12 +32,12 @@ export class PageDiagram extends Diagram {
     super(drawn);
     this.words = [...this.main.querySelectorAll<SVGElement>(".halo text")];
     const { arrows, marks, labels } = drawn.layout;
-    const all = [...this.main.children];
-    const line = all.findIndex((part) => part.matches("path.dlp-line"));
+    const children = [...this.main.children];
+    const lineIndex = children.findIndex((shape) => shape.matches("path.dlp-line"));
     this.parts = [
-      ...arrows.map(({ sent }, at) => [all[line - 1]!.children[at]!, sent] as const),
-      ...marks.map(({ event }, at) => [all[line + 1 + at]!, event] as const),
-      ...labels.map(({ event }, at) => [this.words[at]!, event] as const),
+      ...arrows.map(({ sent }, position) => [children[lineIndex - 1]!.children[position]!, sent] as const),
+      ...marks.map(({ event }, position) => [children[lineIndex + 1 + position]!, event] as const),
+      ...labels.map(({ event }, position) => [this.words[position]!, event] as const),
     ];
     this.main.append(this.ahead, this.moments);
     const size = String(nameSize(drawn.layout));
@@ -42,31 +45,31 @@ export class PageDiagram extends Diagram {
     if (comparison) this.mark(comparison);
   }
 
-  private mark({ parting, differences }: Comparison): void {
+  private mark({ parting: divergence, differences }: Comparison): void {
     const { width, left } = this.drawn.layout;
-    const strong = { ...filled("accent"), "font-weight": 700, "text-anchor": "end", x: width - 3 };
-    const signs = differences.map((y) => element("text", { ...strong, "font-size": 15, y: y + 5 }, "≠"));
+    const signStyle = { ...filled("accent"), "font-weight": 700, "text-anchor": "end", x: width - 3 };
+    const signs = differences.map((y) => element("text", { ...signStyle, "font-size": 15, y: y + 5 }, "≠"));
     this.main.append(svgElement(element("g", { class: "halo dlp-line dlp-differs" }, ...signs)));
-    if (parting === undefined) return;
-    const same = { ...filled("soft"), x: left, y: headHeight, width: width - left - 12, opacity: 0.08 };
+    if (divergence === undefined) return;
+    const commonAreaStyle = { ...filled("soft"), x: left, y: headHeight, width: width - left - 12, opacity: 0.08 };
     this.main.prepend(
       svgElement(
         element(
           "g",
           { class: "dlp-parting" },
           element("title", {}, "Both runs are the same above this line"),
-          element("rect", { ...same, height: Math.max(0, parting - headHeight) }),
-          element("path", { ...stroked("accent"), d: `M${left - 8} ${parting}H${width - 12}`, "stroke-width": 2 }),
-          element("path", { ...filled("accent"), d: `M${left - 8} ${parting - 6}l10 6l-10 6z` }),
+          element("rect", { ...commonAreaStyle, height: Math.max(0, divergence - headHeight) }),
+          element("path", { ...stroked("accent"), d: `M${left - 8} ${divergence}H${width - 12}`, "stroke-width": 2 }),
+          element("path", { ...filled("accent"), d: `M${left - 8} ${divergence - 6}l10 6l-10 6z` }),
         ),
       ),
     );
   }
 
-  /** Puts a diamond around each of these steps, also where the veil hides them. */
-  markSteps(marked: readonly { readonly step: number; readonly node: string; readonly event: number }[]): void {
+  /** Draws a diamond around each of these steps, even if the veil hides the step. */
+  markSteps(markedSteps: readonly { readonly step: number; readonly node: string; readonly event: number }[]): void {
     const { steps, layout } = this.drawn;
-    const diamonds = marked.flatMap(({ step, node, event }) => {
+    const diamonds = markedSteps.flatMap(({ step, node, event }) => {
       const lane = layout.lanes.find(({ name }) => name === node);
       if (!lane) return [];
       return svgElement(element("path", { d: `M${lane.x} ${steps[step]!.y - 8}l8 8l-8 8l-8-8z`, "data-event": event }));
@@ -78,25 +81,27 @@ export class PageDiagram extends Diagram {
     super.show(moment, follow);
     const { index, y, whole } = moment;
     const { layout } = this.drawn;
-    const isHiding = !whole && this.drawn.whole !== true;
+    const hidesLaterEvents = !whole && this.drawn.whole !== true;
     // Hide the shapes of later steps that reach above the veil's edge.
-    for (const [part, step] of this.parts) part.classList.toggle("dlp-unseen", isHiding && step > index);
+    for (const [shape, step] of this.parts) shape.classList.toggle("dlp-unseen", hidesLaterEvents && step > index);
     const veil = this.main.querySelector("rect.dlp-line")!;
-    const from = Number(veil.getAttribute("y"));
-    const begun = layout.labels.flatMap((label, at) =>
-      label.event <= index ? [{ label, text: this.words[at]! }] : [],
+    const veilTop = Number(veil.getAttribute("y"));
+    const reachedLabels = layout.labels.flatMap((label, position) =>
+      label.event <= index ? [{ label, text: this.words[position]! }] : [],
     );
     // Start the veil below the latest labels, so that it does not cut through them.
-    const boxes = begun.map(({ label }) => boxOf(label)).filter((box) => box.y < from);
-    const below = Math.max(from, ...boxes.map((box) => box.y + box.height + 1));
-    veil.setAttribute("y", String(below));
-    const underway = isHiding ? begun.filter(({ label }) => label.y > below && arrowOfLabel(layout, label)) : [];
-    this.ahead.replaceChildren(...underway.map(({ text }) => text.cloneNode(true)));
+    const boxes = reachedLabels.map(({ label }) => boxOf(label)).filter((box) => box.y < veilTop);
+    const newVeilTop = Math.max(veilTop, ...boxes.map((box) => box.y + box.height + 1));
+    veil.setAttribute("y", String(newVeilTop));
+    const inFlightLabels = hidesLaterEvents
+      ? reachedLabels.filter(({ label }) => label.y > newVeilTop && arrowOfLabel(layout, label))
+      : [];
+    this.ahead.replaceChildren(...inFlightLabels.map(({ text }) => text.cloneNode(true)));
     // Hide an operation's result while it is pending.
-    for (const { label, text } of begun) {
-      const waits = isHiding && layout.bars.some((bar) => bar.event === label.event && bar.y2 > y + 0.5);
-      const said = waits ? label.text.replace(/ → .*/, "") : label.text;
-      if (text.textContent !== said) text.textContent = said;
+    for (const { label, text } of reachedLabels) {
+      const isPending = hidesLaterEvents && layout.bars.some((bar) => bar.event === label.event && bar.y2 > y + 0.5);
+      const visibleText = isPending ? label.text.replace(/ → .*/, "") : label.text;
+      if (text.textContent !== visibleText) text.textContent = visibleText;
     }
   }
 

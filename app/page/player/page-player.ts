@@ -1,6 +1,8 @@
 /**
- * The page's subclass of the library's player. It tracks which run and step are shown, and navigates between them. The
- * drawing is in panes.ts, what surrounds it in shell.ts, and the loading of long runs in part-loader.ts.
+ * The page's subclass of the library's player. It tracks which run and step are shown, and navigates between them. A
+ * "side" is the original run ("before") or the run with the reader's changes ("after"). A "band" is a range of
+ * repetitive steps, folded into one. A long run is loaded from the kernel one "part" at a time (part-loader.ts). The
+ * drawing is in panes.ts, and the elements around it are in shell.ts.
  */
 import { find, searchedOf } from "../../../lib/draw/player/find";
 import type { PlayerModel, Step } from "../../../lib/draw/player/model";
@@ -32,30 +34,30 @@ export class PagePlayer extends Player {
   private away: number | undefined;
   /** The furthest event that the reader has seen, in a run whose outcome is to be predicted. */
   private seen = 0;
-  /** The steps in which the chosen line ran. */
+  /** The events at which the line selected in the code panel ran. */
   private marked: readonly Marked[] = [];
   private readonly panes: Panes;
   private readonly shell: Shell;
   private readonly figure = new StepFigure();
   private readonly parts = new PartLoader({
     long: () => this.runs.long,
-    showPart: (part, wanted) => this.showPart(part, wanted),
+    showPart: (part, request) => this.showPart(part, request),
     showPlaying: (isPlaying) => this.controls.showPlaying(isPlaying),
     play: () => this.play(),
   });
   private readonly pictures: PictureSwitch;
   private readonly sizes = new ResizeObserver(() => requestAnimationFrame(() => this.refit()));
 
-  /** @param before the player state to restore, from the same run */
+  /** @param savedState the state of a previous player of the same run, to restore */
   constructor(
-    place: HTMLElement,
+    container: HTMLElement,
     private readonly original: PlayerModel,
     private readonly page: PageAdditions,
-    before?: Place,
+    savedState?: Place,
   ) {
-    super(place, original);
+    super(container, original);
     this.runs = { models: { before: original } };
-    this.panes = new Panes(new Set(before?.opened), (side, ...click) => {
+    this.panes = new Panes(new Set(savedState?.opened), (side, ...click) => {
       this.turnTo(side);
       this.touch(...click);
     });
@@ -73,26 +75,26 @@ export class PagePlayer extends Player {
       },
       page.control,
     );
-    this.pictures = new PictureSwitch(original, before?.showsMachines ?? original.picture === "machines", {
+    this.pictures = new PictureSwitch(original, savedState?.showsMachines ?? original.picture === "machines", {
       pause: () => this.pause(),
       redraw: () => this.redraw(true),
-      onThing: page.onThing && ((found, point) => this.touchMachines(found, point)),
+      onThing: page.onThing && ((hit, point) => this.touchMachines(hit, point)),
       onScale: page.onScale && ((change, top) => this.scale(change, top)),
     });
     this.controls.menu.append(this.pictures.element);
-    this.controls.openMenu(before?.isMenuOpen === true);
+    this.controls.openMenu(savedState?.isMenuOpen === true);
     this.shell = new Shell(this.root, this.body, this.panes.element, this.controls, {
       drawn: () => this.model,
       unfolded: () => this.unfolded,
       onSliderResize: () => this.showLandmarks(),
       onCode: page.onCode,
     });
-    if (before?.isQuiet !== false) this.shell.quieten();
+    if (savedState?.isQuiet !== false) this.shell.quieten();
     page.control?.addEventListener("click", () => this.pause());
-    this.untouched = before?.untouched ?? this.untouched;
+    this.untouched = savedState?.untouched ?? this.untouched;
     this.draw();
-    this.arrive(stepOf(this.model, before?.event ?? original.steps[this.index]!.event), true);
-    if (before) this.resume(before);
+    this.arrive(stepOf(this.model, savedState?.event ?? original.steps[this.index]!.event), true);
+    if (savedState) this.resume(savedState);
     this.sizes.observe(this.root);
   }
 
@@ -102,7 +104,7 @@ export class PagePlayer extends Player {
     super.destroy();
   }
 
-  /** The part that is in view, with nothing folded. */
+  /** The model of the current run, or of its loaded part, with no steps folded. */
   private get unfolded(): PlayerModel {
     return this.runs.models[this.side]!;
   }
@@ -112,34 +114,34 @@ export class PagePlayer extends Player {
     return this.unfolded.beyond && this.runs.long?.events[this.side];
   }
 
-  /** Index of the trace's event that the step shown began with. */
+  /** The index of the first trace event of the current step. */
   get event(): number {
     return this.model.steps[this.index]!.event;
   }
 
-  /** The events of the step that is shown. */
+  /** The range of trace events in the current step. */
   here(): { readonly first: number; readonly last: number } {
     const isBand = this.panes.bandAt(this.index) !== undefined;
     const next = this.model.steps[this.index + 1]?.event;
     const { beyond } = this.model;
-    // The events of a step are at one time, and few.
+    // The end of a part's last step is unknown. Its first event is close enough, since a step has few events.
     const last = next !== undefined ? next - 1 : beyond?.later ? this.event : Infinity;
     return { first: this.event, last: isBand ? this.event : last };
   }
 
-  /** Shows other runs, at the first step of the one on this side. */
+  /** Replaces the player's runs, after a change or an undo, and shows the run on `side`. */
   showRuns(runs: Runs, side: Side): void {
     // When the changes are undone, return to the point of the first change.
-    const partsAt = this.runs.compared?.partsAt ?? 0;
-    const isCommon = ({ at }: Step): boolean => at < partsAt || (at === partsAt && this.model.time === "steps");
-    const common = this.unfolded.steps.findLast(isCommon)?.event ?? 0;
+    const divergesAt = this.runs.compared?.partsAt ?? 0;
+    const isCommon = ({ at }: Step): boolean => at < divergesAt || (at === divergesAt && this.model.time === "steps");
+    const lastCommonEvent = this.unfolded.steps.findLast(isCommon)?.event ?? 0;
     this.pause();
     this.shell.wake();
     this.parts.cancel();
     [this.runs, this.side] = [runs, side];
     const { steps, first } = this.unfolded;
-    const step = runs.compared ? steps[first]! : steps[stepOf(this.unfolded, common)]!;
-    this.away = !runs.compared && common > step.event ? common : undefined;
+    const step = runs.compared ? steps[first]! : steps[stepOf(this.unfolded, lastCommonEvent)]!;
+    this.away = !runs.compared && lastCommonEvent > step.event ? lastCommonEvent : undefined;
     this.panes.pinned = step.at;
     this.untouched = this.unfolded.whole === true;
     this.draw();
@@ -149,9 +151,9 @@ export class PagePlayer extends Player {
   }
 
   /** Enables navigation through the whole of a long run. */
-  lengthen(long: LongRuns): void {
+  lengthen(source: LongRuns): void {
     if (this.runs.compared) return;
-    this.runs = { ...this.runs, long };
+    this.runs = { ...this.runs, long: source };
     this.redraw();
     if (this.away !== undefined && this.index === this.model.steps.length - 1) this.goToEvent(this.away);
   }
@@ -159,11 +161,11 @@ export class PagePlayer extends Player {
   /** Switches between the original and the changed run, staying at the same time. */
   turnTo(side: Side): void {
     if (side === this.side) return;
-    // A pending part of the current run would switch the player back.
+    // Cancel any pending load: when a part of the current run arrived, it would switch the player back.
     this.parts.cancel();
     this.pause();
     const { events } = this.runs.long ?? {};
-    // That run has ended before this part begins.
+    // The other run ended before the loaded part begins, so load that run's last part.
     if (!this.runs.models[side]) return events && this.parts.request(side, events[side]! - 1);
     const { y } = this;
     const top = this.diagram.element.scrollTop;
@@ -177,47 +179,47 @@ export class PagePlayer extends Player {
   }
 
   /** Jumps to the end, to a time, or to an event of either run. */
-  go(to: Destination): void {
-    if (to === "end") return this.goToEvent((this.length ?? Infinity) - 1);
-    if (typeof to === "number") return void this.goToTime(to);
-    if (!this.runs.models[to.run]) return this.parts.request(to.run, to.event);
-    this.turnTo(to.run);
-    this.goToEvent(to.event);
+  go(destination: Destination): void {
+    if (destination === "end") return this.goToEvent((this.length ?? Infinity) - 1);
+    if (typeof destination === "number") return void this.goToTime(destination);
+    if (!this.runs.models[destination.run]) return this.parts.request(destination.run, destination.event);
+    this.turnTo(destination.run);
+    this.goToEvent(destination.event);
     if (!this.parts.wanted) this.diagram.centre(this.y);
   }
 
   private async goToTime(at: number): Promise<void> {
     const { steps } = this.unfolded;
-    const isHere = this.length === undefined || (steps[0]!.at <= at && at <= steps.at(-1)!.at);
-    const finds = isHere ? null : await this.runs.long!.find(this.side, `${at} ms`);
-    this.goToEvent(finds?.events.at(-1) ?? (steps.findLast((step) => step.at <= at) ?? steps[0]!).event);
+    const isLoaded = this.length === undefined || (steps[0]!.at <= at && at <= steps.at(-1)!.at);
+    const matches = isLoaded ? null : await this.runs.long!.find(this.side, `${at} ms`);
+    this.goToEvent(matches?.events.at(-1) ?? (steps.findLast((step) => step.at <= at) ?? steps[0]!).event);
   }
 
   /**
    * Opens or closes the slot for the what-if choices.
-   * @param draws false to skip the redraw, if `showRuns` follows at once
+   * @param redraws false to skip the redraw, if `showRuns` follows at once
    */
-  showOffer(isOpen: boolean, draws = true): void {
+  showOffer(isOpen: boolean, redraws = true): void {
     this.shell.showSlot("offer", isOpen);
-    if (draws) this.refit();
+    if (redraws) this.refit();
   }
 
   /** Opens or closes the slot for the code panel. */
-  showCode(isOpen: boolean, draws = true): void {
+  showCode(isOpen: boolean, redraws = true): void {
     this.shell.showSlot("code", isOpen);
-    if (draws) this.refit();
+    if (redraws) this.refit();
   }
 
-  /** Marks these events in the diagram and on the slider, in place of those that were marked. */
-  markEvents(marked: readonly Marked[]): void {
-    this.marked = marked;
+  /** Marks these events in the diagram and on the slider, replacing the previous marks. */
+  markEvents(events: readonly Marked[]): void {
+    this.marked = events;
     this.showMarked();
   }
 
   private showMarked(): void {
-    const { steps, shares } = placeMarks(this.marked, this.model, this.unfolded, this.length);
+    const { steps, shares: fractions } = placeMarks(this.marked, this.model, this.unfolded, this.length);
     this.diagram.markSteps(steps);
-    this.controls.showMarked(shares);
+    this.controls.showMarked(fractions);
   }
 
   get isInPage(): boolean {
@@ -234,8 +236,8 @@ export class PagePlayer extends Player {
   }
 
   private refit(): void {
-    const hasOtherRoom = this.panes.isResized || this.pictures.machines?.isOutgrown;
-    if (this.root.isConnected && hasOtherRoom) this.redraw(true);
+    const isResized = this.panes.isResized || this.pictures.machines?.isOutgrown;
+    if (this.root.isConnected && isResized) this.redraw(true);
   }
 
   /** Redraws without changing the current time. */
@@ -249,7 +251,7 @@ export class PagePlayer extends Player {
     this.show(follow);
   }
 
-  /** Makes the diagrams, the states and the slider of the part in view. */
+  /** Rebuilds the diagrams, the panel of node states and the slider for the loaded part. */
   protected override draw(): void {
     const { hasFocusInDrawing: hadFocus } = this.shell;
     const { machines } = this.pictures;
@@ -262,9 +264,9 @@ export class PagePlayer extends Player {
     this.panel.element.prepend(this.figure.element);
     this.body.append(this.panel.element);
     // With a kernel, the rest of a long run can be loaded, so drop the notes about truncation.
-    const isAllThere = this.page.control !== undefined;
+    const hasKernel = this.page.control !== undefined;
     const notes = notesOf(this.model).filter(
-      (note) => !isAllThere || !/^(Starts|Ends) at .*: shows the /.test(note.textContent),
+      (note) => !hasKernel || !/^(Starts|Ends) at .*: shows the /.test(note.textContent),
     );
     this.notes.replaceChildren(...notes);
     this.controls.showRun(this.unfolded, this.length ?? this.model.steps.length);
@@ -276,21 +278,21 @@ export class PagePlayer extends Player {
   }
 
   /** Handles a click at a point of the diagram, without scrolling. */
-  private touch(x: number, y: number, byFinger: boolean): void {
+  private touch(x: number, y: number, isTouch: boolean): void {
     const band = this.panes.bands.find(({ y1, y2 }) => y1 <= y && y <= y2);
     if (band) return this.unfold(band);
-    const found = thingAt(this.model, x, y, { byFinger, index: this.index });
+    const hit = thingAt(this.model, x, y, { byFinger: isTouch, index: this.index });
     this.pause();
     // A click that opens a menu does not hide the later events.
-    this.untouched &&= found !== undefined && this.page.onThing !== undefined;
-    this.arrive(found?.index ?? Math.max(0, stepAtHeight(this.model, y + 4)), false);
-    if (found) this.page.onThing?.(found, this.model, this.diagram.inWindow(x, y));
+    this.untouched &&= hit !== undefined && this.page.onThing !== undefined;
+    this.arrive(hit?.index ?? Math.max(0, stepAtHeight(this.model, y + 4)), false);
+    if (hit) this.page.onThing?.(hit, this.model, this.diagram.inWindow(x, y));
   }
 
-  private touchMachines(found: ThingAt, point: { clientX: number; clientY: number }): void {
+  private touchMachines(hit: ThingAt, point: { clientX: number; clientY: number }): void {
     this.pause();
-    if (found.index !== this.index) this.arrive(found.index, false);
-    this.page.onThing!(found, this.unfolded, point);
+    if (hit.index !== this.index) this.arrive(hit.index, false);
+    this.page.onThing!(hit, this.unfolded, point);
   }
 
   /** Changes the load or latency from the current time on, or from the start if playback has ended. */
@@ -319,20 +321,20 @@ export class PagePlayer extends Player {
   }
 
   /**
-   * Replays a click on the static picture of the same run.
+   * Handles the click on a run's static picture that opened this player, as a click on the same item here.
    * @param reveal scrolls the player into view
    */
-  touchPicture(x: number, y: number, byFinger: boolean, reveal: () => void): void {
-    const found = thingAt(this.unfolded, x, y, { byFinger });
-    const step = this.unfolded.steps[found?.index ?? Math.max(0, stepAtHeight(this.unfolded, y + 4))]!;
+  touchPicture(x: number, y: number, isTouch: boolean, reveal: () => void): void {
+    const hit = thingAt(this.unfolded, x, y, { byFinger: isTouch });
+    const step = this.unfolded.steps[hit?.index ?? Math.max(0, stepAtHeight(this.unfolded, y + 4))]!;
     this.panes.opened.add(step.at);
     this.shell.wake();
     this.draw();
     this.arrive(stepOf(this.model, step.event), false);
     this.diagram.centre(this.y);
     reveal();
-    const across = (x / this.unfolded.layout.width) * this.model.layout.width;
-    if (found) this.page.onThing?.(found, this.unfolded, this.diagram.inWindow(across, this.y + y - step.y));
+    const scaledX = (x / this.unfolded.layout.width) * this.model.layout.width;
+    if (hit) this.page.onThing?.(hit, this.unfolded, this.diagram.inWindow(scaledX, this.y + y - step.y));
   }
 
   private arrive(index: number, follow: boolean): void {
@@ -352,7 +354,7 @@ export class PagePlayer extends Player {
     super.goTo(stepOf(this.model, event));
   }
 
-  /** Whether the reader is to guess what comes after the moment that the player opens with. */
+  /** Whether the player opens in mid-run for the reader to predict the rest, so that later landmarks stay hidden. */
   private get isRiddle(): boolean {
     return !this.runs.compared && this.original.whole !== true && this.original.first > 0;
   }
@@ -365,14 +367,14 @@ export class PagePlayer extends Player {
   }
 
   protected override show(follow: boolean): void {
-    const isNew = this.shownIndex !== this.index;
-    // When two runs are compared, neither is dimmed.
+    const isNewStep = this.shownIndex !== this.index;
+    // When two runs are compared, show both in full: `untouched` stops later events from being dimmed.
     this.untouched ||= this.runs.compared !== undefined && this.model.time === "ms";
     super.show(follow);
     const { y, model, index } = this;
     this.pictures.machines?.show({ index, y });
     this.panes.showTwin(y, this.untouched || index === model.steps.length - 1);
-    if (!isNew) return;
+    if (!isNewStep) return;
     const { event, at } = model.steps[index]!;
     this.figure.show(this.unfolded, event);
     const { steps, first } = this.original;
@@ -418,19 +420,19 @@ export class PagePlayer extends Player {
 
   override goTo(index: number): void {
     const { steps, beyond } = this.model;
-    const by = index < 0 && beyond?.earlier ? -1 : index >= steps.length && beyond?.later ? 1 : 0;
+    const offset = index < 0 && beyond?.earlier ? -1 : index >= steps.length && beyond?.later ? 1 : 0;
     this.parts.cancel();
-    if (this.length === undefined || by === 0) return super.goTo(index);
+    if (this.length === undefined || offset === 0) return super.goTo(index);
     this.pause();
-    this.parts.request(this.side, steps.at(by < 0 ? 0 : -1)!.event, by);
+    this.parts.request(this.side, steps.at(offset < 0 ? 0 : -1)!.event, offset);
   }
 
   /** @param isExact whether to split a folded band that hides the event */
   goToEvent(event: number, isExact = true): void {
     const { steps, beyond } = this.unfolded;
-    const isHere = (event >= steps[0]!.event || !beyond?.earlier) && (event <= steps.at(-1)!.event || !beyond?.later);
+    const isLoaded = (event >= steps[0]!.event || !beyond?.earlier) && (event <= steps.at(-1)!.event || !beyond?.later);
     this.pause();
-    if (!isHere && this.length !== undefined) return this.parts.request(this.side, event);
+    if (!isLoaded && this.length !== undefined) return this.parts.request(this.side, event);
     if (isExact && this.panes.bandAt(stepOf(this.model, event))) {
       this.panes.pinned = steps[stepOf(this.unfolded, event)]!.at;
       this.draw();
@@ -438,21 +440,21 @@ export class PagePlayer extends Player {
     this.goTo(stepOf(this.model, event));
   }
 
-  private showPart({ model, other }: OtherPart, { side, event, by }: Wanted): void {
+  private showPart({ model, other }: OtherPart, { side, event, by: offset }: Wanted): void {
     // The new part inherits whether later events are hidden.
     const whole = this.unfolded.whole === true;
     const models = { [side]: { ...model, whole }, [otherThan(side)]: other && { ...other, whole } };
     this.runs = { ...this.runs, models };
     if (side !== this.side) this.page.onSide?.(side);
     this.side = side;
-    // Keep this step out of bands: a band has its start time, so the player would jump backwards.
+    // Do not fold this step: a band's time is that of its first step, so the player would jump backwards.
     this.panes.pinned = model.steps[stepOf(model, event)]!.at;
     this.draw();
     const { steps } = this.model;
-    const after = steps.findIndex((step) => step.event > event);
-    const before = steps.findLastIndex((step) => step.event < event);
+    const nextIndex = steps.findIndex((step) => step.event > event);
+    const previousIndex = steps.findLastIndex((step) => step.event < event);
     this.untouched = false;
-    this.arrive(by === 0 ? stepOf(this.model, event) : by > 0 ? after : before, true);
+    this.arrive(offset === 0 ? stepOf(this.model, event) : offset > 0 ? nextIndex : previousIndex, true);
   }
 
   protected override toggle(): void {
@@ -491,10 +493,10 @@ export class PagePlayer extends Player {
   /** Handles a key press. Public, because the components around the player forward their keys. */
   override onKey(event: KeyboardEvent): void {
     const { key, target } = event;
-    const isTyped = target instanceof Element && target.matches("select, input:not([type=range])");
-    if (isTyped || event.altKey || event.ctrlKey || event.metaKey) return;
+    const isInFormField = target instanceof Element && target.matches("select, input:not([type=range])");
+    if (isInFormField || event.altKey || event.ctrlKey || event.metaKey) return;
     const isOnButton = target instanceof Element && target.matches("button, summary");
-    const byKey: { readonly [key: string]: (() => void) | undefined } = {
+    const shortcuts: { readonly [key: string]: (() => void) | undefined } = {
       Home: () => this.goToEvent(0),
       End: () => this.go("end"),
       c: this.page.onCode,
@@ -503,7 +505,7 @@ export class PagePlayer extends Player {
       "/": () => this.controls.openFinder(true),
       Enter: isOnButton ? undefined : () => this.enter(),
     };
-    const action = byKey[key];
+    const action = shortcuts[key];
     if (action) {
       event.preventDefault();
       event.stopPropagation();

@@ -1,6 +1,6 @@
 /**
- * A player's drawing: one diagram, two side by side that scroll together, or the machines. It fits the room that it
- * has.
+ * A player's drawing area, fitted to the available width. It shows one space-time diagram, the diagrams of the original
+ * and the changed run side by side with synchronised scrolling, or the animated machines view.
  */
 import type { MachinesModel } from "../../../lib/draw/machines/moment";
 import type { PlayerModel } from "../../../lib/draw/player/model";
@@ -14,8 +14,8 @@ import { PageDiagram } from "./page-diagram";
 import { otherThan, type Runs } from "./runs";
 
 /** The y coordinate of a time in diagrams that share a scale; undefined if it is out of their range. */
-function heightOf(models: readonly PlayerModel[], at: number): number | undefined {
-  const steps = models.flatMap((model) => model.steps).toSorted((one, other) => one.at - other.at);
+function yOfTime(models: readonly PlayerModel[], at: number): number | undefined {
+  const steps = models.flatMap((model) => model.steps).toSorted((left, right) => left.at - right.at);
   const [before, after] = [steps.findLast((step) => step.at <= at), steps.find((step) => step.at >= at)];
   if (!before || !after) return undefined;
   return before.at === after.at
@@ -25,9 +25,9 @@ function heightOf(models: readonly PlayerModel[], at: number): number | undefine
 
 export class Panes {
   readonly element = html("div", { class: "dlp-panes" });
-  /** The folded periods of the diagram, in which nothing new happens. */
+  /** The strips in the diagram that each replace a folded range of repetitive steps. */
   bands: readonly Band[] = [];
-  /** A time that no band may hide. */
+  /** A time whose steps are never folded. */
   pinned: number | undefined;
   private diagram: PageDiagram | undefined;
   /** The other run's diagram, where there is room for both. */
@@ -35,10 +35,10 @@ export class Panes {
   /** The width and zoom for which the diagrams were drawn. */
   private drawnFor = "";
 
-  /** @param opened times within the bands that the reader has opened */
+  /** @param expandedTimes a time within each band that the reader has expanded */
   constructor(
     readonly opened: Set<number>,
-    private readonly onClick: (side: Side, x: number, y: number, byFinger: boolean) => void,
+    private readonly onClick: (side: Side, x: number, y: number, isTouch: boolean) => void,
   ) {}
 
   /** The diagram's zoom factor, from CSS. */
@@ -54,47 +54,48 @@ export class Panes {
     return this.bands.find(({ step }) => step === index);
   }
 
-  /** @returns the diagram of the run on this side */
+  /** Redraws the area, and returns the diagram of the run on `side`: "before" or "after" the reader's change. */
   draw(
     { models, compared }: Runs,
     side: Side,
-    hidden: Parameters<typeof without>[1],
+    filters: Parameters<typeof without>[1],
     machines: Machines | undefined,
   ): PageDiagram {
     for (const old of [this.diagram, this.twin]) old?.empty();
     const { zoom } = this;
     const [unfolded, other] = [models[side]!, models[otherThan(side)]];
-    const short: Folded = machines
+    const foldedRun: Folded = machines
       ? { model: unfolded, bands: [] }
       : folded(unfolded, { opened: this.opened, kept: this.pinned, other });
     const width = this.element.clientWidth;
-    const isTwin = short.other && width / zoom >= 2 * Math.max(300, 70 + short.model.layout.lanes.length * 56);
-    // A player that is not in the window yet has no width. A scroll bar takes some of it.
-    const room = width === 0 ? short.model.layout.width : ((isTwin ? width / 2 : width) - 11) / zoom;
-    const both = short.other ? [short.model, short.other] : [short.model];
+    const isSideBySide =
+      foldedRun.other && width / zoom >= 2 * Math.max(300, 70 + foldedRun.model.layout.lanes.length * 56);
+    // A player that is not laid out yet has no width, so use the model's. Otherwise leave 11 pixels for a scroll bar.
+    const diagramWidth = width === 0 ? foldedRun.model.layout.width : ((isSideBySide ? width / 2 : width) - 11) / zoom;
+    const foldedModels = foldedRun.other ? [foldedRun.model, foldedRun.other] : [foldedRun.model];
     const comparison = compared && {
-      parting: heightOf(both, compared.partsAt + (short.model.time === "steps" ? 0.5 : 0)),
-      differences: compared.differences.flatMap((at) => heightOf(both, at) ?? []),
+      parting: yOfTime(foldedModels, compared.partsAt + (foldedRun.model.time === "steps" ? 0.5 : 0)),
+      differences: compared.differences.flatMap((at) => yOfTime(foldedModels, at) ?? []),
     };
     const diagramOf = (model: PlayerModel): PageDiagram =>
-      new PageDiagram(withWidth(without(model, hidden), room), comparison);
-    this.diagram = diagramOf(short.model);
-    this.twin = isTwin ? diagramOf(short.other) : undefined;
-    [this.bands, this.drawnFor] = [short.bands, `${width} ${zoom}`];
+      new PageDiagram(withWidth(without(model, filters), diagramWidth), comparison);
+    this.diagram = diagramOf(foldedRun.model);
+    this.twin = isSideBySide ? diagramOf(foldedRun.other) : undefined;
+    [this.bands, this.drawnFor] = [foldedRun.bands, `${width} ${zoom}`];
     const panes = [this.paneOf(this.diagram, side), ...(this.twin ? [this.paneOf(this.twin, otherThan(side))] : [])];
     if (!machines) this.element.replaceChildren(...(side === "before" ? panes : panes.toReversed()));
     // Do not reattach the view: its sliders would lose the focus and any drag in progress.
     else if (!machines.element.isConnected) this.element.replaceChildren(machines.element);
-    machines?.draw(unfolded as MachinesModel, without(unfolded, hidden).layout.arrows, room, zoom);
+    machines?.draw(unfolded as MachinesModel, without(unfolded, filters).layout.arrows, diagramWidth, zoom);
     return this.diagram;
   }
 
   /** Shows the same moment in the other run's diagram. */
-  showTwin(y: number, whole: boolean): void {
-    const { twin } = this;
-    if (!twin) return;
-    twin.show({ index: stepAtHeight(twin.drawn, y), y, whole }, false);
-    twin.element.scrollTop = this.diagram!.element.scrollTop;
+  showTwin(y: number, showsWholeRun: boolean): void {
+    const { twin: otherDiagram } = this;
+    if (!otherDiagram) return;
+    otherDiagram.show({ index: stepAtHeight(otherDiagram.drawn, y), y, whole: showsWholeRun }, false);
+    otherDiagram.element.scrollTop = this.diagram!.element.scrollTop;
   }
 
   private paneOf(diagram: PageDiagram, side: Side): HTMLElement {

@@ -1,11 +1,12 @@
 /**
- * Loads the parts of a long run from the kernel, one at a time. The reader's newest request replaces those before it.
+ * A run that is too long to draw at once is shown in parts. This loads them from the kernel for the player, one at a
+ * time. A new request replaces any pending one.
  */
 import type { OtherPart } from "../../../lib/what-if/messages";
 import type { Side } from "../state/what-if";
 import type { LongRuns } from "./runs";
 
-/** A target in a long run: an event's step, or the step before or after it. */
+/** A request to show an event's step (`offset` 0), or the step before (-1) or after (1) it. */
 export interface Wanted {
   readonly side: Side;
   readonly event: number;
@@ -14,11 +15,11 @@ export interface Wanted {
 }
 
 /** How many events to skip when a part has no step of the visible nodes. */
-const eventsOnward = 100;
+const eventsToSkip = 100;
 
 interface PartViewer {
   long(): LongRuns | undefined;
-  showPart(part: OtherPart, wanted: Wanted): void;
+  showPart(part: OtherPart, request: Wanted): void;
   showPlaying(isPlaying: boolean): void;
   play(): void;
 }
@@ -30,9 +31,9 @@ export class PartLoader {
 
   constructor(private readonly player: PartViewer) {}
 
-  request(side: Side, event: number, by: Wanted["by"] = 0, plays = false): void {
-    this.wanted = { side, event, by, plays };
-    if (plays) this.player.showPlaying(true);
+  request(side: Side, event: number, offset: Wanted["by"] = 0, autoplay = false): void {
+    this.wanted = { side, event, by: offset, plays: autoplay };
+    if (autoplay) this.player.showPlaying(true);
     if (!this.isLoading) void this.load();
   }
 
@@ -40,7 +41,7 @@ export class PartLoader {
     this.wanted = undefined;
   }
 
-  /** The part is still shown when it arrives, but does not play. */
+  /** Cancels autoplay for the pending request. The part is still shown when it arrives. */
   pause(): void {
     this.wanted &&= { ...this.wanted, plays: false };
   }
@@ -48,31 +49,36 @@ export class PartLoader {
   private async load(): Promise<void> {
     this.isLoading = true;
     while (this.wanted) {
-      const { wanted } = this;
+      const { wanted: request } = this;
       // oxlint-disable-next-line no-await-in-loop -- the newest request is known only when the last is fulfilled
-      const part = await this.partFor(wanted);
-      const newest = this.wanted as Wanted | undefined;
-      // While the slider is dragged, show intermediate parts too, unless cancelled or for the other run.
-      if (newest === undefined || newest.side !== wanted.side) continue;
-      const isLast = newest.event === wanted.event && newest.by === wanted.by;
-      if (isLast) this.wanted = undefined;
+      const part = await this.partFor(request);
+      const latestRequest = this.wanted as Wanted | undefined;
+      // Drop the part if the request was cancelled or is now for the other run. Otherwise show it even if a newer
+      // request is waiting, so that the diagram follows a dragged slider.
+      if (latestRequest === undefined || latestRequest.side !== request.side) continue;
+      const isLatest = latestRequest.event === request.event && latestRequest.by === request.by;
+      if (isLatest) this.wanted = undefined;
       this.player.showPlaying(false);
       if (part === null) continue;
-      this.player.showPart(part, wanted);
-      if (isLast && newest.plays) this.player.play();
+      this.player.showPart(part, request);
+      if (isLatest && latestRequest.plays) this.player.play();
     }
     this.isLoading = false;
   }
 
   /** Loads a part that contains the target step. */
-  private async partFor({ side, event, by }: Wanted): Promise<OtherPart | null> {
-    const long = this.player.long();
-    if (long === undefined) return null;
-    for (let at = event; at >= 0 && at < long.events[side]!; at += (by || -1) * eventsOnward) {
+  private async partFor({ side, event, by: offset }: Wanted): Promise<OtherPart | null> {
+    const source = this.player.long();
+    if (source === undefined) return null;
+    for (
+      let candidateEvent = event;
+      candidateEvent >= 0 && candidateEvent < source.events[side]!;
+      candidateEvent += (offset || -1) * eventsToSkip
+    ) {
       // oxlint-disable-next-line no-await-in-loop -- nearly always the first will do
-      const part = await long.part(side, at);
-      if (part === null || long !== this.player.long()) return null;
-      if (part.model.steps.some((step) => by === 0 || Math.sign(step.event - event) === by)) return part;
+      const part = await source.part(side, candidateEvent);
+      if (part === null || source !== this.player.long()) return null;
+      if (part.model.steps.some((step) => offset === 0 || Math.sign(step.event - event) === offset)) return part;
     }
     return null;
   }

@@ -1,40 +1,43 @@
-/** Switches a player between the diagram and the machines view, which is loaded on demand. */
+/**
+ * The button that switches a player between the space-time diagram and the machines view (nodes as boxes, messages as
+ * moving dots). The machines view's code is loaded on demand.
+ */
 import type { MachinesModel } from "../../../lib/draw/machines/moment";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { html } from "../../../lib/draw/player/view/dom";
 import type { Machines, MachinesActions } from "./machines";
 
-let loaded: typeof Machines | undefined;
+let machinesViewClass: typeof Machines | undefined;
 
 export async function loadMachines(): Promise<void> {
-  loaded = (await import("./machines")).Machines;
+  machinesViewClass = (await import("./machines")).Machines;
 }
 
 export class PictureSwitch {
   readonly element = html("button", { type: "button" });
-  /** Undefined while the diagram is shown. */
+  /** The machines view; undefined while the diagram is shown. */
   machines: Machines | undefined;
 
-  /** @param isOn whether to start with the machines view, which must already be loaded */
+  /** @param showsMachines whether to start with the machines view, which must already be loaded */
   constructor(
     private readonly original: PlayerModel,
-    isOn: boolean,
+    showsMachines: boolean,
     private readonly actions: MachinesActions & { redraw(): void },
   ) {
     this.element.hidden = original.machines === undefined;
     this.element.addEventListener("click", () => void this.#toggle());
-    this.#turn(isOn);
+    this.#setView(showsMachines);
   }
 
   async #toggle(): Promise<void> {
-    const isOn = this.machines === undefined;
+    const showsMachines = this.machines === undefined;
     await loadMachines();
-    this.#turn(isOn);
+    this.#setView(showsMachines);
     this.actions.redraw();
   }
 
-  #turn(isOn: boolean): void {
-    const View = isOn && this.original.machines ? loaded : undefined;
+  #setView(showsMachines: boolean): void {
+    const View = showsMachines && this.original.machines ? machinesViewClass : undefined;
     this.machines = View && new View(this.original as MachinesModel, this.actions);
     this.element.textContent = View ? "Diagram" : "Machines";
     this.element.title = View ? "Show the run as a space-time diagram" : "Show the machines and their messages";

@@ -7,7 +7,7 @@ import { download } from "../state/download";
 /** The PNG's scale, for print and high-density screens. */
 const pixelsPerPoint = 2;
 
-async function asPng(svg: string, { width, height }: Layout): Promise<Blob> {
+async function renderPng(svg: string, { width, height }: Layout): Promise<Blob> {
   const image = new Image(width, height);
   image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
   await image.decode();
@@ -25,5 +25,5 @@ async function asPng(svg: string, { width, height }: Layout): Promise<Blob> {
 
 export async function savePicture(layout: Layout, type: "svg" | "png"): Promise<void> {
   const svg = markup(paint(layout));
-  download(type === "svg" ? new Blob([svg], { type: "image/svg+xml" }) : await asPng(svg, layout), `run.${type}`);
+  download(type === "svg" ? new Blob([svg], { type: "image/svg+xml" }) : await renderPng(svg, layout), `run.${type}`);
 }

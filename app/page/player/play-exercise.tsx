@@ -1,6 +1,6 @@
 /**
- * An exercise whose answer is a schedule can be played: the reader chooses each step, and takes the moves as the
- * answer.
+ * A player for exercises whose answer is a list of moves, such as deliveries and crashes. The reader chooses each step,
+ * and can then use those moves as the answer.
  */
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
@@ -13,24 +13,24 @@ import { MadeAtOnce } from "../output/use-near";
 import { movesIn, withMoves, type Move } from "./answer-moves";
 import { PlayerOutput } from "./output";
 
-const textOf = (move: unknown): string => JSON.stringify(move, Object.keys(move ?? {}).toSorted());
+const moveKeyOf = (move: unknown): string => JSON.stringify(move, Object.keys(move ?? {}).toSorted());
 
 /** The run that the reader of an exercise plays by hand. */
 export class PlayedExercise {
   readonly whatIf = new WhatIf(async (request) => {
-    const ask = async (): Promise<WhatIfAnswer> =>
+    const sendRequest = async (): Promise<WhatIfAnswer> =>
       ((await this.chapter.kernel.ask("distlab.what-if", request)) as WhatIfAnswer | null) ?? { kind: "unknown" };
-    const answer = await ask();
-    if (answer.kind !== "unknown") return answer;
-    // The kernel has been restarted.
+    const reply = await sendRequest();
+    if (reply.kind !== "unknown") return reply;
+    // The kernel has restarted and lost the run, so start the run again and retry.
     await this.#start([]);
-    return ask();
+    return sendRequest();
   });
   /** The run as it was when playing began. */
   readonly first = signal<ChangedRun | null>(null);
   readonly trouble = signal<string | null>(null);
-  /** The file as it was when moves were last put into it. */
-  #written: string | null = null;
+  /** The answer's text after moves were last written into it, to detect manual edits. */
+  #lastWrittenText: string | null = null;
 
   constructor(
     readonly exercise: OpenExercise,
@@ -44,58 +44,65 @@ export class PlayedExercise {
     return (await kernel.ask("distlab.begin-exercise", { exercise: this.exercise.id, moves })) as WhatIfAnswer | null;
   }
 
-  /** Plays the answer so far, and lets the reader go on from there. */
+  /** Replays the moves in the current answer, and lets the reader continue from there. */
   async begin(): Promise<void> {
     const moves = movesIn(this.exercise.text.peek());
-    const answer = await this.#start(moves ?? []).catch((error: unknown): WhatIfAnswer => {
+    const reply = await this.#start(moves ?? []).catch((error: unknown): WhatIfAnswer => {
       return { kind: "refused", reason: reasonOf(error) };
     });
     this.trouble.value =
-      answer?.kind === "refused" ? answer.reason : answer ? null : "The run does not answer. Reload the page.";
-    if (answer?.kind !== "changed") return;
-    this.first.value = answer;
-    this.whatIf.begin(answer);
+      reply?.kind === "refused" ? reply.reason : reply ? null : "The run does not answer. Reload the page.";
+    if (reply?.kind !== "changed") return;
+    this.first.value = reply;
+    this.whatIf.begin(reply);
     if (moves === null) this.whatIf.refuse("Your answer is not a plain list of moves, so this run starts empty.");
   }
 
   useMoves(): void {
-    this.#written = withMoves(this.exercise.text.peek(), this.whatIf.future.peek()!.code);
-    this.exercise.edit(this.#written);
+    this.#lastWrittenText = withMoves(this.exercise.text.peek(), this.whatIf.future.peek()!.code);
+    this.exercise.edit(this.#lastWrittenText);
   }
 
-  /** Before a check: the moves that were played are the answer, unless the reader has written other ones. */
+  /** Called before a check: writes the played moves into the answer, unless the reader has typed different ones. */
   handIn(): void {
     const text = this.exercise.text.peek();
-    const played =
-      this.whatIf.future.peek()?.changes.map((change) => change.kind === "play" && textOf(change.move)) ?? [];
-    const own = movesIn(text)?.map(textOf);
-    const goesOn = own !== undefined && played.length > own.length && own.every((move, at) => move === played[at]);
-    if (goesOn || (played.length > 0 && text === this.#written)) this.useMoves();
+    const playedMoves =
+      this.whatIf.future.peek()?.changes.map((change) => change.kind === "play" && moveKeyOf(change.move)) ?? [];
+    const answerMoves = movesIn(text)?.map(moveKeyOf);
+    const extendsAnswer =
+      answerMoves !== undefined &&
+      playedMoves.length > answerMoves.length &&
+      answerMoves.every((move, index) => move === playedMoves[index]);
+    if (extendsAnswer || (playedMoves.length > 0 && text === this.#lastWrittenText)) this.useMoves();
   }
 }
 
-export function PlayExercise({ played }: { played: PlayedExercise }): JSX.Element {
-  const { whatIf } = played;
-  const [first, future, trouble] = [played.first.value, whatIf.future.value, played.trouble.value];
-  if (first === null || future === null) {
+export function PlayExercise({ played: session }: { played: PlayedExercise }): JSX.Element {
+  const { whatIf } = session;
+  const [initialRun, changedRun, error] = [session.first.value, whatIf.future.value, session.trouble.value];
+  if (initialRun === null || changedRun === null) {
     return (
       <div class="play-exercise">
-        <button type="button" class="small" onClick={() => void played.begin()}>
+        <button type="button" class="small" onClick={() => void session.begin()}>
           Play it step by step
         </button>
-        {trouble === null ? null : <p class="what-if-problem">{trouble}</p>}
+        {error === null ? null : <p class="what-if-problem">{error}</p>}
       </div>
     );
   }
-  const use = (
-    <button type="button" class="small" disabled={future.changes.length === 0} onClick={() => played.useMoves()}>
+  const writeMovesButton = (
+    <button type="button" class="small" disabled={changedRun.changes.length === 0} onClick={() => session.useMoves()}>
       Use these moves as my answer
     </button>
   );
   return (
     <div class="play-exercise">
       <MadeAtOnce.Provider value>
-        <PlayerOutput value={first.model} run={{ player: first.original, whatIf }} actions={use} />
+        <PlayerOutput
+          value={initialRun.model}
+          run={{ player: initialRun.original, whatIf }}
+          actions={writeMovesButton}
+        />
       </MadeAtOnce.Provider>
     </div>
   );

@@ -1,4 +1,7 @@
-/** What the page gives its player: the runs to show, and the callbacks through which the player reports back. */
+/**
+ * The inputs of the page's player: the runs to show, and its callbacks. A "side" is the original run ("before") or the
+ * run with the reader's changes ("after").
+ */
 import type { Finds } from "../../../lib/draw/player/find";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import type { OtherPart } from "../../../lib/what-if/messages";
@@ -7,14 +10,14 @@ import type { ThingAt } from "./things";
 
 /** The page's additions to the player: a button and callbacks. */
 export interface PageAdditions {
-  /** A button of the page's own, which Enter presses. */
+  /** The "What if …" button. The Enter key activates it too. */
   readonly control?: HTMLElement;
   /** Called when the step changes, with its first trace event and its time. */
   readonly onEvent?: (event: number, at: number) => void;
   /** Called when the reader clicks a node, message or link, after the player has moved to that step. */
-  readonly onThing?: (thing: ThingAt, model: PlayerModel, point: { clientX: number; clientY: number }) => void;
+  readonly onThing?: (hit: ThingAt, model: PlayerModel, point: { clientX: number; clientY: number }) => void;
   /** Called when the reader moves the load or latency slider. */
-  readonly onScale?: (scaled: Scaled) => Promise<void>;
+  readonly onScale?: (scaling: Scaled) => Promise<void>;
   /** Called when the player switches between the original and the changed run. */
   readonly onSide?: (side: Side) => void;
   /** Toggles the code panel. Undefined if there is no code to show. */
@@ -25,7 +28,7 @@ export interface PageAdditions {
 
 type BySide<Value> = { readonly [side in Side]?: Value | undefined };
 
-/** What a player shows: one run, which is `before`, or two. */
+/** The runs that a player shows: only the original, or the original and a changed run. */
 export interface Runs {
   readonly models: BySide<PlayerModel>;
   /** The time at which two runs diverge, and the times of their differences. */
@@ -36,14 +39,14 @@ export interface Runs {
 /** Access to runs that are too long to draw whole, and are loaded from the kernel in parts. */
 export interface LongRuns {
   readonly events: BySide<number>;
-  /** The part in which an event is; null where the kernel no longer has the run. */
+  /** Loads the part that contains an event; null if the kernel no longer has the run. */
   readonly part: (side: Side, event: number) => Promise<OtherPart | null>;
   readonly find: (side: Side, query: string) => Promise<Finds | null>;
 }
 
 export const otherThan = (side: Side): Side => (side === "before" ? "after" : "before");
 
-/** The last step that had begun when an event took place. */
+/** The index of the last step that begins at or before a trace event. */
 export function stepOf({ steps }: PlayerModel, event: number): number {
   return Math.max(
     0,

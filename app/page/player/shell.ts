@@ -1,6 +1,6 @@
 /**
- * What surrounds a player's drawing: the slots for the page's choices and code, the legend, and which controls are
- * visible.
+ * Manages the elements around a player's drawing: the slots for the what-if choices ("offer") and the code panel, the
+ * legend, and the visibility of the controls.
  */
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { html } from "../../../lib/draw/player/view/dom";
@@ -9,10 +9,10 @@ import type { PageControls } from "./page-controls";
 import { pageStyle } from "./page-style";
 
 interface ShellActions {
-  /** The run as it is drawn, and with nothing folded. */
+  /** The run's model as drawn, with repetitive steps folded. `unfoldedModel` has all steps. */
   drawn(): PlayerModel;
   unfolded(): PlayerModel;
-  /** The slider has become shorter, because more buttons are visible. */
+  /** Called when the slider has become shorter, because more buttons are visible. */
   onSliderResize(): void;
   readonly onCode: (() => void) | undefined;
 }
@@ -57,10 +57,10 @@ export class Shell {
     return this.root.hasAttribute("data-quiet");
   }
 
-  /** Shows only the picture, Play, the slider and the page's button, until the first interaction or keyboard focus. */
+  /** Hides all controls but Play, the slider and "What if …", until the first interaction or keyboard focus. */
   quieten(): void {
     this.root.toggleAttribute("data-quiet", true);
-    // Not on pointerdown: the target must not move before the click completes.
+    // Expanding on pointerdown would move the target before the click completes.
     for (const type of ["click", "change", "keydown"]) this.root.addEventListener(type, () => this.wake());
     this.root.addEventListener("focusin", ({ target }) => {
       if ((target as Element).matches(":focus-visible")) this.wake();
@@ -89,11 +89,13 @@ export class Shell {
   }
 
   get bottom(): number {
-    return Math.max(...[this.panes, this.offer, this.code].map((part) => part.getBoundingClientRect().bottom));
+    return Math.max(...[this.panes, this.offer, this.code].map((element) => element.getBoundingClientRect().bottom));
   }
 
   get hasFocusInDrawing(): boolean {
-    return this.body.matches(":focus-within") && ![this.offer, this.code].some((part) => part.matches(":focus-within"));
+    return (
+      this.body.matches(":focus-within") && ![this.offer, this.code].some((element) => element.matches(":focus-within"))
+    );
   }
 
   /** The index of the control that has the focus, or -1. */

@@ -1,9 +1,9 @@
-/** Below the machines: sliders that change the load and the latency from the moment that is shown. */
+/** The sliders below the player's machines view, which scale a run's load and latency from the current moment on. */
 import { html } from "../../../lib/draw/player/view/dom";
 import type { Scalings } from "../../../lib/trace/replay";
 import type { ScaleIntervention } from "../../../lib/what-if/intervention";
 
-type Kind = ScaleIntervention["kind"];
+type ScaleKind = ScaleIntervention["kind"];
 
 /**
  * Applies a change, and resolves when it has been applied or refused.
@@ -11,20 +11,20 @@ type Kind = ScaleIntervention["kind"];
  */
 export type OnScale = (change: ScaleIntervention, top: number) => Promise<void>;
 
-const kinds = {
+const sliderDefinitions = {
   load: { name: "Load", title: "How often new work arrives", factors: [0.25, 0.5, 0.75, 1, 1.5, 2, 4] },
   latency: { name: "Latency", title: "How long a message takes", factors: [0.25, 0.5, 0.75, 1, 2, 4, 8] },
 } as const;
 
 /** The debounce delay, so that several arrow key presses make one change. */
-const restMs = 300;
+const debounceMs = 300;
 
-const wordsOf = (factor: number): string => (factor === 1 ? "normal" : `${factor} ×`);
+const formatFactor = (factor: number): string => (factor === 1 ? "normal" : `${factor} ×`);
 
 class Slider {
   readonly element: HTMLElement;
   readonly input: HTMLInputElement;
-  readonly #words = html("span", { "aria-hidden": "true" });
+  readonly #valueLabel = html("span", { "aria-hidden": "true" });
   /** The run's factor at the current time. */
   #factor = 1;
   /** True while the reader drags or waits for the kernel. The slider then does not follow the run. */
@@ -34,41 +34,41 @@ class Slider {
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
-    private readonly kind: Kind,
+    private readonly kind: ScaleKind,
     private readonly onScale: OnScale,
   ) {
-    const { name, title, factors } = kinds[kind];
+    const { name, title, factors } = sliderDefinitions[kind];
     this.input = html("input", { type: "range", min: 0, max: factors.length - 1, "aria-label": name });
-    this.element = html("label", { title }, name, this.input, this.#words);
+    this.element = html("label", { title }, name, this.input, this.#valueLabel);
     this.input.addEventListener("input", () => {
       this.#isHeld = true;
       this.#top = this.input.getBoundingClientRect().top;
       clearTimeout(this.#timer);
-      this.#say(this.#chosen);
+      this.#updateLabel(this.#selectedFactor);
     });
     // Dragging away and back fires no `change` event, so listen for `pointerup` too.
     for (const type of ["change", "pointerup"]) {
       this.input.addEventListener(type, () => {
         clearTimeout(this.#timer);
-        if (this.#isHeld) this.#timer = setTimeout(() => void this.#commit(), restMs);
+        if (this.#isHeld) this.#timer = setTimeout(() => void this.#commit(), debounceMs);
       });
     }
     this.input.addEventListener("keydown", (event) => {
-      // These keys would move the player, or leave it.
+      // Keep the slider's own keys from triggering the shortcuts of the player and the page.
       if (/^(?:Arrow|Home|End|Page)/.test(event.key)) event.stopPropagation();
     });
   }
 
-  get #chosen(): number {
-    return kinds[this.kind].factors[Number(this.input.value)]!;
+  get #selectedFactor(): number {
+    return sliderDefinitions[this.kind].factors[Number(this.input.value)]!;
   }
 
   async #commit(): Promise<void> {
-    const factor = this.#chosen;
-    // The other slider's change may have run the cell meanwhile, which takes this slider out of the page.
+    const factor = this.#selectedFactor;
+    // Use the stored position: the other slider's change may have rerun the cell, which detaches this slider.
     if (factor !== this.#factor) await this.onScale({ kind: this.kind, factor }, this.#top);
-    // The reader may have moved it again meanwhile.
-    if (factor !== this.#chosen) return;
+    // The reader may have moved the slider again while the change was being applied.
+    if (factor !== this.#selectedFactor) return;
     this.#isHeld = false;
     requestAnimationFrame(() => this.show(this.#factor));
   }
@@ -76,22 +76,22 @@ class Slider {
   show(factor: number): void {
     this.#factor = factor;
     if (this.#isHeld) return;
-    const distances = kinds[this.kind].factors.map((one) => Math.abs(Math.log(one / factor)));
+    const distances = sliderDefinitions[this.kind].factors.map((candidate) => Math.abs(Math.log(candidate / factor)));
     this.input.value = String(distances.indexOf(Math.min(...distances)));
-    this.#say(factor);
+    this.#updateLabel(factor);
   }
 
-  #say(factor: number): void {
-    this.#words.textContent = wordsOf(factor);
+  #updateLabel(factor: number): void {
+    this.#valueLabel.textContent = formatFactor(factor);
     this.input.setAttribute("aria-valuetext", factor === 1 ? "normal" : `${factor} times as high`);
   }
 }
 
 export class Sliders {
   readonly element = html("div", { class: "dlm-sliders", role: "group", "aria-label": "From this moment on" });
-  readonly #sliders = new Map<Kind, Slider>();
+  readonly #sliders = new Map<ScaleKind, Slider>();
 
-  /** @param onScale missing where there is no kernel: then there are no sliders */
+  /** @param onScale undefined without a kernel, in which case no sliders are created */
   constructor(onScale: OnScale | undefined) {
     if (onScale) for (const kind of ["load", "latency"] as const) this.#sliders.set(kind, new Slider(kind, onScale));
     const sliders = [...this.#sliders.values()].map(({ element }) => element);
@@ -108,11 +108,11 @@ export class Sliders {
   }
 
   /** Scrolls so that the slider stays under the pointer when the change's result appears above the player. */
-  keep(kind: Kind, top: number): void {
+  keep(kind: ScaleKind, top: number): void {
     const { input } = this.#sliders.get(kind)!;
-    const moved = input.getBoundingClientRect().top - top;
-    // Further than that, the reader has scrolled away.
-    if (Math.abs(moved) < innerHeight / 2) scrollBy({ top: moved, behavior: "instant" });
+    const shift = input.getBoundingClientRect().top - top;
+    // A shift of half a window or more means that the reader has scrolled away, so do not scroll back.
+    if (Math.abs(shift) < innerHeight / 2) scrollBy({ top: shift, behavior: "instant" });
     if (document.activeElement === document.body) input.focus({ preventScroll: true });
   }
 }

@@ -1,4 +1,4 @@
-/** The author's figure in a player, which follows the step. */
+/** Shows the custom figure that a cell provides for each step of a run, in the player's side panel. */
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { html } from "../../../lib/draw/player/view/dom";
 import { surroundings } from "../surroundings";
@@ -8,7 +8,7 @@ export class StepFigure {
   readonly element = html("div", { class: "dlp-figure" });
   private shown: string | undefined;
 
-  /** @param unfolded the model with all its steps */
+  /** @param unfolded the run's model with no steps collapsed, since figures are indexed by step */
   show(unfolded: PlayerModel, event: number): void {
     const { figures } = unfolded;
     const svg = figures?.svgs?.[figures.ofStep[stepOf(unfolded, event)]!];

@@ -1,4 +1,4 @@
-/** A run as a still picture: it fits a narrow window whole, and becomes a player when its reader touches it. */
+/** Shows a run as a static space-time diagram, which shrinks to fit a narrow window and becomes a player on a click. */
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { ShadowContent, type Size } from "../output/shadow";
@@ -7,15 +7,15 @@ import { surroundings } from "../surroundings";
 import { PlayerOutput, Progress, type Changeable } from "./output";
 
 /** The smallest scale at which a picture's text is readable. */
-const shareLeast = 0.75;
+const minReadableScale = 0.75;
 
-/** Room for the times at the left edge, which keep their width. */
-const gutter = 24;
+/** The pixels reserved at the left edge for the time labels, which are not scaled. */
+const gutterWidth = 24;
 
 const style = `
   .halo text, svg > text[font-size="11"], svg > text[font-size="12"] { font-size: var(--drawing-letters, 11.5px); }
   :host([data-enlarged]) div > svg { max-width: 100%; }
-  .narrow { width: calc(100% - ${gutter}px); margin-left: ${gutter}px; overflow: visible; }
+  .narrow { width: calc(100% - ${gutterWidth}px); margin-left: ${gutterWidth}px; overflow: visible; }
   .narrow * { vector-effect: non-scaling-stroke; }
   .narrow :is(text, circle, rect[rx="2"], [stroke-linecap]), .narrow > g:not(.halo, [stroke-linejoin]) > path:not([stroke-dasharray]) {
     transform-box: fill-box; transform-origin: center; scale: var(--wider) 1;
@@ -26,45 +26,51 @@ const style = `
 `;
 
 /** Moves the lanes closer without scaling text and marks. Labels that do not fit are hidden. */
-function fit(picture: SVGSVGElement, room: number, { width, height }: Size): void {
-  const isNarrow = room > 0 && room < shareLeast * width;
+function fitToWidth(picture: SVGSVGElement, availableWidth: number, { width, height }: Size): void {
+  const isNarrow = availableWidth > 0 && availableWidth < minReadableScale * width;
   const labels = [...picture.querySelectorAll<SVGTextElement>(".halo text")];
   const names = [...picture.querySelectorAll<SVGTextElement>('text[font-size="14"]')];
   const notes = picture.querySelector('text[x="12"]');
-  const shown = isNarrow && notes ? Number(notes.getAttribute("y")) - 14 : height;
-  const wider = width / (room - gutter);
+  const visibleHeight = isNarrow && notes ? Number(notes.getAttribute("y")) - 14 : height;
+  const inverseScale = width / (availableWidth - gutterWidth);
   picture.classList.toggle("narrow", isNarrow);
-  picture.setAttribute("viewBox", `0 0 ${width} ${shown}`);
+  picture.setAttribute("viewBox", `0 0 ${width} ${visibleHeight}`);
   picture.setAttribute("preserveAspectRatio", isNarrow ? "none" : "xMidYMid");
-  picture.style.cssText = isNarrow ? `height:${shown}px;--wider:${wider}` : "";
+  picture.style.cssText = isNarrow ? `height:${visibleHeight}px;--wider:${inverseScale}` : "";
   for (const text of [...labels, ...names]) text.style.cssText = "";
   if (!isNarrow) return;
-  const gap = (room - 2 * gutter) / names.length;
+  const gap = (availableWidth - 2 * gutterWidth) / names.length;
   const widest = Math.max(...names.map((name) => name.getBoundingClientRect().width));
   for (const name of names) name.style.fontSize = `${Math.min(14, (14 * (gap - 2)) / widest)}px`;
   const frame = picture.getBoundingClientRect();
   const boxes = labels.map((label) => label.getBoundingClientRect());
-  const taken: DOMRect[] = [];
-  for (const [at, { x, y, width: size, right }] of boxes.entries()) {
-    const across = Math.max(frame.x + 18 - x, Math.min(0, frame.right - right));
+  const occupiedBoxes: DOMRect[] = [];
+  for (const [index, { x, y, width: labelWidth, right }] of boxes.entries()) {
+    const dx = Math.max(frame.x + 18 - x, Math.min(0, frame.right - right));
     const box = [0, -7, 7, -13, 13]
-      .map((down) => new DOMRect(x + across, y + down, size, 12))
-      .find((one) =>
-        taken.every((it) => it.y >= one.bottom || one.y >= it.bottom || it.x >= one.right || one.x >= it.right),
+      .map((dy) => new DOMRect(x + dx, y + dy, labelWidth, 12))
+      .find((candidate) =>
+        occupiedBoxes.every(
+          (other) =>
+            other.y >= candidate.bottom ||
+            candidate.y >= other.bottom ||
+            other.x >= candidate.right ||
+            candidate.x >= other.right,
+        ),
       );
-    if (box) taken.push(box);
-    labels[at]!.style.cssText = box ? `translate:${across * wider}px ${box.y - y}px` : "display:none";
+    if (box) occupiedBoxes.push(box);
+    labels[index]!.style.cssText = box ? `translate:${dx * inverseScale}px ${box.y - y}px` : "display:none";
   }
 }
 
-function pictureOf(source: string): Node | null {
-  const whole = document.createElement("div");
-  whole.append(surroundings.safeSvg(source) ?? "");
-  const picture = whole.querySelector("svg");
+function createPicture(source: string): Node | null {
+  const container = document.createElement("div");
+  container.append(surroundings.safeSvg(source) ?? "");
+  const picture = container.querySelector("svg");
   if (picture === null) return null;
   // Parse the size from the source, since the prerenderer's DOM does not provide it.
   const [, width = 0, height = 0] = /viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(source)?.map(Number) ?? [];
-  whole.setAttribute("style", `min-height:calc(var(--drawing-keeps-height, 0) * ${height}px)`);
+  container.setAttribute("style", `min-height:calc(var(--drawing-keeps-height, 0) * ${height}px)`);
   const [notes, sheet] = [document.createElement("p"), document.createElement("style")];
   notes.className = "notes";
   const lines = [...picture.querySelectorAll('text[x="12"]')].map(({ textContent }) => textContent);
@@ -74,33 +80,34 @@ function pictureOf(source: string): Node | null {
     .join("")
     .trim();
   sheet.textContent = style;
-  whole.append(notes, sheet);
-  let room = 0;
+  container.append(notes, sheet);
+  let availableWidth = 0;
   new ResizeObserver(() => {
-    if (room === whole.clientWidth) return;
-    room = whole.clientWidth;
-    requestAnimationFrame(() => fit(picture, room, { width, height }));
-  }).observe(whole);
-  return whole;
+    if (availableWidth === container.clientWidth) return;
+    availableWidth = container.clientWidth;
+    requestAnimationFrame(() => fitToWidth(picture, availableWidth, { width, height }));
+  }).observe(container);
+  return container;
 }
 
 interface Properties {
   readonly source: string;
   readonly label: string;
   readonly size: Size | null;
-  /** The run behind the picture. Undefined without a kernel. */
+  /** The kernel's run that the picture shows. Undefined without a kernel. */
   readonly run: Changeable | undefined;
 }
 
 export function StillRun({ source, label, size, run }: Properties): JSX.Element {
   const model = run?.whatIf.woken.value?.model ?? null;
-  const drawn = useRef(run?.player);
+  const previousRunName = useRef(run?.player);
   useLayoutEffect(() => {
-    // The cell shows another run now.
-    if (run && drawn.current !== run.player && run.whatIf.woken.peek() !== null) void run.whatIf.wake(run.player);
-    drawn.current = run?.player;
+    // If the cell has produced another run while the player is open, load that run into the player.
+    if (run && previousRunName.current !== run.player && run.whatIf.woken.peek() !== null)
+      void run.whatIf.wake(run.player);
+    previousRunName.current = run?.player;
   }, [run?.player]);
-  const picture = <ShadowContent content={source} make={pictureOf} label={label} size={size} />;
+  const picture = <ShadowContent content={source} make={createPicture} label={label} size={size} />;
   if (run === undefined) return <div class="still-run">{picture}</div>;
   const { player, whatIf } = run;
   if (model !== null) {
@@ -112,22 +119,27 @@ export function StillRun({ source, label, size, run }: Properties): JSX.Element 
       </MadeAtOnce.Provider>
     );
   }
-  const touch = (event: MouseEvent): void => {
-    const drawing = event.composedPath().find((part) => part instanceof SVGSVGElement);
+  const handleClick = (event: MouseEvent): void => {
+    const drawing = event.composedPath().find((target) => target instanceof SVGSVGElement);
     if (drawing === undefined || whatIf.isBusy) return;
     const { left, top, width, height } = drawing.getBoundingClientRect();
-    const own = drawing.viewBox.baseVal;
-    const [x, y] = [((event.clientX - left) / width) * own.width, ((event.clientY - top) / height) * own.height];
+    const viewBox = drawing.viewBox.baseVal;
+    const [x, y] = [
+      ((event.clientX - left) / width) * viewBox.width,
+      ((event.clientY - top) / height) * viewBox.height,
+    ];
     // In a narrow picture, labels are wider than in the layout, so a click on one uses the label's own position.
-    const hit = event.composedPath().find((part) => part instanceof SVGTextElement && part.closest(".halo") !== null);
+    const clickedLabel = event
+      .composedPath()
+      .find((target) => target instanceof SVGTextElement && target.closest(".halo") !== null);
     const point =
-      hit instanceof SVGTextElement
-        ? { x: Number(hit.getAttribute("x")) + 8, y: Number(hit.getAttribute("y")) - 4 }
+      clickedLabel instanceof SVGTextElement
+        ? { x: Number(clickedLabel.getAttribute("x")) + 8, y: Number(clickedLabel.getAttribute("y")) - 4 }
         : { x, y };
     void whatIf.wake(player, { kind: "touch", ...point, byFinger: (event as PointerEvent).pointerType === "touch" });
   };
   return (
-    <div class="still-run can-wake" onClick={touch}>
+    <div class="still-run can-wake" onClick={handleClick}>
       <Progress whatIf={whatIf} />
       {picture}
       <button type="button" class="small" onClick={() => void whatIf.wake(player, { kind: "answer" })}>

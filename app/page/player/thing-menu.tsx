@@ -1,4 +1,7 @@
-/** The context menu for a clicked node, message or link: what-if choices, or the next moves. */
+/**
+ * The player's context menu for a clicked node, message or link. It offers faults to inject or, in a run that is played
+ * step by step, the next moves.
+ */
 import type { JSX } from "preact";
 import { useLayoutEffect, useId, useRef, useState } from "preact/hooks";
 import type { PlayerModel } from "../../../lib/draw/player/model";
@@ -9,14 +12,14 @@ import { MenuList, moveWithin, useOpenList, type MenuItem } from "../views/menu"
 import { changeFor, linkOf, movesOf, nameOf, verbsOf } from "./choices";
 import type { ThingAt } from "./things";
 
-/** More would not fit beside the click; "What next …" has them all. */
-const movesMost = 8;
+/** The number of moves that fit in the menu. The "What next …" panel lists all of them. */
+const maxMoves = 8;
 
 /** A click on a node, message or link. */
 export interface Clicked {
   readonly at: ThingAt;
   readonly model: PlayerModel;
-  /** In pixels from the player's corner. */
+  /** The click's position, in pixels from the player's top left corner. */
   readonly x: number;
   readonly y: number;
 }
@@ -25,92 +28,95 @@ interface Properties {
   readonly clicked: Clicked;
   readonly whatIf: WhatIf;
   readonly onClose: () => void;
-  /** Forwards the player's shortcuts to it. */
+  /** Forwards a key press to the player. */
   readonly onKey: (event: KeyboardEvent) => void;
 }
 
-type Possible = Possibilities | NextStep | null;
+type AvailableChoices = Possibilities | NextStep | null;
 
 /** The choices at the clicked time; null until the kernel replies. */
-function usePossible({ clicked: { at, model }, whatIf }: Properties): Possible {
-  const [possible, setPossible] = useState<Possible>(null);
+function useAvailableChoices({ clicked: { at: hit, model }, whatIf }: Properties): AvailableChoices {
+  const [choices, setChoices] = useState<AvailableChoices>(null);
   useLayoutEffect(() => {
-    // A click alone does not run the cell.
-    void whatIf.possible(whatIf.momentAt(model.steps[at.index]!.event), true).then(setPossible);
+    // Pass `true`, so that merely opening the menu does not run the cell if the kernel lacks the run.
+    void whatIf.possible(whatIf.momentAt(model.steps[hit.index]!.event), true).then(setChoices);
   }, []);
-  return possible;
+  return choices;
 }
 
-function itemsFor({ clicked: { at, model }, whatIf }: Properties, known: Possible): readonly MenuItem[] {
-  const moment = whatIf.momentAt(model.steps[at.index]!.event);
-  const change = async (verb: string): Promise<void> => {
-    const possible = known ?? (await whatIf.possible(moment, false));
-    if (possible?.kind !== "possible") return possible ? whatIf.offerNow() : undefined;
-    const chosen = changeFor(model, at, verb, possible);
-    if (chosen === undefined) whatIf.refuse("At this moment, that is not possible.");
-    else await whatIf.change(chosen, moment);
+function menuItemsFor(
+  { clicked: { at: hit, model }, whatIf }: Properties,
+  loadedChoices: AvailableChoices,
+): readonly MenuItem[] {
+  const moment = whatIf.momentAt(model.steps[hit.index]!.event);
+  const applyChoice = async (verb: string): Promise<void> => {
+    const choices = loadedChoices ?? (await whatIf.possible(moment, false));
+    if (choices?.kind !== "possible") return choices ? whatIf.offerNow() : undefined;
+    const intervention = changeFor(model, hit, verb, choices);
+    if (intervention === undefined) whatIf.refuse("At this moment, that is not possible.");
+    else await whatIf.change(intervention, moment);
   };
-  const open = (): void => void whatIf.offerNow();
-  if (model.time === "ms" && known?.kind !== "next") {
+  const openPanel = (): void => void whatIf.offerNow();
+  if (model.time === "ms" && loadedChoices?.kind !== "next") {
     const prepare = (verb: string): void => {
-      const chosen = known ? changeFor(model, at, verb, known) : undefined;
-      if (chosen) whatIf.prepare(chosen, moment);
+      const intervention = loadedChoices ? changeFor(model, hit, verb, loadedChoices) : undefined;
+      if (intervention) whatIf.prepare(intervention, moment);
     };
-    const items = verbsOf(model, at).map((verb) => ({
+    const items = verbsOf(model, hit).map((verb) => ({
       label: verb,
-      act: () => void change(verb),
+      act: () => void applyChoice(verb),
       prepare: () => prepare(verb),
     }));
-    const cut = { label: "Cut one link …", act: () => void whatIf.offerNow(linkOf(model, at.thing)) };
-    return [...items, ...(at.thing.kind === "node" ? [] : [cut]), { label: "More …", act: open }];
+    const cut = { label: "Cut one link …", act: () => void whatIf.offerNow(linkOf(model, hit.thing)) };
+    return [...items, ...(hit.thing.kind === "node" ? [] : [cut]), { label: "More …", act: openPanel }];
   }
-  const moves = movesOf(model, at, known?.kind === "next" ? known.moves : [])
-    .toSorted((one, other) => Number(one.impossible !== undefined) - Number(other.impossible !== undefined))
-    .slice(0, movesMost)
+  const moves = movesOf(model, hit, loadedChoices?.kind === "next" ? loadedChoices.moves : [])
+    .toSorted((left, right) => Number(left.impossible !== undefined) - Number(right.impossible !== undefined))
+    .slice(0, maxMoves)
     .map(({ move, label, impossible }) => ({
       label,
       disabled: impossible !== undefined,
       act: () => void whatIf.change({ kind: "play", move }, moment),
     }));
-  return [...moves, { label: "What next …", act: open }];
+  return [...moves, { label: "What next …", act: openPanel }];
 }
 
 /** Positions the menu below the click, or above it if it would overflow the player or the window. */
-function place(menu: HTMLElement, y: number): void {
+function positionMenu(menu: HTMLElement, y: number): void {
   const { top, bottom } = menu.parentElement!.getBoundingClientRect();
-  const floor = Math.min(bottom, document.querySelector(".presenter")?.getBoundingClientRect().top ?? innerHeight);
+  const maxBottom = Math.min(bottom, document.querySelector(".presenter")?.getBoundingClientRect().top ?? innerHeight);
   const { height } = menu.getBoundingClientRect();
-  const fits = top + y + 8 + height <= floor;
+  const fits = top + y + 8 + height <= maxBottom;
   menu.style.setProperty("--y", `${fits ? y + 8 : Math.max(0, 56 - top, y - 8 - height)}px`);
 }
 
 export function ThingMenu(properties: Properties): JSX.Element {
-  const { clicked, onClose, onKey } = properties;
-  const { at, model, x, y } = clicked;
+  const { clicked: click, onClose, onKey } = properties;
+  const { at: hit, model, x, y } = click;
   const root = useRef<HTMLDivElement>(null);
   const id = useId();
-  const items = itemsFor(properties, usePossible(properties));
+  const items = menuItemsFor(properties, useAvailableChoices(properties));
   useLayoutEffect(() => {
-    place(root.current!, y);
+    positionMenu(root.current!, y);
     root.current!.querySelector<HTMLElement>("button:enabled")?.focus({ preventScroll: true });
   }, [items.length]);
   useOpenList(true, root, onClose);
-  const name = nameOf(model, at.thing);
+  const name = nameOf(model, hit.thing);
   return (
     <div
       class="thing-menu"
       ref={root}
       style={{ "--x": `${x}px` }}
-      onKeyDown={(pressed) => {
-        pressed.stopPropagation();
-        const isStep = pressed.key === "ArrowLeft" || pressed.key === "ArrowRight";
-        if (isStep || pressed.key === "Escape" || pressed.key === "Tab") onClose();
-        else if (root.current !== null && moveWithin(root.current, pressed.key)) pressed.preventDefault();
-        if (isStep) onKey(pressed);
+      onKeyDown={(event) => {
+        event.stopPropagation();
+        const isStepKey = event.key === "ArrowLeft" || event.key === "ArrowRight";
+        if (isStepKey || event.key === "Escape" || event.key === "Tab") onClose();
+        else if (root.current !== null && moveWithin(root.current, event.key)) event.preventDefault();
+        if (isStepKey) onKey(event);
       }}
     >
       <strong>
-        {name} <span class="soft">{timeOf(model, at.index)}</span>
+        {name} <span class="soft">{timeOf(model, hit.index)}</span>
       </strong>
       <MenuList
         id={id}

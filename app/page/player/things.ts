@@ -5,12 +5,12 @@ import { textWidth } from "../../../lib/draw/measure";
 import type { Arrow, Label, Layout } from "../../../lib/draw/space/layout";
 
 export type Thing =
-  /** `lane` is an index of the layout's lanes. */
+  /** `lane` is the index of the node's vertical line in the layout. */
   | { readonly kind: "node"; readonly lane: number }
   | { readonly kind: "message"; readonly arrow: Arrow }
   /** The links between the nodes up to this lane and those after it. */
   | { readonly kind: "links"; readonly lane: number }
-  /** The link between two lanes, with the id of a cut that lies across it. */
+  /** The link between two lanes. `cut` is the id of a network partition that blocks it, if any. */
   | { readonly kind: "link"; readonly ends: readonly [number, number]; readonly cut: number | undefined };
 
 /** A clicked item, and the index of the step at which it was clicked. */
@@ -20,13 +20,13 @@ export interface ThingAt {
 }
 
 /** The hit tolerance, in diagram pixels. */
-const near = { mouse: { line: 9, arrow: 9 }, finger: { line: 12, arrow: 18 } } as const;
+const hitTolerances = { mouse: { line: 9, arrow: 9 }, finger: { line: 12, arrow: 18 } } as const;
 
 /** How far a point is from an arrow's line. */
-function distance({ x1, y1, x2, y2 }: Arrow, x: number, y: number): number {
+function distanceToArrow({ x1, y1, x2, y2 }: Arrow, x: number, y: number): number {
   const [dx, dy] = [x2 - x1, y2 - y1];
-  const share = Math.min(1, Math.max(0, ((x - x1) * dx + (y - y1) * dy) / Math.max(dx * dx + dy * dy, 1e-9)));
-  return Math.hypot(x - x1 - share * dx, y - y1 - share * dy);
+  const fraction = Math.min(1, Math.max(0, ((x - x1) * dx + (y - y1) * dy) / Math.max(dx * dx + dy * dy, 1e-9)));
+  return Math.hypot(x - x1 - fraction * dx, y - y1 - fraction * dy);
 }
 
 /** A label's bounding box, in the page's font. */
@@ -43,58 +43,61 @@ export function kindOfArrow({ title }: Arrow): string {
 export function arrowOfLabel({ arrows, bars }: Layout, label: Label): Arrow | undefined {
   const { event, lane, text, tone, bold } = label;
   if (tone !== "lane" || bold === true) return undefined;
-  const sent = arrows.filter((arrow) => arrow.sent === event && arrow.from === lane);
-  const named = sent.filter((arrow) => text.startsWith(kindOfArrow(arrow)));
-  // A client's operation is written beside its bar, in the same colour.
-  if (named.length === 0 && bars.some((bar) => bar.event === event && bar.lane === lane)) return undefined;
+  const sentArrows = arrows.filter((arrow) => arrow.sent === event && arrow.from === lane);
+  const matchingArrows = sentArrows.filter((arrow) => text.startsWith(kindOfArrow(arrow)));
+  // The label may be that of a client's operation, which has the same colour as a message's label.
+  if (matchingArrows.length === 0 && bars.some((bar) => bar.event === event && bar.lane === lane)) return undefined;
   const { x, y, width } = boxOf(label);
-  return nearestOf(named.length > 0 ? named : sent, x + width / 2, y + 6);
+  return nearestArrow(matchingArrows.length > 0 ? matchingArrows : sentArrows, x + width / 2, y + 6);
 }
 
-function nearestOf(arrows: readonly Arrow[], x: number, y: number): Arrow | undefined {
-  return arrows.toSorted((one, other) => distance(one, x, y) - distance(other, x, y))[0];
+function nearestArrow(arrows: readonly Arrow[], x: number, y: number): Arrow | undefined {
+  return arrows.toSorted((left, right) => distanceToArrow(left, x, y) - distanceToArrow(right, x, y))[0];
 }
 
 /** The last step of this lane's node at the time of step `index`, or else `index`. */
-function ownStep({ steps }: PlayerModel, index: number, lane: number): number {
+function lastStepOfNode({ steps }: PlayerModel, index: number, lane: number): number {
   const { at } = steps[index]!;
-  const own = steps.findLastIndex((step) => step.at === at && step.log.some((line) => line.lane === lane));
-  return own < 0 ? index : own;
+  const nodeStep = steps.findLastIndex((step) => step.at === at && step.log.some((line) => line.lane === lane));
+  return nodeStep < 0 ? index : nodeStep;
 }
 
-interface Click {
+interface HitTestOptions {
   readonly byFinger?: boolean;
-  /** The step that the player shows. */
+  /** The index of the player's current step. */
   readonly index?: number;
 }
 
 /** The item at a point of the diagram, if any. */
-export function thingAt(model: PlayerModel, x: number, y: number, click: Click = {}): ThingAt | undefined {
+export function thingAt(model: PlayerModel, x: number, y: number, options: HitTestOptions = {}): ThingAt | undefined {
   const { layout } = model;
   const { lanes, arrows, labels, left } = layout;
-  const reach = near[click.byFinger ? "finger" : "mouse"];
+  const tolerance = hitTolerances[options.byFinger ? "finger" : "mouse"];
   const index = Math.max(0, stepAtHeight(model, y + 4));
-  const message = (arrow: Arrow): ThingAt => {
+  const messageHit = (arrow: Arrow): ThingAt => {
     // Clamp to the steps in which the message is in flight, preferring the current step.
     const last = arrow.ended < 0 ? Infinity : arrow.ended - 1;
-    const stays = click.index !== undefined && arrow.sent <= click.index && click.index <= last;
+    const isInFlightNow = options.index !== undefined && arrow.sent <= options.index && options.index <= last;
     return {
       thing: { kind: "message", arrow },
-      index: stays ? click.index : Math.max(0, arrow.sent, Math.min(index, last)),
+      index: isInFlightNow ? options.index : Math.max(0, arrow.sent, Math.min(index, last)),
     };
   };
-  const label = labels.find((one) => {
-    const box = boxOf(one);
+  const label = labels.find((candidate) => {
+    const box = boxOf(candidate);
     return x >= box.x - 2 && x <= box.x + box.width + 2 && y >= box.y - 2 && y <= box.y + box.height + 2;
   });
-  const named = label && arrowOfLabel(layout, label);
-  const lane = lanes.findIndex((one) => Math.abs(one.x - x) <= (named ? 3 : reach.line));
-  if (lane >= 0) return { thing: { kind: "node", lane }, index: ownStep(model, index, lane) };
-  const isOnWall = layout.walls.some((wall) => Math.abs(wall.x - x) <= (named ? 3 : 6) && wall.y1 <= y && y <= wall.y2);
-  const nearest = nearestOf(arrows, x, y);
-  const hit = named ?? (nearest && distance(nearest, x, y) <= reach.arrow ? nearest : undefined);
-  if (hit && !isOnWall) return message(hit);
-  const before = lanes.findLastIndex((one) => one.x < x);
-  if (x < left || before < 0 || before === lanes.length - 1) return undefined;
-  return { thing: { kind: "links", lane: before }, index };
+  const labelledArrow = label && arrowOfLabel(layout, label);
+  const lane = lanes.findIndex((candidate) => Math.abs(candidate.x - x) <= (labelledArrow ? 3 : tolerance.line));
+  if (lane >= 0) return { thing: { kind: "node", lane }, index: lastStepOfNode(model, index, lane) };
+  const isOnPartition = layout.walls.some(
+    (wall) => Math.abs(wall.x - x) <= (labelledArrow ? 3 : 6) && wall.y1 <= y && y <= wall.y2,
+  );
+  const nearest = nearestArrow(arrows, x, y);
+  const hitArrow =
+    labelledArrow ?? (nearest && distanceToArrow(nearest, x, y) <= tolerance.arrow ? nearest : undefined);
+  if (hitArrow && !isOnPartition) return messageHit(hitArrow);
+  const laneToLeft = lanes.findLastIndex((candidate) => candidate.x < x);
+  if (x < left || laneToLeft < 0 || laneToLeft === lanes.length - 1) return undefined;
+  return { thing: { kind: "links", lane: laneToLeft }, index };
 }

@@ -1,63 +1,65 @@
-/** A table of verdicts. A click on one plays its run below the table. */
+/** A cell's table of verdicts (✓ or ✗: whether a property held). Clicking a verdict plays its run below the table. */
 import type { JSX } from "preact";
 import { isObject, type Json } from "../../notebook/json";
 import { MadeAtOnce } from "../output/use-near";
 import type { WhatIf } from "../state/what-if";
 import { PlayerOutput, Progress } from "./output";
 
-interface Played {
+/** The table cell of a verdict that can be played, and the name of its run in the kernel. */
+interface PlayableRun {
   readonly row: number;
   readonly column: number;
   readonly name: string;
 }
 
-interface Verdicts {
+interface VerdictTableData {
   readonly heads: readonly string[];
   readonly numeric: readonly boolean[];
   readonly cells: readonly (readonly string[])[];
   readonly caption: string;
-  readonly runs: readonly Played[];
+  readonly runs: readonly PlayableRun[];
 }
 
-const isListOf = (list: unknown, isOne: (one: unknown) => boolean): boolean => Array.isArray(list) && list.every(isOne);
-const isText = (value: unknown): boolean => typeof value === "string";
+const isListOf = (list: unknown, isItem: (item: unknown) => boolean): boolean =>
+  Array.isArray(list) && list.every(isItem);
+const isString = (value: unknown): boolean => typeof value === "string";
 
 /** Validates the table's data, since notebooks are untrusted. */
-function isVerdicts(value: unknown): value is Verdicts {
-  const { heads, numeric, cells, caption, runs } = isObject(value) ? value : {};
+function isVerdictTableData(value: unknown): value is VerdictTableData {
+  const { heads: headers, numeric, cells, caption, runs } = isObject(value) ? value : {};
   return (
-    isListOf(heads, isText) &&
+    isListOf(headers, isString) &&
     Array.isArray(numeric) &&
-    isListOf(cells, (row) => isListOf(row, isText)) &&
-    isText(caption) &&
-    isListOf(runs, (run) => isObject(run) && isText(run["name"]))
+    isListOf(cells, (row) => isListOf(row, isString)) &&
+    isString(caption) &&
+    isListOf(runs, (run) => isObject(run) && isString(run["name"]))
   );
 }
 
-const tones: { readonly [sign: string]: string } = { "✓": "holds", "✗": "fails" };
+const classBySymbol: { readonly [sign: string]: string } = { "✓": "holds", "✗": "fails" };
 
 interface Properties {
   readonly value: Json;
-  /** The what-if state. Undefined without a kernel. */
+  /** The state through which runs are loaded from the kernel and changed. Undefined without a kernel. */
   readonly whatIf: WhatIf | undefined;
-  /** The same table without runs. */
+  /** The static table, shown without a kernel or if the data is invalid. */
   readonly still: JSX.Element;
 }
 
-export function VerdictTable({ value, whatIf, still }: Properties): JSX.Element {
-  if (whatIf === undefined || !isVerdicts(value)) return still;
-  const { heads, numeric, cells, caption, runs } = value;
+export function VerdictTable({ value, whatIf, still: fallback }: Properties): JSX.Element {
+  if (whatIf === undefined || !isVerdictTableData(value)) return fallback;
+  const { heads: headers, numeric, cells, caption, runs } = value;
   // The player closes if its run is no longer in the table.
   const { player, model } = whatIf.woken.value ?? {};
-  const played = runs.find(({ name }) => name === player);
-  const play = ({ name }: Played): Promise<void> => whatIf.wake(name, { kind: "answer" });
-  const cell = (text: string, row: number, column: number): JSX.Element => {
-    const run = runs.find((one) => one.row === row && one.column === column);
-    const label = `${cells[row]![0]}, ${heads[column]}: ${text}. Play this run`;
+  const activeRun = runs.find(({ name }) => name === player);
+  const play = ({ name }: PlayableRun): Promise<void> => whatIf.wake(name, { kind: "answer" });
+  const renderCell = (text: string, row: number, column: number): JSX.Element => {
+    const run = runs.find((item) => item.row === row && item.column === column);
+    const label = `${cells[row]![0]}, ${headers[column]}: ${text}. Play this run`;
     return (
-      <td key={column} class={numeric[column] ? "number" : tones[text.charAt(0)]}>
+      <td key={column} class={numeric[column] ? "number" : classBySymbol[text.charAt(0)]}>
         {run ? (
-          <button type="button" aria-label={label} aria-pressed={run === played} onClick={() => void play(run)}>
+          <button type="button" aria-label={label} aria-pressed={run === activeRun} onClick={() => void play(run)}>
             {text}
           </button>
         ) : (
@@ -68,29 +70,29 @@ export function VerdictTable({ value, whatIf, still }: Properties): JSX.Element 
   };
   return (
     <div class="verdicts">
-      {played ? null : <Progress whatIf={whatIf} />}
+      {activeRun ? null : <Progress whatIf={whatIf} />}
       <div class="verdicts-frame">
         <table>
           {caption === "" ? null : <caption>{caption}</caption>}
           <thead>
             <tr>
-              {heads.map((head, column) => (
+              {headers.map((header, column) => (
                 <th key={column} scope="col" class={numeric[column] ? "number" : undefined}>
-                  {head}
+                  {header}
                 </th>
               ))}
             </tr>
           </thead>
           <tbody>
             {cells.map((texts, row) => (
-              <tr key={row}>{texts.map((text, column) => cell(text, row, column))}</tr>
+              <tr key={row}>{texts.map((text, column) => renderCell(text, row, column))}</tr>
             ))}
           </tbody>
         </table>
       </div>
-      {played && model ? (
+      {activeRun && model ? (
         <MadeAtOnce.Provider value>
-          <PlayerOutput key={played.name} value={model} run={{ player: played.name, whatIf }} />
+          <PlayerOutput key={activeRun.name} value={model} run={{ player: activeRun.name, whatIf }} />
         </MadeAtOnce.Provider>
       ) : (
         <p class="verdicts-invitation">Click an underlined verdict to play its run.</p>

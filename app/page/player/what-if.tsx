@@ -1,4 +1,7 @@
-/** The panel beside a player's drawing that lists the what-if choices at the current time. */
+/**
+ * The "What if …" panel beside a player's drawing. It lists the changes that the reader can make at the current moment:
+ * faults of nodes, messages and links or, in a run that is played step by step, the next moves.
+ */
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { choicesOfMessage, choicesOfNode, cutOf, othersThan, type Choice } from "../../../lib/what-if/choices";
@@ -7,16 +10,17 @@ import type { Possibilities } from "../../../lib/what-if/messages";
 import type { Offer, WhatIf } from "../state/what-if";
 import { NextSteps } from "./next-steps";
 
-type Choose = (change: Intervention) => void;
+type InterventionHandler = (change: Intervention) => void;
 
 interface RowProperties {
   readonly name: string;
   readonly choices: readonly Choice[];
-  readonly choose: Choose;
-  readonly prepare: Choose;
+  readonly choose: InterventionHandler;
+  /** Called on hover or focus, so that the changed run can be computed before the click. */
+  readonly prepare: InterventionHandler;
 }
 
-function Row({ name, choices, choose, prepare }: RowProperties): JSX.Element {
+function ChoiceRow({ name, choices, choose, prepare }: RowProperties): JSX.Element {
   return (
     <li>
       <span class="what-if-name">{name}</span>
@@ -37,33 +41,40 @@ function Row({ name, choices, choose, prepare }: RowProperties): JSX.Element {
   );
 }
 
-interface Chosen {
+interface ChoicesProperties {
   readonly possible: Possibilities;
   readonly link: Offer["link"];
-  readonly choose: Choose;
+  readonly choose: InterventionHandler;
 }
 
 /** A form that cuts one link, or all links across the gap between two lanes, in one or both directions. */
-function CutLink({ possible, link, forMs, choose }: Chosen & { readonly forMs: number | undefined }): JSX.Element {
-  const names = possible.nodes.map(({ name }) => name);
-  const single = names.map((name) => [name]);
-  const ends = [
-    [...single, ...names.slice(2).map((_, at) => names.slice(0, at + 2))],
-    [...single, ...names.slice(2).map((_, at) => names.slice(at + 1))],
+function CutLinkForm({
+  possible: possibilities,
+  link,
+  forMs,
+  choose,
+}: ChoicesProperties & { readonly forMs: number | undefined }): JSX.Element {
+  const names = possibilities.nodes.map(({ name }) => name);
+  const singleNodes = names.map((name) => [name]);
+  const endOptions = [
+    [...singleNodes, ...names.slice(2).map((_, index) => names.slice(0, index + 2))],
+    [...singleNodes, ...names.slice(2).map((_, index) => names.slice(index + 1))],
   ] as const;
-  const [[one, other], setEnds] = useState(link ?? [0, 1]);
-  const [way, setWay] = useState("both");
-  const from = ends[0][one]!;
-  const to = ends[1][other]!.filter((name) => !from.includes(name));
-  const end = (side: 0 | 1): JSX.Element => (
+  const [[fromIndex, toIndex], setEnds] = useState(link ?? [0, 1]);
+  const [direction, setDirection] = useState("both");
+  const from = endOptions[0][fromIndex]!;
+  const to = endOptions[1][toIndex]!.filter((name) => !from.includes(name));
+  const renderEndSelect = (side: 0 | 1): JSX.Element => (
     <select
       aria-label={side === 0 ? "One end of the link" : "Other end of the link"}
-      value={side === 0 ? one : other}
+      value={side === 0 ? fromIndex : toIndex}
       data-first={link && side === 0 ? "" : undefined}
-      onChange={({ currentTarget: { value } }) => setEnds(side === 0 ? [Number(value), other] : [one, Number(value)])}
+      onChange={({ currentTarget: { value } }) =>
+        setEnds(side === 0 ? [Number(value), toIndex] : [fromIndex, Number(value)])
+      }
     >
-      {ends[side].map((group, at) => (
-        <option key={at} value={at}>
+      {endOptions[side].map((group, index) => (
+        <option key={index} value={index}>
           {group.join(" ")}
         </option>
       ))}
@@ -71,19 +82,21 @@ function CutLink({ possible, link, forMs, choose }: Chosen & { readonly forMs: n
   );
   return (
     <div class="what-if-line" role="group" aria-label="Cut a link">
-      {end(0)}
-      <select aria-label="Direction" value={way} onChange={({ currentTarget: { value } }) => setWay(value)}>
+      {renderEndSelect(0)}
+      <select aria-label="Direction" value={direction} onChange={({ currentTarget: { value } }) => setDirection(value)}>
         <option value="both">↔ both ways</option>
         <option value="there">→ one way</option>
         <option value="back">← one way back</option>
       </select>
-      {end(1)}
+      {renderEndSelect(1)}
       <button
         type="button"
         class="small"
         aria-label="The link is cut"
         disabled={to.length === 0}
-        onClick={() => choose(way === "back" ? cutOf(to, from, false, forMs) : cutOf(from, to, way === "both", forMs))}
+        onClick={() =>
+          choose(direction === "back" ? cutOf(to, from, false, forMs) : cutOf(from, to, direction === "both", forMs))
+        }
       >
         is cut
       </button>
@@ -92,18 +105,18 @@ function CutLink({ possible, link, forMs, choose }: Chosen & { readonly forMs: n
 }
 
 function Choices(
-  chosen: Chosen & { readonly refuse: (reason: string) => void; readonly prepare: Choose },
+  properties: ChoicesProperties & { readonly refuse: (reason: string) => void; readonly prepare: InterventionHandler },
 ): JSX.Element {
-  const { possible, link, prepare } = chosen;
-  const { nodes, messages, cuts } = possible;
+  const { possible: possibilities, link, prepare } = properties;
+  const { nodes, messages, cuts } = possibilities;
   const [duration, setDuration] = useState("");
   const forMs = duration.trim() === "" ? undefined : Number(duration);
-  const isWrong = forMs !== undefined && !(forMs > 0 && forMs < Infinity);
-  const choose: Choose = (change) =>
-    isWrong
-      ? chosen.refuse(`The duration is “${duration}”; it must be a number above 0, or empty.`)
-      : chosen.choose(change);
-  const lasts = isWrong ? undefined : forMs;
+  const isInvalid = forMs !== undefined && !(forMs > 0 && forMs < Infinity);
+  const choose: InterventionHandler = (change) =>
+    isInvalid
+      ? properties.refuse(`The duration is “${duration}”; it must be a number above 0, or empty.`)
+      : properties.choose(change);
+  const durationMs = isInvalid ? undefined : forMs;
   return (
     <>
       <label class="what-if-line">
@@ -113,15 +126,15 @@ function Choices(
           inputMode="decimal"
           placeholder="to the end"
           value={duration}
-          aria-invalid={isWrong}
+          aria-invalid={isInvalid}
           onInput={({ currentTarget: { value } }) => setDuration(value)}
         />
         ms
       </label>
-      {nodes.length > 1 ? <CutLink key={link?.join()} {...chosen} forMs={lasts} choose={choose} /> : null}
+      {nodes.length > 1 ? <CutLinkForm key={link?.join()} {...properties} forMs={durationMs} choose={choose} /> : null}
       <ul class="what-if-choices">
         {cuts.map(({ id, text }) => (
-          <Row
+          <ChoiceRow
             key={`cut ${id}`}
             name={text}
             choices={[{ verb: "is repaired", change: { kind: "heal", cut: id } }]}
@@ -130,16 +143,22 @@ function Choices(
           />
         ))}
         {nodes.map(({ name, condition }) => (
-          <Row
+          <ChoiceRow
             key={name}
             name={name}
-            choices={choicesOfNode(name, condition, othersThan(name, possible), lasts)}
+            choices={choicesOfNode(name, condition, othersThan(name, possibilities), durationMs)}
             prepare={prepare}
             choose={choose}
           />
         ))}
         {messages.map(({ id, text }) => (
-          <Row key={id} name={text} choices={choicesOfMessage(id, lasts)} prepare={prepare} choose={choose} />
+          <ChoiceRow
+            key={id}
+            name={text}
+            choices={choicesOfMessage(id, durationMs)}
+            prepare={prepare}
+            choose={choose}
+          />
         ))}
       </ul>
     </>
@@ -152,18 +171,22 @@ interface Properties {
   readonly onClose: () => void;
 }
 
-export function WhatIfOffer({ offer: { possible, link, outlook }, whatIf, onClose }: Properties): JSX.Element {
+export function WhatIfOffer({
+  offer: { possible: possibilities, link, outlook },
+  whatIf,
+  onClose,
+}: Properties): JSX.Element {
   const close = (): void => {
     onClose();
     whatIf.close();
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const section = event.currentTarget as HTMLElement;
-    const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    const offset = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (event.key === "Escape") close();
-    else if (by !== undefined && event.target instanceof HTMLButtonElement) {
+    else if (offset !== undefined && event.target instanceof HTMLButtonElement) {
       const rows = [...section.querySelectorAll("li:has(button:enabled)")];
-      rows[rows.indexOf(event.target.closest("li")!) + by]?.querySelector("button")?.focus();
+      rows[rows.indexOf(event.target.closest("li")!) + offset]?.querySelector("button")?.focus();
     } else return;
     event.preventDefault();
     event.stopPropagation();
@@ -172,24 +195,24 @@ export function WhatIfOffer({ offer: { possible, link, outlook }, whatIf, onClos
     <section class="what-if" aria-label="What if" tabIndex={-1} onKeyDown={onKeyDown}>
       <div class="what-if-head">
         <strong>
-          {possible.kind === "possible"
-            ? `What if, at ${possible.atMs} ms …`
-            : `What happens after step ${possible.step}?`}
+          {possibilities.kind === "possible"
+            ? `What if, at ${possibilities.atMs} ms …`
+            : `What happens after step ${possibilities.step}?`}
         </strong>
         <button type="button" class="small" onClick={close}>
           Close
         </button>
       </div>
-      {possible.kind === "possible" ? (
+      {possibilities.kind === "possible" ? (
         <Choices
-          possible={possible}
+          possible={possibilities}
           link={link}
           choose={(change) => void whatIf.change(change)}
           prepare={(change) => whatIf.prepare(change)}
           refuse={(reason) => whatIf.refuse(reason)}
         />
       ) : (
-        <NextSteps next={possible} outlook={outlook} whatIf={whatIf} />
+        <NextSteps next={possibilities} outlook={outlook} whatIf={whatIf} />
       )}
     </section>
   );

@@ -1,5 +1,6 @@
-// The learner's answers, `exercises/NN-slug/name.ts` in the learner's folder. In a checkout, git provides and updates
-// the stubs. Elsewhere they are copied from the course, and unedited ones are updated when the course's change.
+// Locates and creates the learner's answer files, `exercises/NN-slug/name.ts`. Each starts as a copy of the exercise's
+// stub. In a git checkout, git provides and updates these files. Elsewhere they are copied from the course, and
+// unedited ones are updated when their stubs change.
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { digest, errorCode, exclusively, makeFolder, readIfPresent, writeAtomically } from "./files";
@@ -14,61 +15,64 @@ import { WorkRecord, type Unsaved } from "../record";
 export const answerPath = ({ learner }: Places, id: string): string => join(learner, "exercises", `${id}.ts`);
 
 /** The path of an answer's initial text: the file in the course's exercises/ if there is one, or else the stub. */
-function beginning({ course }: Places, id: string): string {
+function initialTextPath({ course }: Places, id: string): string {
   const path = join(course, "exercises", `${id}.ts`);
   return existsSync(path) ? path : join(course, "test", "exercises", `${id}.ts`);
 }
 
 /** The file to grade: the learner's answer if it exists, or else its initial text. */
-export function answerOrStub(places: Places, id: string): string {
-  const path = answerPath(places, id);
-  return existsSync(path) ? path : beginning(places, id);
+export function answerOrStub(folders: Places, id: string): string {
+  const path = answerPath(folders, id);
+  return existsSync(path) ? path : initialTextPath(folders, id);
 }
 
-/** Reads an exercise's stub; null if the course has no such exercise. */
+/** Returns a function that reads an exercise's stub, or gives null if the course has no such exercise. */
 export const stubOf =
   ({ course }: Pick<Places, "course">) =>
   async (id: string): Promise<string | null> =>
     (await readIfPresent(join(course, "test", "exercises", `${id}.ts`)))?.toString("utf8") ?? null;
 
 /**
- * Makes the files that are missing and renews stubs that were never edited.
- * @returns a remark for each edited answer whose stub is a newer one
+ * Creates missing answer files, and updates unedited ones to the current stub.
+ * @returns a notice for each edited answer whose stub has changed
  */
 export async function prepareAnswers(
-  places: Places,
+  folders: Places,
   ids: readonly string[],
-  unsaved: Unsaved = () => {},
+  onSaveError: Unsaved = () => {},
 ): Promise<readonly string[]> {
-  if (places.learner === places.course) return [];
-  const record = new WorkRecord(new DiskStore(places), ".distlab/stubs.json", unsaved);
-  const known = await record.read();
-  const seen: Record<string, string> = {};
-  const remarks: string[] = [];
+  if (folders.learner === folders.course) return [];
+  const record = new WorkRecord(new DiskStore(folders), ".distlab/stubs.json", onSaveError);
+  const storedDigests = await record.read();
+  const currentDigests: Record<string, string> = {};
+  const notices: string[] = [];
   for (const id of ids) {
-    const stub = await readIfPresent(beginning(places, id));
+    const stub = await readIfPresent(initialTextPath(folders, id));
     if (stub === null) continue;
-    seen[id] = digest(stub);
-    if (known[id] === seen[id] && existsSync(answerPath(places, id))) continue;
-    if (!(await renewed(answerPath(places, id), stub, known[id])) && known[id] !== undefined) {
-      remarks.push(`exercises/${id}.ts: your answer stays; the course's new stub is ${beginning(places, id)}`);
+    currentDigests[id] = digest(stub);
+    if (storedDigests[id] === currentDigests[id] && existsSync(answerPath(folders, id))) continue;
+    if (
+      !(await writeStubUnlessEdited(answerPath(folders, id), stub, storedDigests[id])) &&
+      storedDigests[id] !== undefined
+    ) {
+      notices.push(`exercises/${id}.ts: your answer stays; the course's new stub is ${initialTextPath(folders, id)}`);
     }
   }
-  const news = Object.entries(seen).some(([id, stub]) => known[id] !== stub);
-  if (news) await record.change((old) => ({ next: { ...old, ...seen }, result: null }));
-  return remarks;
+  const hasChanges = Object.entries(currentDigests).some(([id, stub]) => storedDigests[id] !== stub);
+  if (hasChanges) await record.change((old) => ({ next: { ...old, ...currentDigests }, result: null }));
+  return notices;
 }
 
-/** @returns false when the file was edited and therefore stays */
-async function renewed(path: string, stub: Buffer, before: unknown): Promise<boolean> {
+/** Writes the stub to an answer file. Returns false, without writing, if the learner has edited the file. */
+async function writeStubUnlessEdited(path: string, stub: Buffer, previousStubDigest: unknown): Promise<boolean> {
   return exclusively(path, async () => {
     const answer = await readIfPresent(path);
-    if (answer !== null && digest(answer) !== before) return answer.equals(stub);
+    if (answer !== null && digest(answer) !== previousStubDigest) return answer.equals(stub);
     try {
       await makeFolder(dirname(path));
       await writeAtomically(path, stub);
     } catch (error) {
-      // Where nothing can be written, the stub itself is judged.
+      // Ignore a full or read-only disk: without an answer file, the grader reads the course's stub.
       if (errorCode(error) === null) throw error;
     }
     return true;

@@ -1,4 +1,4 @@
-// Parses, recognizes and hashes chapter files.
+// Parses, recognises and hashes chapter files on disk, for merging a learner's copy with the course's version.
 import { createHash } from "node:crypto";
 import { readNotebook } from "../../notebook/notebook";
 import type { Notebook } from "../../notebook/notebook";
@@ -13,24 +13,28 @@ export const markOf = (text: string): string => createHash("sha256").update(text
 
 /**
  * Parses a notebook file into the page's model.
- * @throws Error that says what is wrong with it
+ * @throws Error that says what is wrong with the file
  */
 export const parseChapter = (file: Uint8Array): Notebook => readNotebook(parseNotebook(Buffer.from(file).toString()));
 
 /**
- * Whether a notebook is a chapter of the course, and not one of the learner's own: its metadata names the chapter, as
- * its file does. @param name "05-two-generals.ipynb"
+ * Whether a notebook is a chapter of the course, and not one of the learner's own. A chapter's metadata has an id that
+ * matches its file name.
+ * @param name the file name, such as "05-two-generals.ipynb"
  */
 export function isChapter(name: string, file: Uint8Array): boolean {
   try {
-    const about = parseChapter(file).metadata["distlab"];
-    return isObject(about) && `${String(about["id"])}.ipynb` === name;
+    const metadata = parseChapter(file).metadata["distlab"];
+    return isObject(metadata) && `${String(metadata["id"])}.ipynb` === name;
   } catch {
     return false;
   }
 }
 
-/** @throws Error when the file is not a notebook */
+/**
+ * The digests of a chapter file and its cells, which serve as a merge base.
+ * @throws Error if the file is not a notebook
+ */
 export function baseOf(file: Uint8Array): ChapterBase {
   return { file: digest(file), cells: cellMarks(parseNotebook(Buffer.from(file).toString()), markOf) };
 }

@@ -25,7 +25,7 @@ export class ChapterCopies implements CopyPlace {
     return this.pathOf(`${name}.base.json`);
   }
 
-  /** The course's own file. */
+  /** The path of the chapter in the course's folder. */
   chapterPath(name: string): string {
     return join(this.places.course, "notebooks", name);
   }
@@ -69,13 +69,13 @@ export class ChapterCopies implements CopyPlace {
     await writeAtomically(this.basePath(name), `${JSON.stringify(base, null, 1)}\n`);
   }
 
-  /** The learner's copy, made if there is none; null where the course has no such chapter. */
+  /** Returns the path of the learner's copy, creating the copy if needed; null if the course has no such chapter. */
   async make(name: string): Promise<string | null> {
-    const known = await this.find(name);
-    if (known !== null) return known;
+    const existingPath = await this.find(name);
+    if (existingPath !== null) return existingPath;
     const chapter = await readIfPresent(this.chapterPath(name));
     if (chapter === null) return null;
-    // In a checkout, notebooks/ also holds the learner's own notebooks, which are saved in their place.
+    // In a checkout, notebooks/ also holds the learner's own notebooks, which are saved directly and need no copy.
     if (this.places.learner === this.places.course && !isChapter(name, chapter)) return null;
     await this.put(name, chapter, baseOf(chapter));
     return this.pathOf(name);

@@ -1,4 +1,6 @@
-/** A `Store` in a folder on disk. Symbolic links are followed, not replaced. */
+/**
+ * Stores the learner's files on disk, for the server and the command line. Symbolic links are followed, not replaced.
+ */
 import { existsSync } from "node:fs";
 import { realpath, stat, unlink, utimes } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -13,32 +15,36 @@ export class DiskStore implements Store {
   /** Resolves a file's real path. Reading a missing answer falls back to the course's exercises/. */
   protected async place(path: string, access: "read" | "write"): Promise<string> {
     const { course, learner } = this.places;
-    const [own, theirs] = [learner, course].map((folder) => join(folder, ...path.split("/"))) as [string, string];
-    const isTheirs = access === "read" && path.startsWith("exercises/") && !existsSync(own) && existsSync(theirs);
-    return realpath(isTheirs ? theirs : own).catch(() => own);
+    const [learnerPath, coursePath] = [learner, course].map((folder) => join(folder, ...path.split("/"))) as [
+      string,
+      string,
+    ];
+    const usesCourseFile =
+      access === "read" && path.startsWith("exercises/") && !existsSync(learnerPath) && existsSync(coursePath);
+    return realpath(usesCourseFile ? coursePath : learnerPath).catch(() => learnerPath);
   }
 
   async read(path: string): Promise<StoredFile | null> {
-    const place = await this.place(path, "read");
-    const bytes = await readIfPresent(place);
+    const realPath = await this.place(path, "read");
+    const bytes = await readIfPresent(realPath);
     if (bytes === null) return null;
-    return { text: bytes.toString("utf8"), at: (await stat(place)).mtime.toISOString(), version: digest(bytes) };
+    return { text: bytes.toString("utf8"), at: (await stat(realPath)).mtime.toISOString(), version: digest(bytes) };
   }
 
   /** Writes atomically, preserving a file's Windows line endings. */
   async write(path: string, text: string, at?: string, verify?: () => Promise<void>): Promise<void> {
-    const place = await this.place(path, "write");
-    await makeFolder(dirname(place));
-    await writeAtomically(place, withLineEndsOf(await readIfPresent(place), Buffer.from(text)), verify);
+    const realPath = await this.place(path, "write");
+    await makeFolder(dirname(realPath));
+    await writeAtomically(realPath, withLineEndsOf(await readIfPresent(realPath), Buffer.from(text)), verify);
     // Preserve the modification time, which later decides which of two versions is newer.
-    if (at !== undefined) await utimes(place, new Date(at), new Date(at));
+    if (at !== undefined) await utimes(realPath, new Date(at), new Date(at));
   }
 
   async copy(from: string, to: string): Promise<void> {
-    const [bytes, place] = [await readIfPresent(await this.place(from, "read")), await this.place(to, "write")];
+    const [bytes, realPath] = [await readIfPresent(await this.place(from, "read")), await this.place(to, "write")];
     if (bytes === null) return;
-    await makeFolder(dirname(place));
-    await writeAtomically(place, bytes);
+    await makeFolder(dirname(realPath));
+    await writeAtomically(realPath, bytes);
   }
 
   async remove(path: string): Promise<void> {

@@ -10,7 +10,7 @@ import { errorCode } from "../store";
 
 export { errorCode };
 
-const temporary = /^\.distlab-[0-9a-f]{12}\.tmp$/;
+const temporaryNamePattern = /^\.distlab-[0-9a-f]{12}\.tmp$/;
 
 /** SHA-256 in hexadecimal, used as a file's version. */
 export function digest(content: string | Uint8Array): string {
@@ -38,18 +38,18 @@ export function withLineEndsOf(old: Buffer | null, text: Buffer): Buffer {
   return Buffer.from(text.toString("latin1").replaceAll("\n", "\r\n"), "latin1");
 }
 
-const previous = new Map<string, Promise<unknown>>();
+const lastTaskByPath = new Map<string, Promise<unknown>>();
 
-/** Runs `task` when every earlier task for the same path has ended, so that "compare, then write" is one step. */
+/** A mutex per path: runs `task` after all earlier tasks for that path, so that "compare, then write" is atomic. */
 export async function exclusively<Result>(path: string, task: () => Promise<Result>): Promise<Result> {
-  const before = previous.get(path) ?? Promise.resolve();
-  const mine = before.then(task, task);
-  const settled = mine.catch(() => {});
-  previous.set(path, settled);
+  const previousTask = lastTaskByPath.get(path) ?? Promise.resolve();
+  const result = previousTask.then(task, task);
+  const settled = result.catch(() => {});
+  lastTaskByPath.set(path, settled);
   try {
-    return await mine;
+    return await result;
   } finally {
-    if (previous.get(path) === settled) previous.delete(path);
+    if (lastTaskByPath.get(path) === settled) lastTaskByPath.delete(path);
   }
 }
 
@@ -60,9 +60,9 @@ export async function makeFolder(folder: string): Promise<void> {
   } catch (error) {
     if (errorCode(error) !== "ENOENT") throw error;
     // A recursive mkdir reports ENOENT on a read-only disk. Creating the first missing folder gives the real error.
-    let missing = folder;
-    while (!existsSync(dirname(missing))) missing = dirname(missing);
-    await mkdir(missing);
+    let missingFolder = folder;
+    while (!existsSync(dirname(missingFolder))) missingFolder = dirname(missingFolder);
+    await mkdir(missingFolder);
     throw error;
   }
 }
@@ -90,33 +90,33 @@ export async function writeAtomically(
   verify: () => Promise<void> = async () => {},
 ): Promise<void> {
   const folder = dirname(path);
-  const old = await stat(path).catch(() => null);
-  const part = join(folder, `.distlab-${randomBytes(6).toString("hex")}.tmp`);
+  const oldStats = await stat(path).catch(() => null);
+  const temporaryPath = join(folder, `.distlab-${randomBytes(6).toString("hex")}.tmp`);
   try {
-    const handle = await open(part, "wx");
+    const handle = await open(temporaryPath, "wx");
     try {
-      if (old !== null) await handle.chmod(old.mode & 0o777);
+      if (oldStats !== null) await handle.chmod(oldStats.mode & 0o777);
       await handle.writeFile(content);
       await handle.sync();
     } finally {
       await handle.close();
     }
     await verify();
-    await renameWithPatience(part, path);
+    await renameWithPatience(temporaryPath, path);
   } catch (error) {
-    await unlink(part).catch(() => {});
+    await unlink(temporaryPath).catch(() => {});
     throw error;
   }
   await syncFolder(folder);
 }
 
-/** Removes what a killed server left half-written in `folder` and the folders right below it. */
+/** Removes the temporary files of interrupted atomic writes from `folder`, and `depth` levels of subfolders. */
 export async function sweepTemporaries(folder: string, depth = 1): Promise<void> {
   const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
   for (const entry of entries) {
     const path = join(folder, entry.name);
     if (entry.isDirectory() && depth > 0) await sweepTemporaries(path, depth - 1);
-    else if (entry.isFile() && temporary.test(entry.name)) await unlink(path).catch(() => {});
+    else if (entry.isFile() && temporaryNamePattern.test(entry.name)) await unlink(path).catch(() => {});
   }
 }
 
@@ -125,22 +125,27 @@ export async function sweepTemporaries(folder: string, depth = 1): Promise<void>
  * backup exists.
  * @returns the backup's path, relative to the learner's folder, with forward slashes
  */
-export async function keepAside(learner: string, apiPath: string, content: Uint8Array, now: Date): Promise<string> {
-  const place = keptPlace(apiPath, now.toISOString());
-  const folder = dirname(join(learner, place));
+export async function keepAside(
+  learnerFolder: string,
+  relativePath: string,
+  content: Uint8Array,
+  now: Date,
+): Promise<string> {
+  const backupPath = keptPlace(relativePath, now.toISOString());
+  const folder = dirname(join(learnerFolder, backupPath));
   await makeFolder(folder);
   for (const name of await readdir(folder)) {
-    const isVersion = isVersionOf(apiPath, name);
-    if (isVersion && (await readFile(join(folder, name))).equals(content)) return `${dirname(place)}/${name}`;
+    const isBackup = isVersionOf(relativePath, name);
+    if (isBackup && (await readFile(join(folder, name))).equals(content)) return `${dirname(backupPath)}/${name}`;
   }
-  await writeAtomically(join(learner, place), content);
-  return place;
+  await writeAtomically(join(learnerFolder, backupPath), content);
+  return backupPath;
 }
 
 /** Lists a folder's files recursively, with forward slashes. Skips hidden files, packages and links to folders. */
 export async function filesBelow(root: string, folder: string): Promise<string[]> {
   const entries = await readdir(join(root, folder), { withFileTypes: true }).catch(() => []);
-  const found = entries
+  const pathLists = entries
     .filter(({ name }) => !name.startsWith(".") && name !== "node_modules" && name !== "__pycache__")
     .map(async (entry) => {
       const path = `${folder}/${entry.name}`;
@@ -148,5 +153,5 @@ export async function filesBelow(root: string, folder: string): Promise<string[]
       const info = await stat(join(root, path)).catch(() => null);
       return info?.isFile() === true ? [path] : [];
     });
-  return (await Promise.all(found)).flat().toSorted();
+  return (await Promise.all(pathLists)).flat().toSorted();
 }

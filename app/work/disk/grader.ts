@@ -13,23 +13,22 @@ import { answerOrStub, answerPath, stubOf } from "./answers";
 import { readIfPresent } from "./files";
 import type { Places } from "../../course/places";
 
-/** The options of a check. */
 export type How = Pick<
   grading.CheckFileOptions,
   "seedOffset" | "types" | "timeMsMax" | "lines" | "isQuick" | "stage" | "onProgress" | "signal"
 >;
 
-const textAt = async (path: string): Promise<string | null> => (await readIfPresent(path))?.toString("utf8") ?? null;
+const readText = async (path: string): Promise<string | null> => (await readIfPresent(path))?.toString("utf8") ?? null;
 
-const checksOf = (places: Places): Checks<How> => ({
+const createChecker = (folders: Places): Checks<How> => ({
   async about(id) {
-    const { checks, kind, hints, difference, choices, stages } = grading.loadExercise(places.course, id);
+    const { checks, kind, hints, difference, choices, stages } = grading.loadExercise(folders.course, id);
     return { kind, maxScore: grading.pointsOf({ checks }), hints, difference, choices, stages };
   },
-  solution: (id) => textAt(grading.exerciseFiles(places.course, id).solution),
-  stageSolution: (id, stage) => textAt(grading.stageSolution(places.course, id, stage)),
-  check: (id, _answer, how, kept) =>
-    grading.checkFile({ root: places.course, id, path: answerOrStub(places, id), kept, ...how }),
+  solution: (id) => readText(grading.exerciseFiles(folders.course, id).solution),
+  stageSolution: (id, stage) => readText(grading.stageSolution(folders.course, id, stage)),
+  check: (id, _answer, options, failingRuns) =>
+    grading.checkFile({ root: folders.course, id, path: answerOrStub(folders, id), kept: failingRuns, ...options }),
 });
 
 /** A learner's answers, attempts, progress and predictions. */
@@ -39,28 +38,28 @@ export interface LearnersWork {
   readonly records: Records;
 }
 
-export function learnersWork(places: Places, unsaved?: Unsaved): LearnersWork {
-  const store = new DiskStore(places);
-  const answers = new Answers(store, stubOf(places));
-  const attempts = new Attempts(store, answers, checksOf(places), unsaved);
-  return { answers, attempts, records: new Records(store, unsaved) };
+export function learnersWork(folders: Places, onSaveError?: Unsaved): LearnersWork {
+  const store = new DiskStore(folders);
+  const answers = new Answers(store, stubOf(folders));
+  const attempts = new Attempts(store, answers, createChecker(folders), onSaveError);
+  return { answers, attempts, records: new Records(store, onSaveError) };
 }
 
 /**
  * The grader behind the server's exercise API.
- * @param where the course's and the learner's folders, or one path for both
+ * @param location the course's and the learner's folders, or one path for both
  */
-export function courseGrader(where: Places | string): Grader {
-  const places = typeof where === "string" ? { course: where, learner: where } : where;
-  const { attempts } = learnersWork(places);
+export function courseGrader(location: Places | string): Grader {
+  const folders = typeof location === "string" ? { course: location, learner: location } : location;
+  const { attempts } = learnersWork(folders);
   return {
-    has: (id) => grading.exerciseIds(places.course).includes(id),
+    has: (id) => grading.exerciseIds(folders.course).includes(id),
     best: () => attempts.all(),
     state: (id) => attempts.state(id),
-    check: (id, { isThorough = false, ...watching } = {}) =>
-      attempts.check(id, { lines: true, isQuick: !isThorough, ...watching }),
+    check: (id, { isThorough = false, ...progressOptions } = {}) =>
+      attempts.check(id, { lines: true, isQuick: !isThorough, ...progressOptions }),
     hint: (id) => attempts.hint(id),
-    solution: (id, asked) => attempts.solution(id, asked),
-    typeErrors: (id, content) => grading.diagnose(places.course, answerPath(places, id), content),
+    solution: (id, isRequested) => attempts.solution(id, isRequested),
+    typeErrors: (id, content) => grading.diagnose(folders.course, answerPath(folders, id), content),
   };
 }

@@ -1,6 +1,7 @@
 /**
- * Replaces a handout's files by newer ones, in the teacher's folder or in a learner's copy. `handout.json` has a digest
- * of each file as it was handed out, so a file that somebody has edited since is never replaced or removed.
+ * Updates the files of a handout (the copy of the course that a teacher gives to a class), in the teacher's folder or
+ * in a learner's. `handout.json` has a digest of each file as it was handed out, so a file that somebody has edited
+ * since is never replaced or removed.
  */
 import { chmod, lstat, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -14,7 +15,7 @@ const manifestName = "handout.json";
 interface Manifest {
   /** The teacher's git repository. */
   readonly updatesFrom?: string | undefined;
-  /** Digests, by path. */
+  /** Each file's digest as it was handed out, by path. */
   readonly files: Readonly<Record<string, string>>;
 }
 
@@ -31,7 +32,7 @@ export interface HandoutChanges {
   readonly skipped: readonly string[];
 }
 
-/** Null if the folder is no handout. */
+/** Reads `handout.json`. Returns null if the folder is not a handout. */
 export async function readManifest(folder: string): Promise<Manifest | null> {
   const bytes = await readIfPresent(join(folder, manifestName));
   try {
@@ -41,31 +42,39 @@ export async function readManifest(folder: string): Promise<Manifest | null> {
   }
 }
 
-/** Git on Windows may change line ends, which is no edit. */
+/** A file's digest. It ignores line endings, which git may convert on Windows. */
 const versionOf = (bytes: Buffer | null | undefined): string | undefined =>
   bytes ? digest(unixLines(bytes)).slice(0, 16) : undefined;
 
-/** The manifest is written last, so that a second call finishes an interrupted one. */
+/**
+ * Writes the new files and removes obsolete ones, skipping any that were edited. The manifest is written last, so that
+ * a second call finishes an interrupted one.
+ */
 export async function replaceFiles(
   folder: string,
   files: readonly HandoutFile[],
   updatesFrom?: string,
 ): Promise<HandoutChanges> {
-  const before = await readManifest(folder);
-  const incoming = new Map(files.map((file) => [file.path, file]));
-  const paths = [...new Set([...incoming.keys(), ...Object.keys(before?.files ?? {})])]
+  const oldManifest = await readManifest(folder);
+  const newFiles = new Map(files.map((file) => [file.path, file]));
+  const paths = [...new Set([...newFiles.keys(), ...Object.keys(oldManifest?.files ?? {})])]
     .filter((path) => path !== manifestName && !path.split(/[\\/]/).includes(".."))
     .toSorted();
   const outcomes = await pLimit(16).map(paths, async (path) => {
-    const [file, target] = [incoming.get(path), join(folder, path)];
-    const [old, next, present] = [before?.files[path], versionOf(file?.bytes), versionOf(await readIfPresent(target))];
-    if (present === next) return { path, version: next };
-    if (present !== undefined && present !== old) return { path, version: old, isSkipped: next !== old };
-    await (file === undefined ? rm(target) : write(target, file, before === null));
-    return { path, version: next, isChanged: true };
+    const [file, target] = [newFiles.get(path), join(folder, path)];
+    const [oldVersion, newVersion, diskVersion] = [
+      oldManifest?.files[path],
+      versionOf(file?.bytes),
+      versionOf(await readIfPresent(target)),
+    ];
+    if (diskVersion === newVersion) return { path, version: newVersion };
+    if (diskVersion !== undefined && diskVersion !== oldVersion)
+      return { path, version: oldVersion, isSkipped: newVersion !== oldVersion };
+    await (file === undefined ? rm(target) : writeHandoutFile(target, file, oldManifest === null));
+    return { path, version: newVersion, isChanged: true };
   });
   const versions = Object.fromEntries(outcomes.map(({ path, version }) => [path, version]));
-  const manifest = { updatesFrom: updatesFrom ?? before?.updatesFrom, files: versions };
+  const manifest = { updatesFrom: updatesFrom ?? oldManifest?.updatesFrom, files: versions };
   await writeAtomically(join(folder, manifestName), `${JSON.stringify(manifest, null, 2)}\n`);
   return {
     changed: outcomes.filter(({ isChanged }) => isChanged).length,
@@ -73,14 +82,14 @@ export async function replaceFiles(
   };
 }
 
-async function write(target: string, { bytes, mode }: HandoutFile, isNewHandout: boolean): Promise<void> {
+async function writeHandoutFile(target: string, { bytes, mode }: HandoutFile, isNewHandout: boolean): Promise<void> {
   await mkdir(dirname(target), { recursive: true });
-  // Flushing each file is slow, and a new handout has nothing to lose.
+  // Atomic writes are slow because of fsync, and a new handout has no old content to protect.
   await (isNewHandout ? writeFile : writeAtomically)(target, bytes);
   await chmod(target, mode);
 }
 
-/** Takes the files of the teacher's repository. The folder's own git history, if it has one, is left alone. */
+/** Updates a handout from the teacher's repository. The folder's own git history, if it has one, is left alone. */
 export async function updateHandout(folder: string, repository: string): Promise<HandoutChanges> {
   const clone = await mkdtemp(join(tmpdir(), "distlab-update-"));
   try {

@@ -12,20 +12,20 @@ import type { Places } from "../../course/places";
  * course's own file, so the original comes from git.
  * @param name "05-two-generals.ipynb"
  */
-async function courseFile({ course }: Places, name: string): Promise<{ present: Buffer; original: Buffer } | null> {
-  const present = await readIfPresent(join(course, "notebooks", name));
-  if (present === null || !isChapter(name, present)) return null;
+async function readCourseFile({ course }: Places, name: string): Promise<{ present: Buffer; original: Buffer } | null> {
+  const current = await readIfPresent(join(course, "notebooks", name));
+  if (current === null || !isChapter(name, current)) return null;
   const git = new Checkout(course);
   const committed = (await git.isTop()) ? await git.fileAt("HEAD", `notebooks/${name}`) : null;
-  return { present, original: committed ?? present };
+  return { present: current, original: committed ?? current };
 }
 
 /** Compares contents, ignoring line endings, which git may convert on Windows. */
-const hasText = (file: Buffer, text: Buffer): boolean => unixLines(file).equals(unixLines(text));
+const hasSameText = (file: Buffer, text: Buffer): boolean => unixLines(file).equals(unixLines(text));
 
 /** A chapter's original text, without side effects. Null for a notebook that is not a chapter. */
-export const courseTextOf = async (places: Places, name: string): Promise<string | null> =>
-  (await courseFile(places, name))?.original.toString("utf8") ?? null;
+export const courseTextOf = async (folders: Places, name: string): Promise<string | null> =>
+  (await readCourseFile(folders, name))?.original.toString("utf8") ?? null;
 
 export interface Original {
   readonly content: Buffer;
@@ -34,32 +34,35 @@ export interface Original {
 }
 
 /** A chapter's original text, after backing up the reader's version. Null for a notebook that is not a chapter. */
-export async function originalOf(places: Places, name: string, now: Date): Promise<Original | null> {
-  const file = await courseFile(places, name);
+export async function originalOf(folders: Places, name: string, now: Date): Promise<Original | null> {
+  const file = await readCourseFile(folders, name);
   if (file === null) return null;
-  const copy = await new ChapterCopies(places).find(name);
-  const mine = copy === null ? file.present : await readFile(copy);
-  const kept = hasText(mine, file.original) ? null : await keepAside(places.learner, `notebooks/${name}`, mine, now);
-  return { content: file.original, kept };
+  const copy = await new ChapterCopies(folders).find(name);
+  const readersVersion = copy === null ? file.present : await readFile(copy);
+  const backupPath = hasSameText(readersVersion, file.original)
+    ? null
+    : await keepAside(folders.learner, `notebooks/${name}`, readersVersion, now);
+  return { content: file.original, kept: backupPath };
 }
 
-/** Brings a chapter back to the course's text. @returns null for a notebook that is no chapter */
-export async function resetChapter(places: Places, name: string, now: Date): Promise<Original | null> {
-  const file = await courseFile(places, name);
+/** Restores a chapter's original text, after backing up the reader's. Null for a notebook that is not a chapter. */
+export async function resetChapter(folders: Places, name: string, now: Date): Promise<Original | null> {
+  const file = await readCourseFile(folders, name);
   if (file === null) return null;
-  const { original, present } = file;
-  const aside = (mine: Uint8Array): Promise<string> => keepAside(places.learner, `notebooks/${name}`, mine, now);
-  const copies = new ChapterCopies(places);
+  const { original, present: current } = file;
+  const backUp = (readersVersion: Uint8Array): Promise<string> =>
+    keepAside(folders.learner, `notebooks/${name}`, readersVersion, now);
+  const copies = new ChapterCopies(folders);
   // Update the copy first, so that only the reader's own changes count as differences.
   await copies.find(name);
-  const kept = await exclusively(places.learner, async () => {
+  const backupPath = await exclusively(folders.learner, async () => {
     const copy = await readIfPresent(copies.pathOf(name));
-    const path = copy === null || hasText(copy, original) ? null : await aside(copy);
+    const path = copy === null || hasSameText(copy, original) ? null : await backUp(copy);
     await copies.remove(name);
     return path;
   });
-  if (hasText(present, original)) return { content: original, kept };
-  const alsoKept = await aside(present);
+  if (hasSameText(current, original)) return { content: original, kept: backupPath };
+  const courseFileBackupPath = await backUp(current);
   await writeAtomically(copies.chapterPath(name), original);
-  return { content: original, kept: kept ?? alsoKept };
+  return { content: original, kept: backupPath ?? courseFileBackupPath };
 }

@@ -1,6 +1,6 @@
-// Finds what a learner has written in another copy of the course: a checkout, a copy without its history, or a
-// learner's folder. In copies of the first edition the page saved into notebooks/ itself, so what was edited there is
-// found by comparing with the chapters as they were.
+// Finds a learner's work in another copy of the course, for `distlab import`. That copy may be a git checkout, a copy
+// without history, or a learner's folder. The course's first edition saved edits directly into notebooks/, so the
+// chapters there are compared with their published versions.
 import { createHash } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
@@ -32,26 +32,26 @@ export interface Work {
   readonly files: readonly Written[];
 }
 
-const stubsBefore: { readonly [id: string]: string } = firstEdition.stubs;
-const chaptersBefore: { readonly [name: string]: ChapterBase } = firstEdition.chapters;
+const firstEditionStubs: { readonly [id: string]: string } = firstEdition.stubs;
+const firstEditionChapters: { readonly [name: string]: ChapterBase } = firstEdition.chapters;
 
-export async function read(root: string, path: string, as = path): Promise<Written> {
+export async function read(root: string, path: string, targetPath = path): Promise<Written> {
   const absolute = join(root, path);
   const [content, { mtime }] = await Promise.all([readFile(absolute), stat(absolute)]);
-  return { path: as, content, changedAt: mtime };
+  return { path: targetPath, content, changedAt: mtime };
 }
 
-/** Whether an answer is a stub that nobody has edited: the other copy's, an earlier one, or this course's. */
+/** Whether an answer equals an unedited stub: the first edition's, or that of a course in one of the `roots`. */
 export async function isStub(roots: readonly string[], path: string, content: Buffer): Promise<boolean> {
   const text = unixLines(content);
   const id = path.replace(/^exercises\//, "").replace(/\.ts$/, "");
-  if (stubsBefore[id] !== undefined && digest(text).startsWith(stubsBefore[id])) return true;
+  if (firstEditionStubs[id] !== undefined && digest(text).startsWith(firstEditionStubs[id])) return true;
   const stubs = await Promise.all(roots.map((root) => readIfPresent(join(root, "test", path)).catch(() => null)));
   return stubs.some((stub) => stub !== null && unixLines(stub).equals(text));
 }
 
 /** A chapter version's digests, as a list of one. Empty if the file is missing or damaged. */
-function marks(file: Buffer | null): ChapterBase[] {
+function digestsIfValid(file: Buffer | null): ChapterBase[] {
   try {
     return file === null ? [] : [baseOf(unixLines(file))];
   } catch {
@@ -60,16 +60,19 @@ function marks(file: Buffer | null): ChapterBase[] {
 }
 
 /** The git blob id of a file's content. */
-const blobOf = (file: Buffer): string => createHash("sha1").update(`blob ${file.length}\0`).update(file).digest("hex");
+const blobIdOf = (file: Buffer): string =>
+  createHash("sha1").update(`blob ${file.length}\0`).update(file).digest("hex");
 
-/** More versions than any chapter had between two updates of a learner. */
-const versionsMax = 40;
+/**
+ * How many of a chapter's latest versions are tried as its merge base: more than appear between a learner's updates.
+ */
+const maxVersions = 40;
 
 /**
  * Finds the originals of another copy's chapters. That copy's history cannot distinguish the learner's commits from the
  * course's, but this course's history has every published version.
  */
-class Originals {
+class MergeBaseFinder {
   private readonly there: Promise<Checkout | null>;
   private readonly here: Promise<Checkout | null>;
 
@@ -95,32 +98,41 @@ class Originals {
    * may contain them.
    */
   private async fetched(path: string): Promise<Buffer | null> {
-    const there = await this.there;
-    const fetched = (await there?.ask("merge-base", "HEAD", "@{upstream}")) ?? null;
-    if (there === null || fetched === null) return null;
-    const learner = await there.ask("config", "user.email");
-    const log = learner === null ? null : await there.ask("log", "--format=%H %ae", fetched, "--", path);
-    const others = log?.split("\n").find((line) => line !== "" && !line.endsWith(` ${learner}`));
-    return there.fileAt(others?.split(" ")[0] ?? fetched, path);
+    const otherCheckout = await this.there;
+    const upstreamCommit = (await otherCheckout?.ask("merge-base", "HEAD", "@{upstream}")) ?? null;
+    if (otherCheckout === null || upstreamCommit === null) return null;
+    const learnerEmail = await otherCheckout.ask("config", "user.email");
+    const log =
+      learnerEmail === null ? null : await otherCheckout.ask("log", "--format=%H %ae", upstreamCommit, "--", path);
+    const lastCourseCommit = log?.split("\n").find((line) => line !== "" && !line.endsWith(` ${learnerEmail}`));
+    return otherCheckout.fileAt(lastCourseCommit?.split(" ")[0] ?? upstreamCommit, path);
   }
 
   /** An edited chapter's merge base: the version that shares the most cells with it. Null if it is not edited. */
   async of(name: string, content: Buffer): Promise<ChapterBase | null> {
     const path = `notebooks/${name}`;
-    const notebook = baseOf(content);
-    const before = chaptersBefore[name];
-    const present = marks(await readIfPresent(join(this.course, path)));
-    const known = [...(before === undefined ? [] : [before]), ...present];
+    const digests = baseOf(content);
+    const firstEditionDigests = firstEditionChapters[name];
+    const currentDigests = digestsIfValid(await readIfPresent(join(this.course, path)));
+    const candidates = [...(firstEditionDigests === undefined ? [] : [firstEditionDigests]), ...currentDigests];
     const versions = await this.versions(path);
-    if (versions === null) known.unshift(...marks(await this.fetched(path)));
-    if (known.some(({ file }) => file === notebook.file) || versions?.includes(blobOf(content)) === true) return null;
-    const here = await this.here;
-    for (const blob of versions?.slice(0, versionsMax) ?? []) {
-      known.push(...marks((await here?.bytes("cat-file", "blob", blob).catch(() => null)) ?? null));
+    if (versions === null) candidates.unshift(...digestsIfValid(await this.fetched(path)));
+    if (candidates.some(({ file }) => file === digests.file) || versions?.includes(blobIdOf(content)) === true)
+      return null;
+    const courseCheckout = await this.here;
+    for (const blob of versions?.slice(0, maxVersions) ?? []) {
+      candidates.push(
+        ...digestsIfValid((await courseCheckout?.bytes("cat-file", "blob", blob).catch(() => null)) ?? null),
+      );
     }
-    const shared = (base: ChapterBase): number =>
-      Object.keys(base.cells).filter((id) => base.cells[id] === notebook.cells[id]).length;
-    return known.toSorted((left, right) => shared(right) - shared(left))[0] ?? { file: "", cells: {} };
+    const countSharedCells = (base: ChapterBase): number =>
+      Object.keys(base.cells).filter((id) => base.cells[id] === digests.cells[id]).length;
+    return (
+      candidates.toSorted((left, right) => countSharedCells(right) - countSharedCells(left))[0] ?? {
+        file: "",
+        cells: {},
+      }
+    );
   }
 }
 
@@ -129,7 +141,10 @@ async function checkoutAt(folder: string): Promise<Checkout | null> {
   return (await checkout.isTop()) ? checkout : null;
 }
 
-/** @param folder the other copy  @param course this course, whose chapters and stubs are known too */
+/**
+ * @param folder the other copy's folder
+ * @param course this course's folder, whose chapters and stubs also count as unedited
+ */
 export async function findWork(folder: string, course: string): Promise<Work> {
   const chapters: WrittenChapter[] = [];
   const files: Written[] = [];
@@ -137,9 +152,9 @@ export async function findWork(folder: string, course: string): Promise<Work> {
     const file = await read(folder, path);
     if (!(await isStub([folder, course], path, file.content))) files.push(file);
   }
-  const places: Places = { course: folder, learner: folder };
-  const copies = new ChapterCopies(places);
-  const originals = new Originals(folder, course);
+  const folders: Places = { course: folder, learner: folder };
+  const copies = new ChapterCopies(folders);
+  const baseFinder = new MergeBaseFinder(folder, course);
   for (const path of await filesBelow(folder, copiesFolder)) {
     const name = path.slice(copiesFolder.length + 1);
     const base = name.endsWith(".ipynb") ? await copies.base(name) : null;
@@ -151,7 +166,7 @@ export async function findWork(folder: string, course: string): Promise<Work> {
     if (!isChapter(name, file.content)) files.push(file);
     else {
       const content = unixLines(file.content);
-      const base = await originals.of(name, content);
+      const base = await baseFinder.of(name, content);
       if (base !== null) chapters.push({ ...file, content, base });
     }
   }

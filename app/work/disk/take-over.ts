@@ -20,68 +20,80 @@ export interface TakenOver {
   readonly chapters: { readonly path: string; readonly edited: number }[];
   /** The conflicts: which copy won, and the path of the other version's backup. */
   readonly both: { readonly path: string; readonly counts: "this" | "other"; readonly kept: string }[];
+  /** The numbers of run cells, predictions and exercises in the other copy's records. */
   readonly known: MergedRecords["known"];
-  /** Records of the other copy that are damaged. */
+  /** The paths of the other copy's record files (progress, predictions, points) that cannot be parsed. */
   readonly unreadable: readonly string[];
 }
 
-type Told = Omit<TakenOver, "known" | "unreadable">;
+type FileReport = Omit<TakenOver, "known" | "unreadable">;
 
 /** @param from the other copy's folder */
-export async function takeOver(from: string, places: Places): Promise<TakenOver> {
-  const told: Told = { files: [], chapters: [], both: [] };
-  const { chapters, files } = await findWork(from, places.course);
-  for (const file of files) await takeFile(file, places, told);
-  for (const chapter of chapters) await takeChapter(chapter, places, told);
-  const other = new DiskStore({ course: from, learner: from });
-  const { known, older, damaged } = await mergeRecords(other, new DiskStore(places), new Set(told.files));
-  if (older !== null) told.both.push({ path: `${older.count} predictions`, counts: "other", kept: older.kept });
+export async function takeOver(from: string, folders: Places): Promise<TakenOver> {
+  const report: FileReport = { files: [], chapters: [], both: [] };
+  const { chapters, files } = await findWork(from, folders.course);
+  for (const file of files) await importFile(file, folders, report);
+  for (const chapter of chapters) await importChapter(chapter, folders, report);
+  const otherStore = new DiskStore({ course: from, learner: from });
+  const {
+    known: recordCounts,
+    older: superseded,
+    damaged: damagedPaths,
+  } = await mergeRecords(otherStore, new DiskStore(folders), new Set(report.files));
+  if (superseded !== null)
+    report.both.push({ path: `${superseded.count} predictions`, counts: "other", kept: superseded.kept });
   for (const path of await filesBelow(from, ".distlab/kept")) {
-    const at = join(places.learner, ...path.split("/"));
-    if (!existsSync(at)) await write(at, await readFile(join(from, path)), new Date());
+    const targetPath = join(folders.learner, ...path.split("/"));
+    if (!existsSync(targetPath)) await writeWithTime(targetPath, await readFile(join(from, path)), new Date());
   }
-  return { ...told, known, unreadable: damaged };
+  return { ...report, known: recordCounts, unreadable: damagedPaths };
 }
 
-async function write(at: string, content: Buffer, changedAt: Date): Promise<void> {
-  await makeFolder(dirname(at));
-  await writeAtomically(at, content);
+async function writeWithTime(targetPath: string, content: Buffer, changedAt: Date): Promise<void> {
+  await makeFolder(dirname(targetPath));
+  await writeAtomically(targetPath, content);
   // Preserve the modification time, which decides conflicts in the next import.
-  await utimes(at, changedAt, changedAt);
+  await utimes(targetPath, changedAt, changedAt);
 }
 
 /**
- * Whether to write the other copy's version here. In a conflict, backs up the older version.
- * @param mine the current content of `at`; null if it holds none of the learner's work
+ * Returns whether the other copy's version should be written here. In a conflict, backs up the older version.
+ * @param mine the current content of `targetPath`; null if it holds none of the learner's work
  */
-async function counts(theirs: Written, at: string, mine: Buffer | null, { learner }: Places, { both }: Told) {
+async function resolveConflict(
+  theirs: Written,
+  targetPath: string,
+  mine: Buffer | null,
+  { learner }: Places,
+  { both: conflicts }: FileReport,
+) {
   if (mine === null) return true;
   if (mine.equals(theirs.content)) return false;
-  const isNewer = theirs.changedAt > (await stat(at)).mtime;
-  const kept = await keepAside(learner, theirs.path, isNewer ? mine : theirs.content, new Date());
-  both.push({ path: theirs.path, counts: isNewer ? "other" : "this", kept });
+  const isNewer = theirs.changedAt > (await stat(targetPath)).mtime;
+  const backupPath = await keepAside(learner, theirs.path, isNewer ? mine : theirs.content, new Date());
+  conflicts.push({ path: theirs.path, counts: isNewer ? "other" : "this", kept: backupPath });
   return isNewer;
 }
 
-async function takeFile(theirs: Written, places: Places, told: Told): Promise<void> {
-  const at = join(places.learner, ...theirs.path.split("/"));
-  const present = await readIfPresent(at);
-  const mine = present !== null && (await isStub([places.course], theirs.path, present)) ? null : present;
-  if (!(await counts(theirs, at, mine, places, told))) return;
-  await write(at, theirs.content, theirs.changedAt);
-  told.files.push(theirs.path);
+async function importFile(theirs: Written, folders: Places, report: FileReport): Promise<void> {
+  const targetPath = join(folders.learner, ...theirs.path.split("/"));
+  const current = await readIfPresent(targetPath);
+  const mine = current !== null && (await isStub([folders.course], theirs.path, current)) ? null : current;
+  if (!(await resolveConflict(theirs, targetPath, mine, folders, report))) return;
+  await writeWithTime(targetPath, theirs.content, theirs.changedAt);
+  report.files.push(theirs.path);
 }
 
-async function takeChapter(theirs: WrittenChapter, places: Places, told: Told): Promise<void> {
-  const copies = new ChapterCopies(places);
+async function importChapter(theirs: WrittenChapter, folders: Places, report: FileReport): Promise<void> {
+  const copies = new ChapterCopies(folders);
   const name = theirs.path.slice("notebooks/".length);
-  const at = copies.pathOf(name);
-  const [present, base] = await Promise.all([readIfPresent(at), copies.base(name)]);
+  const targetPath = copies.pathOf(name);
+  const [current, base] = await Promise.all([readIfPresent(targetPath), copies.base(name)]);
   // An unchanged copy holds none of the learner's work.
-  const mine = present !== null && base !== null && baseOf(present).file === base.file ? null : present;
-  if (!(await counts(theirs, at, mine, places, told))) return;
+  const mine = current !== null && base !== null && baseOf(current).file === base.file ? null : current;
+  if (!(await resolveConflict(theirs, targetPath, mine, folders, report))) return;
   await copies.put(name, theirs.content, theirs.base);
-  await utimes(at, theirs.changedAt, theirs.changedAt);
+  await utimes(targetPath, theirs.changedAt, theirs.changedAt);
   const { edited } = changesSince(theirs.base, baseOf(theirs.content));
-  told.chapters.push({ path: theirs.path, edited: edited.length });
+  report.chapters.push({ path: theirs.path, edited: edited.length });
 }

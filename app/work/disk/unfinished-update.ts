@@ -1,6 +1,6 @@
-// Moves files out of git's way for `distlab update`, and restores them, even after a crash. Answers are renamed, not
-// copied, so each exists exactly once and no free disk space is needed. A journal is written first. A command that
-// finds the journal of a dead process completes or rolls back the update.
+// Moves the learner's changed files aside so that `distlab update` can merge, and restores them, even after a crash.
+// Answers are renamed, not copied, so each exists exactly once and no free disk space is needed. A journal is written
+// first. A command that finds the journal of a dead process completes or rolls back the update.
 import { existsSync } from "node:fs";
 import { readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
@@ -8,8 +8,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import { keepAside, makeFolder, readIfPresent, unixLines, writeAtomically } from "./files";
 import { Checkout } from "../../course/git";
 
-const folder = ".distlab/update";
-const journalPath = `${folder}/journal.json`;
+const updateFolder = ".distlab/update";
+const journalPath = `${updateFolder}/journal.json`;
 
 export interface Journal {
   /** The id of the updating process. */
@@ -30,21 +30,21 @@ export interface Returned {
   readonly kept: string | null;
 }
 
-const savedPath = (course: string, path: string): string => join(course, folder, "files", ...path.split("/"));
+const asidePathOf = (course: string, path: string): string => join(course, updateFolder, "files", ...path.split("/"));
 
 /** Writes the journal, then moves the files aside. */
 export async function moveAway(course: string, journal: Journal): Promise<void> {
-  await makeFolder(join(course, folder));
+  await makeFolder(join(course, updateFolder));
   await writeAtomically(join(course, journalPath), `${JSON.stringify(journal, null, 2)}\n`);
   for (const path of journal.moved) {
-    const saved = savedPath(course, path);
-    await makeFolder(dirname(saved));
-    await rename(join(course, path), saved);
+    const asidePath = asidePathOf(course, path);
+    await makeFolder(dirname(asidePath));
+    await rename(join(course, path), asidePath);
   }
 }
 
-/** An older journal is stale even if its process id is in use, since ids are reused. */
-const updateMsMax = 10 * 60_000;
+/** A journal older than this is stale even if its process id is in use, since ids are reused. */
+const maxUpdateMs = 10 * 60_000;
 
 function isRunning(pid: number): boolean {
   try {
@@ -65,78 +65,79 @@ export async function endUpdate(course: string): Promise<readonly Returned[] | n
   if (text === null) return null;
   const journal = JSON.parse(text.toString("utf8")) as Journal;
   const age = Date.now() - (await stat(join(course, journalPath))).mtimeMs;
-  if (journal.pid !== process.pid && age < updateMsMax && isRunning(journal.pid)) return null;
+  if (journal.pid !== process.pid && age < maxUpdateMs && isRunning(journal.pid)) return null;
   const git = new Checkout(course);
-  await awaitLock(git);
-  const isDone = (await git.text("rev-parse", "HEAD")) === journal.to;
-  const returned: Returned[] = [];
-  // First the answers: that needs no room on the disk.
+  await clearIndexLock(git);
+  const isMerged = (await git.text("rev-parse", "HEAD")) === journal.to;
+  const outcomes: Returned[] = [];
+  // Restore the answers before the rollback, since renaming works even on a full disk.
   for (const path of journal.moved) {
-    const one = await putBack(path, journal, isDone, git);
-    if (one !== null) returned.push(one);
+    const outcome = await restoreFile(path, journal, isMerged, git);
+    if (outcome !== null) outcomes.push(outcome);
   }
-  if (!isDone) await undo(journal, git);
-  await rm(join(course, folder), { recursive: true, force: true, maxRetries: 5 });
-  return returned;
+  if (!isMerged) await rollBackMerge(journal, git);
+  await rm(join(course, updateFolder), { recursive: true, force: true, maxRetries: 5 });
+  return outcomes;
 }
 
 /** Recovers from an interrupted update and prints the outcome. Never rejects, so the user's command still runs. */
 export async function repair(course: string): Promise<void> {
   try {
-    const returned = await endUpdate(course);
-    if (returned === null) return;
+    const outcomes = await endUpdate(course);
+    if (outcomes === null) return;
     console.error("distlab: an update had been cut off; your answers are in their places again.");
-    for (const { path, kept } of returned) if (kept !== null) console.error(`  what was in ${path} is in ${kept}`);
+    for (const { path, kept: backupPath } of outcomes)
+      if (backupPath !== null) console.error(`  what was in ${path} is in ${backupPath}`);
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    console.error(`distlab: an update had been cut off and cannot be ended yet: ${why}`);
-    console.error(`  Your answers are in ${join(course, folder, "files")}; the next command tries again.`);
+    const reason = error instanceof Error ? error.message : String(error);
+    console.error(`distlab: an update had been cut off and cannot be ended yet: ${reason}`);
+    console.error(`  Your answers are in ${join(course, updateFolder, "files")}; the next command tries again.`);
   }
 }
 
 /** Waits up to five seconds for a running git to release index.lock, then removes the lock as stale. */
-async function awaitLock(git: Checkout): Promise<void> {
+async function clearIndexLock(git: Checkout): Promise<void> {
   const lock = resolve(git.folder, await git.text("rev-parse", "--git-path", "index.lock"));
-  for (let waited = 0; existsSync(lock) && waited < 50; waited += 1) await delay(100);
+  for (let polls = 0; existsSync(lock) && polls < 50; polls += 1) await delay(100);
   await rm(lock, { force: true });
 }
 
-async function putBack(path: string, journal: Journal, isDone: boolean, git: Checkout): Promise<Returned | null> {
-  const saved = savedPath(git.folder, path);
-  const place = join(git.folder, path);
-  if (!existsSync(saved)) return null;
+async function restoreFile(path: string, journal: Journal, isMerged: boolean, git: Checkout): Promise<Returned | null> {
+  const asidePath = asidePathOf(git.folder, path);
+  const originalPath = join(git.folder, path);
+  if (!existsSync(asidePath)) return null;
   // Only answers are restored: chapter edits are in the learner's copy, and a changed package-lock.json is obsolete.
-  if (isDone && !path.startsWith("exercises/")) return null;
+  if (isMerged && !path.startsWith("exercises/")) return null;
   const versions = await Promise.all([journal.from, journal.to].map((commit) => git.fileAt(commit, path)));
-  const present = await readIfPresent(place);
-  const isGone = isDone && versions[1] === null;
-  if (isGone || (present !== null && !isCourses(present, versions))) {
-    return { path, kept: await keepAside(git.folder, path, await readFile(saved), new Date()) };
+  const current = await readIfPresent(originalPath);
+  const isRemovedFromCourse = isMerged && versions[1] === null;
+  if (isRemovedFromCourse || (current !== null && !isCourseVersion(current, versions))) {
+    return { path, kept: await keepAside(git.folder, path, await readFile(asidePath), new Date()) };
   }
-  await makeFolder(dirname(place));
-  await rename(saved, place);
+  await makeFolder(dirname(originalPath));
+  await rename(asidePath, originalPath);
   return { path, kept: null };
 }
 
 /** Whether a file is one of the course's versions, or as much of it as git had written when it was killed. */
-function isCourses(file: Buffer, versions: readonly (Buffer | null)[]): boolean {
+function isCourseVersion(file: Buffer, versions: readonly (Buffer | null)[]): boolean {
   const text = unixLines(file);
   return versions.some((version) => version !== null && unixLines(version).subarray(0, text.length).equals(text));
 }
 
 /** Rolls back the files that an interrupted git merge wrote. */
-async function undo({ from, to, moved, changed }: Journal, git: Checkout): Promise<void> {
+async function rollBackMerge({ from, to, moved, changed }: Journal, git: Checkout): Promise<void> {
   if ((await git.text("rev-parse", "HEAD")) !== from) return;
   await git.text("reset", "--quiet");
-  const own = new Set([...moved, ...changed]);
-  const paths = async (filter: string): Promise<string[]> => {
-    const listed = await git.text("diff", "--name-only", "--no-renames", "-z", `--diff-filter=${filter}`, from, to);
-    return listed.split("\0").filter((path) => path !== "" && !own.has(path));
+  const learnerPaths = new Set([...moved, ...changed]);
+  const diffPaths = async (filter: string): Promise<string[]> => {
+    const output = await git.text("diff", "--name-only", "--no-renames", "-z", `--diff-filter=${filter}`, from, to);
+    return output.split("\0").filter((path) => path !== "" && !learnerPaths.has(path));
   };
-  for (const path of await paths("A")) await rm(join(git.folder, path), { force: true });
-  const older = await paths("MDT");
-  if (older.length === 0) return;
-  const list = join(git.folder, folder, "paths");
-  await writeFile(list, older.join("\0"));
-  await git.text("checkout", "HEAD", "--pathspec-from-file", list, "--pathspec-file-nul");
+  for (const path of await diffPaths("A")) await rm(join(git.folder, path), { force: true });
+  const pathsToRestore = await diffPaths("MDT");
+  if (pathsToRestore.length === 0) return;
+  const pathspecFile = join(git.folder, updateFolder, "paths");
+  await writeFile(pathspecFile, pathsToRestore.join("\0"));
+  await git.text("checkout", "HEAD", "--pathspec-from-file", pathspecFile, "--pathspec-file-nul");
 }

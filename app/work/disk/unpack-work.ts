@@ -1,4 +1,5 @@
-// Unpacks a work file into a temporary folder, laid out like another copy of the course.
+// Unpacks a work file (a reader's work, exported from a browser) into a temporary folder. The folder is laid out like a
+// copy of the course, so that `distlab import` can treat both alike.
 import { mkdir, mkdtemp, readFile, rm, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -6,21 +7,24 @@ import { DiskStore } from "./disk-store";
 import { moveKeptAnswers } from "../kept-answers";
 import { readWork } from "../work-file";
 
-/** @throws Error if the file is not a work file, or is damaged */
-export async function unpackWork(path: string, use: (folder: string) => Promise<void>): Promise<void> {
+/**
+ * Calls `callback` with the unpacked folder, and then removes the folder.
+ * @throws Error if the file is not a work file, or is damaged
+ */
+export async function unpackWork(path: string, callback: (folder: string) => Promise<void>): Promise<void> {
   const { files } = readWork(await readFile(path, "utf8"));
   const folder = await mkdtemp(join(tmpdir(), "distlab-work-"));
   try {
     for (const [name, { text, at }] of Object.entries(files)) {
       // A browser's merge bases have another format. Chapters go to notebooks/, where the import infers their base.
-      const place = join(folder, ...name.replace(/^\.distlab\/notebooks\//, "notebooks/").split("/"));
-      await mkdir(dirname(place), { recursive: true });
-      await writeFile(place, text);
-      await utimes(place, new Date(at), new Date(at));
+      const targetPath = join(folder, ...name.replace(/^\.distlab\/notebooks\//, "notebooks/").split("/"));
+      await mkdir(dirname(targetPath), { recursive: true });
+      await writeFile(targetPath, text);
+      await utimes(targetPath, new Date(at), new Date(at));
     }
     await mkdir(join(folder, "exercises"), { recursive: true });
     await moveKeptAnswers(new DiskStore({ course: folder, learner: folder }));
-    await use(folder);
+    await callback(folder);
   } finally {
     await rm(folder, { recursive: true, maxRetries: 5 });
   }

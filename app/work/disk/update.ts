@@ -1,5 +1,6 @@
-// Brings a checkout to the newest course. Only what stands in git's way is touched: answers whose stubs have changed
-// are moved aside and put back, edited chapters become the learner's copies.
+// Updates a git checkout of the course, for `distlab update`. Only files that would block the merge are touched:
+// answers whose stubs have changed are moved aside and restored, and edited chapters become the learner's copies in
+// `.distlab/notebooks/`.
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -10,7 +11,7 @@ import { Checkout } from "../../course/git";
 import { endUpdate, moveAway } from "./unfinished-update";
 import type { Returned } from "./unfinished-update";
 
-/** Why the course was not updated, and what to do. Everything is as it was. */
+/** Thrown when the course cannot be updated. The checkout is unchanged, and `remedy` says what the learner can do. */
 export class UpdateError extends Error {
   override readonly name = "UpdateError";
   constructor(
@@ -28,32 +29,32 @@ export interface Updated {
   readonly answers: readonly Returned[];
   /** Chapters that had been edited in notebooks/: the edits are in the learner's copies now. */
   readonly chapters: readonly string[];
-  /** The branch that has the learner's own commits; null where there were none. */
+  /** The branch on which the learner's own commits were saved; null if there were none. */
   readonly branch: string | null;
 }
 
-const afresh =
+const recloneAdvice =
   "clone the course anew and bring your work over: distlab import, with the name of this folder, in the new clone.";
 
 /**
- * @param course a checkout
- * @throws UpdateError before anything has changed, or after it has been put back
+ * @param course the checkout's folder
+ * @throws UpdateError before anything has changed, or after the changes have been rolled back
  */
 export async function updateCourse(course: string): Promise<Updated> {
   const git = new Checkout(course);
   await endUpdate(course);
-  const { from, to } = await newest(git);
+  const { from, to } = await fetchUpstream(git);
   if ((await git.ask("merge-base", "--is-ancestor", to, from)) !== null) {
     return { commits: 0, answers: [], chapters: [], branch: null };
   }
   if ((await git.ask("merge-base", "--is-ancestor", from, to)) !== null) {
-    return { ...(await follow(git, from, to)), branch: null };
+    return { ...(await fastForward(git, from, to)), branch: null };
   }
-  const { base, branch } = await setCommitsAside(git, from, to);
+  const { base, branch } = await moveCommitsToBranch(git, from, to);
   try {
-    return { ...(await follow(git, base, to)), branch };
+    return { ...(await fastForward(git, base, to)), branch };
   } catch (error) {
-    // Once the course has moved on, the learner's commits stay on their branch.
+    // Restore the learner's commits only if the fast-forward did not happen. Otherwise they stay on their branch.
     if ((await git.text("rev-parse", "HEAD")) === base) {
       await git.text("reset", "--quiet", from);
       await git.text("branch", "--quiet", "--delete", "--force", branch);
@@ -67,19 +68,21 @@ export async function updateCourse(course: string): Promise<Updated> {
  * file changes.
  * @throws UpdateError if the commits touch more than answers and notebooks
  */
-async function setCommitsAside(
+async function moveCommitsToBranch(
   git: Checkout,
   from: string,
   to: string,
 ): Promise<{ readonly base: string; readonly branch: string }> {
   const base = await git.text("merge-base", from, to);
-  const own = (await git.text("diff", "--name-only", "--no-renames", "-z", base, from)).split("\0").filter(Boolean);
-  const others = own.filter((path) => !/^(?:exercises|notebooks)\//.test(path));
-  if (others.length > 0) {
-    const files = others.length > 3 ? `${others.slice(0, 3).join(", ")} and more` : others.join(", ");
+  const learnerPaths = (await git.text("diff", "--name-only", "--no-renames", "-z", base, from))
+    .split("\0")
+    .filter(Boolean);
+  const coursePaths = learnerPaths.filter((path) => !/^(?:exercises|notebooks)\//.test(path));
+  if (coursePaths.length > 0) {
+    const files = coursePaths.length > 3 ? `${coursePaths.slice(0, 3).join(", ")} and more` : coursePaths.join(", ");
     throw new UpdateError(
       `this copy has commits of its own that change the course: ${files}`,
-      `Merge the newest course yourself (git pull --no-rebase). Or start afresh: ${afresh}`,
+      `Merge the newest course yourself (git pull --no-rebase). Or start afresh: ${recloneAdvice}`,
     );
   }
   let branch = "my-work";
@@ -92,34 +95,34 @@ async function setCommitsAside(
 }
 
 /** Fast-forwards a checkout that has no commits of its own. */
-async function follow(git: Checkout, from: string, to: string): Promise<Omit<Updated, "branch">> {
+async function fastForward(git: Checkout, from: string, to: string): Promise<Omit<Updated, "branch">> {
   const course = git.folder;
-  const { moved, changed, staged } = await inTheWay(git, from, to);
+  const { moved, changed, staged } = await classifyLocalChanges(git, from, to);
   const chapters = moved.filter((path) => path.startsWith("notebooks/"));
-  for (const path of chapters) await setAside(path, from, git);
+  for (const path of chapters) await moveEditsToCopy(path, from, git);
   await moveAway(course, { pid: process.pid, from, to, moved, changed });
-  let refused: unknown;
+  let mergeError: unknown;
   try {
     if (staged.length > 0) await git.text("reset", "--quiet", "--", ...staged);
     await git.text("merge", "--ff-only", "--quiet", to);
   } catch (error) {
-    refused = error;
+    mergeError = error;
   }
   const answers = (await endUpdate(course)) ?? [];
-  if (refused !== undefined) {
-    const words = refused instanceof Error ? refused.message : String(refused);
-    throw new UpdateError(`git could not update the course: ${words}`, "Everything is as it was before.");
+  if (mergeError !== undefined) {
+    const message = mergeError instanceof Error ? mergeError.message : String(mergeError);
+    throw new UpdateError(`git could not update the course: ${message}`, "Everything is as it was before.");
   }
   const commits = Number(await git.text("rev-list", "--count", `${from}..${to}`));
   return { commits, answers, chapters };
 }
 
 /** Fetches, and returns the commits of HEAD and its upstream. */
-async function newest(git: Checkout): Promise<{ readonly from: string; readonly to: string }> {
+async function fetchUpstream(git: Checkout): Promise<{ readonly from: string; readonly to: string }> {
   if (!(await git.isTop())) {
     throw new UpdateError(
       "this copy of the course was not made with git clone, so git cannot update it",
-      `To update, ${afresh}`,
+      `To update, ${recloneAdvice}`,
     );
   }
   const upstream = await git.ask("rev-parse", "--symbolic-full-name", "@{upstream}");
@@ -130,56 +133,62 @@ async function newest(git: Checkout): Promise<{ readonly from: string; readonly 
   try {
     await git.text("fetch", "--quiet");
   } catch (error) {
-    const words = error instanceof Error ? error.message.split("\n").at(-1) : "";
-    throw new UpdateError(`the newest course could not be fetched: ${words}`, "Nothing has changed. Try again later.");
+    const message = error instanceof Error ? error.message.split("\n").at(-1) : "";
+    throw new UpdateError(
+      `the newest course could not be fetched: ${message}`,
+      "Nothing has changed. Try again later.",
+    );
   }
   return { from: await git.text("rev-parse", "HEAD"), to: await git.text("rev-parse", "@{upstream}") };
 }
 
-interface Changes {
+interface LocalChanges {
   /** The learner's files that the update would overwrite. */
   readonly moved: readonly string[];
-  /** The learner's other files. */
+  /** The learner's changed files that the update does not touch. */
   readonly changed: readonly string[];
   /** The changed tracked files that the update touches, including deleted ones. They may need unstaging. */
   readonly staged: readonly string[];
 }
 
-/** @throws UpdateError when files are in the way that are neither answers nor chapters */
-async function inTheWay(git: Checkout, from: string, to: string): Promise<Changes> {
-  const incoming = new Set((await git.text("diff", "--name-only", "--no-renames", "-z", from, to)).split("\0"));
+/**
+ * Classifies the uncommitted changes by whether the update touches them.
+ * @throws UpdateError if the update would overwrite changed files other than answers, notebooks and the lock file
+ */
+async function classifyLocalChanges(git: Checkout, from: string, to: string): Promise<LocalChanges> {
+  const incomingPaths = new Set((await git.text("diff", "--name-only", "--no-renames", "-z", from, to)).split("\0"));
   const status = await git.bytes("status", "--porcelain", "--no-renames", "--untracked-files=all", "-z");
   const entries = status.toString().split("\0").filter(Boolean);
-  const own = entries.map((entry) => entry.slice(3)).filter((path) => existsSync(join(git.folder, path)));
-  const moved = own.filter((path) => incoming.has(path));
-  const others = moved.filter((path) => !/^(?:exercises|notebooks)\/|^package-lock\.json$/.test(path));
-  if (others.length > 0) {
-    const files = others.join(", ");
+  const learnerPaths = entries.map((entry) => entry.slice(3)).filter((path) => existsSync(join(git.folder, path)));
+  const moved = learnerPaths.filter((path) => incomingPaths.has(path));
+  const coursePaths = moved.filter((path) => !/^(?:exercises|notebooks)\/|^package-lock\.json$/.test(path));
+  if (coursePaths.length > 0) {
+    const files = coursePaths.join(", ");
     throw new UpdateError(
       `the new course changes files that you have changed, too: ${files}`,
       "Put your changes aside with git stash, update, and bring them back with git stash pop.",
     );
   }
-  const known = entries.filter((entry) => !entry.startsWith("??")).map((entry) => entry.slice(3));
+  const trackedPaths = entries.filter((entry) => !entry.startsWith("??")).map((entry) => entry.slice(3));
   return {
     moved,
-    changed: own.filter((path) => !incoming.has(path)),
-    staged: known.filter((path) => incoming.has(path)),
+    changed: learnerPaths.filter((path) => !incomingPaths.has(path)),
+    staged: trackedPaths.filter((path) => incomingPaths.has(path)),
   };
 }
 
 /** Moves edits made in the course's chapter file into the learner's copy. */
-async function setAside(path: string, from: string, git: Checkout): Promise<void> {
+async function moveEditsToCopy(path: string, from: string, git: Checkout): Promise<void> {
   const content = await readFile(join(git.folder, path));
   const name = path.slice("notebooks/".length);
-  const before = await git.fileAt(from, path);
-  if (before === null || !isChapter(name, content)) {
+  const original = await git.fileAt(from, path);
+  if (original === null || !isChapter(name, content)) {
     await keepAside(git.folder, path, content, new Date());
     return;
   }
   const copies = new ChapterCopies({ course: git.folder, learner: git.folder });
-  // `find` merges the edits into an existing copy, as it would a newer chapter.
-  if ((await copies.find(name)) === null) await copies.put(name, content, baseOf(before));
-  else if ((await copies.base(name))?.file === digest(content)) await copies.writeBase(name, baseOf(before));
+  // If a copy exists, `refresh` merges the edits into it, as it would merge a newer chapter.
+  if ((await copies.find(name)) === null) await copies.put(name, content, baseOf(original));
+  else if ((await copies.base(name))?.file === digest(content)) await copies.writeBase(name, baseOf(original));
   else await keepAside(git.folder, path, content, new Date());
 }

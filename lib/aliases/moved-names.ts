@@ -44,6 +44,8 @@ export const movedNames: { readonly [formerPath: string]: { readonly [presentPat
   "net/programs": { "options/errors": "checkWhole" },
   "net/timers": { "real/node": "type Later, Timers" },
   "node-states": { "model/state-types": "type AnyKind" },
+  "option-error": { "aliases/option-names": "optionNames" },
+  "options/errors": { "aliases/option-names": "optionNames" },
   "protocols/multi-paxos/properties": {
     "protocols/paxos/multi-paxos": "slotAgreement, sameMachine, commandIsApplied, progressIsPossible",
   },

@@ -1,4 +1,9 @@
-/** A list of option names that earlier releases exported, made from the table. */
+/** Lists of option names, which earlier releases exported. The library itself uses ../options/table.ts. */
 import { seedsOptions } from "../seeds/options";
 
 export const namesForSeeds: readonly string[] = Object.keys(seedsOptions);
+
+/** The keys of `Options`. The compiler checks that none is missing or extra. */
+export function optionNames<Options>(names: { readonly [Name in keyof Required<Options>]: true }): readonly string[] {
+  return Object.keys(names);
+}

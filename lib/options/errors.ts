@@ -76,11 +76,6 @@ export function checkList(option: string, value: unknown): void {
     throw new OptionError(option, value, "a list with at least one item");
 }
 
-/** The keys of `Options`. The compiler checks that none is missing or extra. */
-export function optionNames<Options>(names: { readonly [Name in keyof Required<Options>]: true }): readonly string[] {
-  return Object.keys(names);
-}
-
 /**
  * Every function that takes options refuses one that it does not know: it would silently be without effect.
  * @param path the path of nested options, for example `faults`; empty for the options themselves

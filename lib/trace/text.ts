@@ -7,7 +7,8 @@
  *      12.41  B ← A  RequestVote term=1
  *      14.02  A ✕ C  RequestVote term=1 (lost)
  */
-import { optionNames, refuseUnknown } from "../options/errors";
+import { readOptions, unchecked } from "../options/table";
+import type { TableFor } from "../options/table";
 import type { Data } from "../protocol";
 import { dataText, messageText } from "./brief";
 import type { Trace, TraceEvent } from "./trace";
@@ -20,11 +21,11 @@ export interface TraceTextOptions {
   readonly withoutSaves?: boolean;
 }
 
-const knownOptions = optionNames<TraceTextOptions>({ arrivalsOnly: true, withoutSaves: true });
+const traceTextOptions = { arrivalsOnly: unchecked, withoutSaves: unchecked } satisfies TableFor<TraceTextOptions>;
 
 /** Formats the whole trace, one line per event. */
 export function traceText(trace: Trace, options: TraceTextOptions = {}): string {
-  refuseUnknown("", options, knownOptions);
+  readOptions(traceTextOptions, options);
   const wanted = trace.events.filter(
     (event) => !(options.arrivalsOnly && event.kind === "send") && !(options.withoutSaves && event.kind === "save"),
   );
